@@ -1,4 +1,7 @@
-/** Describes operator actions. The history, the proxy's messages and the UI share this wording. */
+/**
+ * Formats operator actions as text, so that the history, the proxy's messages and the UI use the same
+ * wording.
+ */
 import type { Action } from '../wire/action.ts';
 import type { InstanceOutcomeCounts } from '../wire/occurrence.ts';
 import { instanceLabel } from './instance.ts';

@@ -1,6 +1,6 @@
 /**
- * Computes a cluster's verdict: a level, a sentence and the reasons. The browser also runs this every second,
- * on its own clock.
+ * Computes a cluster's health verdict: a severity level, a summary sentence and a list of reasons. The
+ * browser also runs this code once per second.
  */
 import { withStartTime } from './reasons/start-times.ts';
 import { findReasons } from './reasons/rules.ts';
@@ -34,7 +34,7 @@ export function assess(
   return { level, sentence: headline(reasons) ?? healthySentence(situation), quorum, reasons };
 }
 
-/** Notices that replace the "all members are online" sentence. */
+/** Reason codes for maintenance. Their text replaces the usual "all members are online" summary. */
 const MAINTENANCE_CODES: ReadonlySet<ReasonCode> = new Set([
   'evacuating',
   'restoring',
@@ -43,7 +43,7 @@ const MAINTENANCE_CODES: ReadonlySet<ReasonCode> = new Set([
 
 export const isMaintenanceNotice = ({ code }: Reason): boolean => MAINTENANCE_CODES.has(code);
 
-/** Null if there is neither a problem nor maintenance to report. */
+/** Builds the summary sentence. Returns null if there is no problem or maintenance to report. */
 function headline(reasons: readonly Reason[]): string | null {
   const problems = reasons.filter(({ level }) => level !== 'notice');
   const [worst, ...others] = problems;
@@ -51,20 +51,21 @@ function headline(reasons: readonly Reason[]): string | null {
   const problemText = worst === undefined ? null : worst.text + otherProblemsSuffix(worst, others);
   if (notice === undefined) return problemText;
   if (problemText === null) return notice.text + otherProblemsSuffix(notice, otherNotices.slice(0, 1));
-  // On LXD 6 an evacuated member loses its vote. That follows from the maintenance, which therefore comes first.
+  // On LXD 6, evacuating a member removes its database vote. The maintenance causes the problem, so it is
+  // mentioned first.
   if (problems.every(({ code }) => code === 'few-voters')) return `${notice.text} ${problemText}`;
   return notice.code === 'evacuating' ? `${problemText} ${notice.text}` : problemText;
 }
 
 export type ReasonStart = Pick<Reason, 'sinceMs' | 'witnessed'>;
 
-/** Returns the start of the earliest current reason that has the verdict's level. */
+/** Returns when the cluster entered its current level, based on the oldest reason with that level. */
 export const levelSince = ({ level, reasons }: Verdict): ReasonStart =>
   reasons
     .filter((reason) => reason.level === level)
     .toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0))[0] ?? { sinceMs: null };
 
-/** The sentence for a cluster with no problems, where every member is online or in maintenance. */
+/** Builds the summary sentence for a cluster in which every member is online or in maintenance. */
 function healthySentence(situation: Situation): string {
   const count = situation.snapshot.members.length;
   const evacuated = membersWhere(situation, (lxd) => lxd.shape === 'evacuated');

@@ -7,42 +7,54 @@ import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../wire/verdict.ts';
 import { shapeOf } from './member-status.ts';
 
-/** `unknown` means unrecorded or not yet probed. `absent` means not a member of the cluster at the time. */
+/**
+ * `unknown` means that no probe result was recorded. `absent` means that the server was not a cluster member
+ * at the time.
+ */
 export type ProbeClass = 'answering' | 'silent' | 'wrong' | 'unknown' | 'absent';
 /** `evacuated` includes Evacuating and Restoring. `other` covers the remaining statuses, such as Blocked. */
 export type StatusClass = 'online' | 'offline' | 'evacuated' | 'other' | 'unknown' | 'absent';
 
-/** Durations are in ms. Shares range from 0 to 1, and are null if the denominator is 0. */
+/**
+ * Durations are in milliseconds. The `*Share` fields are fractions from 0 to 1, or null if the denominator is
+ * 0.
+ */
 export type MemberAvailability = {
   member: string;
-  /** The length of the range minus the time during which the member was absent. */
+  /** How long the member belonged to the cluster during the time range. */
   presentMs: number;
-  /** Time per probe state. */
+  /** Time spent in each state according to Rollcall's probes. */
   ours: Record<ProbeClass, number>;
-  /** Time per reported status. */
+  /** Time spent in each status according to the cluster. */
   lxd: Record<StatusClass, number>;
-  /** Share of the recorded time in which the member responded to probes. */
+  /** The fraction of the recorded time in which the member responded to probes. */
   upShare: number | null;
-  /** Share of `presentMs` that has a probe result. */
+  /** The fraction of `presentMs` for which a probe result was recorded. */
   recordedShare: number | null;
-  /** Share of the time with a known status in which the member was Online. */
+  /** The fraction of time in which the member was Online, excluding periods with an unknown status. */
   onlineShare: number | null;
 };
 
-/** Time per verdict level, in ms. Shares range from 0 to 1, and are null if the denominator is 0. */
+/**
+ * Durations are in milliseconds. The `*Share` fields are fractions from 0 to 1, or null if the denominator is
+ * 0.
+ */
 export type ClusterAvailability = {
   levels: Record<Level, number>;
   unrecordedMs: number;
-  /** Share of the recorded time that was ok or degraded. A degraded cluster still serves requests. */
+  /**
+   * The fraction of the recorded time in which the cluster was ok or degraded. A degraded cluster still
+   * serves requests.
+   */
   availableShare: number | null;
-  /** Share of the elapsed range that was recorded. */
+  /** The fraction of the elapsed time range for which history was recorded. */
   recordedShare: number | null;
 };
 
 export type Availability = {
   fromMs: number;
   toMs: number;
-  /** The elapsed part of the range. */
+  /** The length of the time range, excluding any time that is still in the future. */
   allMs: number;
   members: MemberAvailability[];
   cluster: ClusterAvailability;
@@ -151,8 +163,8 @@ function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number
 const shareOf = (ms: number, ofMs: number): number | null => (ofMs > 0 ? ms / ofMs : null);
 
 /**
- * Sums the time per class within a range, using `times` for the defaults. Intervals without a value count as
- * `unrecorded`.
+ * Sums the time spent in each state between `fromMs` and `toMs`. `times` supplies the defaults, and intervals
+ * with a null value are counted under the key `unrecorded`.
  */
 function tally<Times extends Record<string, number>>(
   lane: Lane<Extract<keyof Times, string>>,
@@ -173,8 +185,8 @@ function tally<Times extends Record<string, number>>(
 }
 
 /**
- * Finds the first interval that ends after `atMs`. Uses binary search, because `availabilityByDay` searches
- * long lanes once per day.
+ * Returns the index of the first interval that ends after `atMs`. Uses binary search because
+ * `availabilityByDay` searches a long list once for every day.
  */
 function firstEndingAfter(lane: readonly { toMs: number }[], atMs: number): number {
   let low = 0;
@@ -187,7 +199,7 @@ function firstEndingAfter(lane: readonly { toMs: number }[], atMs: number): numb
   return low;
 }
 
-/** Formats a share from 0 to 1 as a percentage. Rounds down, so that only exactly 1 is shown as `100%`. */
+/** Formats a fraction from 0 to 1 as a percentage. Rounds down, so that only exactly 1 is shown as `100%`. */
 export function formatShare(part: number | null): string {
   if (part === null) return '–';
   if (part === 0 || part === 1) return `${part * 100}%`;
@@ -195,6 +207,6 @@ export function formatShare(part: number | null): string {
   return hundredths === 0 ? 'under 0.01%' : `${Math.min(99.99, hundredths / 100).toFixed(2)}%`;
 }
 
-/** Formats a duration with its share of a total, such as `3 min (10.00%)`. */
+/** Formats a duration and its percentage of a total, such as `3 min (10.00%)`. */
 export const formatDurationShare = (ms: number, ofMs: number): string =>
   ms === 0 ? formatPreciseDuration(0) : `${formatPreciseDuration(ms)} (${formatShare(ms / ofMs)})`;

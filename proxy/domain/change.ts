@@ -50,7 +50,10 @@ const ROLE_LABELS: ReadonlyMap<string, string> = new Map([
   ['database-standby', 'database stand-by'],
 ]);
 
-/** Compares two comma-separated role lists: `became database voter, is no longer database stand-by`. */
+/**
+ * Describes the difference between two comma-separated role lists, such as `became database voter, is no
+ * longer database stand-by`.
+ */
 function rolesPhrase(before: string | null, after: string | null): string {
   const [had, has] = [before, after].map((roles) => or(roles, '').split(', ').filter(Boolean));
   const labelsMissingFrom = (roles: readonly string[] = [], others: readonly string[] = []): string =>

@@ -18,8 +18,8 @@ export type ChronicleSource =
   | { source: 'blind'; item: DataGap };
 
 /**
- * `untilMs` is null for an instant or an ongoing entry. `kind` comes from the source item, such as `status`
- * or `lifecycle`. `text` and `evidence` can contain untrusted text.
+ * One timeline entry. `untilMs` is null if the entry has no duration or is still ongoing. `text` and
+ * `evidence` can contain untrusted input.
  */
 export type ChronicleEntry = ChronicleSource & {
   atMs: number;
@@ -91,7 +91,8 @@ function eventEntry(
   if (item.kind === 'lifecycle') {
     const { action, subject, project, requestor } = item.event;
     const where = project === null ? '' : ` in project ${project}`;
-    // The protocol `cluster` is another member, and an evacuation has an empty requestor.
+    // Show only real clients. Requests from other members use the protocol `cluster`, and evacuations have an
+    // empty protocol.
     const requestedBy =
       requestor === null || ['', 'cluster'].includes(requestor.protocol)
         ? null

@@ -39,8 +39,8 @@ const countNotOnline = ({ memberCount, statuses }: ClusterSummary): number =>
   memberCount - (statuses['Online'] ?? 0);
 
 /**
- * Sorts by level, then by the number of members that are not online, then by name. The wall shows the first
- * cluster in detail.
+ * Sorts clusters by severity, then by the number of members that are not online, then by name. The wall
+ * display shows the first cluster in detail.
  */
 export const worstFirst = (a: ClusterSummary, b: ClusterSummary): number =>
   LEVEL_RANK[b.level] - LEVEL_RANK[a.level] ||

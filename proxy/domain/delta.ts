@@ -1,4 +1,7 @@
-/** Computes the deltas between cluster views that the stream sends, and applies them in the browser. */
+/**
+ * Computes the incremental updates (deltas) that the proxy streams to the browser, and applies them to a
+ * `ClusterView`.
+ */
 import { MAX_CHANGES } from '../wire/change.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import { MAX_EVENTS } from '../wire/event.ts';
@@ -66,7 +69,10 @@ function addedTo<T extends { id: number }>(before: readonly T[], after: readonly
   return after === before ? [] : after.filter(({ id }) => id > newest);
 }
 
-/** Returns null if the delta is based on a different view. The caller then needs a full view. */
+/**
+ * Returns null if the delta was computed from a different version of the view. The caller must then fetch the
+ * full view.
+ */
 export function applyDelta(view: ClusterView, delta: Delta): ClusterView | null {
   if (delta.from !== view.seq) return null;
   const members = new Map(view.snapshot.members.map((member) => [member.server_name, member]));

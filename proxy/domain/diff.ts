@@ -1,6 +1,4 @@
-/**
- * Computes the changes between two snapshots. The history and the activity list both come from these changes.
- */
+/** Compares two cluster snapshots. The resulting changes feed both the history and the activity list. */
 import { assess } from './assess.ts';
 import type { Change, ChangeKind } from '../wire/change.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from './freshness.ts';
@@ -14,7 +12,6 @@ import { stripNumbers } from './strip-numbers.ts';
 import { changedCertificate } from './trust.ts';
 import type { Level, Verdict } from '../wire/verdict.ts';
 
-/** A compared field. Its value is a string or a sorted list of strings. */
 type ComparedField = readonly [kind: ChangeKind, of: (member: Member) => string | readonly string[]];
 
 const sorted = (items: readonly string[]): readonly string[] => items.toSorted();
@@ -25,8 +22,8 @@ const formatField = (fact: string | readonly string[]): string =>
   typeof fact === 'string' ? fact : fact.join(', ');
 
 /**
- * The member fields to compare. `message` and the probe are handled in `diffMember`. The leader role is
- * excluded because a leader change has its own kind.
+ * The member fields to compare. `diffMember` handles `message` and the probe. The leader role is excluded
+ * because leader changes are reported separately.
  */
 const COMPARED_FIELDS: readonly ComparedField[] = [
   ['status', (member) => member.status],
@@ -48,8 +45,8 @@ export const verdictOf = (snapshot: ClusterSnapshot): Verdict =>
   verdicts.get(snapshot) ?? assess(snapshot, snapshot.observedAtMs);
 
 /**
- * Returns null while the first response from the cluster is pending. Pass `found` to reuse rule results that
- * are already computed.
+ * Returns the verdict with its timestamp, or null until the cluster has responded for the first time. Pass
+ * `found` to reuse rule results.
  */
 export function timedVerdictOf(snapshot: ClusterSnapshot, found?: RuleResults): TimedVerdict | null {
   const verdict = assess(snapshot, snapshot.observedAtMs, found);
@@ -60,10 +57,10 @@ export function timedVerdictOf(snapshot: ClusterSnapshot, found?: RuleResults): 
 }
 
 /**
- * Returns the changes from `before` to `after`, timestamped with `after`. Membership changes come first, then
- * member changes in list order, then cluster changes. A member with the same URL and a new name counts as
- * renamed. The first observation of a part, probe or version is not a change. `previous` is the last known
- * verdict, which may be older than `before`.
+ * Returns the changes between two snapshots, using the timestamp of `after`. Membership changes come first,
+ * then changes to each member, then cluster-wide changes. A member with the same URL and a new name counts as
+ * renamed. Reading a value for the first time is not a change. `previous` is the last known verdict, which
+ * may be older than `before`.
  */
 export function diff(
   before: ClusterSnapshot,
@@ -112,7 +109,7 @@ const observedSinceStart = (
   after: ClusterSnapshot,
 ): boolean => observedAtMs !== null && observedAtMs >= after.watchedSinceMs;
 
-/** The `sinceMs` for changes that come from the member list. */
+/** Computes `sinceMs` for changes that were detected in the member list. */
 const listSinceMs = (before: ClusterSnapshot, after: ClusterSnapshot): number | null =>
   gapStart(
     observedSinceStart(before.parts.members, after) &&
@@ -169,7 +166,7 @@ function diffMember(
     const note = state === 'running' && by !== null ? `by ${by}` : error;
     emit('maintenance', name, null, MAINTENANCE_PHASES[kind][state], { note, sinceMs });
   }
-  // A status change already includes the new message.
+  // Skip the message if the status also changed, because the status change already includes it.
   if (
     old.status === member.status &&
     old.message !== member.message &&
@@ -195,7 +192,7 @@ function diffMember(
     emit('version', name, previous, current, { sinceMs: probeSinceMs });
 }
 
-/** Renaming the leader is not a leader change. */
+/** Detects a leader change. Renaming the current leader does not count as one. */
 function diffLeader(
   before: ClusterSnapshot,
   after: ClusterSnapshot,
@@ -239,8 +236,8 @@ const PIN_NOTES = {
 } as const;
 
 /**
- * The presented and the pinned certificate are tracked separately, because the pin only changes once a new
- * certificate is accepted.
+ * Detects certificate changes. The certificate that servers present is tracked separately from the pinned
+ * one, which changes only after Rollcall accepts the new certificate.
  */
 function diffTrust(
   before: ClusterSnapshot,

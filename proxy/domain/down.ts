@@ -1,6 +1,6 @@
 /**
- * Decides whether a member is down. A failed probe is not enough, since only the route from Rollcall may be
- * broken.
+ * Decides whether a member is down. A failed probe alone is not proof, because the network path from Rollcall
+ * may be at fault.
  */
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { isDownForMaintenance } from './maintenance.ts';
@@ -9,7 +9,10 @@ import { anyServerResponds } from './reachability.ts';
 import { MINUTE_MS } from './time.ts';
 import { reportedStatusOf, probeStatusOf, shapeOf } from './member-status.ts';
 
-/** The probe decides if the reported status is stale or the member is in maintenance. */
+/**
+ * Falls back to the probe result if the status reported by the cluster is stale or the member is in
+ * maintenance.
+ */
 export function isDown(member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { shape } = reportedStatusOf(member, snapshot, nowMs);
   const probeState = probeStatusOf(member.probe, snapshot, nowMs).state;
@@ -30,8 +33,9 @@ export function isDown(member: Member, snapshot: ClusterSnapshot, nowMs: number)
 const MAX_OFFLINE_DELAY_MS = 10 * MINUTE_MS;
 
 /**
- * Returns when a down member was last up, or null if the failure was not observed. Uses the time its probe
- * began to fail, unless that was too long before it went Offline to have the same cause.
+ * Returns when a member that is down was last up, or null if Rollcall did not observe the failure. Prefers
+ * the time of the first failed probe, unless that was so long before the member went Offline that the two are
+ * unrelated.
  */
 export function lastUpMs({ status, statusSince, probe }: Member): number | null {
   const offlineDelayMs = shapeOf(status) === 'offline' ? statusSince.atMs - probe.since.atMs : 0;

@@ -6,26 +6,32 @@ import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
 import type { Flapping } from '../wire/flapping.ts';
 
 export const FLAP_WINDOW_MS = 10 * 60_000;
-/** Outages within the window that count as flapping. Two could be a single failure followed by a restart. */
+/**
+ * The number of outages within `FLAP_WINDOW_MS` that counts as flapping. Two would be too few, because a
+ * failure followed by a restart causes two.
+ */
 const FLAP_THRESHOLD = 3;
 
 /** Maintenance is intentional, so it does not count as an outage. */
 const UP_STATUSES: ReadonlySet<string | null> = new Set(['Online', 'Evacuated', 'Evacuating', 'Restoring']);
 
-/** `atMs` lists the outages or leader changes within the window, oldest first. */
+/** `atMs` holds the timestamps of recent outages or leader changes, oldest first. */
 type FlapState = { byLxd: boolean; byUs: boolean; atMs: number[]; lastAtMs: number };
 
 export type FlapDetector = {
-  /** Expects changes oldest first. */
+  /** Adds changes to the detector. They must be sorted oldest first. */
   take(changes: readonly RecordedChange[]): void;
-  /** Returns the flapping members, and drops the state of members that were stable for the whole window. */
+  /**
+   * Returns the members that are flapping. Also discards the state of members that have been stable for
+   * `FLAP_WINDOW_MS`.
+   */
   flapping(nowMs: number): Flapping[];
 };
 
 /**
- * Counts outages per member, so that a burst of changes cannot push any out. An outage starts when either the
- * reported status or the probe fails, and ends when both recover. `remembered` seeds the state with up to
- * `MAX_CHANGES` earlier changes, newest first.
+ * Creates a detector that counts outages per member, so that a burst of other changes cannot evict them. An
+ * outage starts when the cluster reports the member as down or its probe fails, and ends when both recover.
+ * `remembered` initializes the detector with up to `MAX_CHANGES` earlier changes, newest first.
  */
 export function createFlapDetector(remembered: readonly RecordedChange[] = []): FlapDetector {
   const states = new Map<string | null, FlapState>();
@@ -70,7 +76,7 @@ export function createFlapDetector(remembered: readonly RecordedChange[] = []): 
   };
 }
 
-/** Returns `6x in 10 min`, or `3 to 6x in 10 min` for several members. */
+/** Formats the number of outages, such as `6x in 10 min`, or `3 to 6x in 10 min` for several members. */
 export function flapCount(...flapping: readonly Flapping[]): string {
   const times = flapping.map((each) => each.times);
   const [min, max] = [Math.min(...times), Math.max(...times)];

@@ -24,8 +24,8 @@ export const isFresh = (
 ): boolean => isWithinAge(datum, staleAfterMs(frame), nowMs);
 
 /**
- * Poll interval for cluster groups. A change event triggers an earlier read, and a longer member poll
- * interval takes precedence.
+ * The polling interval for cluster groups. A group change event triggers an immediate refresh. Groups are
+ * never polled more often than the member list.
  */
 export const GROUPS_INTERVAL_MS = 10_000;
 
@@ -43,7 +43,10 @@ export function isProbeFresh(probe: Observed, intervals: PollIntervals, nowMs: n
   return isWithinAge(probe, Math.max(maxAgeMs, MIN_PROBE_STALE_MS), nowMs);
 }
 
-/** Freshness of a value from a slow poll. `atMs` is null if the value was never read. */
+/**
+ * Whether a value that is polled at low frequency, such as memory usage, is still fresh. `atMs` is null if
+ * the value was never read.
+ */
 export const isReadingFresh = (
   atMs: number | null,
   { everyMs }: Pick<SlowPollState, 'everyMs'>,

@@ -11,7 +11,7 @@ export const RESTRICTED_TOKEN = {
   incus: 'incus config trust add rollcall --restricted',
 } as const;
 
-/** Returns a phrase that follows the word "certificate". */
+/** Describes the permissions as a phrase to put after the word "certificate". */
 export function describeGrant(grant: Grant | null): string {
   if (grant === null) return 'trusted, with unknown permissions';
   const { kind, projects, groups } = grant;

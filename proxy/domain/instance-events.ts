@@ -8,7 +8,10 @@ type InstanceName = Pick<Instance, 'project' | 'name'>;
 
 export const MIGRATED = 'instance-migrated';
 
-/** LXD 5.0 moves an instance by copying it under such a name, deleting the original and renaming the copy. */
+/**
+ * Matches the temporary name that LXD 5.0 uses to move an instance: it creates a copy, deletes the original
+ * and renames the copy.
+ */
 export const isMoveCopy = (name: string): boolean => /^(?:lxd-)?move-of-[0-9a-f-]{36}$/.test(name);
 
 export const instanceKey = ({ project, name }: InstanceName): string => JSON.stringify([project, name]);
@@ -26,7 +29,7 @@ export function instancesIn(events: readonly LifecycleEvent[]): InstanceName[] {
   return [...new Map(instances.map((instance) => [instanceKey(instance), instance])).values()];
 }
 
-/** The longest gap between two events of the same move. */
+/** The maximum time between two events that belong to the same instance move. */
 const SAME_MOVE_MS = MINUTE_MS;
 
 /**
@@ -38,7 +41,7 @@ export function foldMoves<T extends LifecycleEvent>(events: readonly T[]): T[] {
   return events.flatMap((event) => (replacements.has(event) ? (replacements.get(event) ?? []) : event));
 }
 
-/** `foldMoves` for stored history. */
+/** Like `foldMoves`, but for events loaded from the history. */
 export function foldMoveOccurrences(occurrences: readonly Occurrence[]): Occurrence[] {
   const replacements = findMoves(
     occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])),
@@ -54,7 +57,10 @@ export function foldMoveOccurrences(occurrences: readonly Occurrence[]): Occurre
 function findMoves<T extends LifecycleEvent>(events: readonly T[]): Map<T, T | null> {
   const replacements = new Map<T, T | null>();
   const latestByInstance = new Map<string, T>();
-  /** Project and member of each copy in transfer. Events stored by earlier versions have no `previousName`. */
+  /**
+   * Tracks the project and member of each temporary copy. This identifies moves in events stored by older
+   * Rollcall versions, which lack `previousName`.
+   */
   const transfers = new Set<string>();
   for (const event of events.toSorted((a, b) => a.atMs - b.atMs)) {
     const instance = instanceOf(event);

@@ -39,7 +39,10 @@ export const totalInstances = ({ containers, virtualMachines }: InstanceCounts):
 
 type InstanceName = Pick<Instance, 'project' | 'name'>;
 
-/** `shop/db`. The project is omitted only if it is `default` and no instance in `others` has the same name. */
+/**
+ * Formats an instance as `project/name`. The project is omitted if it is `default` and no instance in
+ * `others` has the same name.
+ */
 export function instanceLabel({ project, name }: InstanceName, others: readonly InstanceName[] = []): string {
   const isUnique =
     project === 'default' && !others.some((each) => each.name === name && each.project !== project);

@@ -30,8 +30,8 @@ export function intervalsOf<T extends { fromMs: number }>(
 }
 
 /**
- * Returns the unrecorded parts of a range, merged and oldest first. They include the time before recording
- * started.
+ * Returns the periods within a time range that have no history, merged and sorted oldest first. This includes
+ * the time before recording started.
  */
 export function unrecordedIn(
   history: Bounds,
@@ -56,7 +56,7 @@ export function unrecordedIn(
   return merged;
 }
 
-/** Subtracts the holes from the intervals in one pass. Both lists must be sorted by time. */
+/** Removes the time ranges in `holes` from `intervals` in one pass. Both lists must be sorted by time. */
 function subtract<T>(
   intervals: readonly TimeInterval<T>[],
   holes: readonly { fromMs: number; toMs: number }[],

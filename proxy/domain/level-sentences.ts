@@ -1,11 +1,11 @@
-/** Looks up the verdict sentence that was recorded when a cluster entered a level. */
+/** Looks up the status summary that was recorded when a cluster's health level changed. */
 import type { RecordedChange } from '../wire/change.ts';
 import type { StatusHistory } from '../wire/series.ts';
 import type { Level } from '../wire/verdict.ts';
 
 /**
- * Returns a lookup function for the sentence at a given time, which yields null if the sentence is unknown. A
- * sentence may predate the range, and stays valid across data gaps.
+ * Returns a function that finds the status summary for a given time, or null if it is unknown. A summary may
+ * have been recorded before the time range, and remains valid across data gaps.
  */
 export function createSentenceLookup(
   { levels }: Pick<StatusHistory, 'levels'>,
@@ -25,6 +25,6 @@ export function createSentenceLookup(
 /** Strips counts and durations: `Quorum is lost: 1 of 3 voters reachable` becomes `Quorum is lost`. */
 const headline = (sentence: string): string => /^.+?(?=[:,;.]|\sfor\s|$)/u.exec(sentence)?.[0] ?? sentence;
 
-/** Converts a verdict sentence to a past-tense headline, such as `Quorum was lost`. */
+/** Shortens a status summary to a headline in the past tense, such as `Quorum was lost`. */
 export const criticalHeadline = (sentence: string | null): string =>
   sentence === null ? 'The cluster was critical' : headline(sentence).replace(' is ', ' was ');

@@ -1,20 +1,24 @@
-/** Interprets the maintenance state of a member. */
 import type { Change } from '../wire/change.ts';
 import type { Maintenance } from '../wire/maintenance.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { MaintenanceKind } from './operation.ts';
 
-/** The cluster heals a member no sooner than this after it went silent (the lowest `cluster.offline_threshold`). */
+/**
+ * The minimum time a member must be unreachable before the cluster evacuates it automatically. This is the
+ * lowest allowed `cluster.offline_threshold`.
+ */
 const EARLIEST_HEALING_MS = 10_000;
 const CLOCK_SKEW_MS = 60_000;
 
 export function runningMaintenance({ maintenance, status }: Member): MaintenanceKind | null {
   if (maintenance?.state === 'running') return maintenance.kind;
-  // History from earlier versions has only the status.
+  // Fall back to the status, because history recorded by older Rollcall versions has no `maintenance` field.
   return status === 'Evacuating' ? 'evacuate' : status === 'Restoring' ? 'restore' : null;
 }
 
-/** The evacuation that gave an Evacuated member its status. Null if it was not observed. */
+/**
+ * Returns the evacuation that put the member in the Evacuated state, or null if Rollcall did not observe it.
+ */
 export function evacuationBehind({ maintenance, statusSince }: Member): Maintenance | null {
   if (maintenance?.kind !== 'evacuate') return null;
   // Evacuating an already evacuated member fails and changes nothing.
@@ -23,26 +27,33 @@ export function evacuationBehind({ maintenance, statusSince }: Member): Maintena
   return isRedundant ? null : maintenance;
 }
 
-/** The member is Evacuated, but instances still run on it, or may because the evacuation did not succeed. */
+/**
+ * Whether an Evacuated member still has running instances, or might have because the evacuation did not
+ * succeed.
+ */
 export function isEvacuationIncomplete(member: Member): boolean {
   const { status, maintenance, leftRunning } = member;
   if (status !== 'Evacuated' || maintenance?.state === 'running') return false;
   if (leftRunning !== undefined) return leftRunning > 0;
   const evacuation = evacuationBehind(member);
-  // An operation disappears without a result when the daemon crashes partway.
+  // If the daemon crashes during an evacuation, the operation disappears and its state becomes `unknown`.
   return evacuation?.state === 'failed' || (evacuation?.state === 'unknown' && evacuation.operation !== null);
 }
 
-/** An operator evacuated the member, and it became unreachable after that. */
+/** Whether the member became unreachable after an operator evacuated it, which indicates planned downtime. */
 export function isDownForMaintenance(member: Member): boolean {
   const { status, statusSince, probe, evacuatedBy, maintenance } = member;
   if (status !== 'Evacuated' || probe.state !== 'silent' || evacuatedBy !== undefined) return false;
   if (maintenance?.state === 'running' || isEvacuationIncomplete(member)) return false;
-  // Not every certificate receives the healing event, but a healed member always went silent first.
+  // Rule out an automatic evacuation, which happens only after the member has been unreachable for a while.
+  // The event that announces it is not visible to every certificate.
   return statusSince.atMs - probe.since.atMs < EARLIEST_HEALING_MS;
 }
 
-/** The `after` values of changes of kind `maintenance`. They are stored, so they must not be reworded. */
+/**
+ * The values of `Change.after` for maintenance changes. Do not reword them, because they are stored in the
+ * history.
+ */
 export const MAINTENANCE_PHASES = {
   evacuate: {
     running: 'evacuation started',

@@ -9,7 +9,7 @@ import type { ClusterIdentity, FailureKind, Member, Probe, SnapshotFrame } from 
 export const productName = ({ product }: Pick<ClusterIdentity, 'product'>): string =>
   product === 'incus' ? 'Incus' : 'LXD';
 
-/** The icon for a status. */
+/** Selects the icon that is shown for a member status. */
 export type StatusShapeKind = 'online' | 'offline' | 'evacuated' | 'attention' | 'unknown';
 
 /** The status that the cluster reports. If it is stale, the label is Unknown. */
@@ -34,7 +34,7 @@ export function reportedStatusOf(member: Member, frame: SnapshotFrame, nowMs: nu
 export type ProbeStatus = {
   state: Probe['state'] | 'unknown';
   word: string;
-  /** The member responds much more slowly than usual. */
+  /** True if the member responds much more slowly than usual. */
   slow?: boolean;
 };
 
@@ -62,8 +62,8 @@ const FAILURE_LABELS: Readonly<Record<FailureKind, string>> = {
 export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
 
 /**
- * The member responds to forwarded requests, but this machine has no direct route to it. Its failed probe is
- * therefore not an outage.
+ * Whether Rollcall has no direct network route to a member that responds to forwarded requests. The failed
+ * probe of such a member is not an outage.
  */
 export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
 
@@ -95,12 +95,12 @@ export function formatLatency(ms: number | null): string {
 }
 
 /**
- * How long a recovered member may lack a heartbeat. The leader sends one every 10 s and records it a few
- * seconds later.
+ * How long a recovered member may still be reported as Offline. The leader sends a heartbeat every 10 s and
+ * records the result a few seconds later.
  */
 const NEXT_HEARTBEAT_MS = 30_000;
 
-/** Whether the member started responding too recently for its Offline status to have cleared. */
+/** Whether the member recovered so recently that the cluster may still report it as Offline. */
 export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean =>
   state === 'answering' && nowMs - since.atMs <= NEXT_HEARTBEAT_MS;
 
@@ -152,6 +152,6 @@ const PROBE_SEVERITY: Readonly<Record<ProbeStatus['state'], number>> = {
   answering: 0,
 };
 
-/** Like `memberSeverity`, but for given states, such as those from the history. */
+/** Like `memberSeverity`, but takes the two states directly, so it also works for historical data. */
 export const severityOf = (lxd: StatusShapeKind, probeStatus: ProbeStatus['state']): number =>
   STATUS_SEVERITY[lxd] + PROBE_SEVERITY[probeStatus];

@@ -42,7 +42,7 @@ export function assessMember(
   return { level: 'ok', sentence: healthySentence(member, snapshot, reasons, probeStatus, nowMs), reasons };
 }
 
-/** Runs the rules on this member only, and drops cluster-wide reasons. */
+/** Runs the health rules on a single member and discards cluster-wide results. */
 function reasonsOf(member: Member, snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): Reason[] {
   const { seen, ...situation } = situationOf(snapshot, quorum, nowMs);
   const singleMember: Situation = { ...situation, seen: seen.filter((each) => each.member === member) };
@@ -52,10 +52,13 @@ function reasonsOf(member: Member, snapshot: ClusterSnapshot, quorum: Quorum, no
     .toSorted((a, b) => rankOf(b) - rankOf(a));
 }
 
-/** Appends the probe result to an Offline reason, which by itself only reflects the reported status. */
+/**
+ * Adds the probe result to the text for an Offline member, which otherwise reflects only the status reported
+ * by the cluster.
+ */
 function withProbeResult({ code, text }: Reason, probeStatus: ProbeStatus): string {
   if (code !== 'offline' || probeStatus.state !== 'silent') return text;
-  // "no response" would repeat "unreachable", so keep only the detail after it.
+  // Strip the "no response" prefix, because the sentence already contains "unreachable".
   const detail = probeStatus.word.replace(/^no response(?:, )?/, '');
   const why = detail === '' ? '' : ` (${detail})`;
   return `${text.replace(/\.$/, '')}, and is unreachable${why}.`;
@@ -84,7 +87,7 @@ function whyUnknown(
 const ageOf = (atMs: number | null, nowMs: number): string =>
   atMs === null ? 'not known yet' : `${formatDuration(nowMs - atMs)} old`;
 
-/** The sentence for a member that has at most notices. */
+/** Builds the summary sentence for a member that has no problems, although it may have notices. */
 function healthySentence(
   member: Member,
   snapshot: ClusterSnapshot,
@@ -109,7 +112,7 @@ function healthySentence(
   return usage === null ? `${state}${probeClause}.` : `${state}${probeClause}. ${usage}.`;
 }
 
-/** Turns a reason into a clause for a sentence that already names the member. */
+/** Removes the member name from `text`, for use in a sentence that already names the member. */
 const withoutName = (text: string, name: string): string => {
   const phrase = text.replace(/\.$/, '');
   const where = ` on ${name}`;

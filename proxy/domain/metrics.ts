@@ -1,8 +1,8 @@
 /** The member metrics that are stored in the history. */
 
 /**
- * Values are multiplied by `scale` and stored as integers, so that rollups are exact sums. `latency` is in
- * ms, and memory and `pool:NAME` (used space) are in bytes. `answered` is 1 for a successful probe and 0
+ * Samples are multiplied by `scale` and stored as integers, so that aggregated sums are exact. Latency is in
+ * milliseconds, and memory and pool usage are in bytes. `answered` is 1 for a successful probe and 0
  * otherwise, so its mean is the success rate.
  */
 export const METRICS = {

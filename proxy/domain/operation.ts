@@ -2,7 +2,10 @@ import type { Operation } from '../wire/operation.ts';
 
 export const isFinal = ({ status_code }: Operation): boolean => status_code >= 200;
 
-/** A token operation only waits to be used, so it does not count as running. */
+/**
+ * LXD represents an unused join or trust token as an operation. It does no work, so it does not count as
+ * running.
+ */
 const isRunning = (operation: Operation): boolean => !isFinal(operation) && operation.class !== 'token';
 
 export const countRunningOperations = (operations: readonly Operation[]): number =>
@@ -17,13 +20,19 @@ export const compareOperations = (a: Operation, b: Operation): number =>
 
 export type MaintenanceKind = 'evacuate' | 'restore';
 
-/** Operations have no type field. These descriptions are the same on every version of LXD and Incus. */
+/**
+ * Operations have no type field, so they are identified by their description, which is the same in every
+ * version of LXD and Incus.
+ */
 const MAINTENANCE_KINDS: ReadonlyMap<string, MaintenanceKind> = new Map([
   ['Evacuating cluster member', 'evacuate'],
   ['Restoring cluster member', 'restore'],
 ]);
 
-/** Identifies an evacuation or a restore, running or finished. Both run on the member that they affect. */
+/**
+ * Detects whether an operation is an evacuation or a restore. The operation's `location` is the affected
+ * member.
+ */
 export function maintenanceOf({
   description,
   location,
@@ -36,12 +45,12 @@ const startMsOf = ({ createdAtMs }: Operation): number => createdAtMs ?? 0;
 const endMsOf = (operation: Operation): number =>
   isFinal(operation) ? (operation.updatedAtMs ?? Infinity) : Infinity;
 
-/** The progress text of an evacuation or restore in Incus and in LXD before 6. */
+/** Matches the progress text of an evacuation or restore in Incus and in LXD before version 6. */
 const MOVE = /^Migrating "([^"]+)" in project "([^"]+)" (?:to "([^"]+)"|from "[^"]+")$/;
 
 /**
- * Returns the instance that an evacuation or restore is moving, and its target. Null if there is none or it
- * is not reported.
+ * Returns the instance that an evacuation or restore is currently moving and its target member, or null if
+ * the server reports none.
  */
 export function currentMove(
   operation: Operation,
@@ -68,7 +77,7 @@ export function moveTarget(operation: Operation, all: readonly Operation[]): str
   const ofInstance = all.filter(
     (each) => each.subjects.includes(instance) && startMsOf(each) >= startMsOf(operation),
   );
-  // The instance may have moved again since.
+  // Ignore transfers that started after this operation ended, because the instance may have been moved again.
   const sending = ofInstance.findLast(
     (each) =>
       each.class === 'websocket' &&

@@ -1,4 +1,4 @@
-/** Matches members between two member lists, across renames. */
+/** Matches the members of two member lists, even if some were renamed. */
 import type { LxdMember } from '../wire/snapshot.ts';
 
 type MemberAddress = Pick<LxdMember, 'server_name' | 'url'>;

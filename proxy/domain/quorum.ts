@@ -16,8 +16,8 @@ export function listFailingMs(snapshot: ClusterSnapshot, nowMs: number): number 
 }
 
 /**
- * How long an election could have been running: the time for which the member list has failed while a
- * majority of voters responded. The timer therefore restarts when a lost quorum returns.
+ * Returns how long a leader election may have been running. This is the time for which member list requests
+ * have failed while a majority of voters responded, so it restarts from 0 when quorum is regained.
  */
 export function electingMs(snapshot: ClusterSnapshot, nowMs: number): number {
   const voters = snapshot.members.filter(({ roles }) => isVoter(roles));
@@ -31,9 +31,10 @@ export function electingMs(snapshot: ClusterSnapshot, nowMs: number): number {
 type Presence = 'present' | 'doubtful' | 'gone';
 
 /**
- * If the reported status is reliable, an Offline voter is gone. A failed probe then only makes a voter
- * doubtful, because the route from Rollcall may be broken. Evacuated voters still vote, as do voters that
- * wait for an upgrade without responding. If the reported status is unreliable, the probe decides.
+ * Classifies a voter for the quorum calculation. If the cluster's status data is reliable, an Offline voter
+ * counts as down, while a failed probe only makes it `doubtful` because Rollcall's own connection may be at
+ * fault. Evacuated voters and voters that are waiting for an upgrade still vote. Without reliable status
+ * data, the probe result is used.
  */
 function presenceOf(
   member: Member,
@@ -44,8 +45,8 @@ function presenceOf(
   const upgrade = upgradeOf(snapshot);
   if (upgrade?.waiting.includes(member) === true) {
     if (statusIsReliable) return 'present';
-    // The member list fails briefly at the end of an upgrade. A voter that has not responded yet does not
-    // indicate lost quorum.
+    // Member list requests fail briefly at the end of an upgrade, so a voter that is not responding yet does
+    // not mean that quorum is lost.
     if (upgrade.left.length === 0 && member.probe.state === 'silent') return 'doubtful';
   }
   const probeFresh = isProbeFresh(member.probe, snapshot, nowMs);
@@ -59,8 +60,9 @@ function presenceOf(
 }
 
 /**
- * A list in which even the responding member is Offline has no heartbeat data, so its statuses are
- * meaningless. This occurs for seconds after an election, and persists if the leader sends no heartbeats.
+ * Whether every member is listed as Offline, including the one that returned the list. The statuses are then
+ * meaningless because heartbeat data is missing. This lasts a few seconds after an election, or longer if the
+ * leader sends no heartbeats.
  */
 export const allReportedOffline = (members: readonly Pick<Member, 'status'>[]): boolean =>
   members.length > 0 && members.every((member) => member.status === 'Offline');
@@ -75,7 +77,7 @@ function presencesOf(snapshot: ClusterSnapshot, nowMs: number): { member: Member
     .map((member) => ({ member, presence: presenceOf(member, snapshot, nowMs, statusIsReliable) }));
 }
 
-/** The voters that are certainly up. */
+/** Returns the voters that are known to be up. */
 export const presentVoters = (snapshot: ClusterSnapshot, nowMs: number): Member[] =>
   presencesOf(snapshot, nowMs).flatMap(({ member, presence }) => (presence === 'present' ? [member] : []));
 
@@ -91,9 +93,9 @@ export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
 }
 
 /**
- * A successful member list request proves quorum regardless of the probes, and so does a stale view. If the
- * list fails while `/1.0` responds, the state is an election when enough voters may be up, and lost quorum
- * otherwise. LXD itself takes 10 s or more to report lost quorum.
+ * Determines the quorum state. A successful member list request proves quorum regardless of probe results, as
+ * does a `stale-view` response. If that request fails while `/1.0` responds, an election is assumed if enough
+ * voters may be up, and lost quorum otherwise. LXD itself takes 10 s or more to report lost quorum.
  */
 function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number, tooFew: boolean): Quorum['state'] {
   if (voters === 0) return 'unknown';
@@ -122,7 +124,7 @@ function quorumSentence(state: Quorum['state'], counts: Counts): string {
   }
 }
 
-/** Returns "2 of 3 voters reachable". Used when probes are the only source. */
+/** Formats text such as "2 of 3 voters reachable", for use when only probe results are available. */
 export const votersReachable = ({ voters, present }: Pick<Quorum, 'voters' | 'present'>): string =>
   `${present} of ${formatVoters(voters)} reachable`;
 

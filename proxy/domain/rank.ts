@@ -1,6 +1,9 @@
 /** Ranks search results by how well a query matches their names. */
 
-/** A searchable item, in lowercase. `around` is secondary text, which ranks below the name. */
+/**
+ * A searchable item, converted to lowercase. `around` holds secondary text, where a match ranks lower than a
+ * match in the name.
+ */
 export type RankTarget = { name: string; around: string };
 
 export const toRankTarget = (name: string, around: string): RankTarget => ({
@@ -13,7 +16,7 @@ const PREFIX = 1;
 const WORD_START = 2;
 const INSIDE = 3;
 const SUBSEQUENCE = 4;
-/** A match in the secondary text ranks below every match in the name. */
+/** Rank penalty that puts a match in the secondary text below every match in the name. */
 const SECONDARY_TEXT = 5;
 
 /**

@@ -21,7 +21,10 @@ export const anyServerResponds = (snapshot: ClusterSnapshot, nowMs: number): boo
 export const isMemberListCurrent = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
   isFresh(snapshot.parts.members, snapshot, nowMs) && anyServerResponds(snapshot, nowMs);
 
-/** Member list failures that point to the database when `GET /1.0` still succeeds. */
+/**
+ * If the member list request fails with one of these errors while `GET /1.0` succeeds, the database is the
+ * likely cause.
+ */
 const DATABASE_FAILURES: ReadonlySet<FailureKind> = new Set([
   'blocked',
   'timeout',
@@ -29,7 +32,7 @@ const DATABASE_FAILURES: ReadonlySet<FailureKind> = new Set([
   'stale-view',
 ]);
 
-/** Whether the member list fails while `/1.0`, which does not need the database, still responds. */
+/** Whether member list requests fail while `GET /1.0`, which does not need the database, still succeeds. */
 export function isDatabaseFailing(snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { status, failure } = snapshot.parts.members;
   if (status !== 'failed' || failure === null || !DATABASE_FAILURES.has(failure.kind)) return false;

@@ -1,17 +1,22 @@
-/** Handles verdicts for times that fall in a data gap. */
+/** Assesses cluster health at times for which no history was recorded. */
 import { assess } from './assess.ts';
 import { formatDuration } from './duration.ts';
 import type { DataGap, HistoryPoint } from '../wire/history-point.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Verdict } from '../wire/verdict.ts';
 
-/** Whether the gap has no data at all. During an `unanswered` gap, Rollcall still recorded its probes. */
+/**
+ * Whether no data at all was recorded during the gap. If the cause is `unanswered`, probe results were still
+ * recorded.
+ */
 export const isUnrecordedGap = ({ cause }: Pick<DataGap, 'cause'>): boolean => cause !== 'unanswered';
 
 export const isInDataGap = (moment: HistoryPoint | null): boolean =>
   moment !== null && moment.blind !== null && isUnrecordedGap(moment.blind);
 
-/** The duration counts from the last successful read of the member list. */
+/**
+ * Formats the "No data" message. The duration is measured from the last successful read of the member list.
+ */
 export const dataGapSentence = ({ parts, observedAtMs }: ClusterSnapshot, nowMs: number): string =>
   `No data for ${formatDuration(nowMs - (parts.members.observedAtMs ?? observedAtMs))}.`;
 

@@ -2,7 +2,7 @@
  * Interprets member roles. Role names differ between LXD and Incus versions, so all role checks belong here.
  */
 
-/** The API can return roles that are not listed here. */
+/** Roles are plain strings, because the API can return roles that Rollcall does not know. */
 type Roles = readonly string[];
 
 /**
@@ -32,7 +32,10 @@ export function rolesWithoutLeader(roles: Roles): Roles {
 /** A stand-by replicates the database without voting, and can be promoted. */
 export const isStandby = (roles: Roles): boolean => !isVoter(roles) && roles.includes('database-standby');
 
-/** A spare has no copy of the database. This is normal once a cluster has three voters and two stand-bys. */
+/**
+ * A member's role in the cluster database. A `spare` has no copy of the database, which is normal once there
+ * are three voters and two stand-bys.
+ */
 export type DatabaseRole = 'leader' | 'voter' | 'stand-by' | 'spare';
 
 export function databaseRole(roles: Roles): DatabaseRole {

@@ -1,6 +1,6 @@
 /**
- * Checks whether a member's listed fields have changed. This is a hot path: it runs for every member on every
- * update.
+ * Checks whether a member's entry in the member list has changed. This is a hot path that runs for every
+ * member on every update.
  */
 import type { Member } from '../wire/snapshot.ts';
 

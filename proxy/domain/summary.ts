@@ -58,8 +58,8 @@ export type SummaryEntry = {
 };
 
 /**
- * Returns the most important lines first. An empty list means that the range was fully recorded and had no
- * events.
+ * Returns the summary lines, most important first. An empty list means that the time range has complete
+ * history and no events.
  */
 export function summarize(
   { trails, changes, occurrences, notes }: RangeHistory,
@@ -207,7 +207,10 @@ function levelLines(
 
 type LevelInterval = TimeInterval<StatusHistory['levels'][number]>;
 
-/** Returns one line per cause, with the members that were unreachable at the time. */
+/**
+ * Returns one summary line for each cause of a critical state, naming the members that were unreachable at
+ * the time.
+ */
 function criticalLines(
   intervals: readonly LevelInterval[],
   trails: StatusHistory,
@@ -260,7 +263,7 @@ function dataGapLines(trails: StatusHistory, fromMs: number, toMs: number): Summ
   return lines;
 }
 
-/** Renaming the leader is not a leader change. */
+/** Summarizes leader changes. Renaming the current leader does not count as one. */
 function leaderLines(
   trails: StatusHistory,
   changes: readonly RecordedChange[],
@@ -326,7 +329,7 @@ function evacuationLines(changes: readonly RecordedChange[]): SummaryEntry[] {
   const transitions = changes.flatMap(({ kind, member, before, after }) => {
     if (kind === 'maintenance') phases.set(member, after);
     if (kind !== 'status' || before === null || after === null) return [];
-    // A failing evacuation sets the member Online again, which is not a restore.
+    // A failed evacuation sets the member back to Online. Do not count that as a restore.
     if (after === 'Online' && phases.get(member) === MAINTENANCE_PHASES.evacuate.running) return [];
     return [{ member, was: shapeOf(before), is: shapeOf(after) }];
   });
@@ -361,7 +364,7 @@ function membershipLines(changes: readonly RecordedChange[]): SummaryEntry[] {
   ];
 }
 
-/** Change kinds that have no dedicated line, most important first. */
+/** The kinds of change that have no summary line of their own, most important first. */
 const OTHER_KINDS: readonly (readonly [kind: ChangeKind, words: string])[] = [
   ['roles', 'roles'],
   ['version', 'version'],
@@ -436,7 +439,7 @@ const eventLines = (occurrences: readonly Occurrence[]): SummaryEntry[] =>
     (count) => counted(count, 'lifecycle event'),
   );
 
-/** Counts the notes whose time or time range overlaps the range. */
+/** Returns a summary line with the number of notes that overlap the time range. */
 function noteLines(notes: readonly Note[], fromMs: number, toMs: number): SummaryEntry[] {
   const overlapping = notes.filter(
     (note) =>

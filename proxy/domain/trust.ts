@@ -13,6 +13,6 @@ export function changedCertificate({ trust, members }: TrustSource): OtherCertif
   return mostCommon.by.length * 2 > members.length ? mostCommon : null;
 }
 
-/** The length that LXD uses in its own lists. */
+/** LXD shortens fingerprints to the same length in its own output. */
 const SHORT_DIGITS = 12;
 export const shortFingerprint = (fingerprint: string): string => fingerprint.slice(0, SHORT_DIGITS);

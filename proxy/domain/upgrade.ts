@@ -11,13 +11,16 @@ export type Upgrade = { waiting: Member[]; left: Member[] };
 const NEWER = /\bis newer than\b/;
 const OLDER = /\bis older than\b/;
 
-/** A waiting member accepts connections but never responds. A restarting member refuses connections. */
+/**
+ * An upgraded member that is waiting for the others accepts connections but never responds, whereas a
+ * restarting member refuses connections.
+ */
 const TIMEOUT_KINDS: ReadonlySet<FailureKind> = new Set(['timeout', 'tls-timeout']);
 
 /**
- * Returns the members on the newer version. LXD reports this immediately, except for evacuated and offline
- * members. One such member can be found by elimination. Several are identified by their probes a few seconds
- * later.
+ * Returns the members that are already upgraded. LXD's status message identifies outdated members, unless
+ * they are evacuated or offline. If one member remains, it must be the upgraded one. If several remain, their
+ * probe results decide.
  */
 function waitingAmong(members: readonly Member[]): Member[] {
   const others = members.filter(({ message }) => !OLDER.test(message));

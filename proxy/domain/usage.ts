@@ -19,8 +19,8 @@ export const validUsage = (used: number | null, total: number | null): number | 
 export const share = (used: number, total: number): number => (total > 0 ? used / total : 0);
 
 /**
- * Used memory from 0 to 1, excluding the page cache. Null until `/1.0/resources` has been read, because free
- * memory alone is misleading.
+ * Returns the fraction of memory in use, excluding the page cache. Returns null until `/1.0/resources` has
+ * been read, because free memory alone is misleading.
  */
 export const memoryShare = ({ memory }: MemberMetrics): number | null =>
   memory === null || memory.usedBytes === null ? null : share(memory.usedBytes, memory.totalBytes);

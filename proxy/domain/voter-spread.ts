@@ -21,8 +21,9 @@ export const isSinglePointOfFailure = ({ voters }: FailureDomain, all: number): 
   all - voters.length < quorumOf(all);
 
 /**
- * The effect of losing a failure domain. `stops` always breaks quorum, whereas `stops-now` does so only
- * because other voters are currently down. `unknown` means that quorum is unknown or already lost.
+ * The effect of losing a failure domain. `stops` means that quorum would always be lost, and `stops-now` that
+ * it would be lost only because other voters are currently down. `unknown` means that quorum is unknown or
+ * already lost.
  */
 export type DomainLossEffect = 'stops' | 'stops-now' | 'holds' | 'unknown';
 
@@ -31,7 +32,7 @@ export type DomainSpread = FailureDomain & { loss: DomainLossEffect };
 /** `sound` is true if the database is known to survive the loss of any single domain. */
 export type VoterSpread = { domains: DomainSpread[]; sentence: string; sound: boolean };
 
-/** `quorum` must be assessed at the same `nowMs`. */
+/** `quorum` must have been computed for the same `nowMs`. */
 export function voterSpread(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): VoterSpread {
   const present = presentVoters(snapshot, nowMs);
   const domains = failureDomains(snapshot.members).map((domain) => ({
@@ -74,7 +75,7 @@ function sentenceOf(domains: readonly DomainSpread[], { voters, state }: Quorum)
   return `While voters are missing, the loss of ${anyOf(fragile)} stops the cluster database.`;
 }
 
-/** `rack-a`, `rack-a or rack-b`, `any of rack-a, rack-b and rack-c`. */
+/** Joins failure domain names, such as `rack-a or rack-b` or `any of rack-a, rack-b and rack-c`. */
 function anyOf(domains: readonly FailureDomain[]): string {
   const names = domains.map(({ name }) => name);
   return names.length > 2 ? `any of ${nameList(names)}` : names.join(' or ');

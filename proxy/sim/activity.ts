@@ -19,13 +19,13 @@ export type ActivityControl = Methods<
 
 type ActivityContext = Parameters<ScenarioStep<ActivityControl>['act']>[0] & {
   member: string;
-  /** A running instance of the default project on that member, if any. */
+  /** A running instance in the default project on `member`, if there is one. */
   instance: InstanceView | undefined;
 };
 
 const project = 'default';
 
-/** Typical user activity. No activity changes the final number of instances. */
+/** Simulated user activities. Each one leaves the number of instances unchanged when it finishes. */
 const activities: readonly ((stage: ActivityContext) => Promise<void>)[] = [
   async ({ control, member, wait }) => {
     await control.startOperation({

@@ -17,7 +17,7 @@ export type ApiMember = ApiMemberSettings & {
   architecture: string;
 };
 
-/** The editable fields. The ETag covers only these. */
+/** The editable fields of a member. The ETag is computed from these fields only. */
 export type ApiMemberSettings = {
   roles: string[];
   failure_domain: string;

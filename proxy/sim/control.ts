@@ -80,8 +80,8 @@ export function createControl({
   };
 
   /**
-   * Restarts the daemon as a standalone server. For a stopped or frozen daemon, this takes effect when it is
-   * back.
+   * Restarts the daemon as a standalone server. If the daemon is stopped or frozen, this takes effect when it
+   * resumes.
    */
   const restartStandalone = async (node: Node): Promise<void> => {
     const { member, daemon } = node;
@@ -321,7 +321,7 @@ export function createControl({
 
     world: async () => ({
       name: cluster.name,
-      // The control API keeps this field name for compatibility.
+      // This field holds the simulated version. Its name is kept for compatibility with control API clients.
       // oxfmt-ignore
       'guise': world.version.name,
       database: world.databaseState(),

@@ -8,27 +8,27 @@ import type { Clock } from '../clock.ts';
 
 type Options = {
   host: string;
-  /** 0 picks a free port, which is reused after a restart. */
+  /** The port to listen on. With 0, a free port is picked and reused after a restart. */
   port: number;
   /** Receives each accepted TCP connection and handles TLS and HTTP. */
   onConnection: (socket: net.Socket) => void;
 };
 
 /**
- * The TCP listener of one member. When frozen, it accepts connections, as the kernel would, but never
- * responds. All members share one HTTPS server, so each costs only a listener.
+ * The TCP listener of one simulated member. While frozen (like a process after SIGSTOP), it accepts
+ * connections but never responds. All members share one HTTPS server, so each member needs only a listener.
  */
 export class Daemon {
   readonly #options: Options;
   readonly #connections = new Set<{ destroy(): unknown }>();
   #server: net.Server | undefined;
   #port: number;
-  /** Set while frozen. Resolves on thaw. */
+  /** Set while the daemon is frozen, and resolved when it resumes. */
   #thawed: PromiseWithResolvers<void> | undefined;
   #unanswered: net.Socket[] = [];
   /** One entry per request that has arrived but has no response yet. */
   readonly pendingResponses = new Set<ServerResponse | Duplex>();
-  /** Delay added to every response. It is not scaled by `speed`. */
+  /** The delay added to every response. It is not scaled by the simulation speed. */
   slowMs = 0;
   clockAheadMs = 0;
 
@@ -88,7 +88,7 @@ export class Daemon {
     thawed?.resolve();
   }
 
-  /** Resolves immediately, or on thaw if frozen. Never resolves if the daemon is closed while frozen. */
+  /** Resolves as soon as the daemon is not frozen. Never resolves if the daemon is closed while frozen. */
   async whenRunning(): Promise<void> {
     await this.#thawed?.promise;
   }

@@ -23,8 +23,8 @@ export function databaseFailure(error: DatabaseError, { databaseName }: Simulate
 }
 
 /**
- * Simulates the client lookup on versions that store identities in the database. Every request from a trusted
- * client waits for the database. Returns the error response if the wait times out.
+ * Simulates server versions that look up each trusted client in the database, which makes every request wait
+ * for the database. Returns an error response if that wait times out.
  */
 export async function lookUpFailure({ trust }: Client, world: World): Promise<SimResponse | undefined> {
   if (!world.version.looksUpClients || trust === 'untrusted') return undefined;

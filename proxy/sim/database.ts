@@ -19,8 +19,8 @@ export type DatabaseWaitResult =
   | { ok: false; error: 'no-leader' | 'deadline' | 'transaction-deadline' };
 
 /**
- * Selects the timeout without quorum: 5 s for most requests and 20 s for `long`. `lookup` is for the client
- * lookup that precedes routing.
+ * Selects how long a request waits for the database without quorum: 5 s for `usual` and 20 s for `long`.
+ * `lookup` applies to the client certificate lookup that runs before routing.
  */
 export type DatabaseTimeout = 'usual' | 'long' | 'lookup';
 

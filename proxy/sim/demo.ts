@@ -17,8 +17,8 @@ const demoMembers = [
 ];
 
 /**
- * This seed generates hardware that matches the descriptions: two GPUs in the third member and one in the
- * fifth.
+ * This seed generates hardware that matches the demo's member descriptions: two GPUs in the third member and
+ * one in the fifth.
  */
 const demoSeed = 788;
 

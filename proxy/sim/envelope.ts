@@ -13,7 +13,7 @@ type Envelope = {
 
 type Serialized = { json: Buffer };
 
-/** A handler's result. The member's faults may still delay, corrupt or drop it. */
+/** The result of a request handler. Injected faults may still delay, corrupt or drop the response. */
 export type SimResponse = {
   httpStatus: number;
   body: Envelope | string | Serialized;

@@ -6,7 +6,7 @@ import type { SimResponse } from './envelope.ts';
 export const etagHash = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex');
 
-/** The 412 response if the `If-Match` header is present and is not the ETag of `value`. */
+/** Returns a 412 response if the `If-Match` header is present and does not match the ETag of `value`. */
 export function etagMismatch(ifMatch: string | undefined, value: unknown): SimResponse | undefined {
   if (!ifMatch) return undefined;
   const [current, expected] = [etagHash(value), ifMatch.replaceAll('"', '')];

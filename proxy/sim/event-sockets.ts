@@ -31,7 +31,10 @@ type Upgrade = {
 type Subscriber = {
   webSocket: WebSocket;
   types: ReadonlySet<string>;
-  /** Whether the subscriber receives events of a project. Undefined stands for events without a project. */
+  /**
+   * Whether the subscriber receives the events of `project`, which is undefined for events that belong to no
+   * project.
+   */
   includesProject: (project: string | undefined) => boolean;
   node: Node;
 };
@@ -52,8 +55,8 @@ export class EventSockets {
   }
 
   /**
-   * Handles a request without a WebSocket upgrade. Permission and parameter errors take precedence over the
-   * 400.
+   * Handles a request that lacks a WebSocket upgrade. It returns 400, unless there is a permission or
+   * parameter error.
    */
   respond(method: string, query: URLSearchParams, client: Client): SimResponse {
     if (client.trust !== 'untrusted' && method !== 'GET') return notImplemented();

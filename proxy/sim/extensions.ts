@@ -5,7 +5,7 @@
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
-/** Common to LXD 5.0 and Incus, from before the fork. */
+/** Extensions that LXD 5.0 and Incus share because they predate the fork. */
 export const sharedExtensions = words(`
   storage_zfs_remove_snapshots container_host_shutdown_timeout container_stop_priority
   container_syscall_filtering auth_pki container_last_used_at etag patch usb_devices
@@ -76,7 +76,7 @@ export const sharedExtensions = words(`
   projects_networks_restricted_access cluster_join_token_expiry remote_token_expiry init_preseed cpu_hotplug
 `);
 
-/** LXD 5.0 has these, Incus dropped or renamed them. */
+/** Extensions of LXD 5.0 that Incus removed or renamed. */
 export const lxdOnlyExtensions = words(`
   macaroon_authentication restrict_devlxd maas_network devlxd_events devlxd_images candid_authentication
   candid_config candid_config_key rbac

@@ -15,9 +15,10 @@ export const Text = z.string().max(1000);
 export const Config = z.record(Name, Text);
 
 /**
- * Defines a control method. Code calls it directly, and the HTTP API calls its `run`. `example` is the
- * request body shown in the README, and `args` validates the arguments in the order of its fields. The method
- * resolves once the change is applied, which can be long before other members detect it.
+ * Defines a simulator control method, which can be called directly or over HTTP through its `run` property.
+ * `example` is the request body shown in the README. `args` validates the arguments, in the order of the
+ * fields of `example`. The method resolves once the change is applied, which can be long before other members
+ * detect it.
  */
 export function fault<Args extends unknown[], Result>(
   summary: string,

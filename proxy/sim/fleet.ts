@@ -67,7 +67,9 @@ export class Fleet {
 export const urlOf = ({ host, port }: Daemon): string =>
   `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
 
-/** Stands in for a cluster network that clients cannot reach. No daemon listens on this address. */
+/**
+ * An address that simulates a private cluster network, which clients cannot reach. No daemon listens on it.
+ */
 const clusterHost = '127.77.0.1';
 
 /** `url` is the address for other members, and `clientUrl` the address for clients. */

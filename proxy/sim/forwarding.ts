@@ -6,8 +6,8 @@ import type { Member } from './member.ts';
 import type { SimRequest } from './request.ts';
 
 /**
- * Forwards a request to `subject`. If that member is down, the request fails after a delay. If it is frozen,
- * the request waits for the thaw.
+ * Forwards a request to the member `subject`. If that member is down, the request fails after a delay. If it
+ * is frozen, the request waits until it resumes.
  */
 export async function forwardTo(
   subject: Member,

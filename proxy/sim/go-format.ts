@@ -13,7 +13,8 @@ const fraction = (ms: number): string => {
 };
 
 /**
- * Like `time.Duration.String()`: `20.465676514s`, `1m19.65s`, `1h0m3s`. `rounded` rounds to whole seconds.
+ * Formats a duration like Go's `time.Duration.String()`, such as `20.465676514s` or `1h0m3s`. `rounded`
+ * rounds to whole seconds.
  */
 export function goDuration(ms: number, options: { rounded: boolean }): string {
   const shownMs = options.rounded ? Math.round(ms / 1000) * 1000 : ms;
@@ -25,12 +26,15 @@ export function goDuration(ms: number, options: { rounded: boolean }): string {
   return minutes > 0 ? `${minutes}m${seconds}` : seconds;
 }
 
-/** `time.Time.String()` in UTC: `2026-11-23 10:57:27.217897438 +0000 UTC`, or without fraction and zone name. */
+/**
+ * Formats a UTC time like Go's `time.Time.String()`: `2026-11-23 10:57:27.217897438 +0000 UTC`. `rounded`
+ * omits the fractional seconds and the zone name.
+ */
 export function goTime(atMs: number, options: { rounded: boolean }): string {
   const [date, time] = new Date(atMs).toISOString().slice(0, 19).split('T');
   return options.rounded ? `${date} ${time} +0000` : `${date} ${time}${fraction(atMs)} +0000 UTC`;
 }
 
-/** RFC 3339 with nanoseconds, as in the time stamps of events and operations. */
+/** Formats a time as RFC 3339 with nanoseconds, as used in events and operations. */
 export const goTimestamp = (atMs: number): string =>
   `${new Date(atMs).toISOString().slice(0, 19)}${fraction(atMs)}Z`;

@@ -4,7 +4,7 @@ import type { SimulatedVersion } from './versions.ts';
 import type { Operation, OperationEntry } from './operations.ts';
 import type { Client } from './trust.ts';
 
-/** A frame of `GET /1.0/events`, with the API's own field names. */
+/** A WebSocket message of `GET /1.0/events`, with the field names of the LXD API. */
 export type EventFrame = {
   type: 'lifecycle' | 'operation';
   timestamp: string;
@@ -29,7 +29,7 @@ type LifecycleOptions = {
   project?: string | undefined;
   name?: string | undefined;
   context?: Record<string, unknown> | undefined;
-  /** Null omits the field. */
+  /** If null, the event has no `requestor` field. */
   requestor?: Requestor | null | undefined;
 };
 

@@ -15,7 +15,7 @@ async function writeCertificates(sim: Sim, directory: string): Promise<void> {
   await mkdir(directory, { recursive: true });
   const write = async (name: string, content: string, mode: number): Promise<void> => {
     const file = path.join(directory, name);
-    // Remove the file first, because overwriting would keep its old mode.
+    // Remove the file first, because overwriting it would keep its old permissions.
     await rm(file, { force: true });
     await writeFile(file, content, { mode });
   };

@@ -21,8 +21,9 @@ const phases = {
 type Request = { mode?: string; client?: Requestor };
 
 /**
- * Starts an operation that evacuates or restores the member, one instance at a time. Check `rejectionOf` first. As on real
- * servers, a member that is already in the requested state gets an operation too, which fails.
+ * Starts an operation that evacuates or restores the member, one instance at a time. Call `rejectionOf`
+ * first. If the member is already in the requested state, the operation is created and then fails, as on real
+ * servers.
  */
 export function maintain(
   action: MaintenanceAction,
@@ -48,7 +49,7 @@ export function maintain(
   world.reviewVotes();
   const queue = action === 'evacuate' ? instancesToEvacuate(run) : instancesToRestore(run);
   const job: Job = { action, run, operationId: operation.id, queue, startedAtMs: clock.nowMs(), errors: [] };
-  // Deferred, so that the response precedes the first progress event.
+  // Defer the first step, so that the response is sent before the first progress event.
   clock.setTimeout(() => runStep(job, 0), 0);
   return operation;
 }
@@ -70,7 +71,10 @@ type Job = {
   errors: string[];
 };
 
-/** Each step schedules the next, because several late timers may run in any order. */
+/**
+ * Each step schedules the next one, because timers that are scheduled up front may fire out of order when
+ * they are late.
+ */
 function runStep(job: Job, index: number): void {
   const { action, run, operationId, queue, startedAtMs, errors } = job;
   const { world, clock, operations, instances } = run.context;
@@ -88,7 +92,7 @@ function runStep(job: Job, index: number): void {
       if (!queued) return errors.length > 0 ? fail(job) : finish(job);
       const current = lookUp();
       if (current && action === 'evacuate' && crashesDaemon(current, run.context)) {
-        // The panic still runs the deferred rollback of the member's state.
+        // When the real daemon panics, Go's deferred calls still roll back the member's state.
         settle(job, 'none');
         return run.context.crash(run.member);
       }
@@ -104,7 +108,8 @@ function finish(job: Job): void {
   const { action, run, operationId } = job;
   const { world, events, operations } = run.context;
   if (!operations.isRunning(operationId)) {
-    // A killed daemon rolls nothing back, and most versions set the member to Online when a restore starts.
+    // A killed daemon does not roll back the member's state, and most versions set the member to Online when
+    // a restore starts.
     const isOnline =
       action === 'restore' && !world.version.extensions.includes('cluster_evacuating_restoring');
     return settle(job, isOnline ? 'none' : 'evacuated');
@@ -125,7 +130,10 @@ function fail(job: Job): void {
   context.operations.finish(job.operationId, job.errors.join('\n'));
 }
 
-/** Without transitional states, the state is written at the start, so the later of two overlapping operations wins. */
+/**
+ * Sets the member's final state. Versions without the Evacuating and Restoring states write it when an
+ * operation starts, so if two operations overlap, the later one takes precedence.
+ */
 function settle({ action, run: { context, member } }: Job, state: Evacuation): void {
   if (rulesOf(context).hasTransitionalStates || member.evacuation === phases[action].during)
     member.evacuation = state;

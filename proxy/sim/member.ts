@@ -21,7 +21,9 @@ type State = {
   /** Names of the groups besides `default`. */
   groups: string[];
   isInDefaultGroup: boolean;
-  /** Overrides set by faults: load per CPU thread and fraction of memory in use. Null means no override. */
+  /**
+   * Injected values for the load per CPU thread and the fraction of memory in use. Null means no override.
+   */
   forced: { load: number | null; memory: number | null };
 };
 
@@ -65,7 +67,7 @@ export function memberFrom(
     url,
     clientUrl,
     frozen: false,
-    /** Up and not frozen. `changedAtMs` is the time of the last change. */
+    /** Whether the member is up and not frozen. `changedAtMs` is when this last changed. */
     responsive: true,
     changedAtMs: nowMs - dayMs,
     /** The last heartbeat that the leader recorded in the database. */
@@ -78,7 +80,7 @@ export function memberFrom(
     architecture: 'x86_64',
     failureDomain,
     description: '',
-    /** The daemon of a removed member keeps running standalone. */
+    /** True once the member is removed from the cluster. Its daemon keeps running as a standalone server. */
     removed: false,
     /** If false, the member has no copy of the trust store and treats every client as untrusted. */
     hasTrustStore: true,

@@ -15,7 +15,7 @@ const statusCodes = {
 } as const;
 type OperationStatus = keyof typeof statusCodes;
 
-/** An operation with the API's own field names. */
+/** An operation, with the field names of the LXD API. */
 export type Operation = {
   id: string;
   class: 'task' | 'websocket' | 'token';
@@ -60,7 +60,7 @@ type Options = {
   version: SimulatedVersion;
   /** How long a finished operation stays listed. */
   retentionMs: number;
-  /** Called with a copy at each change of status or metadata. */
+  /** Called with a copy of the operation whenever its status or metadata changes. */
   onChange: (entry: OperationEntry) => void;
 };
 
@@ -116,7 +116,7 @@ export class Operations {
     return { ...operation };
   }
 
-  /** Has no effect after the operation has ended. */
+  /** Updates the operation's progress. Has no effect after the operation has ended. */
   progress(id: string, metadata: Record<string, unknown>): void {
     const operation = this.#running(id);
     if (!operation) return;
@@ -126,7 +126,9 @@ export class Operations {
     this.#notify(id);
   }
 
-  /** A non-empty `error` marks the operation as failed. It stays listed briefly. */
+  /**
+   * Ends the operation, as a failure if `error` is not empty. The operation stays listed for a short time.
+   */
   finish(id: string, error = ''): void {
     const operation = this.#running(id);
     if (!operation) return;
@@ -158,7 +160,10 @@ export class Operations {
     }
   }
 
-  /** Returns the member of a lost operation, or undefined if the operation was not lost. */
+  /**
+   * Returns the name of the member that went down while running the operation, or undefined if that did not
+   * happen.
+   */
   memberOfLost(id: string): string | undefined {
     return this.#lost.get(id);
   }

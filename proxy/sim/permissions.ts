@@ -7,13 +7,14 @@ import type { Client } from './trust.ts';
 export const isTrue = (value: string | null): boolean => /^(true|1|yes|on)$/i.test(value ?? '');
 
 /**
- * A project filter for a list, or an error response. The project is undefined for items that belong to none.
+ * Either a filter that selects the projects to list, or an error response. The filter receives undefined for
+ * items that belong to no project.
  */
 export type ListScope =
   | { ok: true; includesProject: (project?: string) => boolean }
   | { ok: false; response: SimResponse };
 
-/** The permission error. Fine-grained identities get 404 instead of 403. */
+/** Returns the "permission denied" response. Fine-grained identities get 404 instead of 403. */
 export const denial = ({ trust }: Client, { restrictedError }: SimulatedVersion): SimResponse =>
   trust === 'viewer' || trust === 'powerless' ? failure(404, 'Not Found') : failure(403, restrictedError);
 
@@ -32,7 +33,10 @@ export const mayViewAll = ({ trust }: Client): boolean => trust === 'admin' || t
 const projectConflict = (code: number): ListScope =>
   denied(code, 'Cannot specify a project when requesting all projects');
 
-/** Scope of an instance list: one project, or with `all-projects` every project that the client can view. */
+/**
+ * Determines which projects an instance list covers: one project or, with `all-projects`, every project that
+ * the client can view.
+ */
 export function instanceScope(client: Client, query: URLSearchParams, version: SimulatedVersion): ListScope {
   const named = query.get('project') ?? '';
   const wantsAll = isTrue(query.get('all-projects'));
@@ -52,8 +56,8 @@ export function instanceScope(client: Client, query: URLSearchParams, version: S
 }
 
 /**
- * Scope of an operation list: the requested projects, plus operations without a project. Except on LXD 5.0, a
- * restricted certificate sees only its own projects.
+ * Determines which operations are listed: those in the requested projects and those without a project. Except
+ * on LXD 5.0, a restricted certificate sees only its own projects.
  */
 export function operationScope(client: Client, query: URLSearchParams, version: SimulatedVersion): ListScope {
   const named = query.get('project') ?? '';

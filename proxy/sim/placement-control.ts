@@ -8,7 +8,10 @@ import type { Pool } from './storage/pools.ts';
 
 const InProject = { name: Name, project: Name.optional() };
 
-/** Controls for the settings that decide where instances can run. `memberNamed` throws for an unknown member. */
+/**
+ * Creates the control methods for settings that determine where instances can run. `memberNamed` throws for
+ * an unknown member.
+ */
 export function placementControls(cluster: Cluster, memberNamed: (name: string) => Member) {
   const { world, clock, pools, projects, networks, volumes, placementGroups } = cluster;
 

@@ -37,7 +37,6 @@ export function seededUuid(random: Random): string {
 
 export const hexDigits = '0123456789abcdef';
 
-/** A random serial number. */
 export const serial = (
   random: Random,
   length: number,

@@ -38,7 +38,7 @@ export type Cluster = {
   serverConfig: Record<string, string>;
   serverCertPem: string;
   serverFingerprint: string;
-  /** The removed member's daemon keeps running standalone. */
+  /** Removes a member from the cluster. Its daemon keeps running as a standalone server. */
   removeMember: (member: Member) => Promise<void>;
   /** Kills the member's daemon. */
   crash: (member: Member) => void;
@@ -46,7 +46,10 @@ export type Cluster = {
   whenRunning: (member: Member) => Promise<void>;
 };
 
-/** A request that has passed authorization and, if the route needs it, the wait for the database. */
+/**
+ * A request as passed to a handler, after authorization and after waiting for the database if the route needs
+ * it.
+ */
 export type SimRequest = {
   cluster: Cluster;
   /** The member that received the request. */

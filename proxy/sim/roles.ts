@@ -1,6 +1,9 @@
 import type { SimulatedVersion } from './versions.ts';
 
-/** A stand-by replicates the database without voting. A spare has no copy. */
+/**
+ * A member's role in the cluster database. A `standby` replicates the database without voting, and a `spare`
+ * has no copy.
+ */
 export type DatabaseRole = 'voter' | 'standby' | 'spare';
 
 export type RoleHolder = {
@@ -21,10 +24,10 @@ export function wantedRoles(members: number): { voters: number; standbys: number
 }
 
 /**
- * Returns the rebalanced roles by member ID. An offline voter becomes a spare and its vote moves to an online
- * member, preferably a stand-by. Without a replacement it keeps the vote, unless `dropsAbsent` is set. Ties
- * go to the failure domain with the fewest members in that role, then to join order. The leader never loses
- * its vote. Idempotent.
+ * Reassigns database roles and returns them by member ID. An offline voter is replaced by an online member,
+ * preferably a stand-by. If there is no replacement, it remains a voter unless `dropsAbsent` is set. Ties are
+ * broken by the failure domain with the fewest members in that role, then by join order. The leader always
+ * remains a voter. This function is idempotent.
  */
 export function rebalance(
   holders: readonly RoleHolder[],
@@ -77,7 +80,10 @@ export function rebalance(
   return roles;
 }
 
-/** The role names in the API. The leader role comes first, and a spare has none. */
+/**
+ * Returns the role names that the API reports. The leader role comes first, and a member without a database
+ * role gets an empty list.
+ */
 export function roleNames(role: DatabaseRole, isLeader: boolean, version: SimulatedVersion): string[] {
   if (role === 'spare') return [];
   if (role === 'standby') return ['database-standby'];

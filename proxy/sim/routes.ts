@@ -37,8 +37,8 @@ type Route = {
   /** Clients with access to the `default` project may delete this resource. */
   isInProject?: boolean;
   /**
-   * `long` uses the long database timeout, and `unread` skips the database. By default the usual timeout
-   * applies.
+   * How the route waits for the database. `long` uses the long timeout, and `unread` does not wait. If
+   * omitted, the normal timeout applies.
    */
   database?: 'long' | 'unread';
   get?: Handler;
@@ -47,7 +47,7 @@ type Route = {
   put?: Handler;
   patch?: Handler;
   delete?: Handler;
-  /** Any trusted client may send PATCH. The handler checks ownership. */
+  /** If set, any trusted client may send PATCH, and the handler checks that the client owns the resource. */
   checksOwnership?: true;
   /** Without this API extension, GET returns 501. */
   getNeeds?: string;

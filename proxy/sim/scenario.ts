@@ -6,7 +6,7 @@ import { pick, seededRandom } from './random.ts';
 import type { Random } from './random.ts';
 
 export type ScenarioOptions = {
-  /** Divides all durations. Use the same value as for the cluster. */
+  /** The simulation speed, by which all durations are divided. It should match the cluster's speed. */
   speed?: number;
   seed?: number;
   clock?: Clock;
@@ -22,13 +22,13 @@ export type ScenarioControl = Methods<
 type StepContext<Control> = {
   control: Control;
   random: Random;
-  /** The duration is scaled by `speed`. */
+  /** Waits for `seconds` divided by the simulation speed. */
   wait: (seconds: number) => Promise<void>;
   /** Picks a random healthy member that matches `fits`, if any. */
   pickMember: (fits: (member: MemberView) => boolean) => Promise<MemberView | undefined>;
 };
 
-/** One step of a scenario and the pause after it, in seconds at speed 1. */
+/** One step of a scenario. `quietSeconds` is the pause after the step, at normal simulation speed. */
 export type ScenarioStep<Control> = {
   act: (stage: StepContext<Control>) => Promise<void>;
   quietSeconds: number;

@@ -20,7 +20,9 @@ import type { Cluster } from './request.ts';
 import { handleRequest } from './routes.ts';
 import type { Client } from './trust.ts';
 
-/** Logged on arrival, whether or not a response follows. `path` includes the query string. */
+/**
+ * A request is logged when it arrives, even if it never gets a response. `path` includes the query string.
+ */
 export type LoggedRequest = {
   atMs: number;
   member: string;

@@ -37,7 +37,9 @@ export type SimOptions = {
   version?: VersionName;
   /** The same seed gives the same metrics, elections and heartbeats. */
   seed?: number;
-  /** Divides the duration of thresholds, heartbeats, elections and timeouts. */
+  /**
+   * The simulation speed. The durations of thresholds, heartbeats, elections and timeouts are divided by it.
+   */
   speed?: number;
   /** The listen address of all members. Defaults to 127.0.0.1. */
   host?: '127.0.0.1' | '::1';
@@ -52,7 +54,7 @@ export type SimOptions = {
   basePort?: number;
   /** Spreads members over the failure domains `rack-1`, `rack-2` and so on. With 1, all are in `default`. */
   failureDomains?: number;
-  /** Members without a name here are called `node-N`. */
+  /** The names of the first members. Any remaining members are named `node-N`. */
   memberNames?: readonly string[];
   /** The total number of instances. Defaults to 6 per member. */
   instances?: number;
@@ -235,7 +237,7 @@ export async function startSim(options: SimOptions = {}) {
     get serverCertPem() {
       return cluster.serverCertPem;
     },
-    /** SHA-256 of the certificate that all members present, lower-case hex. */
+    /** The SHA-256 fingerprint of the cluster certificate, in lowercase hex. */
     get serverFingerprint() {
       return cluster.serverFingerprint;
     },
@@ -249,8 +251,9 @@ export async function startSim(options: SimOptions = {}) {
     viewer: pairOf(viewer),
     control,
     /**
-     * The number of pending responses of the daemon at `origin`, or Infinity if it is frozen. A response that
-     * is still pending after one event loop turn is waiting for the clock or for a fault to end.
+     * Returns the number of pending responses of the daemon at `origin`, or Infinity if it is frozen. A
+     * response that is still pending after one event loop iteration is waiting for a timer or for an injected
+     * fault to end.
      */
     unanswered(origin: string): number {
       const daemon = daemonAt(origin);

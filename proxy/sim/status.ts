@@ -11,7 +11,10 @@ export type StatusSource = {
   versionGap?: VersionGap;
 };
 
-/** Without transitional states, a member is Evacuated from the start of an evacuation and Online from the start of a restore. */
+/**
+ * On versions without the Evacuating and Restoring states, a member is Evacuated as soon as an evacuation
+ * starts and Online as soon as a restore starts.
+ */
 export const evacuationStatus = (evacuation: Evacuation, version: SimulatedVersion): string | undefined => {
   if (evacuation === 'none') return undefined;
   if (evacuation === 'evacuated') return 'Evacuated';

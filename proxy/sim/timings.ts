@@ -1,19 +1,22 @@
 /**
- * Durations at speed 1. They were measured on three-member clusters of LXD 5.0.2 and Incus 6.0.4 by killing,
- * freezing and stopping members while polling each member once per second.
+ * Durations at normal simulation speed. They were measured on three-member clusters of LXD 5.0.2 and Incus
+ * 6.0.4 by killing, freezing and stopping members while polling each member once per second.
  */
 const atSpeedOne = {
   /** One simulated second of a background operation. */
   secondMs: 1000,
-  /** `cluster.offline_threshold`. A member with an older heartbeat is Offline. */
+  /** A member whose last heartbeat is older than this is Offline (`cluster.offline_threshold`). */
   offlineThresholdMs: 20_000,
-  /** Time between the starts of two heartbeat rounds, which is half the threshold. */
+  /** The interval between heartbeat rounds, which is half the offline threshold. */
   heartbeatIntervalMs: 10_000,
-  /** The leader contacts all members within this part of a round, then records the results together. */
+  /**
+   * The leader contacts all members within this time after a heartbeat round starts, then records the results
+   * together.
+   */
   heartbeatSpreadMs: 3000,
   electionAfterCrashMs: 5000,
   electionAfterFreezeMs: 10_000,
-  /** Leadership transfer after a clean stop or on request. */
+  /** Time to transfer leadership after a clean shutdown or on request. */
   handoverMs: 300,
   /** Time from regaining quorum until the database is available. */
   recoveryMs: 1000,
@@ -22,7 +25,10 @@ const atSpeedOne = {
   evacuationMs: 3000,
   /** How long a removed member's port is closed while its daemon restarts standalone. */
   replacementMs: 400,
-  /** Database timeouts without quorum: shortly after the loss, later, and for `/1.0/cluster`. */
+  /**
+   * How long a request waits for the database without quorum. The three values apply right after quorum is
+   * lost, later on, and to `/1.0/cluster`.
+   */
   firstDatabaseErrorMs: 10_500,
   databaseErrorMs: 5000,
   slowDatabaseErrorMs: 20_000,

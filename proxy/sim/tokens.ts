@@ -58,7 +58,7 @@ export function joinToken(serverName: string, context: TokenContext): Operation 
   return operation;
 }
 
-/** LXD 6 creates this operation during an image download. */
+/** Creates the token operation that LXD 6 lists during an image download. */
 export const imageToken = (location: string, { operations }: Pick<Cluster, 'operations'>): Operation =>
   operations.start({
     class: 'token',

@@ -13,8 +13,8 @@ export class Upgrades {
   /** Resolves when all members have the same version. */
   #isOver = Promise.withResolvers<void>();
   /**
-   * Skips the version comparison until the first upgrade. With 1,000 members it adds a second to each member
-   * list.
+   * Used to skip version comparisons until the first upgrade. With 1,000 members, they add a second to each
+   * member list request.
    */
   #hasStarted = false;
 
@@ -30,7 +30,10 @@ export class Upgrades {
     return member.upgrades === newest ? 'newer' : 'older';
   }
 
-  /** Upgrades the member to the newest version in the cluster, or to the next one if it already has that. */
+  /**
+   * Upgrades the member to the newest version in the cluster. If it already runs that version, it is upgraded
+   * to the next one.
+   */
   upgrade(member: Member): void {
     this.#hasStarted = true;
     const newest = Math.max(...this.#members().map(({ upgrades }) => upgrades));
@@ -50,7 +53,10 @@ export class Upgrades {
     if (this.gapOf(member) === 'newer') await this.#isOver.promise;
   }
 
-  /** Also call this after a membership change, because the last outdated member may have left. */
+  /**
+   * Checks whether the upgrade has finished. Call this after a membership change too, because the last
+   * outdated member may have left.
+   */
   checkComplete(): void {
     if (this.#members().some((member) => this.gapOf(member) !== undefined)) return;
     this.#isOver.resolve();

@@ -17,9 +17,12 @@ export type Product = 'lxd' | 'incus';
  * extension signals them or they are unique to LXD 5.0.
  */
 const defaults = {
-  /** LXD >= 6.7 calls a voter `database-voter` and does not give the leader that role in addition. */
+  /** The name of the voter role. LXD 6.7 and later use `database-voter` and do not list it for the leader. */
   voterRole: 'database',
-  /** Newer Incus writes `20s` where all others write `20.465676514s`. */
+  /**
+   * Whether durations in status messages are rounded. Newer Incus versions write `20s` instead of
+   * `20.465676514s`.
+   */
   roundedMessage: false,
   blockedMessage: 'Needs updating to newer version',
   /** Operations identify their subject with `entity_url` in the metadata and leave `resources` empty. */
@@ -34,7 +37,7 @@ const defaults = {
   untrustedError: 'not authorized',
   groupNotFoundError: 'Cluster group not found',
   /**
-   * HTTP status for a forbidden event type. The next field is for a request forwarded to a member that is
+   * The HTTP status codes for subscribing to a forbidden event type and for forwarding to a member that is
    * down.
    */
   refusedEventsStatus: 500,
@@ -50,7 +53,10 @@ const defaults = {
   keepsHeartbeats: false,
   /** An Offline or evacuated member loses its vote, even if no other member can replace it. */
   dropsAbsentVoters: false,
-  /** An upgraded member does not respond until all members are upgraded. Until then, all are Blocked. */
+  /**
+   * An upgraded member does not respond until all members are upgraded. Until then, all members have the
+   * status Blocked.
+   */
   waitsForUpgrades: false,
   /** `PATCH` of a cluster group fails unless the group has exactly one member. */
   patchesOnlyGroupsOfOne: false,
@@ -68,7 +74,7 @@ export type SimulatedVersion = typeof defaults & {
   tokenFields: readonly ('password' | 'trust_token')[];
   /** The `config` value in `GET /1.0` for clients that may not read it. */
   hiddenConfig: null | Record<string, never>;
-  /** Overrides of the default timings, at speed 1. */
+  /** Overrides of the default timings, at normal simulation speed. */
   timings?: Partial<Timings>;
 };
 

@@ -6,7 +6,7 @@ import type { Random } from './random.ts';
 
 export const severities = ['low', 'moderate', 'high'] as const;
 
-/** A warning with the API's own field names. */
+/** A warning, with the field names of the LXD API. */
 export type Warning = {
   status: 'new' | 'acknowledged' | 'resolved';
   uuid: string;
@@ -101,7 +101,10 @@ export class Warnings {
     return index >= 0;
   }
 
-  /** Resolves the member's warnings of a type, optionally only those for `subject`. Returns their number. */
+  /**
+   * Resolves a member's warnings of the given type, optionally only those for `subject`. Returns the number
+   * of resolved warnings.
+   */
   resolve(location: string, type: string, subject?: string): number {
     const open = this.#rows.filter(
       (row) =>

@@ -39,8 +39,8 @@ const gerunds: Record<InstanceStatus, string | undefined> = {
 };
 
 /**
- * Controls for instances, operations, warnings and resource usage. `memberNamed` throws for an unknown
- * member.
+ * Creates the control methods for instances, operations, warnings and resource usage. `memberNamed` throws
+ * for an unknown member.
  */
 export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => Member) {
   const { pools, instances, projects, operations, events, warnings, world } = cluster;
@@ -147,7 +147,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       const instance = instanceNamed(named);
       operate('Deleting', instance, () => instances.remove(instance));
     }),
-    /** Returns the ID. */
+    /** Returns the ID of the operation. */
     startOperation: faultWith(
       'Runs an operation for `seconds`. It reports progress if `stage` is set.',
       { ...node, description: 'Downloading image', seconds: 30, stage: 'download', mayCancel: true },
@@ -185,7 +185,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
           throw new ControlError('not-possible', `operation ${JSON.stringify(id)} is not running`);
       },
     ),
-    /** Returns the ID. */
+    /** Returns the ID of the warning. */
     raiseWarning: faultWith(
       'Raises a warning or increments its count. Restricted certificates cannot see warnings.',
       { ...node, ...skew, message: 'Leader is 12 s ahead', severity: 'moderate' },

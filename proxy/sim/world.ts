@@ -68,12 +68,12 @@ export class World {
     this.#startRound();
   }
 
-  /** In join order, excluding removed members. */
+  /** Returns the current members in the order in which they joined. */
   members(): Member[] {
     return [...this.#members.values()].filter((member) => !member.removed);
   }
 
-  /** Returns a removed member only if no current member has the same name. */
+  /** Finds a member by name. Falls back to a removed member if no current member has that name. */
   find(name: string): Member | undefined {
     const all = [...this.#members.values()].filter((member) => member.name === name);
     return all.find((member) => !member.removed) ?? all[0];
@@ -163,8 +163,8 @@ export class World {
   }
 
   /**
-   * Adds a member with a current heartbeat and any vacant database role. It misses a heartbeat round that has
-   * already contacted the other members.
+   * Adds a member and assigns it a database role if one is vacant. It starts with a current heartbeat,
+   * because it may have missed the heartbeat round in progress.
    */
   add(newMember: NewMember): Member {
     const member = this.#insert(newMember);
@@ -200,7 +200,7 @@ export class World {
     });
   }
 
-  /** Applies editable fields. The event does not list the changes. */
+  /** Updates the member's editable fields. The lifecycle event does not list the changes. */
   configure(
     member: Member,
     change: Partial<
@@ -215,7 +215,7 @@ export class World {
     this.#events.lifecycle('cluster-member-updated', `/1.0/cluster/members/${member.name}`, this.actor());
   }
 
-  /** Creates the group if it is missing. */
+  /** Sets the description of a group, and creates the group if it does not exist. */
   describeGroup(name: string, description: string): void {
     if (this.groups.get(name) === description) return;
     const action = this.groups.has(name) ? 'cluster-group-updated' : 'cluster-group-created';
@@ -246,8 +246,8 @@ export class World {
   }
 
   /**
-   * After a failover, the new leader has only old heartbeats. Until its first round, all members are Offline,
-   * or on LXD 6 only those whose heartbeat has expired.
+   * After a failover, the new leader has only outdated heartbeats. Until its first heartbeat round, it
+   * reports all members as Offline. LXD 6 does so only for members whose heartbeat has expired.
    */
   #onElected(afterFault: boolean): void {
     if (afterFault && !this.version.keepsHeartbeats) this.expireHeartbeats();
@@ -256,9 +256,9 @@ export class World {
   }
 
   /**
-   * Starts a heartbeat round. Each member is contacted at a random time within the spread, and all results
-   * are recorded at its end. A healthy member's heartbeat age therefore ranges from 0 to interval + spread
-   * (13 s at speed 1). One timer serves all members.
+   * Starts a heartbeat round, using one timer for all members. Each member is contacted at a random time
+   * within `heartbeatSpreadMs`, and all results are recorded at the end. A healthy member's last heartbeat
+   * can therefore be up to 13 s old at normal speed.
    */
   #startRound(): void {
     this.#endRound();
@@ -289,7 +289,8 @@ export class World {
       const contactedAtMs = isLeader
         ? this.#clock.nowMs()
         : startedAtMs + Math.floor(this.#random() * this.timings.heartbeatSpreadMs);
-      // Approximated from the most recent state change.
+      // Estimate whether the member was responsive when it was contacted, based on its most recent state
+      // change.
       const wasResponsive = contactedAtMs >= member.changedAtMs ? member.responsive : !member.responsive;
       member.isHeard = isLeader || wasResponsive;
       if (leader && !isLeader) this.#onHeartbeat(leader, member, member.isHeard);
@@ -304,7 +305,7 @@ export class World {
     const dropsAbsent = this.version.dropsAbsentVoters;
     const isAvailable = (member: Member): boolean =>
       dropsAbsent ? member.isHeard && member.evacuation === 'none' : !this.isOverdue(member);
-    // Once three members have the role, the others hold no database role.
+    // If at least three members have the `control-plane` role, only those members can hold database roles.
     const controlPlane = this.members().filter(({ assignedRoles }) =>
       assignedRoles.includes('control-plane'),
     );

@@ -9,17 +9,26 @@ const names = z.array(name).check(z.maxLength(1000));
 
 const InstanceName = z.object({ project: name, name });
 
-/** The proxy builds each cluster request from one of these values. It never forwards a raw request. */
+/**
+ * The actions that an operator can request. The proxy builds the LXD request from these fields and never
+ * forwards a raw request.
+ */
 export const Action = z.discriminatedUnion('kind', [
   /** Mode `auto` follows each instance's `cluster.evacuate` setting. */
   z.object({
     kind: z.literal('evacuate'),
     member: name,
     mode: z.enum(['auto', 'stop', 'migrate', 'live-migrate']),
-    /** Finishes a failed evacuation. A member that was left Evacuated is first restored without its instances. */
+    /**
+     * Set to retry a failed evacuation. If the member is still Evacuated, it is first restored without moving
+     * its instances back.
+     */
     retry: z.exactOptional(z.boolean()),
   }),
-  /** Undoes a failed evacuation on a member that is Online again, which the server refuses to restore. */
+  /**
+   * Moves instances back after a failed evacuation. The server cannot restore the member in this case,
+   * because it is already Online.
+   */
   z.object({ kind: z.literal('move-back'), member: name }),
   /** If `moveBack` is false, evacuated instances stay on their current members. */
   z.object({ kind: z.literal('restore'), member: name, moveBack: z.boolean() }),
@@ -45,7 +54,7 @@ export const Action = z.discriminatedUnion('kind', [
     members: z.exactOptional(names),
   }),
   z.object({ kind: z.literal('remove-group'), group: name }),
-  /** Also revokes a join token. */
+  /** Canceling the operation of a join token revokes the token. */
   z.object({ kind: z.literal('cancel-operation'), operation: z.uuid() }),
   z.object({ kind: z.literal('acknowledge-warning'), warning: z.uuid() }),
   z.object({ kind: z.literal('delete-warning'), warning: z.uuid() }),
@@ -66,8 +75,8 @@ export type Action = z.infer<typeof Action>;
 export type ActionKind = Action['kind'];
 
 /**
- * A started action. The client chooses `id`, which makes retries idempotent. `by` is null for an anonymous
- * user. The state `unknown` means that the action may or may not have completed.
+ * A running or finished action. The client chooses `id`, which makes retries idempotent. `by` is null for an
+ * anonymous user. The state `unknown` means that the action may or may not have completed.
  */
 export const ActionRun = z.object({
   id: z.string(),
@@ -78,18 +87,21 @@ export const ActionRun = z.object({
   state: z.enum(['running', 'done', 'failed', 'unknown']),
   /** The ID of the cluster operation. Null if the action has none, or it is not known yet. */
   operation: z.nullable(z.string()),
-  /** Instance counts for an evacuation or restore. */
+  /** The number of instances that an evacuation or restore has processed, and the total. */
   progress: z.nullable(z.object({ done: z.number(), total: z.number() })),
   /** The instance currently being moved. Null if there is none or the cluster does not report it. */
   moving: z._default(
     z.nullable(z.object({ instance: z.string(), project: z.exactOptional(z.string()), to: z.string() })),
     null,
   ),
-  /** Instance outcomes once the action has ended. Null if unknown. */
+  /** How many instances the finished action moved, stopped and started. Null if unknown. */
   instances: z._default(z.nullable(InstanceOutcomeCounts), null),
   /** Names of the instances that the action stopped. The list may be truncated. */
   stopped: z._default(z.array(z.string()), []),
-  /** After an evacuation, restore or move-back that did not succeed: where each affected instance was when it ended. */
+  /**
+   * The final location and status of each affected instance. Set only after an unsuccessful evacuation,
+   * restore or move-back.
+   */
   placements: z.exactOptional(
     z.array(z.object({ project: z.string(), name: z.string(), location: z.string(), status: z.string() })),
   ),
@@ -98,7 +110,10 @@ export const ActionRun = z.object({
 });
 export type ActionRun = z.infer<typeof ActionRun>;
 
-/** The severity of each risk in a preview, by an opaque key. Higher is worse, and a missing key counts as 0. */
+/**
+ * Maps an opaque key for each risk in an action preview to its severity. Higher is worse, and a missing key
+ * counts as 0.
+ */
 export const Risks = z.record(z.string(), z.number());
 export type Risks = z.infer<typeof Risks>;
 
@@ -106,9 +121,15 @@ export type Risks = z.infer<typeof Risks>;
 export const ActionRequest = z.object({
   id: z.uuid(),
   action: Action,
-  /** The `risks` of the preview that the user confirmed. If the preview is worse by now, the response is 409 `preview-changed`. */
+  /**
+   * The `risks` from the preview that the user confirmed. If the risks have increased since then, the request
+   * fails with 409 `preview-changed`.
+   */
   acceptedRisks: z.exactOptional(Risks),
-  /** For edits: the `current.etag` of the preview that the form was filled from. A mismatch is 409 `edit-conflict`. */
+  /**
+   * The ETag of the settings that the user edited, from `current.etag` in the preview. If it is outdated, the
+   * request fails with 409 `edit-conflict`.
+   */
   etag: z.exactOptional(z.string().check(z.maxLength(255))),
 });
 export type ActionRequest = z.infer<typeof ActionRequest>;
@@ -137,7 +158,10 @@ export type JoinTokens = z.infer<typeof JoinTokens>;
 export const PreviewRequest = z.object({ action: Action });
 export type PreviewRequest = z.infer<typeof PreviewRequest>;
 
-/** The editable settings of a member or group, under the field names of `edit-member` and `edit-group`. */
+/**
+ * The current editable settings of a member or group. Field names match the `edit-member` and `edit-group`
+ * actions.
+ */
 export const CurrentSettings = z.object({
   etag: z.nullable(z.string()),
   description: z.string(),
@@ -153,26 +177,29 @@ export type CurrentSettings = z.infer<typeof CurrentSettings>;
 
 /** The predicted effects of an action, based on freshly read data. */
 export const ActionPreview = z.object({
-  /** Names of the action's fields that this server does not allow to be changed. */
+  /** The fields of the action that are read-only on this server. */
   fixed: z._default(z.array(z.string()), []),
   /** Why the cluster would reject the action. Null if it would accept it. */
   refusal: z.nullable(z.string()),
   /**
-   * Sorted worst first. `loss` is downtime or an irreversible change, `warning` is allowed but risky, and
-   * `plain` is informational.
+   * The predicted effects, most severe first. A `loss` causes downtime or is irreversible, a `warning` is
+   * risky, and `plain` is informational.
    */
   effects: z.array(
     z.object({
       weight: z.enum(['loss', 'warning', 'plain']),
       text: z.string(),
-      /** The text only repeats rows of `instances`. */
+      /** True if this effect only summarizes information that is also in `instances`. */
       summary: z.exactOptional(z.boolean()),
     }),
   ),
-  /** One row per affected instance, worst first. It is also filled when `refusal` is caused by instances. */
+  /**
+   * The predicted outcome for each affected instance, most severe first. Also included if an instance is the
+   * reason why the action would be rejected.
+   */
   instances: z._default(z.array(InstancePlan), []),
   risks: z._default(Risks, {}),
-  /** Set for `edit-member` and `edit-group`. */
+  /** The settings before the edit. Null unless the action is `edit-member` or `edit-group`. */
   current: z._default(z.nullable(CurrentSettings), null),
   /** Text that the user must type to confirm. Null if a click is enough. */
   toType: z.nullable(z.string()),

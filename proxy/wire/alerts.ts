@@ -2,16 +2,16 @@
 import * as z from 'zod/mini';
 import { Level } from './verdict.ts';
 
-/** One outage. Its text can contain untrusted names and messages from the cluster. */
+/** An alert for one outage. Its text can contain untrusted names and messages from the cluster. */
 export const Alert = z.object({
   id: z.string(),
-  /** The cluster key. */
+  /** The key that identifies the cluster in URLs. */
   cluster: z.string(),
-  /** The worst level reached. */
+  /** The highest severity reached during the outage. */
   level: Level,
   /** Empty if the alert applies to the whole cluster. */
   members: z.array(z.string()),
-  /** The verdict's reasons at the time of the notification. */
+  /** A description of the cluster's problems at the time of the notification. */
   text: z.string(),
   beganAtMs: z.number(),
   /** Null while the alert is active. */
@@ -20,9 +20,9 @@ export const Alert = z.object({
 export type Alert = z.infer<typeof Alert>;
 
 /**
- * A notification, which is also the webhook payload. `id` stays the same across retries. The kind
- * `undelivered` reports that another channel is failing. `link` opens the dashboard at the time of the alert,
- * and is null unless `publicUrl` is set.
+ * A notification, which is also the webhook payload. `id` stays the same across retries. An `undelivered`
+ * notification reports that another channel is failing. `link` opens the dashboard at the time of the alert,
+ * and is null unless `publicUrl` is configured.
  */
 export const AlertMessage = z.object({
   id: z.string(),
@@ -43,7 +43,7 @@ export const Silence = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   why: z.string(),
-  /** Null for an anonymous user. */
+  /** The user who created the silence, or null if anonymous. */
   by: z.nullable(z.string()),
 });
 export type Silence = z.infer<typeof Silence>;

@@ -15,14 +15,17 @@ export const ClusterSummary = z.object({
   sentence: z.string(),
   quorumSentence: z.string(),
   memberCount: z.number(),
-  /** The number of members per reported status. */
+  /** The number of members in each status, as reported by the cluster. */
   statuses: z.record(z.string(), z.number()),
   /** When the member list was last read. Null if it never was. */
   observedAtMs: z.nullable(z.number()),
   rollCallIntervalMs: z.number(),
   /** Labels from the current configuration, such as `site: vienna`. */
   labels: z.optional(z.record(z.string(), z.string())),
-  /** Clients refetch changes when this ID changes. Omitted if there are no changes, and for past times. */
+  /**
+   * The ID of the latest change. Clients refetch the change list when it differs. Omitted if there are no
+   * changes or the data is historical.
+   */
   lastChangeId: z.optional(z.number()),
 });
 export type ClusterSummary = z.infer<typeof ClusterSummary>;
@@ -32,14 +35,13 @@ export const ClustersResponse = z.object({ nowMs: z.number(), clusters: z.array(
 export type ClustersResponse = z.infer<typeof ClustersResponse>;
 
 /**
- * `moment` is null for live data. The browser parses this subset of `ClusterResponse`, because it computes
- * the verdict itself.
+ * A `ClusterResponse` without the verdict, which the browser computes itself. `moment` is null for live data.
  */
 export const ClusterAtTime = z.extend(ClusterView, { moment: z.nullable(HistoryPoint) });
 
 /**
- * Response to `GET /api/clusters/:cluster`, with the verdict at `snapshot.observedAtMs`. With `?at=`, `seq`
- * is 0, and `changes` and `events` are the latest ones up to that time.
+ * Response to `GET /api/clusters/:cluster`. The verdict is computed for the time of the snapshot. For a
+ * historical request (`?at=`), `seq` is 0 and the lists of changes and events end at that time.
  */
 export const ClusterResponse = z.extend(ClusterAtTime, { verdict: Verdict });
 export type ClusterResponse = z.infer<typeof ClusterResponse>;
@@ -49,22 +51,24 @@ export const ApiError = z.object({ code: z.string(), message: z.string(), remedy
 export type ApiError = z.infer<typeof ApiError>;
 
 /**
- * The server-sent events of `GET /api/stream?cluster=KEY`, each with JSON data. `hello` is sent first.
- * `clusters` carries the full list whenever it changes. `view` carries a full cluster, initially and whenever
- * the client falls too far behind. `delta` updates that view. `beat` is a heartbeat, and a client that misses
- * three has lost the connection.
+ * The server-sent events of `GET /api/stream?cluster=KEY`. All payloads are JSON.
+ * - `hello` is the first event.
+ * - `clusters` contains the cluster list and is sent whenever it changes.
+ * - `view` contains the full cluster state. It is sent initially and when the client falls too far behind.
+ * - `delta` contains an incremental update to that state.
+ * - `beat` is a heartbeat. A client that misses three has lost the connection.
  */
 export const STREAM_EVENTS = {
   hello: z.object({
     nowMs: z.number(),
     version: z.string(),
     /**
-     * The web build that this proxy serves, or null if it serves none. A change means that the open page is
-     * outdated.
+     * Identifies the web app build that the proxy serves, or null if it serves none. If it changes, the open
+     * page is outdated.
      */
     build: z.nullable(z.string()),
     beatMs: z.number(),
-    /** Omitted if login is disabled. */
+    /** The logged-in user. Omitted if login is disabled. */
     viewer: z.optional(SessionViewer),
   }),
   clusters: ClustersResponse,

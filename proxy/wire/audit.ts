@@ -20,7 +20,7 @@ export const AuditKind = z.enum([
 ]);
 export type AuditKind = z.infer<typeof AuditKind>;
 
-/** All text fields are untrusted and truncated. */
+/** An audit log entry. Its text fields contain untrusted input and may be truncated. */
 export const AuditEntry = z.object({
   id: z.number(),
   atMs: z.number(),
@@ -28,7 +28,7 @@ export const AuditEntry = z.object({
   /** The user name, or the attempted name for a rejected login. Null for an anonymous user. */
   name: z.nullable(z.string()),
   by: AuthMethod,
-  /** An IP address, or `command line`. */
+  /** The client's IP address, or `command line` for a CLI command. */
   address: z.string(),
   /** Additional context, such as the affected note or the reason for a rejection. */
   detail: z.nullable(z.string()),

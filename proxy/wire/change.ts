@@ -26,8 +26,8 @@ export const ChangeKind = z.enum([
 export type ChangeKind = z.infer<typeof ChangeKind>;
 
 /**
- * A difference between two polls. `before` and `after` are display strings, and are null if the value did not
- * exist.
+ * A change detected between two polls. `before` and `after` are formatted for display, and are null if the
+ * value did not exist.
  */
 export const Change = z.object({
   atMs: z.number(),

@@ -1,4 +1,6 @@
-/** The stream sends one full cluster view, followed by deltas. */
+/**
+ * Schemas for live updates. The proxy sends one full `ClusterView`, followed by incremental `Delta` messages.
+ */
 import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { RecordedEvent } from './event.ts';
@@ -10,7 +12,10 @@ import { Warning } from './warning.ts';
 
 /** The latest snapshot of a cluster, with its recent changes and events. */
 export const ClusterView = z.object({
-  /** Increments with each snapshot. Within one proxy process, equal numbers imply equal content. */
+  /**
+   * A sequence number that increments with each snapshot. Within one proxy process, the same number always
+   * means the same content.
+   */
   seq: z.number(),
   snapshot: ClusterSnapshot,
   /** The last `MAX_CHANGES` changes, newest first. */
@@ -24,20 +29,20 @@ export type ClusterView = z.infer<typeof ClusterView>;
 /** A probe's `latencyMs` and `observedAtMs`. */
 const ProbeTiming = z.tuple([z.nullable(z.number()), z.nullable(z.number())]);
 
-/** The difference between snapshot `from` and snapshot `seq`. */
+/** An incremental update from the view with sequence number `from` to the view with sequence number `seq`. */
 export const Delta = z.object({
   from: z.number(),
   seq: z.number(),
   frame: SnapshotFrame,
   /** Member names in list order. Null if the membership and order are unchanged. */
   order: z.nullable(z.array(z.string())),
-  /** Members that are new or whose listed fields changed. */
+  /** Members that are new or whose entry in the member list changed. */
   members: z.array(Member),
-  /** Changed probes of the other members, by name. */
+  /** Changed probe results of members that are not in `members`, keyed by member name. */
   probes: z.record(z.string(), Probe),
   /**
-   * Probes in which only the latency and time changed, by member name. These make up most of the stream, so
-   * they are compact.
+   * Probe results in which only the latency and timestamp changed, keyed by member name. They are the most
+   * frequent update, so they use a compact format.
    */
   pulses: z.record(z.string(), ProbeTiming),
   /** Changed metrics of members that are not in `members`, by name. */
@@ -45,7 +50,7 @@ export const Delta = z.object({
   /** `operations`, `warnings` and `flapping` are null if unchanged. */
   operations: z.nullable(z.array(Operation)),
   warnings: z.nullable(z.array(Warning)),
-  /** Recorded since `from`, newest first. */
+  /** The changes and events recorded since the previous update, newest first. */
   changes: z.array(RecordedChange),
   events: z.array(RecordedEvent),
   flapping: z.nullable(z.array(Flapping)),

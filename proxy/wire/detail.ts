@@ -5,17 +5,17 @@ import { Instance } from './instance.ts';
 import { PartState } from './snapshot.ts';
 
 /**
- * Source: `environment` of `GET /1.0`, read with every probe. A field is null if the server lacks its API
- * extension.
+ * Server information from the `environment` field of `GET /1.0`, which is read with every probe. A field is
+ * null if the server lacks the required API extension.
  */
 export const ServerFacts = z.object({
   server: z.string(),
   server_name: z.string(),
   server_version: z.string(),
   server_pid: z.nullable(z.number()),
-  /** full-mesh, hub-server or hub-client; API extension `event_hub`. */
+  /** One of `full-mesh`, `hub-server` or `hub-client`. Requires the API extension `event_hub`. */
   server_event_mode: z.nullable(z.string()),
-  /** LXD, API extension `server_version_lts`. */
+  /** Requires the LXD API extension `server_version_lts`. */
   server_lts: z.nullable(z.boolean()),
   kernel: z.string(),
   kernel_version: z.string(),
@@ -47,13 +47,13 @@ export const ServerFacts = z.object({
 });
 export type ServerFacts = z.infer<typeof ServerFacts>;
 
-/** Bytes or inodes. Inode counts are 0 if the driver has none. */
+/** Usage in bytes or inodes. Inode counts are 0 if the storage driver does not use inodes. */
 const Usage = z.object({ used: z.number(), total: z.number() });
 
 /**
- * Source: `GET /1.0/cluster/members/NAME/state` on the member itself, API extension `cluster_member_state`.
- * Missing and invalid values are null. Sizes are in bytes, and `uptime` is in seconds since the host booted.
- * `processes` includes threads and wraps at 65,536.
+ * The response of `GET /1.0/cluster/members/NAME/state` (API extension `cluster_member_state`), requested
+ * from the member itself. Missing or invalid values are null. Sizes are in bytes and `uptime` is in seconds.
+ * The process count includes threads and wraps around at 65,536.
  */
 export const MemberState = z.object({
   sysinfo: z.object({
@@ -66,7 +66,7 @@ export const MemberState = z.object({
     total_swap: z.nullable(z.number()),
     free_swap: z.nullable(z.number()),
     processes: z.nullable(z.number()),
-    /** LXD, API extension `state_logical_cpus`. */
+    /** Requires the LXD API extension `state_logical_cpus`. */
     logical_cpus: z.nullable(z.number()),
   }),
   storage_pools: z.record(z.string(), z.object({ space: Usage, inodes: z.nullable(Usage) })),
@@ -86,12 +86,12 @@ export const NO_SYSINFO: MemberState['sysinfo'] = {
   logical_cpus: null,
 };
 
-/** Source: `GET /1.0/storage-pools?recursion=1`. */
+/** A storage pool as returned by `GET /1.0/storage-pools?recursion=1`. */
 export const StoragePool = z.object({
   name: z.string(),
   driver: z.string(),
   description: z.string(),
-  /** Created, Pending, Errored, Unknown, Unavailable. */
+  /** One of Created, Pending, Errored, Unknown or Unavailable. */
   status: z.string(),
 });
 export type StoragePool = z.infer<typeof StoragePool>;
@@ -109,10 +109,10 @@ export const MemberPool = z.object({
 });
 export type MemberPool = z.infer<typeof MemberPool>;
 
-/** The fetch state of one part, with its last successfully read value. */
+/** Wraps the last successfully fetched value together with the status of the latest request. */
 const part = <T extends z.ZodMiniType>(value: T) => z.object({ part: PartState, value: z.nullable(value) });
 
-/** `GET /api/clusters/:cluster/members/:member`. */
+/** Response to `GET /api/clusters/:cluster/members/:member`. */
 export const MemberDetail = z.object({
   server_name: z.string(),
   server: part(ServerFacts),
@@ -121,10 +121,10 @@ export const MemberDetail = z.object({
 });
 export type MemberDetail = z.infer<typeof MemberDetail>;
 
-/** `GET /api/clusters/:cluster/members/:member/hardware`. */
+/** Response to `GET /api/clusters/:cluster/members/:member/hardware`. */
 export const HardwareResponse = part(Hardware);
 export type HardwareResponse = z.infer<typeof HardwareResponse>;
 
-/** `GET /api/clusters/:cluster/members/:member/instances`, sorted by project and name. */
+/** Response to `GET /api/clusters/:cluster/members/:member/instances`, sorted by project and name. */
 export const InstancesResponse = part(z.array(Instance));
 export type InstancesResponse = z.infer<typeof InstancesResponse>;

@@ -1,24 +1,24 @@
 /**
- * Schemas for `/api/displays`. A display link gives a screen read-only access to the walls of selected
- * clusters.
+ * Schemas for `/api/displays`. A display link gives an unattended screen read-only access to the wall view of
+ * selected clusters.
  */
 import * as z from 'zod/mini';
 
-/** `all`, or a list of cluster keys. */
+/** The clusters that may be accessed: `all`, or a list of cluster keys. */
 export const DisplayClusters = z.union([z.literal('all'), z.array(z.string())]);
 export type DisplayClusters = z.infer<typeof DisplayClusters>;
 
-/** A timestamp is null if the event has not occurred. */
+/** A display link. Its timestamps are null until the link is first used or revoked. */
 export const Display = z.object({
   id: z.string(),
   /** Untrusted user input. */
   name: z.string(),
   clusters: DisplayClusters,
   madeAtMs: z.number(),
-  /** Null for an anonymous user. */
+  /** The user who created the link, or null if anonymous. */
   madeBy: z.nullable(z.string()),
   firstUsedAtMs: z.nullable(z.number()),
-  /** Accurate to one hour. */
+  /** When the link was last used, accurate to one hour. */
   lastSeenAtMs: z.nullable(z.number()),
   revokedAtMs: z.nullable(z.number()),
 });

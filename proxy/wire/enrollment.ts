@@ -7,8 +7,8 @@ const MAX_TOKEN_CHARS = 10_000;
 const MAX_NAME_CHARS = 63;
 
 /**
- * `token` is the secret trust token from the cluster. If `name` is null, the cluster is named after its
- * product.
+ * A request to enroll a cluster. `token` is the secret trust token. If `name` is null, the product name (LXD
+ * or Incus) is used.
  */
 export const EnrollmentDraft = z.object({
   token: z.string().check(z.minLength(1), z.maxLength(MAX_TOKEN_CHARS)),
@@ -23,7 +23,7 @@ export type EnrollmentDraft = z.infer<typeof EnrollmentDraft>;
 export const EnrollmentOffer = z.object({ configFile: z.string(), endsDemo: z.boolean() });
 export type EnrollmentOffer = z.infer<typeof EnrollmentOffer>;
 
-/** The result of an enrollment. The permission lists contain display strings. */
+/** The result of enrolling a cluster. Permissions are listed as human-readable text. */
 export const Enrollment = z.object({
   name: z.string(),
   /** The cluster's ID in URLs. */

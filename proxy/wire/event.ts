@@ -1,7 +1,6 @@
-/** LXD lifecycle events, without their free-form context. */
 import * as z from 'zod/mini';
 
-/** Source: `GET /1.0/events?type=lifecycle`. */
+/** A lifecycle event from `GET /1.0/events?type=lifecycle`, without its free-form `context` field. */
 export const LifecycleEvent = z.object({
   atMs: z.number(),
   /** LXD's event name, such as `instance-started` or `cluster-member-updated`. New values can appear. */
@@ -18,11 +17,11 @@ export const LifecycleEvent = z.object({
   location: z.nullable(z.string()),
   /** Null if the event has no requestor or LXD does not report one. */
   requestor: z.nullable(z.object({ username: z.string(), protocol: z.string(), address: z.string() })),
-  /** For `instance-renamed`: the old name. */
+  /** The old instance name. Set only on `instance-renamed` events. */
   previousName: z.exactOptional(z.string()),
-  /** For `instance-migrated`: the member on which Rollcall found the instance afterwards. */
+  /** The member that hosts the instance after the move. Set only on `instance-migrated` events. */
   movedTo: z.exactOptional(z.string()),
-  /** The member whose evacuation or restore this event is part of. */
+  /** If an evacuation or restore caused this event, the name of the member that was evacuated or restored. */
   maintenanceOf: z.exactOptional(z.string()),
 });
 export type LifecycleEvent = z.infer<typeof LifecycleEvent>;

@@ -14,7 +14,9 @@ export const ExportResponse = z.object({
   madeAtMs: z.number(),
   /** True if older changes or events were omitted to limit the file size. */
   cut: z.boolean(),
-  /** The verdicts at both ends of the range. Null if recording had not started by then. */
+  /**
+   * The cluster's health at the start and end of the time range. Null if recording had not started by then.
+   */
   start: z.nullable(Verdict),
   end: z.nullable(Verdict),
   summary: z.array(z.string()),

@@ -16,7 +16,7 @@ export type FirstPage = {
   appearance: string;
 };
 
-/** `css` contains the styles of individual elements. */
+/** `css` contains the inline styles that were extracted from `html`. */
 export type RenderedPage = { html: string; css: string };
 
 /** The interface of the server bundle that Vite builds. */

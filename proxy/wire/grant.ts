@@ -2,9 +2,10 @@
 import * as z from 'zod/mini';
 
 /**
- * A `restricted` certificate can read the cluster and access `projects`. An `identity` has the permissions of
- * its `groups` under LXD's fine-grained authorization. Lists that do not apply are empty. Source: `GET
- * /1.0/auth/identities/current` (`access_management_tls`), otherwise `GET /1.0/certificates/{fingerprint}`.
+ * A `restricted` certificate can read cluster information and access the listed `projects`. An `identity`
+ * gets its permissions from its `groups` (LXD fine-grained authorization). Lists that do not apply are empty.
+ * Read from `GET /1.0/auth/identities/current` if the server has the API extension `access_management_tls`,
+ * otherwise from `GET /1.0/certificates/{fingerprint}`.
  */
 export const Grant = z.object({
   kind: z.enum(['restricted', 'unrestricted', 'identity']),

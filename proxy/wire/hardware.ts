@@ -28,7 +28,7 @@ const CpuCore = z.object({
   die: number,
   frequency: number,
   threads: list(CpuThread),
-  /** Incus, API extension `resources_cpu_flags`. */
+  /** Requires the Incus API extension `resources_cpu_flags`. */
   flags: list(z.string()),
 });
 const CpuSocket = z.object({
@@ -60,7 +60,7 @@ const device = {
   numa_node: number,
   pci_address: text,
 };
-/** Counts only, because each virtual function is itself a card. */
+/** Only the SR-IOV counts are kept, because each virtual function is itself a card. */
 const sriov = maybe(z.object({ current_vfs: number, maximum_vfs: number }));
 
 /**

@@ -2,13 +2,15 @@
 import * as z from 'zod/mini';
 
 /**
- * The cause of a data gap. `unanswered` means that the proxy ran but no member returned the member list.
- * `asleep` also covers a hung process. `not-recorded` means that writing to the store failed.
+ * The reason why no history was recorded for a period.
+ * - `unanswered`: the proxy was running, but no member returned the member list.
+ * - `asleep`: the proxy was suspended or hung.
+ * - `not-recorded`: writing to the history store failed.
  */
 export const DataGapCause = z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded']);
 export type DataGapCause = z.infer<typeof DataGapCause>;
 
-/** Clauses without final punctuation, for use inside sentences. */
+/** A description of each cause, without final punctuation so that it can be embedded in a sentence. */
 export const DATA_GAP_LABELS: Readonly<Record<DataGapCause, string>> = {
   'not-running': 'Rollcall was stopped',
   unanswered: 'the cluster returned no member list',
@@ -21,8 +23,9 @@ export const DataGap = z.object({ fromMs: z.number(), toMs: z.nullable(z.number(
 export type DataGap = z.infer<typeof DataGap>;
 
 /**
- * The time that a response refers to. In state `blind`, the time is in a data gap and the response has the
- * last data before it. In state `before`, recording had not started yet.
+ * The point in time that a historical response describes. The state `blind` means that it falls in a data
+ * gap, so the response contains the last data before the gap. `before` means that recording had not started
+ * yet.
  */
 export const HistoryPoint = z.object({
   atMs: z.number(),
@@ -36,13 +39,13 @@ export const HistoryPoint = z.object({
 export type HistoryPoint = z.infer<typeof HistoryPoint>;
 
 /**
- * In state `failing`, the dashboard is live but no history has been stored since `sinceMs`. `firstMs` is the
- * start of the history, or null if it is empty.
+ * The status of history recording. If it is `failing`, live data still works but no history has been stored
+ * since `sinceMs`. `firstMs` is the start of the history, or null if it is empty.
  */
 export const Recording = z.object({
   state: z.enum(['recording', 'failing']),
   sinceMs: z.nullable(z.number()),
-  /** A display message, such as "the disk is full". Null while recording works. */
+  /** Why recording is failing, such as "the disk is full". Null while recording works. */
   reason: z.nullable(z.string()),
   firstMs: z.nullable(z.number()),
 });

@@ -16,27 +16,27 @@ const page = {
   unreadable: z.number(),
 };
 
-/** `GET .../changes?from&to&member&kind&text&limit&cursor`. */
+/** Response to `GET /api/clusters/:cluster/changes`. */
 export const ChangesResponse = z.object({ ...page, changes: z.array(RecordedChange) });
 export type ChangesResponse = z.infer<typeof ChangesResponse>;
 
-/** A change with the key of its cluster. */
 export const ClusterChange = z.extend(RecordedChange, { cluster: z.string() });
 export type ClusterChange = z.infer<typeof ClusterChange>;
 
-/** `GET /api/changes?from&to&cluster&label&level&member&kind&text&limit&cursor`, across all clusters. */
+/** Response to `GET /api/changes`, which covers all clusters. */
 export const AllChangesResponse = z.object({ ...page, changes: z.array(ClusterChange) });
 export type AllChangesResponse = z.infer<typeof AllChangesResponse>;
 
-/** `GET .../events?from&to&member&kind&text&limit&cursor`. */
+/** Response to `GET /api/clusters/:cluster/events`. */
 export const EventsResponse = z.object({ ...page, events: z.array(Occurrence) });
 export type EventsResponse = z.infer<typeof EventsResponse>;
 
 const Column = z.array(z.nullable(z.number()));
 
 /**
- * One metric of a member, in the units of `METRICS`. All columns have the same length, and index `i` covers
- * the step that starts at `fromMs + i * stepMs`. A step without samples is null.
+ * The samples of one metric for one member, in the units listed in `METRICS`. All arrays have the same
+ * length, and index `i` covers the interval that starts at `fromMs + i * stepMs`. An interval without samples
+ * is null.
  */
 export const SampleColumns = z.object({
   member: z.string(),
@@ -48,7 +48,9 @@ export const SampleColumns = z.object({
 });
 export type SampleColumns = z.infer<typeof SampleColumns>;
 
-/** `GET .../samples?from&to&member&metric&step&cursor`. Pages go forward in time. */
+/**
+ * Response to `GET /api/clusters/:cluster/samples`. Unlike other history lists, it is paginated oldest first.
+ */
 export const SamplesResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
@@ -77,12 +79,12 @@ export const Note = z.object({
 export type Note = z.infer<typeof Note>;
 
 /**
- * `GET .../notes?from&to`: the notes that overlap the range, sorted by start time. `&deleted=true` includes
- * deleted notes.
+ * Response to `GET /api/clusters/:cluster/notes`: the notes that overlap the time range, sorted by start
+ * time. Deleted notes are included only with `deleted=true`.
  */
 export const NotesResponse = z.object({ notes: z.array(Note) });
 export type NotesResponse = z.infer<typeof NotesResponse>;
 
-/** `GET .../notes/:id/revisions`, newest first. */
+/** Response to `GET /api/clusters/:cluster/notes/:id/revisions`, newest first. */
 export const RevisionsResponse = z.object({ revisions: z.array(Note) });
 export type RevisionsResponse = z.infer<typeof RevisionsResponse>;

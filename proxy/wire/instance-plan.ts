@@ -1,21 +1,21 @@
 /** The predicted effect of an action on one instance. */
 import * as z from 'zod/mini';
 
-/** Ordered from worst to most harmless. */
+/** The possible outcomes, from most to least severe. */
 export const INSTANCE_OUTCOMES = [
   'deleted',
-  /** The operation fails at this instance. */
+  /** The operation fails on this instance. */
   'fails',
   'unknown',
-  /** Was running, and ends up stopped. */
+  /** The instance is running and will be stopped. */
   'stops',
-  /** Is stopped and started again, on `target` if it moves. */
+  /** The instance will be stopped and started again, on the `target` member if it moves. */
   'restarts',
-  /** Was stopped, and ends up running, on `target` if it moves. */
+  /** The instance is stopped and will be started, on the `target` member if it moves. */
   'starts',
   'live-migrates',
   'moves-stopped',
-  /** Is left as it is, for example because the operation fails before it gets this far. */
+  /** The instance is not affected, for example because the operation fails before reaching it. */
   'unchanged',
 ] as const;
 export type InstanceOutcome = (typeof INSTANCE_OUTCOMES)[number];
@@ -23,15 +23,18 @@ export type InstanceOutcome = (typeof INSTANCE_OUTCOMES)[number];
 export const InstancePlan = z.object({
   project: z.string(),
   name: z.string(),
-  /** Status and member before the action. */
+  /** The instance's status and location before the action. */
   status: z.string(),
   location: z.string(),
   outcome: z.enum(INSTANCE_OUTCOMES),
-  /** One or two sentences for display. */
+  /** A short explanation of the outcome, shown to the user. */
   reason: z.string(),
-  /** The member it moves to. Null if it does not move, or if the server's choice among `eligible` is unpredictable. */
+  /**
+   * The member that the instance moves to. Null if it does not move or the server's choice cannot be
+   * predicted.
+   */
   target: z.nullable(z.string()),
-  /** The members it may move to. Empty if it does not move. */
+  /** The members that the instance may move to. Empty if it does not move. */
   eligible: z.array(z.string()),
 });
 export type InstancePlan = z.infer<typeof InstancePlan>;

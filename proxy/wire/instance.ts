@@ -1,7 +1,10 @@
-/** An instance as the page of its member lists it. Of its config and devices, only the addresses and the evacuation origin are included. */
+/**
+ * An instance as shown on the member page. Its configuration and devices are omitted, except for its
+ * addresses and the member that it was evacuated from.
+ */
 import * as z from 'zod/mini';
 
-/** Source: `GET /1.0/instances?recursion=1`, API extension `instances`. */
+/** Read from `GET /1.0/instances?recursion=1` (API extension `instances`). */
 export const Instance = z.object({
   name: z.string(),
   project: z.string(),
@@ -21,7 +24,9 @@ export const Instance = z.object({
   lastUsedAtMs: z.nullable(z.number()),
   /** Addresses configured on the instance's devices. Dynamically assigned addresses are not included. */
   addresses: z.exactOptional(z.array(z.string())),
-  /** The member that a restore will move it back to (`volatile.evacuate.origin`). */
+  /**
+   * The member that the instance was evacuated from and returns to on restore (`volatile.evacuate.origin`).
+   */
   evacuatedFrom: z.exactOptional(z.string()),
 });
 export type Instance = z.infer<typeof Instance>;

@@ -15,7 +15,7 @@ export const LoginProblem = z.enum([
   'cancelled',
   /** The login timed out, was started in another browser, or was already used. */
   'expired',
-  /** The response belongs to another login or failed verification. */
+  /** The provider's response belongs to another login attempt or failed verification. */
   'wrong-answer',
   'provider-away',
   /** Rollcall's configuration does not match the provider's. */
@@ -29,9 +29,11 @@ export const LoginProblem = z.enum([
 export type LoginProblem = z.infer<typeof LoginProblem>;
 
 /**
- * Response to `GET /api/session`. `viewer` is null for an unauthenticated client. `ways` lists the methods
- * that the login page offers, if any. `provider` is the label of the OIDC provider. `refused` is set if
- * trusted header authentication rejected the user.
+ * Response to `GET /api/session`.
+ * - `viewer` is null for an unauthenticated client.
+ * - `ways` lists the available login methods.
+ * - `provider` is the display name of the OIDC provider.
+ * - `refused` is set if trusted header authentication rejected the user.
  */
 export const SessionResponse = z.object({
   viewer: z.nullable(SessionViewer),

@@ -1,22 +1,28 @@
 /** The latest evacuation or restore of a member, including those started outside Rollcall. */
 import * as z from 'zod/mini';
 
-/** `total`: instances affected. `stopped`: those that were running and are now stopped on the evacuated member. */
+/**
+ * Instance counts for an evacuation or restore. `stopped` counts the previously running instances that are
+ * now stopped on the evacuated member.
+ */
 export const MaintenanceProgress = z.object({ total: z.number(), moved: z.number(), stopped: z.number() });
 export type MaintenanceProgress = z.infer<typeof MaintenanceProgress>;
 
 export const Maintenance = z.object({
   id: z.string(),
   kind: z.enum(['evacuate', 'restore']),
-  /** `unknown`: it is no longer running, and its result was not observed. */
+  /** `unknown` means that the operation has ended but Rollcall did not observe its result. */
   state: z.enum(['running', 'done', 'failed', 'unknown']),
-  /** The cluster's operation. Null if the certificate cannot see it. */
+  /** The ID of the cluster operation. Null if Rollcall's certificate is not allowed to see it. */
   operation: z.nullable(z.string()),
-  /** The Rollcall user, or else the operation's requestor. Null if unknown. */
+  /**
+   * The Rollcall user who started the operation, or else the requestor that the cluster reports. Null if
+   * unknown.
+   */
   by: z.nullable(z.string()),
   startedAtMs: z.number(),
   endedAtMs: z.nullable(z.number()),
-  /** Null if the instances cannot be followed. */
+  /** Null if Rollcall cannot track the affected instances. */
   progress: z.nullable(MaintenanceProgress),
   error: z.nullable(z.string()),
 });

@@ -1,6 +1,6 @@
 /**
- * The member metrics shown on the overview. They come from slow polls, each with its own timestamp. A value
- * is null if it is unknown or not reported.
+ * The member metrics shown on the overview page. They are polled at low frequency, and each group has its own
+ * timestamp. A value is null if it is unknown or not reported.
  */
 import * as z from 'zod/mini';
 
@@ -30,7 +30,7 @@ const MemoryUsage = z.object({
 });
 
 export const MemberMetrics = z.object({
-  /** When load, uptime and free memory were read; API extension `cluster_member_state`. */
+  /** When load, uptime and free memory were last read. Requires the API extension `cluster_member_state`. */
   stateAtMs: z.nullable(z.number()),
   /** Load averages over 1, 5 and 15 minutes. */
   load: z.nullable(z.tuple([z.number(), z.number(), z.number()])),

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import { ApiError } from './api.ts';
 import { MAX_NOTE_LENGTH, Note } from './history.ts';
 
-/** Body of `POST .../notes`. `PUT .../notes/:id` adds the revision that it replaces. */
+/** The request body for creating a note. An update also includes the revision that it replaces. */
 export const NoteDraft = z.object({
   fromMs: z.number(),
   toMs: z.nullable(z.number()),

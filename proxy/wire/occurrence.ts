@@ -4,7 +4,10 @@ import { LifecycleEvent } from './event.ts';
 import { Operation } from './operation.ts';
 import { Warning } from './warning.ts';
 
-/** `member` is the affected member, or else the acting member. Null if both are unknown. */
+/**
+ * Fields common to all events. `member` is the affected member, or else the member that performed the action,
+ * or null if both are unknown.
+ */
 const common = { id: z.number(), atMs: z.number(), member: z.nullable(z.string()) };
 
 /** How many instances an evacuation or restore moved, stopped and started. */
@@ -16,8 +19,11 @@ export const InstanceOutcomeCounts = z.object({
 export type InstanceOutcomeCounts = z.infer<typeof InstanceOutcomeCounts>;
 
 /**
- * A finished operator action. `verb` and `what` come from `partsOfAction`. `by` is null for an anonymous
- * user. `message` explains a failed or unknown result. `instances` is null if not applicable or unknown.
+ * A finished operator action.
+ * - `verb` and `what` are the result of `partsOfAction`.
+ * - `by` is null for an anonymous user.
+ * - `message` explains a failed or unknown result.
+ * - `instances` is null if the counts are unknown or do not apply.
  */
 const EndedAction = z.object({
   id: z.string(),
@@ -33,8 +39,8 @@ const EndedAction = z.object({
 });
 
 /**
- * A plain union, because `discriminatedUnion` would enlarge the initial bundle and a response has only a few
- * of these items.
+ * Uses `z.union` because `z.discriminatedUnion` would increase the initial bundle size. Responses contain few
+ * events, so parsing speed does not matter.
  */
 export const Occurrence = z.union([
   z.object({ ...common, kind: z.literal('lifecycle'), event: LifecycleEvent }),

@@ -6,7 +6,7 @@ const MemberMatch = z.object({ cluster: z.string(), name: z.string() });
 export const InstanceMatch = z.extend(MemberMatch, { project: z.string(), location: z.string() });
 export type InstanceMatch = z.infer<typeof InstanceMatch>;
 
-/** Response to `GET /api/search?text&except`, best match first. `more` counts the omitted matches. */
+/** Response to `GET /api/search`, best match first. `more` is the number of matches that were omitted. */
 export const SearchResponse = z.object({
   members: z.array(MemberMatch),
   instances: z.array(InstanceMatch),

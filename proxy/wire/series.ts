@@ -2,16 +2,16 @@
 import * as z from 'zod/mini';
 import { DataGap } from './history-point.ts';
 
-/** The steps are 10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month` (30 days). */
+/** The resolution is 10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month` (30 days). */
 export const SeriesRange = z.enum(['hour', 'day', 'week', 'month']);
 export type SeriesRange = z.infer<typeof SeriesRange>;
 
 const Column = z.array(z.nullable(z.number()));
 
 /**
- * All columns have the same length, and index `i` covers the step that starts at `fromMs + i * stepMs`. The
- * latency columns are the mean and maximum of successful probes, and `answered` is the success rate from 0 to
- * 1. The other columns use the last value in the step. `load` is the one-minute average.
+ * All arrays have the same length, and index `i` covers the interval that starts at `fromMs + i * stepMs`.
+ * Latency is the mean and maximum of the successful probes, and `answered` is the probe success rate from 0
+ * to 1. The other metrics use the last sample in the interval. `load` is the one-minute load average.
  */
 export const Series = z.object({
   nowMs: z.number(),
@@ -23,22 +23,22 @@ export const Series = z.object({
   load: Column,
   memoryUsedBytes: Column,
   memoryFreeBytes: Column,
-  /** Used space of each pool as a share of its total, 0 to 1. */
+  /** The used fraction of each storage pool, from 0 to 1. */
   pools: z.record(z.string(), Column),
 });
 export type Series = z.infer<typeof Series>;
 
 /**
- * An interval in which a member's reported status and probe state were constant. It ends at the start of the
- * next one.
+ * An interval in which a member's status and probe state did not change. It ends when the next interval
+ * starts.
  */
 export const StatusSpan = z.object({
   fromMs: z.number(),
-  /** The reported status. Null if unknown or not recorded. */
+  /** The status that the cluster reported. Null if unknown or not recorded. */
   status: z.nullable(z.string()),
   /**
-   * The probe state. `unknown` means not recorded. `absent` means not a member of the cluster, and `status`
-   * is then null.
+   * The result of Rollcall's probe. `unknown` means that none was recorded. `absent` means that the server
+   * was not a cluster member, in which case `status` is null.
    */
   ours: z.enum(['pending', 'answering', 'silent', 'wrong', 'unknown', 'absent']),
   /** The member responded much more slowly than usual. */
@@ -47,9 +47,9 @@ export const StatusSpan = z.object({
 export type StatusSpan = z.infer<typeof StatusSpan>;
 
 /**
- * Response to `GET /api/clusters/:cluster/trails?from&to`, by default for the last 24 hours. Lists are sorted
- * oldest first. The first item applies at `fromMs` and may start earlier. An empty list means that its data
- * starts after `toMs`.
+ * Response to `GET /api/clusters/:cluster/trails`, which covers the last 24 hours by default. Each list is
+ * sorted oldest first, and its first item may start before `fromMs`. A list is empty if recording started
+ * after `toMs`.
  */
 export const StatusHistory = z.object({
   nowMs: z.number(),
@@ -59,7 +59,7 @@ export const StatusHistory = z.object({
   firstMs: z.nullable(z.number()),
   /** Keyed by member name. Includes members that left during the range. */
   members: z.record(z.string(), z.array(StatusSpan)),
-  /** Data gaps, oldest first. */
+  /** The periods for which history is missing, oldest first. */
   blind: z.array(DataGap),
   /** `member` is null while the leader is unknown. */
   leaders: z.array(z.object({ fromMs: z.number(), member: z.nullable(z.string()) })),
@@ -67,7 +67,10 @@ export const StatusHistory = z.object({
     z.object({
       fromMs: z.number(),
       level: z.enum(['ok', 'degraded', 'critical', 'unknown']),
-      /** The verdict sentence. Set only on the first known level, and only if that level is not ok. */
+      /**
+       * The status summary. It is included only for the first known level, and only if that level is not
+       * `ok`.
+       */
       sentence: z.exactOptional(z.string()),
     }),
   ),

@@ -5,8 +5,8 @@
 import * as z from 'zod/mini';
 
 /**
- * `refused` means that Rollcall's certificate lacks permission. `value` is empty if the part is refused or
- * unsupported.
+ * Wraps a list with the status of its request. `refused` means that Rollcall's certificate lacks permission.
+ * `value` is empty if the request was refused or is unsupported.
  */
 const part = <T extends z.ZodMiniType>(item: T) =>
   z.object({
@@ -14,7 +14,7 @@ const part = <T extends z.ZodMiniType>(item: T) =>
     value: z.array(item),
   });
 
-/** A link to another cluster. Source: `GET /1.0/cluster/links`, LXD, API extension `cluster_links`. */
+/** A link to another cluster, from `GET /1.0/cluster/links` (LXD API extension `cluster_links`). */
 export const ClusterLink = z.object({
   name: z.string(),
   description: z.string(),
@@ -23,7 +23,7 @@ export const ClusterLink = z.object({
 });
 export type ClusterLink = z.infer<typeof ClusterLink>;
 
-/** Instances that must be placed together or apart. Source: `GET /1.0/placement-groups`, LXD. */
+/** A group of instances that must be placed together or apart, from LXD's `GET /1.0/placement-groups`. */
 export const PlacementGroup = z.object({
   name: z.string(),
   project: z.string(),
@@ -35,7 +35,10 @@ export const PlacementGroup = z.object({
 });
 export type PlacementGroup = z.infer<typeof PlacementGroup>;
 
-/** Copies a project to another cluster. Source: `GET /1.0/replicators`, LXD, API extension `replicators`. */
+/**
+ * A job that copies a project to another cluster, from `GET /1.0/replicators` (LXD API extension
+ * `replicators`).
+ */
 export const Replicator = z.object({
   name: z.string(),
   project: z.string(),
@@ -49,9 +52,7 @@ export const Replicator = z.object({
 });
 export type Replicator = z.infer<typeof Replicator>;
 
-/**
- * Automatic instance migration to balance load. Source: Incus server configuration, `cluster.rebalance.*`.
- */
+/** The Incus settings for migrating instances automatically to balance load (`cluster.rebalance.*`). */
 export const Rebalancing = z.object({
   everyMin: z.number(),
   /** The load difference between two members that triggers a migration. */

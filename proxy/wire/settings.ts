@@ -4,8 +4,9 @@ import { Grant } from './grant.ts';
 import { Recording } from './history-point.ts';
 
 /**
- * The current connection settings of a cluster. `pin` is the SHA-256 of the pinned certificate. `grant`
- * contains untrusted text from the cluster. `grant` and the expiry times are null if unknown.
+ * The current connection settings of a cluster. `pin` is the SHA-256 fingerprint of the pinned certificate.
+ * `grant` describes Rollcall's permissions and contains untrusted text. It is null if unknown, as are the
+ * expiry times.
  */
 export const ClusterSettings = z.object({
   key: z.string(),
@@ -14,9 +15,12 @@ export const ClusterSettings = z.object({
   /** Null until the server reports it. */
   serverVersion: z.nullable(z.string()),
   product: z.nullable(z.enum(['lxd', 'incus'])),
-  /** See `ClusterIdentity`. */
+  /** Set if the server supports read-only TLS identities. */
   hasIdentities: z.exactOptional(z.literal(true)),
-  /** The configured origins. Rollcall also queries the other members that it discovers through them. */
+  /**
+   * The cluster URLs from the configuration. Rollcall also queries the other members that it discovers
+   * through them.
+   */
   endpoints: z.array(z.string()),
   pin: z.string(),
   grant: z.nullable(Grant),
@@ -58,14 +62,17 @@ export const AccessSettings = z.object({
 });
 export type AccessSettings = z.infer<typeof AccessSettings>;
 
-/** The history store. The recording state is reported per cluster. */
+/** The settings of the history store. Whether recording works is reported separately for each cluster. */
 export const HistoryStoreSettings = z.object({
   store: z.enum(['sqlite', 'postgres', 'memory']),
   /** An absolute path, or the database URL without its password. Null for the in-memory store. */
   file: z.nullable(z.string()),
   /** The size of the database file and its two auxiliary files. Null if there is no file. */
   bytes: z.nullable(z.number()),
-  /** `rawMs`, `minuteMs` and `quarterMs` apply to metrics at 10 s, 1 min and 15 min resolution. */
+  /**
+   * How long history is retained. `rawMs`, `minuteMs` and `quarterMs` apply to metrics at 10 s, 1 min and 15
+   * min resolution.
+   */
   retention: z.object({
     changesMs: z.number(),
     rawMs: z.number(),

@@ -1,6 +1,7 @@
 /**
- * The result of one poll. Fields from LXD keep their snake_case names, and fields that Rollcall adds are
- * camelCase. Timestamps are Unix time in integer milliseconds, on the proxy's clock.
+ * A snapshot is the state of a cluster after one poll. Fields from LXD keep their snake_case names, and
+ * fields that Rollcall adds are camelCase. Timestamps are Unix time in integer milliseconds, on the proxy's
+ * clock.
  */
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
@@ -12,16 +13,17 @@ import { MemberMetrics } from './member-metrics.ts';
 import { Warning } from './warning.ts';
 
 /**
- * The start of a state. If `witnessed` is false, the state was first observed at `atMs` and may have started
- * earlier.
+ * When a state started. If `witnessed` is false, Rollcall first observed the state at `atMs`, and it may have
+ * started earlier.
  */
 export const Since = z.object({ atMs: z.number(), witnessed: z.boolean() });
 export type Since = z.infer<typeof Since>;
 
 /**
- * Why a request failed. `blocked` means that the server accepted the request but stalled, as during a leader
- * election. `stale-view` is a response in which the responding member lists itself as Offline, as happens
- * right after an election. `lxd-error` is a 5xx response, as returned without quorum.
+ * Why a request failed.
+ * - `blocked`: the server accepted the request but stalled, for example during a leader election.
+ * - `stale-view`: the responding member listed itself as Offline, which happens right after an election.
+ * - `lxd-error`: the server returned a 5xx response, for example because quorum is lost.
  */
 export const FailureKind = z.enum([
   'refused',
@@ -49,8 +51,9 @@ export const Failure = z.object({ kind: FailureKind, message: z.string() });
 export type Failure = z.infer<typeof Failure>;
 
 /**
- * The state of one part of a poll. A part that is not `ok` keeps its last good value, which was read at
- * `observedAtMs` (null if never). `refused` means that Rollcall's certificate lacks permission.
+ * The status of one polled resource, such as the member list. If a request fails, the last good value is
+ * kept, and `observedAtMs` is the time it was read (null if never). `refused` means that Rollcall's
+ * certificate lacks permission.
  */
 export const PartState = z.object({
   status: z.enum(['pending', 'ok', 'refused', 'unsupported', 'failed']),
@@ -61,9 +64,10 @@ export const PartState = z.object({
 export type PartState = z.infer<typeof PartState>;
 
 /**
- * Rollcall's direct check of a member: a TLS connection and `GET /1.0`. `silent` means no response. `wrong`
- * means an unexpected response, such as a different certificate or name, a removed member or an invalid body.
- * `pending` means not probed yet or, if `failure` is set, that there is no route to the member.
+ * The result of Rollcall's direct health check of a member, which sends `GET /1.0` over TLS.
+ * - `silent`: the member did not respond.
+ * - `wrong`: the certificate, name or body was unexpected, or the member was removed.
+ * - `pending`: the member has not been probed yet or, if `failure` is set, there is no route to it.
  */
 export const Probe = z.object({
   state: z.enum(['pending', 'answering', 'silent', 'wrong']),
@@ -85,7 +89,10 @@ export const Probe = z.object({
 });
 export type Probe = z.infer<typeof Probe>;
 
-/** A member as LXD lists it. Source: `GET /1.0/cluster/members?recursion=1`, API extensions `clustering` and later. */
+/**
+ * A member as returned by `GET /1.0/cluster/members?recursion=1` (API extension `clustering` and its
+ * successors).
+ */
 export const LxdMember = z.object({
   server_name: z.string(),
   url: z.string(),
@@ -93,7 +100,9 @@ export const LxdMember = z.object({
   database: z.boolean(),
   /** Online, Offline, Evacuated, Blocked, Evacuating or Restoring. New values can appear. */
   status: z.string(),
-  /** Free text. Comparisons ignore its numbers, which change on every read. */
+  /**
+   * Free text from the server. Change detection ignores the numbers in it, because they differ on every read.
+   */
   message: z.string(),
   architecture: z.string(),
   roles: z.array(z.string()),
@@ -104,21 +113,27 @@ export const LxdMember = z.object({
 });
 export type LxdMember = z.infer<typeof LxdMember>;
 
-/** A member with its reported status, probe and metrics. The status and the probe are never merged. */
+/**
+ * A member with the status that the cluster reports, Rollcall's probe result and its metrics. The status and
+ * the probe result are always kept separate.
+ */
 export const Member = z.extend(LxdMember, {
   statusSince: Since,
   probe: Probe,
   vitals: MemberMetrics,
   /** Set if the cluster evacuated the member automatically after `cluster.healing_threshold`. */
   evacuatedBy: z.exactOptional(z.literal('cluster')),
-  /** Removed shortly after the member is back in service. */
+  /** The latest evacuation or restore. It is cleared shortly after the member is back in service. */
   maintenance: z.exactOptional(Maintenance),
-  /** For an Evacuated member: instances still running on it, counted after the evacuation ended. Missing if not counted. */
+  /**
+   * The number of instances still running on an Evacuated member after the evacuation ended. Omitted if they
+   * were not counted.
+   */
   leftRunning: z.exactOptional(z.number()),
 });
 export type Member = z.infer<typeof Member>;
 
-/** Source: `GET /1.0/cluster/groups?recursion=1`, API extension `clustering_groups`. */
+/** A group as returned by `GET /1.0/cluster/groups?recursion=1` (API extension `clustering_groups`). */
 export const ClusterGroup = z.object({
   name: z.string(),
   description: z.string(),
@@ -127,15 +142,15 @@ export const ClusterGroup = z.object({
 export type ClusterGroup = z.infer<typeof ClusterGroup>;
 
 /**
- * The state of a slow poll, which runs less often to limit the load on the cluster. `everyMs` is the current
- * interval, which grows when responses are slow.
+ * The status of a resource that is polled at low frequency to limit the load on the cluster. `everyMs` is the
+ * current polling interval, which increases when responses are slow.
  */
 export const SlowPollState = z.extend(PartState, { everyMs: z.number() });
 export type SlowPollState = z.infer<typeof SlowPollState>;
 
 /**
- * `state`, `resources` and `pools` are polled on each member, and these entries hold their cluster-wide
- * state. `events` is the state of the event stream.
+ * The status of each low-frequency poll. `state`, `resources` and `pools` are polled per member and
+ * aggregated here. `events` is the status of the event stream.
  */
 export const SlowPolls = z.object({
   state: SlowPollState,
@@ -149,8 +164,8 @@ export const SlowPolls = z.object({
 export type SlowPolls = z.infer<typeof SlowPolls>;
 
 /**
- * The known space of a pool across the cluster. A remote pool is counted once, and local pools are summed.
- * `members` counts the members that reported it.
+ * The total space of a storage pool across the cluster. A remote pool is counted once, and local pools are
+ * summed. `members` is the number of members that reported the pool.
  */
 export const PoolTotal = z.object({
   name: z.string(),
@@ -187,16 +202,16 @@ export type Leadership = z.infer<typeof Leadership>;
 export const ProblemStartTimes = z.record(z.string(), Since);
 export type ProblemStartTimes = z.infer<typeof ProblemStartTimes>;
 
-/** Not validated, to keep the action schemas out of the initial bundle. */
+/** Skips validation, so that the action schemas stay out of the initial browser bundle. */
 const UnvalidatedActionRun: z.ZodMiniType<ActionRun> = z.any();
 
 /**
  * A snapshot without its members, operations and warnings. It is small enough to send in full with every
- * delta.
+ * update.
  */
 export const SnapshotFrame = z.object({
   cluster: ClusterIdentity,
-  /** When the snapshot was assembled. Each part and probe has its own, earlier timestamp. */
+  /** When the snapshot was assembled. Each polled resource and each probe has its own, earlier timestamp. */
   observedAtMs: z.number(),
   /** When this proxy process started polling the cluster. */
   watchedSinceMs: z.number(),

@@ -6,14 +6,14 @@ import { Role } from './session.ts';
 /** `lastUsedAtMs` is null for an unused token, and `expiresAtMs` is null if the token never expires. */
 export const Token = z.object({
   id: z.string(),
-  /** Unique among tokens. Untrusted user input. */
+  /** The token's unique name. It is untrusted user input. */
   name: z.string(),
   role: Role,
   clusters: DisplayClusters,
   madeAtMs: z.number(),
-  /** Null for an anonymous user. */
+  /** The user who created the token, or null if anonymous. */
   madeBy: z.nullable(z.string()),
-  /** Accurate to one hour. */
+  /** When the token was last used, accurate to one hour. */
   lastUsedAtMs: z.nullable(z.number()),
   expiresAtMs: z.nullable(z.number()),
 });

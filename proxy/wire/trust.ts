@@ -8,7 +8,7 @@ import { Grant } from './grant.ts';
  * process first saw the certificate.
  */
 export const OtherCertificate = z.object({
-  /** SHA-256: 64 lower-case hexadecimal digits. */
+  /** The SHA-256 fingerprint, as 64 lowercase hexadecimal digits. */
   fingerprint: z.string(),
   notAfterMs: z.nullable(z.number()),
   by: z.array(z.string()),
@@ -17,15 +17,18 @@ export const OtherCertificate = z.object({
 export type OtherCertificate = z.infer<typeof OtherCertificate>;
 
 export const Trust = z.object({
-  /** SHA-256 of the pinned certificate. Null if it was not recorded for that time. */
+  /** The SHA-256 fingerprint of the pinned certificate. Null in historical data that did not record it. */
   pin: z.nullable(z.string()),
-  /** Null if the cluster has not reported it. */
+  /** The permissions of Rollcall's certificate. Null if the cluster has not reported them. */
   grant: z.nullable(Grant),
-  /** Sorted by the number of members that present them, highest first. */
+  /**
+   * Certificates that differ from the pinned one, sorted by the number of members that present them, highest
+   * first.
+   */
   others: z.array(OtherCertificate),
   /**
-   * Set if this proxy process replaced the configured pin. Either the cluster announced the new certificate
-   * over a trusted connection, or the configured certificate authority issued it.
+   * Set if Rollcall pinned a new certificate at runtime, either because the cluster announced it over a
+   * trusted connection or because the configured certificate authority issued it.
    */
   pinBy: z.exactOptional(z.enum(['cluster', 'authority'])),
 });

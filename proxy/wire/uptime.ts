@@ -2,8 +2,8 @@
 import * as z from 'zod/mini';
 
 /**
- * `up` is a share of the recorded time, and `recorded` is a share of the whole range. Both range from 0 to 1,
- * and are null if the denominator is 0.
+ * `up` is the fraction of the recorded time without an outage, and `recorded` is the fraction of the time
+ * range that has history. Each is null if its denominator is 0.
  */
 const UpShare = z.object({ up: z.nullable(z.number()), recorded: z.nullable(z.number()) });
 

@@ -1,7 +1,7 @@
 /** The health assessment of a cluster. */
 import * as z from 'zod/mini';
 
-/** `unknown` must never be shown as healthy or as down. */
+/** The health level of a cluster. The UI must never present `unknown` as healthy or as down. */
 export const Level = z.enum(['ok', 'degraded', 'critical', 'unknown']);
 export type Level = z.infer<typeof Level>;
 
@@ -43,7 +43,7 @@ export const ReasonCode = z.enum([
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 
-/** One finding behind a verdict. A `notice` does not affect the cluster's level. */
+/** A problem or notice found by a health rule. A `notice` does not affect the cluster's health level. */
 export const Reason = z.object({
   code: ReasonCode,
   level: z.enum(['notice', 'degraded', 'critical', 'unknown']),
@@ -53,15 +53,15 @@ export const Reason = z.object({
   text: z.string(),
   /** Null if the start time is unknown. */
   sinceMs: z.nullable(z.number()),
-  /** Set if the start was not observed, so the problem may predate `sinceMs`. */
+  /** Set to false if Rollcall did not observe the start, so the problem may be older than `sinceMs`. */
   witnessed: z.exactOptional(z.literal(false)),
 });
 export type Reason = z.infer<typeof Reason>;
 
 /**
- * The state of the cluster database. `electing` becomes `unknown` after a minute, because no election takes
- * that long. `present` counts the voters that are certainly up. `headroom` is how many of them can fail
- * before the database stops, and is never negative.
+ * The quorum status of the cluster database. `electing` becomes `unknown` after a minute, because no election
+ * takes that long. `present` is the number of voters known to be up, and `headroom` is how many of them can
+ * fail without losing quorum (at least 0).
  */
 export const Quorum = z.object({
   state: z.enum(['holds', 'electing', 'lost', 'unknown']),
@@ -78,7 +78,7 @@ export const Verdict = z.object({
   /** Describes the worst problem, or states that the cluster is healthy. */
   sentence: z.string(),
   quorum: Quorum,
-  /** Worst first. */
+  /** Sorted by severity, highest first. */
   reasons: z.array(Reason),
 });
 export type Verdict = z.infer<typeof Verdict>;

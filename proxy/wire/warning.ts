@@ -1,17 +1,18 @@
 import * as z from 'zod/mini';
 
 /**
- * An unresolved warning. `location` is the reporting member, not the affected one: the leader raises `Offline
- * cluster member`. Source: `GET /1.0/warnings?recursion=1`, API extension `warnings`.
+ * An unresolved warning from `GET /1.0/warnings?recursion=1` (API extension `warnings`). `location` is the
+ * member that raised it, which may not be the affected member. For example, the leader raises `Offline
+ * cluster member`.
  */
 export const Warning = z.object({
   uuid: z.string(),
   location: z.string(),
   project: z.string(),
   type: z.string(),
-  /** low, moderate or high. */
+  /** One of `low`, `moderate` or `high`. */
   severity: z.string(),
-  /** new or acknowledged. */
+  /** Either `new` or `acknowledged`. */
   status: z.string(),
   count: z.number(),
   last_message: z.string(),
@@ -22,5 +23,5 @@ export const Warning = z.object({
 });
 export type Warning = z.infer<typeof Warning>;
 
-/** A view keeps the most severe and most recent warnings, up to this limit. */
+/** The maximum number of warnings in a `ClusterView`. The most severe and most recent ones are kept. */
 export const MAX_WARNINGS = 200;

@@ -1,9 +1,9 @@
-/** Which members may receive an instance. Mirrors `GetCandidateMembers` in LXD and Incus. */
+/** Determines which members can receive an instance. Mirrors `GetCandidateMembers` in LXD and Incus. */
 import { isTrue } from './instance.ts';
 import type { PlacementRules } from './rules.ts';
 import type { PlacementInstance, PlacementMember, PlacementState } from './types.ts';
 
-/** The other architectures that a host can run. */
+/** Maps a host architecture to the additional architectures that it can run. */
 const PERSONALITIES: ReadonlyMap<string, readonly string[]> = new Map([
   ['x86_64', ['i686']],
   ['aarch64', ['armv6l', 'armv7l', 'armv8l']],
@@ -33,7 +33,7 @@ export function projectAllows(
 export const clusterGroupOf = ({ config }: PlacementInstance): string =>
   config['volatile.cluster.group'] ?? '';
 
-/** If `members` is empty, `reason` names the filter that removed the last of them. */
+/** If no member is eligible, `reason` describes the check that excluded the last candidates. */
 export type Candidates = { members: PlacementMember[]; reason: string };
 
 export function candidatesFor(

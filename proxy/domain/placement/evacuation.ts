@@ -110,7 +110,7 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
     isForced: grouped.isForced || state.hasScriptlet !== false,
   };
   const possibleTargets = predictor.possibleTargets(choice);
-  // The server chooses a target without checking that the move to it can work.
+  // The server chooses a target without checking whether the move can succeed, so check every candidate.
   const obstacles = new Map(
     members.map((each) => [each.server_name, targetObstacle(instance, each, state, rules)]),
   );
@@ -173,7 +173,10 @@ function planFailure(instance: PlacementInstance, isLive: boolean, reason: strin
   return planned(instance, 'fails', `${reason} ${result}`, { keepsRunning: isLive });
 }
 
-/** LXD stores the group without the `@` that its evacuation looks for. */
+/**
+ * Warns if the instance may leave its cluster group. LXD stores the group name without the `@` prefix that
+ * its evacuation code expects, so the group is ignored.
+ */
 function groupCaveat(
   instance: PlacementInstance,
   targets: readonly string[],

@@ -1,4 +1,4 @@
-/** Predicts what moving, starting, stopping or restarting single instances does. */
+/** Predicts the result of moving, starting, stopping or restarting individual instances. */
 import { isRunning, planned, plannedStop, toMember, unavailablePoolOf } from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { hostDeviceCaveat, sourceObstacle, targetObstacle } from './obstacles.ts';
@@ -49,7 +49,10 @@ export function planStateChange(
   });
 }
 
-/** Rollcall sends one request per instance, in the given order, and ends at the first error. */
+/**
+ * Builds the plan for a batch of instances. Rollcall sends one request per instance, in order, and stops at
+ * the first error.
+ */
 function toPlan(
   state: PlacementState,
   instances: readonly PlacementInstance[],

@@ -1,17 +1,17 @@
-/** Facts about one instance that several plans need, and the building blocks of a plan. */
+/** Helpers for inspecting an instance and building its predicted outcome. */
 import type { InstanceOutcome } from '../../wire/instance-plan.ts';
 import type { PlacementInstance, PlacementMember, PlannedInstance, StringMap } from './types.ts';
 
 export const isTrue = (value: string | undefined): boolean =>
   ['true', '1', 'yes', 'on'].includes(value?.toLowerCase() ?? '');
 
-/** As the servers see it: a Frozen or Ready instance is running, too. */
+/** LXD and Incus also treat Frozen and Ready instances as running. */
 export const isRunning = ({ status }: Pick<PlacementInstance, 'status'>): boolean =>
   !['Stopped', 'Error', ''].includes(status);
 
 export const isVirtualMachine = ({ type }: PlacementInstance): boolean => type === 'virtual-machine';
 
-/** Stopped by an evacuation or a host shutdown rather than by a user. */
+/** Whether the instance was stopped by an evacuation or a host shutdown rather than by a user. */
 export const wasRunning = (instance: PlacementInstance): boolean =>
   !isRunning(instance) && instance.config['volatile.last_state.power'] === 'RUNNING';
 
@@ -49,7 +49,7 @@ export const planned = (
   ...details,
 });
 
-/** The instance is stopped if it is running, and does not move. */
+/** Returns the plan for an instance that stays on its member and is stopped if it is running. */
 export function plannedStop(instance: PlacementInstance, reason: string): PlannedInstance {
   if (!isRunning(instance)) return planned(instance, 'unchanged', `Already stopped. ${reason}`);
   return instance.ephemeral

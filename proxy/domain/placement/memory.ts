@@ -1,4 +1,7 @@
-/** Compares the memory that arriving instances need with the free memory of each target. The servers never do. */
+/**
+ * Checks whether each target member has enough free memory for the instances that move to it. LXD and Incus
+ * do not check this.
+ */
 import { instanceLabel } from '../instance.ts';
 import { nameList } from '../reasons/phrases.ts';
 import { isVirtualMachine } from './instance.ts';
@@ -13,7 +16,10 @@ const UNITS: ReadonlyMap<string, number> = new Map([
   ...['KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'].map((unit, index) => [unit, 1024 ** (index + 1)] as const),
 ]);
 
-/** The limit, or else the VM default or the current usage. A percentage refers to the host that the instance runs on. */
+/**
+ * Returns the instance's memory limit in bytes, falling back to the VM default or the current usage. A
+ * percentage limit is relative to `hostBytes`.
+ */
 export function memoryNeededBy(instance: PlacementInstance, hostBytes: number): number | null {
   const [, amount, unit = ''] =
     /^([\d.]+)\s*(\S*)$/.exec(instance.expanded_config['limits.memory'] ?? '') ?? [];
@@ -25,7 +31,7 @@ export function memoryNeededBy(instance: PlacementInstance, hostBytes: number): 
 const runsAfterwards = ({ outcome }: PlannedInstance): boolean =>
   ['restarts', 'starts', 'live-migrates'].includes(outcome);
 
-/** An instance that is started in place arrives on its own member. */
+/** An instance that is started without moving needs memory on its current member. */
 const destinationsOf = ({ possibleTargets, outcome, instance }: PlannedInstance): readonly string[] =>
   possibleTargets.length === 0 && outcome === 'starts' ? [instance.location] : possibleTargets;
 

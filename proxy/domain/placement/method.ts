@@ -43,7 +43,10 @@ export function methodOf(
     : { kind: 'migrate', reason: 'All devices can move, but migration.stateful is off.' };
 }
 
-/** The server runs the faulty check before it applies the mode of the request, so no mode avoids the crash. */
+/**
+ * Whether evacuating this instance triggers a server bug that crashes the daemon. The faulty check runs
+ * before the requested evacuation mode is applied, so no mode avoids it.
+ */
 export const crashesDaemon = (instance: PlacementInstance, rules: PlacementRules): boolean =>
   rules.crashesOnDiskWithoutPool &&
   ownMode(instance) === 'auto' &&

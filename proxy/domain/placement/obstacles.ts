@@ -1,4 +1,4 @@
-/** Why moving an instance fails although the server attempts it. */
+/** Detects conditions that make an instance move fail after the server has started it. */
 import { canRunOn, projectAllows } from './eligibility.ts';
 import { isRunning, isTrue, isVirtualMachine, unavailablePoolOf } from './instance.ts';
 import { checkDevices } from './method.ts';
@@ -16,7 +16,7 @@ export function liveMigrationObstacle(instance: PlacementInstance, rules: Placem
     : 'A container cannot be live-migrated.';
 }
 
-/** An obstacle on the instance's own member, whatever the target is. */
+/** Returns the reason why the instance cannot leave its current member, regardless of the target. */
 export function sourceObstacle(
   instance: PlacementInstance,
   state: PlacementState,
@@ -28,7 +28,7 @@ export function sourceObstacle(
   return rules.missingVolumeFails === 'move' ? localVolumeObstacle(instance, state, rules) : null;
 }
 
-/** Why the instance cannot start on another member. */
+/** Returns the reason why a local storage volume prevents the instance from starting on another member. */
 export function localVolumeObstacle(
   instance: PlacementInstance,
   state: PlacementState,
@@ -54,7 +54,7 @@ export function targetObstacle(
   return pool === undefined ? null : `Pool ${pool} is unavailable on ${name}.`;
 }
 
-/** For a migration that is forced although a device refers to the host. */
+/** Returns a warning for a forced migration of an instance that has a host-specific device. */
 export function hostDeviceCaveat(
   instance: PlacementInstance,
   state: PlacementState,

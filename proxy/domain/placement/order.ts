@@ -1,4 +1,4 @@
-/** The order in which the server handles instances, and what an error at one of them means for the others. */
+/** Models the order in which the server processes instances, and how an error affects the remaining ones. */
 import { instanceLabel } from '../instance.ts';
 import { planned } from './instance.ts';
 import type { PlacementRules } from './rules.ts';
@@ -15,25 +15,31 @@ export const inServerOrder = (instances: readonly PlacementInstance[]): Placemen
       compareBytes(a.name, b.name),
   );
 
-/** The API does not expose project IDs. Only `default` is known to be first. */
+/**
+ * The server sorts by project ID, which the API does not expose. The only known order across projects is that
+ * `default` comes first.
+ */
 export const isOrderKnown = (a: PlacementInstance, b: PlacementInstance): boolean =>
   a.project === b.project || a.project === 'default' || b.project === 'default';
 
 export function parallelMovesOn(member: PlacementMember | undefined, rules: PlacementRules): number {
   if (rules.threadsPerParallelMove === null) return 1;
-  // Without the thread count, assume the smallest host that moves instances in parallel.
+  // If the CPU thread count is unknown, assume the smallest host that moves instances in parallel.
   const threads = member?.cpuThreads ?? 2 * rules.threadsPerParallelMove;
   return Math.max(1, Math.floor(threads / rules.threadsPerParallelMove));
 }
 
 type Interruption = {
-  /** The plan of an instance that the server handles after the error. */
+  /** Returns the revised plan for an instance that the server processes after the error. */
   afterError(plan: PlannedInstance, reason: string): PlannedInstance;
   isParallel: boolean;
   allInstances: readonly PlacementInstance[];
 };
 
-/** Replaces the plans of the instances that come after the first error. `plans` is in server order. */
+/**
+ * Revises the plans of the instances that come after the first error. `plans` must be in the server's
+ * processing order.
+ */
 export function interruptAtError(
   plans: readonly PlannedInstance[],
   { afterError, isParallel, allInstances }: Interruption,
@@ -50,7 +56,7 @@ export function interruptAtError(
     if (earlier !== undefined) return interrupted;
     if (interrupted.outcome === plan.outcome) return plan;
     const reason = `Depends on whether the operation fails at ${label} first. ${plan.reason}`;
-    // A possible deletion must not be shown as anything milder.
+    // Keep the `deleted` outcome, so that the user is still warned about possible data loss.
     return { ...plan, outcome: plan.outcome === 'deleted' ? 'deleted' : 'unknown', reason };
   });
 }

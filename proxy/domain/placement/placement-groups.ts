@@ -1,13 +1,16 @@
-/** Narrows the targets of an instance by its placement group (LXD 6). */
+/** Restricts the target members of an instance according to its placement group (LXD 6). */
 import type { PlacementInstance, PlacementState, PlannedInstance } from './types.ts';
 
 export const placementGroupOf = ({ expanded_config }: PlacementInstance): string =>
   expanded_config['placement.group'] ?? '';
 
-/** `isForced`: the group, not the instance counts, decides among `members`. */
+/**
+ * `isForced` is true if the placement group, rather than the instance count, determines which of `members` is
+ * chosen.
+ */
 type Narrowed = { members: string[]; isForced: boolean };
 
-/** `earlier`: the plans of the instances that the evacuation handles before this one. */
+/** `earlier` contains the plans of the instances that the evacuation processes before this one. */
 export function applyPlacementGroup(
   instance: PlacementInstance,
   candidates: string[],

@@ -1,4 +1,4 @@
-/** Predicts what happens to the instances that an evacuation moved or stopped when they are brought back. */
+/** Predicts what restoring an evacuated member does to the instances that were moved or stopped. */
 import { nameList } from '../reasons/phrases.ts';
 import { EPHEMERAL_REASON, isRunning, planned, toMember, wasRunning } from './instance.ts';
 import { checkMemory } from './memory.ts';
@@ -28,7 +28,10 @@ export function planRestore(state: PlacementState, member: string): Plan {
   };
 }
 
-/** Rollcall's own substitute for a restore: it stops, moves and starts the instances one by one. */
+/**
+ * Plans the `move-back` action, in which Rollcall itself stops, moves and starts each instance instead of
+ * using the server's restore.
+ */
 export function planMoveBack(state: PlacementState, member: string): Plan {
   const rules = rulesFor(state.server);
   const returns = displacedFrom(state, member).map((instance) => {
@@ -62,7 +65,10 @@ function returnObstacle(
   );
 }
 
-/** A stopped instance may have left its volume on the origin, but a running one has it on its current member. */
+/**
+ * Checks whether a local volume prevents a restart. A stopped instance's volume may still be on its original
+ * member, but a running instance's volume is on its current member.
+ */
 const restartObstacle = (
   instance: PlacementInstance,
   state: PlacementState,
@@ -106,7 +112,10 @@ function planReturn(
     : planColdReturn(instance, member);
 }
 
-/** The stopped instances on the member are started first, so an error in a move does not affect them. */
+/**
+ * Adds the stopped instances that stayed on the member. The server starts them first, so a failed move does
+ * not affect them.
+ */
 function withLocalStarts(
   returns: readonly PlannedInstance[],
   state: PlacementState,

@@ -1,10 +1,16 @@
-/** How each product and version treats instances. No API extension announces these differences. */
+/**
+ * Differences in evacuation and restore behavior between server versions. They cannot be detected through API
+ * extensions.
+ */
 import type { ServerVersion } from './types.ts';
 
 export type PlacementRules = {
   /** The daemon crashes when it checks whether a disk without a pool can migrate. */
   crashesOnDiskWithoutPool: boolean;
-  /** Prefixes of the `source` of disks that are generated on any member. */
+  /**
+   * A disk whose `source` has one of these prefixes can be generated on any member, so it does not prevent
+   * migration.
+   */
   generatedDisks: readonly string[];
   /** A bridged NIC can migrate if its `parent` is a managed bridge. */
   migratesManagedParent: boolean;
@@ -13,27 +19,45 @@ export type PlacementRules = {
   supportsCriu: boolean;
   /** Whether a stopped instance that should autostart is started on its target. */
   autostartsOnTarget: 'never' | 'unless-live' | 'always';
-  /** `filter`: targets must be in the instance's `volatile.cluster.group`. `target`: it also unlocks `scheduler.instance=group`. */
+  /**
+   * How the server uses the instance's `volatile.cluster.group`. With `filter`, the target must be in that
+   * group. With `target`, group members that have `scheduler.instance=group` are also eligible.
+   */
   instanceGroup: 'ignore' | 'filter' | 'target';
-  /** A project's `restricted.cluster.groups`. `fail`: it is ignored when the target is chosen, and the move is then rejected. */
+  /**
+   * How the server applies a project's `restricted.cluster.groups`. With `fail`, it ignores the setting when
+   * choosing a target and then rejects the move.
+   */
   projectGroups: 'ignore' | 'fail' | 'filter';
   hasPlacementGroups: boolean;
   hasScriptlet: boolean;
-  /** `skip` and `stop` differ only for a live migration, where `skip` leaves the instance running. */
+  /**
+   * The behavior when an instance has no eligible target. `skip` and `stop` differ only for a live migration,
+   * where `skip` leaves the instance running.
+   */
   withoutTarget: 'skip' | 'stop' | 'fail';
-  /** What happens to the remaining instances after one has failed. */
+  /** How an evacuation handles the remaining instances after one fails. */
   afterEvacuationError: 'skip' | 'stop' | 'continue';
   afterRestoreError: 'skip' | 'continue';
   statusAfterFailedEvacuation: 'Online' | 'Evacuated';
-  /** One instance is moved at a time for every this many CPU threads. Null: always one at a time. */
+  /**
+   * The server runs one parallel move per this many CPU threads. Null if it always moves instances
+   * sequentially.
+   */
   threadsPerParallelMove: number | null;
-  /** `fail`: a restore does not stop a frozen instance, so its move is rejected. */
+  /**
+   * How a restore handles a frozen instance. With `fail`, the server does not stop the instance first, so the
+   * move is rejected.
+   */
   frozenInRestore: 'fail' | 'restart' | 'unknown';
-  /** When the server notices that a custom volume on a local pool is missing on the target. */
+  /**
+   * The step that fails if the instance has a custom volume in a local pool, which does not exist on the
+   * target.
+   */
   missingVolumeFails: 'move' | 'start';
   /** A restore accepts `mode: skip`, even if no API extension announces it. */
   restoreWithoutInstances: boolean;
-  /** Evacuate and restore are rejected while a pool is unavailable on the member. */
+  /** The server rejects an evacuation or restore while a storage pool is unavailable on the member. */
   requiresReadyPools: boolean;
   rejectsConcurrentEvacuations: boolean;
 };
@@ -92,7 +116,7 @@ const INCUS_6: PlacementRules = {
   projectGroups: 'ignore',
   hasScriptlet: true,
   withoutTarget: 'fail',
-  // The error cancels the moves, but not the stops that precede them.
+  // After an error, the remaining instances are still stopped but are not moved.
   afterEvacuationError: 'stop',
   afterRestoreError: 'continue',
   frozenInRestore: 'fail',
@@ -114,7 +138,10 @@ const INCUS_7: PlacementRules = {
 
 type Release = readonly [major: number, minor: number, rules: PlacementRules];
 
-/** Newest first. A version follows the first entry that is not newer than itself. */
+/**
+ * The rules for each release, newest first. A server uses the first entry that is not newer than its own
+ * version.
+ */
 const RELEASES: Record<ServerVersion['product'], { oldest: PlacementRules; later: readonly Release[] }> = {
   lxd: {
     oldest: LXD_5_0,

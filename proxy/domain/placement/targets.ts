@@ -1,28 +1,32 @@
 /**
- * Predicts the server's choice of target: the candidate with the fewest instances. The choice is often not unique, so this
- * tracks which members can be chosen and how many instances each can receive at most.
+ * Predicts which member the server moves an instance to. The server picks the candidate with the fewest
+ * instances. Ties are common, so this module tracks all possible targets and the maximum number of instances
+ * that each can receive.
  */
 import type { PlacementInstance } from './types.ts';
 
-/** The server also counts create operations, which stay listed for 5 s, so a recent move can count twice. */
+/**
+ * The server's instance count includes create operations, which stay listed for 5 s, so a recently moved
+ * instance can be counted twice.
+ */
 const MAX_WEIGHT_OF_MOVE = 2;
 
 export type Choice = {
   candidates: readonly string[];
-  /** How many of the moves that are recorded later may in fact happen before this one. */
+  /** The number of moves that come later in the plan but that the server may run before this one. */
   laterMoves: number;
-  /** A scriptlet or placement group decides, so any candidate can be chosen. */
+  /** True if a scriptlet or placement group selects the target, in which case any candidate is possible. */
   isForced: boolean;
 };
 
 export type TargetPredictor = {
   possibleTargets(choice: Choice): string[];
   recordMove(choice: Choice, possibleTargets: readonly string[]): void;
-  /** Of the moves with several possible targets, how many can end up on this member at most. */
+  /** Returns the maximum number of instances with an unpredictable target that this member can receive. */
   maxUncertainMoves(member: string): number;
 };
 
-/** `parallelMoves`: how many instances the server moves at the same time. */
+/** `parallelMoves` is the number of instances that the server moves concurrently. */
 export function createTargetPredictor(
   instances: readonly PlacementInstance[],
   parallelMoves: number,
@@ -34,12 +38,15 @@ export function createTargetPredictor(
   const forced = new Map<string, number>();
   const uncertain: (readonly string[])[] = [];
 
-  /** Whether the server can choose `member` after `extra` uncertain moves have already gone to it. */
+  /**
+   * Returns a function that checks whether the server can still choose `member` after moving `extra`
+   * additional instances to it.
+   */
   const canChoose = ({ candidates, laterMoves }: Choice): ((member: string, extra: number) => boolean) => {
     const available =
       laterMoves + uncertain.filter((targets) => targets.some((each) => candidates.includes(each))).length;
     return (member, extra) => {
-      // Moves that are still in flight may not be counted yet.
+      // The server's instance count may not yet include moves that are running in parallel.
       const level = count(initial, member) + count(certain, member) + extra - (parallelMoves - 1);
       let needed = extra;
       for (const other of candidates) {
@@ -58,7 +65,8 @@ export function createTargetPredictor(
     recordMove(choice, targets) {
       const [only] = targets;
       if (only !== undefined && targets.length === 1) {
-        // If its place in the order is unknown, it must not rule out this member for the other moves.
+        // If the order of this move is unknown, record it as uncertain so that the member remains a possible
+        // target for other moves.
         if (choice.laterMoves === 0) increment(certain, only);
         else uncertain.push(targets);
         return;

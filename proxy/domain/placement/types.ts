@@ -1,4 +1,7 @@
-/** Input and output of the placement model. Fields that the server reports keep the server's names. */
+/**
+ * Input and output types for predicting instance placement. Fields that come from the LXD API keep their
+ * original names.
+ */
 import type { InstancePlan } from '../../wire/instance-plan.ts';
 import type { LxdMember } from '../../wire/snapshot.ts';
 
@@ -17,7 +20,7 @@ export type PlacementInstance = {
   config: StringMap;
   expanded_config: StringMap;
   expanded_devices: Readonly<Record<string, StringMap>>;
-  /** Only needed for a running container without a memory limit. */
+  /** The current memory usage. It is only needed for a running container without a memory limit. */
   memoryUsageBytes?: number;
 };
 
@@ -32,7 +35,7 @@ export type PlacementMember = Pick<
 
 export type PlacementGroup = { project: string; name: string; config: StringMap };
 
-/** Null means that the value could not be read. */
+/** The cluster data that a prediction is based on. A field is null if it could not be read. */
 export type PlacementState = {
   server: ServerVersion;
   members: readonly PlacementMember[];
@@ -54,7 +57,10 @@ export type PlannedInstance = Pick<InstancePlan, 'outcome' | 'reason' | 'eligibl
   possibleTargets: readonly string[];
   /** Whether the whole operation fails because of this instance. */
   breaksOperation: boolean;
-  /** For the outcome `fails`: the instance was not stopped before the error. */
+  /**
+   * True if the instance is still running after the operation fails on it. Applies only to the outcome
+   * `fails`.
+   */
   keepsRunning: boolean;
   /** A risk that does not change the predicted outcome. */
   caveat: string | null;
@@ -64,18 +70,24 @@ export type MemoryShortfall = {
   member: string;
   neededBytes: number;
   freeBytes: number;
-  /** False: `neededBytes` is the worst case, because the choice of targets is unpredictable. */
+  /** False if the target members are unpredictable, in which case `neededBytes` is a worst-case estimate. */
   isCertain: boolean;
 };
 
 export type Plan = {
-  /** In the order in which the server handles them. */
+  /** Sorted in the order in which the server processes the instances. */
   instances: PlannedInstance[];
   /** The instances that crash the daemon when the operation reaches them. */
   crashes: PlacementInstance[];
-  /** Set if the operation is certain to fail. It fails at the first of `at` that the server reaches. */
+  /**
+   * Set if the operation is certain to fail. It fails on whichever instance in `at` the server processes
+   * first.
+   */
   failure: { at: PlacementInstance[]; memberStatus: 'Online' | 'Evacuated' } | null;
   memoryShortfalls: MemoryShortfall[];
-  /** What the prediction could not take into account. `major`: the outcomes themselves may be wrong. */
+  /**
+   * Factors that the prediction could not take into account. `major` is true if they may make the predicted
+   * outcomes wrong.
+   */
   limits: { kind: string; text: string; major: boolean }[];
 };

@@ -10,7 +10,9 @@ import { namesOf } from './phrases.ts';
 /** Usage thresholds, from 0 to 1. */
 type Limits = { notice: number; degraded: number };
 const POOL_LIMITS: Limits = { notice: 0.9, degraded: 0.95 };
-/** Higher than for pools, because a host can run with little free memory. */
+/**
+ * The memory threshold is higher than the storage threshold, because a host can run with little free memory.
+ */
 const MEMORY_LIMITS: Limits = { notice: 0.9, degraded: 0.97 };
 
 function levelOf(used: number, { notice, degraded }: Limits): 'notice' | 'degraded' | null {
@@ -30,7 +32,7 @@ function range(shares: readonly number[]): string {
 
 type MemberUsage = { member: Member; used: number };
 
-/** Returns one reason for each level that at least one member has reached. */
+/** Groups members by the threshold that they exceed, and returns one `Reason` per group. */
 function perLevel(
   usages: readonly MemberUsage[],
   limits: Limits,

@@ -1,4 +1,4 @@
-/** Rules for access to the cluster: connectivity, trust and certificate expiry. */
+/** Health rules for Rollcall's access to the cluster: connectivity, trust and certificate expiry. */
 import { formatDuration } from '../duration.ts';
 import { isFresh } from '../freshness.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
@@ -10,11 +10,14 @@ import { createReason, type VerdictRule } from './situation.ts';
 import { lastRestart } from './upgrade.ts';
 import { DAY_MS } from '../time.ts';
 
-/** Remaining validity at which a certificate causes a notice, and then a degraded verdict. */
+/**
+ * A certificate that expires within 30 days causes a notice. Within 7 days, the cluster is reported as
+ * degraded.
+ */
 export const CERTIFICATE_NOTICE_MS = 30 * DAY_MS;
 const CERTIFICATE_DEGRADED_MS = 7 * DAY_MS;
 
-/** Applies when there is no current member list and a database failure does not explain it. */
+/** Reports that the member list cannot be read, unless a database failure is the cause. */
 export const clusterUnreadable: VerdictRule = ({ snapshot, quorum, nowMs, product }) => {
   if (isMemberListCurrent(snapshot, nowMs)) return snapshot.members.length === 0 ? [emptyList(product)] : [];
   if (isDatabaseFailing(snapshot, nowMs) && quorum.voters > 0) return [];
@@ -46,8 +49,8 @@ export const clusterUnreadable: VerdictRule = ({ snapshot, quorum, nowMs, produc
 };
 
 /**
- * Applies when the cluster certificate has changed, as after `lxc cluster update-certificate`, but the member
- * list is still current. Existing connections keep working, while new ones fail the pin check.
+ * Reports a changed cluster certificate, for example after `lxc cluster update-certificate`, while the member
+ * list is still readable. Existing connections keep working, but new ones fail certificate pinning.
  */
 export const certificateChanged: VerdictRule = ({ snapshot, nowMs }) =>
   changedCertificate(snapshot) === null || !isMemberListCurrent(snapshot, nowMs)
@@ -75,7 +78,7 @@ function certificateMismatch(
   return createReason('certificate-mismatch', level, [], text, changed?.sinceMs ?? sinceMs);
 }
 
-/** Has no start time, because the time at which the list became empty is not tracked. */
+/** This problem has no start time, because Rollcall does not track when the member list became empty. */
 const emptyList = (product: string): Reason =>
   createReason('list-failing', 'unknown', [], `${product} lists no members at all.`);
 
@@ -127,7 +130,10 @@ export const certificates: VerdictRule = ({ snapshot, nowMs }) => {
   });
 };
 
-/** Applies only while the member list is readable. Otherwise a more serious reason covers the failure. */
+/**
+ * Reports that cluster groups cannot be read. It is skipped if the member list is also unreadable, because
+ * that is reported as a more serious problem.
+ */
 export const groupsFailing: VerdictRule = ({ snapshot, nowMs }) => {
   const part = snapshot.parts.groups;
   if (part.status !== 'failed' || part.failure === null || isFresh(part, snapshot, nowMs)) return [];

@@ -1,4 +1,4 @@
-/** Rules for the availability and fault tolerance of the cluster database. */
+/** Health rules for the availability and fault tolerance of the cluster database. */
 import { formatDuration } from '../duration.ts';
 import {
   ELECTION_LIMIT_MS,
@@ -20,8 +20,8 @@ import { singularOrPlural, namesWithBe } from './phrases.ts';
 const LEADER_NOTICE_MS = 5 * 60_000;
 
 /**
- * Applies when servers respond but the member list fails: lost quorum, an election, or a longer database
- * outage.
+ * Reports lost quorum, an election or a longer database outage when servers respond but member list requests
+ * fail.
  */
 export const databaseDown: VerdictRule = (situation) => {
   const { snapshot, quorum, nowMs } = situation;
@@ -51,7 +51,7 @@ export const databaseDown: VerdictRule = (situation) => {
   return [createReason('database-silent', 'critical', [], text, failingSinceMs)];
 };
 
-/** Applies when the member list is readable but has no heartbeat data. */
+/** Reports that the cluster lists every member as Offline, which means that heartbeat data is missing. */
 export const allOffline: VerdictRule = ({ snapshot, nowMs, product }) => {
   const read = isMemberListCurrent(snapshot, nowMs) && !isDatabaseFailing(snapshot, nowMs);
   if (!read || !allReportedOffline(snapshot.members)) return [];
@@ -72,8 +72,9 @@ function absenceOf({ status, probe }: Member): 'evacuated' | 'offline' | 'unreac
 }
 
 /**
- * Returns the members whose absence costs the cluster a vote. LXD 6 demotes evacuated and offline voters, and
- * a small cluster has no member to promote instead. An even number of voters is never intentional.
+ * Returns the members that would be voters if they were available. LXD 6 demotes evacuated and offline
+ * voters, and a small cluster has no replacement to promote. An even number of voters always means that one
+ * is missing.
  */
 function missingVoters({ members }: ClusterSnapshot, { voters }: Quorum): Member[] {
   if (members.length < 3 || voters === 0 || (voters >= 3 && voters % 2 === 1)) return [];

@@ -4,9 +4,9 @@ import { type Situation, membersWhere } from './situation.ts';
 import { namesWithBe } from './phrases.ts';
 
 /**
- * Whether unreachable members are reported as part of the election instead of as separate problems. This
- * applies to LXD 6, which does not even respond to `GET /1.0` without a leader. It is recognized by that
- * failure, or by its role names once `/1.0` responds again.
+ * Whether unreachable members should be attributed to a leader election instead of being reported separately.
+ * This applies to LXD 6, which does not respond to `GET /1.0` without a leader. LXD 6 is detected by that
+ * failure or by its role names.
  */
 export const isCoveredByElection = ({ snapshot, quorum }: Situation): boolean =>
   quorum.state === 'electing' &&

@@ -1,4 +1,4 @@
-/** Rules for members that are being evacuated, are evacuated, or are being restored. */
+/** Health rules for members that are being evacuated, are evacuated, or are being restored. */
 import type { MaintenanceProgress } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { formatDuration } from '../duration.ts';

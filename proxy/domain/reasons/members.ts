@@ -1,4 +1,6 @@
-/** Rules for individual members, based on the reported status, the probe, and conflicts between the two. */
+/**
+ * Health rules for individual members, based on the status that the cluster reports and on Rollcall's probes.
+ */
 import { isProbeFresh } from '../freshness.ts';
 import { isDownForMaintenance, isEvacuationIncomplete, runningMaintenance } from '../maintenance.ts';
 import { allReportedOffline } from '../quorum.ts';
@@ -42,7 +44,7 @@ const lastProbed = ({ probe }: Member): Since => ({
   witnessed: true,
 });
 
-/** Applies when a member is reported Offline and no successful probe contradicts that. */
+/** Reports members that the cluster lists as Offline, unless they respond to probes. */
 export const offline: VerdictRule = (situation) => {
   if (allReportedOffline(situation.snapshot.members)) return [];
   // An upgraded member has no heartbeat at first, as after any restart.
@@ -58,7 +60,8 @@ export const offline: VerdictRule = (situation) => {
 };
 
 /**
- * Applies when an Offline member responds to probes. It has either just recovered or has a heartbeat problem.
+ * Reports Offline members that respond to probes. They have either just recovered or have a heartbeat
+ * problem.
  */
 export const offlineButResponding: VerdictRule = (situation) => {
   const { snapshot, nowMs } = situation;
@@ -105,7 +108,7 @@ function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => b
   );
 }
 
-/** Applies when the probe fails although the member is not reported Offline. */
+/** Reports members that fail their probe although the cluster does not list them as Offline. */
 export const unreachableButOnline: VerdictRule = (situation) => {
   const unreachable = unreachableWhere(
     situation,
@@ -133,7 +136,7 @@ export const unreachableInMaintenance: VerdictRule = (situation) => {
   });
 };
 
-/** Applies when the probe fails and the reported status is stale or has no heartbeat data. */
+/** Reports members that fail their probe while the cluster's status data is stale or lacks heartbeats. */
 export const unreachableWithoutStatus: VerdictRule = (situation) => {
   const allOffline = allReportedOffline(situation.snapshot.members);
   const unreachable = unreachableWhere(
@@ -146,7 +149,7 @@ export const unreachableWithoutStatus: VerdictRule = (situation) => {
   });
 };
 
-/** Applies when the last probe is stale, so that an old result is never shown as current. */
+/** Reports members whose last probe is stale, so that an old result is never shown as current. */
 export const unprobed: VerdictRule = (situation) => {
   if (!anyServerResponds(situation.snapshot, situation.nowMs)) return [];
   return reasonForAll(
@@ -198,7 +201,8 @@ export const unusualStatus: VerdictRule = (situation) => {
 };
 
 /**
- * With more distinct messages than this, they differ only in times or names and would clutter the sentence.
+ * The maximum number of distinct server messages to quote. Additional messages usually differ only in
+ * timestamps or names.
  */
 const MAX_MESSAGES = 2;
 
@@ -252,8 +256,8 @@ export const noRoute: VerdictRule = (situation) =>
   );
 
 /**
- * Compares only responding members. Members that have just recovered are skipped, because after an upgrade it
- * takes a few probes to read every new version.
+ * Reports responding members that run different server versions. Members that have just recovered are
+ * skipped, because their new version may not have been read yet.
  */
 export const mixedVersions: VerdictRule = (situation) => {
   const { snapshot, nowMs } = situation;

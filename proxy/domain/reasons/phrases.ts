@@ -1,10 +1,10 @@
-/** Phrases for member names and durations in verdict sentences. */
+/** Formats member names and durations for status messages. */
 import { formatDuration } from '../duration.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { shapeOf } from '../member-status.ts';
 
-/** `node-1`, `node-1 and node-2`, `node-1, node-2 and node-3`, `node-1, node-2 and 3 others`. */
+/** Joins names into a list, such as `node-1 and node-2` or `node-1, node-2 and 3 others`. */
 export function nameList(names: readonly string[]): string {
   const [first = '', second, third] = names;
   if (second === undefined) return first;
@@ -16,8 +16,8 @@ export const namesOf = (members: readonly Member[]): string =>
   nameList(members.map((member) => member.server_name));
 
 /**
- * Returns the text that follows the worst problem, for views that do not list all reasons. A single other
- * problem is included in full. Several are summarized by their count and the additional members affected.
+ * Returns the text to append after the worst problem in views that show only one sentence. One additional
+ * problem is included in full. Several are summarized as a count and the affected members.
  */
 export function otherProblemsSuffix(worst: Reason, others: readonly Reason[]): string {
   const [other, ...more] = others;
@@ -32,11 +32,11 @@ export function otherProblemsSuffix(worst: Reason, others: readonly Reason[]): s
 export const singularOrPlural = (members: readonly Member[], one: string, many: string): string =>
   members.length === 1 ? one : many;
 
-/** `node-1 is`, `node-1 and node-2 are`. */
+/** Returns the member names followed by "is" or "are", such as `node-1 and node-2 are`. */
 export const namesWithBe = (members: readonly Member[]): string =>
   `${namesOf(members)} ${singularOrPlural(members, 'is', 'are')}`;
 
-/** `node-1 has`, `node-1 and node-2 have`. */
+/** Returns the member names followed by "has" or "have", such as `node-1 and node-2 have`. */
 export const namesWithHave = (members: readonly Member[]): string =>
   `${namesOf(members)} ${singularOrPlural(members, 'has', 'have')}`;
 
@@ -49,7 +49,7 @@ export const earliestSince = (
   sinceOf: (member: Member) => Since | undefined,
 ): Since | undefined => earliest(members.flatMap((member) => sinceOf(member) ?? []));
 
-/** Returns when the member first went Offline or failed a probe. Undefined if it is up according to both. */
+/** Returns when the member first went Offline or failed a probe, or undefined if neither is the case. */
 export const downSince = (member?: Member): Since | undefined =>
   member &&
   earliest([

@@ -22,7 +22,7 @@ import { fullMemory, fullPools } from './capacity.ts';
 import { type VerdictRule, type Situation, situationOf } from './situation.ts';
 import { upgrading } from './upgrade.ts';
 
-/** Order matters: among reasons of the same level, those from earlier rules are listed first. */
+/** The order matters: problems of the same severity are listed in the order of these rules. */
 export const RULES: readonly VerdictRule[] = [
   maintenanceRunning,
   downForMaintenance,

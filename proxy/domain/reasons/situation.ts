@@ -1,4 +1,4 @@
-/** The input of verdict rules, and helpers for building reasons. */
+/** Shared types and helpers for the rules that assess cluster health. */
 import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
 import type { Quorum, Reason, ReasonCode } from '../../wire/verdict.ts';
 import {
@@ -30,10 +30,10 @@ export function situationOf(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: nu
   return { snapshot, quorum, nowMs, product: productName(snapshot.cluster), seen };
 }
 
-/** Returns an empty list if the rule does not apply. */
+/** A health rule returns the problems that it finds, or an empty list. */
 export type VerdictRule = (situation: Situation) => Reason[];
 
-/** Creates a reason. An empty `members` list means that it applies to the whole cluster. */
+/** An empty `members` list means that the reason applies to the whole cluster. */
 export const createReason = (
   code: ReasonCode,
   level: Reason['level'],
@@ -56,14 +56,14 @@ export const membersWhere = (
   test: (lxd: ReportedStatus, ours: ProbeStatus) => boolean,
 ): Member[] => seen.filter(({ lxd, ours }) => test(lxd, ours)).map(({ member }) => member);
 
-/** Returns one reason for all the members, or no reason if the list is empty. */
+/** Returns a single `Reason` that covers all the given members, or an empty list if there are no members. */
 export const reasonForAll = (
   members: readonly Member[],
   create: (members: readonly Member[]) => Reason,
 ): Reason[] => (members.length === 0 ? [] : [create(members)]);
 
 /**
- * Groups members by a key, such as their status, and returns one reason per group in order of first
+ * Groups members by a key, such as their status, and returns one `Reason` per group in order of first
  * appearance.
  */
 export const reasonPerGroup = (

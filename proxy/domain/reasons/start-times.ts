@@ -1,7 +1,6 @@
 /**
- * Tracks when each problem started. A rule sees only one snapshot, so it cannot know how long a pool has been
- * full, or that a recovered member stopped responding before LXD noticed. The proxy stores these start times
- * in `snapshot.began`.
+ * Tracks when each problem started. Health rules see only the current snapshot, so they cannot determine how
+ * long a pool has been full, for example. The proxy stores the start times in `snapshot.began`.
  */
 import { isFresh, isReadingFresh } from '../freshness.ts';
 import type { ProblemStartTimes, ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
@@ -10,7 +9,7 @@ import { findReasons } from './rules.ts';
 import { startFields } from './situation.ts';
 import { downSince, earliest } from './phrases.ts';
 
-/** A reason has one key per member, because members can recover at different times. */
+/** Start times are keyed by reason code and member, because members can recover at different times. */
 const keysOf = ({ code, members }: Reason): string[] =>
   (members.length === 0 ? [''] : members).map((name) => `${code}/${name}`);
 
@@ -20,7 +19,10 @@ export function withStartTime(reason: Reason, { began }: Pick<ClusterSnapshot, '
   return first === undefined ? reason : { ...reason, ...startFields(first) };
 }
 
-/** Groups of reasons that follow each other during one outage, and therefore share a start time. */
+/**
+ * Reason codes that can replace each other during a single outage. The codes in each list share one start
+ * time.
+ */
 const MEMBER_DOWN_CODES: readonly ReasonCode[] = [
   'silent',
   'evacuated-silent',
@@ -31,8 +33,8 @@ const MEMBER_DOWN_CODES: readonly ReasonCode[] = [
 const CLUSTER_UNREADABLE_CODES: readonly ReasonCode[] = ['list-failing', 'unreachable'];
 
 /**
- * Computes the start times for `snapshot` from `previous`, the start times of `before`. A problem that cannot
- * currently be observed keeps its entry.
+ * Computes the problem start times for `snapshot`, given the preceding snapshot (`before`) and its start
+ * times (`previous`). A problem keeps its start time while the data needed to check it is unavailable.
  */
 export function trackStartTimes(
   before: ClusterSnapshot,
@@ -54,7 +56,8 @@ export function trackStartTimes(
     for (const key of keysOf(reason)) {
       const name = nameIn(key);
       if (MEMBER_DOWN_CODES.includes(code)) {
-        // The rule reports the same time, unless the member has responded in between.
+        // Store the start time only if it is earlier than the one in the current snapshot, which happens if
+        // the member responded briefly during the outage.
         const first = trackedStart(MEMBER_DOWN_CODES, name) ?? downSince(then.get(name));
         const own = downSince(now.get(name));
         if (first !== undefined && own !== undefined && first.atMs < own.atMs) began[key] = first;

@@ -1,4 +1,4 @@
-/** Rules that report a rolling upgrade as one cluster-wide reason instead of one problem per member. */
+/** Health rules that report a rolling upgrade once for the whole cluster instead of once per member. */
 import { formatDuration } from '../duration.ts';
 import { isFresh } from '../freshness.ts';
 import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
@@ -9,7 +9,10 @@ import { type VerdictRule, createReason } from './situation.ts';
 import { singularOrPlural, earliestSince, namesOf, namesWithBe } from './phrases.ts';
 import { HOUR_MS } from '../time.ts';
 
-/** Restarting the last member takes seconds. An outage that lasts longer than this has another cause. */
+/**
+ * At the end of an upgrade, the last member restarts within seconds. An outage that exceeds this limit has
+ * another cause.
+ */
 const LAST_RESTART_MS = 10 * 60_000;
 
 const statusSince = (member: Member): Since => member.statusSince;
@@ -46,8 +49,8 @@ function progressOf({ waiting, left }: Upgrade): string {
 }
 
 /**
- * No member responds while the last one restarts, because all others wait for it. Returns null if that does
- * not explain the outage.
+ * Detects the brief outage at the end of an upgrade, when all members wait for the last one to restart.
+ * Returns null if the outage has another cause.
  */
 export function lastRestart(
   snapshot: ClusterSnapshot,

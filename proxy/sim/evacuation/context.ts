@@ -6,7 +6,7 @@ import type { Cluster } from '../request.ts';
 import { evacuationRules } from './rules.ts';
 import type { EvacuationRules, RequestorForm } from './rules.ts';
 
-/** The parts of the cluster that evacuations, restores and moves use. */
+/** The subset of `Cluster` that evacuations, restores and moves need. */
 export type Context = Pick<
   Cluster,
   | 'seed'
@@ -25,7 +25,10 @@ export type Context = Pick<
 export const rulesOf = ({ world }: Pick<Cluster, 'world'>): EvacuationRules =>
   evacuationRules[world.version.name];
 
-/** The requestor of an event of an operation that runs on `member`. Undefined stands for the control API. */
+/**
+ * Returns the `requestor` field for events of an operation that runs on `member`. Null omits the field, and
+ * undefined attributes the event to the control API.
+ */
 export function requestorIn(
   form: RequestorForm,
   member: Member,

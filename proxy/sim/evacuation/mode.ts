@@ -12,7 +12,10 @@ const ownMode = ({ config }: Instance): string => config['cluster.evacuate'] || 
 const devicesOf = (instance: Instance, { seed }: Context): Device[] =>
   Object.values(settingsOf(instance, seed).expanded_devices);
 
-/** Older LXD dereferences the missing pool while it works out the instance's own mode, before it applies the request's. */
+/**
+ * Older LXD versions crash on a disk without a pool while determining the instance's evacuation mode. This
+ * happens before the mode in the request is applied.
+ */
 export const crashesDaemon = (instance: Instance, context: Context): boolean =>
   rulesOf(context).crashesOnDiskWithoutPool &&
   ownMode(instance) === 'auto' &&
@@ -27,7 +30,10 @@ export const hasLocalVolume = (instance: Instance, context: Context): boolean =>
 export const isStatefulVm = ({ type, config }: Instance): boolean =>
   type === 'virtual-machine' && isTrue(config['migration.stateful'] ?? null);
 
-/** `migrate`, `live-migrate` or one of the stop modes. `requested` overrides the instance's `cluster.evacuate`. */
+/**
+ * Returns the effective evacuation mode: `migrate`, `live-migrate` or one of the stop modes. `requested`
+ * overrides the instance's `cluster.evacuate` setting.
+ */
 export function modeOf(instance: Instance, requested: string, context: Context): string {
   const mode = requested === '' || requested === 'auto' ? ownMode(instance) : requested;
   if (mode !== 'auto') return mode;

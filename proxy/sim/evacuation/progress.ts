@@ -9,8 +9,8 @@ import type { Run } from './steps.ts';
 type Progress = { operationId: string; instance: Instance; target: Member | undefined; durationMs: number };
 
 /**
- * Reports the current step. LXD 6 names the instance that moves away, and runs one operation to send it and one to receive
- * it. The other versions describe the step in `evacuation_progress`.
+ * Reports the progress of an evacuation or restore. LXD 6 names the instance being moved, and runs one
+ * operation to send it and one to receive it. Other versions put a description in `evacuation_progress`.
  */
 export function reportProgress(progress: Progress, run: Run): void {
   const { operationId, instance, target, durationMs } = progress;

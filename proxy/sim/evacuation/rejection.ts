@@ -12,7 +12,10 @@ export const operationDescriptions: Record<MaintenanceAction, string> = {
 
 export type Rejection = { status: number; message: string };
 
-/** The error response to a request that is rejected before an operation is created. */
+/**
+ * Returns the error response if the server would reject the evacuation or restore before creating an
+ * operation.
+ */
 export function rejectionOf(
   action: MaintenanceAction,
   member: Member,
@@ -57,7 +60,7 @@ function conflictOf(
     : undefined;
 }
 
-/** A dead member counts until it has lost its vote. */
+/** Whether no other member can vote. A member that is down still counts as a voter until it is demoted. */
 function isLastVoter(member: Member, { world }: Context): boolean {
   const canVote = (other: Member): boolean =>
     other.role === 'voter' || (other.responsive && !isInMaintenance(other, world.version));

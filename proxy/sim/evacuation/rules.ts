@@ -1,38 +1,61 @@
 import type { VersionName } from '../versions.ts';
 
 /**
- * The requestor of an instance's lifecycle event. `missing`: no such field. `empty`: all its strings are empty. `member`:
- * another cluster member. `client`: the client that started the operation.
+ * How the `requestor` field of an instance lifecycle event is filled in.
+ * - `missing`: the field is omitted.
+ * - `empty`: all its values are empty strings.
+ * - `member`: it identifies another cluster member.
+ * - `client`: it identifies the client that started the operation.
  */
 export type RequestorForm = 'missing' | 'empty' | 'member' | 'client';
 
-/** How a simulated version evacuates, restores and moves. Deliberately independent of Rollcall's own placement model. */
+/**
+ * How a simulated server version evacuates, restores and moves instances. These rules deliberately share no
+ * code with Rollcall's placement predictions.
+ */
 export type EvacuationRules = {
-  /** The `mode` values of an evacuation request. Null: the field is ignored. */
+  /** The `mode` values that an evacuation request accepts, or null if the server ignores the field. */
   modes: readonly string[] | null;
   canSkipRestore: boolean;
   crashesOnDiskWithoutPool: boolean;
-  /** `source` prefixes of disks that migrate although they are in no pool. */
+  /** A disk whose `source` has one of these prefixes can migrate although it is not in a storage pool. */
   portableDiskSources: readonly string[];
   migratesNicWithManagedParent: boolean;
   migratesPhysicalNetwork: boolean;
-  /** `volatile.cluster.group`. `scheduled`: members with `scheduler.instance=group` also accept their own group. */
+  /**
+   * How the server uses the instance's `volatile.cluster.group`. With `scheduled`, members that have
+   * `scheduler.instance=group` also accept instances of their own group.
+   */
   instanceGroup: 'ignored' | 'filter' | 'scheduled';
-  /** `restricted.cluster.groups`. `fails`: ignored in the choice of a target, but checked by the move. */
+  /**
+   * How the server applies a project's `restricted.cluster.groups`. With `fails`, it ignores the setting when
+   * choosing a target and then rejects the move.
+   */
   projectGroups: 'ignored' | 'fails' | 'filter';
   honorsPlacementGroups: boolean;
-  /** `stop` differs from `skip` only for an instance that was to migrate live, and so is still running. */
+  /**
+   * The behavior when an instance has no eligible target. `skip` and `stop` differ only for a live migration,
+   * where `skip` leaves the instance running.
+   */
   withoutTarget: 'skip' | 'stop' | 'fail';
-  /** The modes in which a stopped instance that should autostart is started on the target. */
+  /**
+   * The evacuation modes in which a stopped instance with autostart enabled is started on the target member.
+   */
   autostartModes: readonly string[];
   /** The step that fails for an instance whose custom volume stays behind in a local pool. */
   localVolumeFails: 'move' | 'start';
-  /** The remaining instances after an error. `stop`: an evacuation stops them without moving any, and a restore continues. */
+  /**
+   * How the remaining instances are handled after an error. With `stop`, an evacuation stops them without
+   * moving them, while a restore continues normally.
+   */
   afterError: 'skip' | 'stop' | 'continue';
   restoresFrozen: boolean;
   containerLiveError: string;
   staysEvacuatedAfterFailure: boolean;
-  /** Has the states Evacuating and Restoring, and therefore never finds a member "already" evacuated or restored. */
+  /**
+   * Whether the server has the Evacuating and Restoring states. Such a server never fails an operation
+   * because the member is already evacuated or restored.
+   */
   hasTransitionalStates: boolean;
   protectsLastVoter: boolean;
   rejectsConcurrent: boolean;

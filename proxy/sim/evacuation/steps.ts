@@ -14,15 +14,17 @@ const ORIGIN = 'volatile.evacuate.origin';
 export type Run = { context: Context; member: Member; mode: string; client: Requestor | undefined };
 
 export type Step = {
-  /** Where the instance ends up. Undefined if an evacuation leaves it in place. */
+  /** The member that the instance moves to. Undefined if the evacuation does not move it. */
   target: Member | undefined;
-  /** Takes the instance as it is when the step ends. Returns the error of the operation, or '' on success. */
+  /**
+   * Applies the step to the instance's latest state. Returns an error message, or an empty string on success.
+   */
   apply: (instance: Instance) => string;
 };
 
 export const describeInstance = ({ name, project }: Instance): string => `"${name}" in project "${project}"`;
 
-/** In the order of the servers' database query: by project ID, then by name. */
+/** Sorts instances as real servers do: by project ID, then by name. */
 function inDatabaseOrder(instances: readonly Instance[], { projects }: Context): Instance[] {
   return instances.toSorted((one, other) => projects.idOf(one.project) - projects.idOf(other.project));
 }
@@ -32,7 +34,7 @@ export function instancesToEvacuate({ context, member }: Run): Instance[] {
   return inDatabaseOrder(local, context);
 }
 
-/** First the local instances to start, then those to move back. */
+/** Returns the instances to restore: first those to start on the member, then those to move back to it. */
 export function instancesToRestore({ context, member, mode }: Run): Instance[] {
   if (mode === 'skip') return [];
   const all = inDatabaseOrder(context.instances.list(), context);
@@ -62,7 +64,9 @@ export function evacuationStep(instance: Instance, run: Run, hasFailed: boolean)
   };
 }
 
-/** Returns undefined if the instance was ephemeral and is gone. */
+/**
+ * Stops the instance without moving it. Returns undefined if it was ephemeral and has therefore been deleted.
+ */
 function stopInPlace(
   instance: Instance,
   { context, member, client }: Run,
@@ -81,7 +85,8 @@ function moveAway(instance: Instance, target: Member, mode: string, run: Run): s
   const failed = `Failed to migrate instance ${describeInstance(instance)}`;
   const ready = mode === 'live-migrate' ? instance : stopInPlace(instance, run);
   if (!ready) return `${failed}: Instance not found`;
-  // The servers set the origin before they try to migrate, so a failure leaves it behind.
+  // Real servers set `volatile.evacuate.origin` before migrating, so the key remains set if the migration
+  // fails.
   const marked = instances.configure(ready, { [ORIGIN]: ready.config[ORIGIN] || member.name });
   const error = migrationError(marked, target, context);
   if (error !== '') return `${failed}: ${error}`;
@@ -127,7 +132,10 @@ function restore(instance: Instance, { context, member, client }: Run): string {
   return '';
 }
 
-/** Why the instance cannot migrate in its current state, or ''. A running instance migrates live. */
+/**
+ * Returns the reason why the instance cannot migrate, or an empty string if it can. A running instance
+ * requires live migration.
+ */
 export function migrationError(instance: Instance, target: Member, context: Context): string {
   if (isUp(instance) && instance.type === 'container') return rulesOf(context).containerLiveError;
   if (isUp(instance) && !isStatefulVm(instance))

@@ -5,7 +5,7 @@ import type { Member } from '../member.ts';
 import { rulesOf } from './context.ts';
 import type { Context } from './context.ts';
 
-/** The architectures that a host runs besides its own. */
+/** Maps a host architecture to the additional architectures that it can run. */
 const personalities: Record<string, readonly string[]> = {
   x86_64: ['i686'],
   aarch64: ['armv6l', 'armv7l', 'armv8l'],
@@ -16,7 +16,9 @@ export const architecturesOf = ({ architecture }: Member): string[] => [
   ...(personalities[architecture] ?? []),
 ];
 
-/** The eligible member with the fewest instances. A tie goes to the member that joined first. */
+/**
+ * Returns the eligible member with the fewest instances. In a tie, the member that joined first is chosen.
+ */
 export function chooseTarget(instance: Instance, context: Context): Member | undefined {
   const eligible = context.world.members().filter((member) => isEligible(member, instance, context));
   const counts = countByMember(context.instances.list());
@@ -53,7 +55,8 @@ function applyPlacementGroup(eligible: Member[], instance: Instance, context: Co
     ? context.placementGroups.find(instance.project, instance.config['placement.group'] ?? '')
     : undefined;
   if (!group) return eligible;
-  // Instances on the evacuated member do not count, or a compact group could never leave it.
+  // Ignore instances on the evacuated member. Otherwise a placement group with the `compact` policy could
+  // never move off it.
   const counts = countByMember(
     context.instances.inPlacementGroup(group).filter(({ memberId }) => memberId !== instance.memberId),
   );

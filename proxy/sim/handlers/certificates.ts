@@ -37,8 +37,8 @@ const RedeemRequest = z.object({ password: z.string().catch(''), trust_token: z.
 const TokenMetadata = z.object({ request: TokenRequest, secret: z.string() });
 
 /**
- * A token can be used once. On LXD 5.0 it works only on the member that issued it, and trying it on another
- * member still consumes it.
+ * Redeems a single-use trust token. On LXD 5.0 the token works only on the member that issued it, and a
+ * failed attempt on another member still consumes it.
  */
 function redeem({ cluster, member, client, body }: SimRequest): SimResponse {
   const { operations, trust, world } = cluster;
@@ -68,7 +68,7 @@ function redeem({ cluster, member, client, body }: SimRequest): SimResponse {
   return created(null, `/1.0/certificates/${client.fingerprint}`);
 }
 
-/** Excludes fine-grained TLS identities. */
+/** Looks up a trusted certificate by fingerprint. Fine-grained TLS identities are excluded. */
 function find({
   cluster,
   params,

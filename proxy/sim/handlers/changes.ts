@@ -56,7 +56,7 @@ export function putMember(request: SimRequest): SimResponse {
   return success({});
 }
 
-/** `POST /1.0/cluster/members/{name}` with `{"server_name": NAME}`. */
+/** `POST /1.0/cluster/members/{name}` renames a member. */
 export function postMember(request: SimRequest): SimResponse {
   const { world } = request.cluster;
   const member = memberOf(request);
@@ -96,7 +96,7 @@ export async function deleteMember(request: SimRequest): Promise<SimResponse> {
   return success({});
 }
 
-/** `PUT /1.0/warnings/{uuid}` with `{"status": "acknowledged"}`. */
+/** `PUT /1.0/warnings/{uuid}` sets a warning's status to `new` or `acknowledged`. */
 export function putWarning({ cluster, params, body }: SimRequest): SimResponse {
   const [uuid = ''] = params;
   const status = z.object({ status: z.enum(['new', 'acknowledged']) }).safeParse(body).data?.status;

@@ -27,7 +27,10 @@ export function getCluster({ cluster, member }: SimRequest): SimResponse {
   return success(metadata, metadata);
 }
 
-/** `GET /1.0/cluster/members`, in join order. Like LXD, it silently ignores `filter`. */
+/**
+ * `GET /1.0/cluster/members` lists members in the order in which they joined. Like LXD, it ignores the
+ * `filter` parameter.
+ */
 export function getMembers(request: SimRequest): SimResponse {
   const { world, clock } = request.cluster;
   const nowMs = clock.nowMs();
@@ -61,7 +64,7 @@ const Maintenance = z.object({
 });
 
 /**
- * `POST /1.0/cluster/members/{name}/state` with `{"action": "evacuate" | "restore"}`, forwarded to that
+ * `POST /1.0/cluster/members/{name}/state` evacuates or restores a member. The request is forwarded to that
  * member.
  */
 export async function postMemberState(request: SimRequest): Promise<SimResponse> {
@@ -83,7 +86,7 @@ function subjectOf({ cluster, params }: SimRequest): Member | undefined {
   return subject?.removed ? undefined : subject;
 }
 
-/** The name is not validated. */
+/** A join token request accepts any `server_name`, including a missing one. */
 const Join = z.object({ server_name: z.string().catch('') }).catch({ server_name: '' });
 
 /** `POST /1.0/cluster/members` with `{"server_name": NAME}` creates a join token. */

@@ -10,7 +10,7 @@ import type { World } from '../world.ts';
 
 const Group = z.object({ description: z.string().optional(), members: z.array(z.string()).nullish() });
 
-/** Makes `members` the exact members of the group. */
+/** Replaces the members of the group with `members`. */
 function writeGroup(
   world: World,
   group: string,
@@ -35,7 +35,7 @@ function writeGroup(
   return success({});
 }
 
-/** The member fields for a complete list of groups. */
+/** Converts a list of group names to the fields of `Member`, which stores the `default` group separately. */
 export const membershipOf = (groups: readonly string[]): { groups: string[]; isInDefaultGroup: boolean } => ({
   groups: groups.filter((group) => group !== 'default'),
   isInDefaultGroup: groups.includes('default'),
@@ -51,10 +51,10 @@ export function postGroups({ cluster: { world }, body }: SimRequest): SimRespons
     : written;
 }
 
-/** `PUT /1.0/cluster/groups/{name}`: missing fields are cleared. */
+/** `PUT /1.0/cluster/groups/{name}` replaces a group. Omitted fields are cleared. */
 export const putGroup = (request: SimRequest): SimResponse => updateGroup(request, false);
 
-/** `PATCH /1.0/cluster/groups/{name}`: missing fields are kept. */
+/** `PATCH /1.0/cluster/groups/{name}` updates a group. Omitted fields keep their values. */
 export const patchGroup = (request: SimRequest): SimResponse => updateGroup(request, true);
 
 function updateGroup(
@@ -78,7 +78,7 @@ function updateGroup(
   return writeGroup(world, current.name, given.description ?? base.description, members);
 }
 
-/** `DELETE /1.0/cluster/groups/{name}`: only an empty group. */
+/** `DELETE /1.0/cluster/groups/{name}` deletes a group, which must be empty. */
 export function deleteGroup({ cluster: { world, events }, params }: SimRequest): SimResponse {
   const name = params[0] ?? '';
   if (name === 'default') return failure(403, "The 'default' cluster group cannot be deleted");

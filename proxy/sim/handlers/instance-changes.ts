@@ -48,7 +48,10 @@ export function putInstanceState(request: SimRequest): SimResponse {
   });
 }
 
-/** `POST /1.0/instances/{name}?target=MEMBER`. A running instance moves only live, which is the servers' default. */
+/**
+ * `POST /1.0/instances/{name}?target=MEMBER` moves an instance. A running instance requires live migration,
+ * which is the default on real servers.
+ */
 export function postInstance(request: SimRequest): SimResponse {
   const { cluster, query, body } = request;
   const { world, instances, pools } = cluster;
@@ -97,7 +100,10 @@ export async function patchInstance(request: SimRequest): Promise<SimResponse> {
   });
 }
 
-/** `act` receives the instance as it is when the operation ends, and returns the error or ''. */
+/**
+ * Runs an operation on an instance. When the operation ends, `act` is called with the instance's latest state
+ * and returns an error message or an empty string.
+ */
 function operate(
   { cluster, client }: SimRequest,
   instance: Instance,

@@ -63,7 +63,7 @@ async function forwardToInstance(
   const instance = cluster.instances.find(project, params[0] ?? '');
   const subject = instance && world.get(instance.memberId);
   if (!instance || !subject) return failure(404, 'Instance not found');
-  // Unlike other forwarded requests, this one never gives up on a frozen member.
+  // Unlike other forwarded requests, this one waits indefinitely for a frozen member.
   await cluster.whenRunning(subject);
   return forwardTo(subject, request, (member) => respond(instance, member));
 }

@@ -69,7 +69,7 @@ export function deleteOperation(request: SimRequest): SimResponse {
   return success({});
 }
 
-/** Returns the operation in the path, or an error response. */
+/** Returns the operation whose ID is in the request path, or an error response. */
 function find({ cluster, client, params }: SimRequest): Operation | SimResponse {
   const { version } = cluster.world;
   const entry = cluster.operations.get(params[0] ?? '');

@@ -9,7 +9,10 @@ import type { Pool } from '../storage/pools.ts';
 
 const noPool = 'Storage pool not found';
 
-/** `GET /1.0/storage-pools`. Incus denies restricted certificates the list, but not the individual pools. */
+/**
+ * `GET /1.0/storage-pools`. On Incus, restricted certificates cannot list pools, although they can read
+ * individual pools.
+ */
 export function getStoragePools(request: SimRequest): SimResponse {
   const { cluster, client } = request;
   const { version } = cluster.world;
@@ -18,7 +21,7 @@ export function getStoragePools(request: SimRequest): SimResponse {
   return listOf(request, '/1.0/storage-pools', cluster.pools.list(), (pool) => apiPool(pool, request));
 }
 
-/** `GET /1.0/storage-pools/{name}`. The status can be Unavailable only with `?target=`. */
+/** `GET /1.0/storage-pools/{name}`. The status Unavailable is reported only for requests with `?target=`. */
 export async function getStoragePool(request: SimRequest): Promise<SimResponse> {
   const { pools } = request.cluster;
   const pool = pools.find(request.params[0] ?? '');

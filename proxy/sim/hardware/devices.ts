@@ -69,8 +69,9 @@ const keyboard = {
 };
 
 /**
- * Two onboard ports (the second unplugged), two fast ports (the second down on a quarter of hosts), and an
- * InfiniBand port on hosts with GPUs. Speeds are in Mbit/s, and 0 means no link.
+ * Generates two onboard ports and two high-speed ports, plus an InfiniBand port on hosts with GPUs. The
+ * second onboard port is unplugged, and the second high-speed port is down on a quarter of hosts. Speeds are
+ * in Mbit/s, and 0 means no link.
  */
 function networkCards({ gpus, randomFor }: Host) {
   const random = randomFor('network');

@@ -27,7 +27,7 @@ const models = {
   ],
 } as const;
 
-/** Nominal sizes of 0.96, 1.92, 3.84 and 7.68 TB. */
+/** Disk models with nominal sizes of 0.96, 1.92, 3.84 and 7.68 TB. */
 const smallDisk = { model: 'SAMSUNG MZQL2960HCJR-00A07', size: 960_197_124_096 };
 const poolDisks = [
   smallDisk,
@@ -36,12 +36,18 @@ const poolDisks = [
   { model: 'SAMSUNG MZQL27T6HBLA-00A07', size: 7_681_501_126_656 },
 ];
 
-/** A member's machine. All hardware data in the API is derived from it. */
+/** The simulated machine of a member. All hardware data in the API is derived from it. */
 export type Host = ReturnType<typeof hostOf>;
 
-/** Depends only on the seed and the member ID, so a rename does not change the hardware. */
+/**
+ * Generates a member's hardware from the seed and the member ID, so that renaming the member does not change
+ * it.
+ */
 export function hostOf(memberId: number, seed: number) {
-  /** Each component has its own generator, so changing one component does not affect the others. */
+  /**
+   * Each hardware component has its own random number generator, so changing one component does not affect
+   * the others.
+   */
   const randomFor = (part: string): Random => seededRandom(hashOf(`${seed}/${memberId}/${part}`));
   const random = randomFor('machine');
   /** Total threads across all sockets. */

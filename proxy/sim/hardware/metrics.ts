@@ -11,11 +11,11 @@ export type HostMetrics = {
   load: [number, number, number];
   /** Total memory, excluding the part reserved by the kernel. */
   ram: number;
-  /** Used by processes, excluding caches. */
+  /** Memory used by processes, excluding caches. */
   memoryInUse: number;
-  /** Used by neither processes nor caches. */
+  /** Memory that is not used by processes or caches. */
   memoryFree: number;
-  /** Includes threads. */
+  /** The number of processes, including threads. */
   processes: number;
 };
 
@@ -34,7 +34,7 @@ export const wholePages = (bytes: number): number => Math.round(bytes / pageByte
 
 const hundredths = (value: number): number => Math.round(value * 100) / 100;
 
-/** Returns seeded metrics for `nowMs`, unless a fault overrides them. */
+/** Returns deterministic pseudo-random metrics for `nowMs`, unless an injected fault overrides them. */
 export function hostMetrics(member: Member, host: Host, nowMs: number): HostMetrics {
   const random = host.randomFor('figures');
   const busy = 0.1 + random() * 0.4;

@@ -72,8 +72,8 @@ function cpuOf({ cpus, model, randomFor }: Host, version: SimulatedVersion) {
 }
 
 /**
- * Installed memory and memory used by processes. The member state's `sysinfo` differs: its total excludes the
- * kernel's share, and it does not count caches as free.
+ * Reports installed memory and the memory used by processes. These values differ from `sysinfo` in the member
+ * state, which excludes kernel-reserved memory from the total and does not count caches as free.
  */
 function memoryOf({ ramBytes, model: { sockets }, randomFor }: Host, { memoryInUse }: HostMetrics) {
   const hugepages_total = randomFor('hugepages')() < 0.25 ? ramBytes / 8 : 0;

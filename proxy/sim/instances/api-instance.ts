@@ -69,7 +69,7 @@ export function fullParts({ status, project, name, memoryUsage }: Instance, seed
   const address = `10.10.0.${1 + Math.floor(random() * 250)}`;
   const eth0 = { addresses: [{ family: 'inet', address, netmask: '24', scope: 'global' }], state: 'up' };
   const pid = runs ? 2000 + Math.floor(random() * 60_000) : 0;
-  // Below the smallest generated limit, which is 1 GiB.
+  // The generated usage stays below 1 GiB, which is the smallest generated memory limit.
   const usage = runs ? (memoryUsage ?? (64 + Math.floor(random() * 700)) * 2 ** 20) : 0;
   const memory = { usage, usage_peak: usage, swap_usage: 0, swap_usage_peak: 0 };
   const state = {

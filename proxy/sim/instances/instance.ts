@@ -22,11 +22,14 @@ export type Instance = {
   architecture: string;
   /** Overrides the generated config. An empty value removes a generated key. */
   config: Readonly<Record<string, string>>;
-  /** Added to the generated root disk and NIC, or replacing them by name. */
+  /**
+   * Devices in addition to the generated root disk and NIC. A device with the same name replaces the
+   * generated one.
+   */
   devices: Readonly<Record<string, Device>>;
-  /** `volatile.last_state.power`. */
+  /** The value of the `volatile.last_state.power` config key. */
   lastPower: 'RUNNING' | 'STOPPED';
-  /** Bytes in use while it is up. Null: a seeded value. */
+  /** Memory usage in bytes while the instance is running. If null, a value is generated from the seed. */
   memoryUsage: number | null;
 };
 
@@ -36,7 +39,10 @@ export type Device = Record<string, string>;
 export const isUp = ({ status }: Pick<Instance, 'status'>): boolean =>
   status === 'Running' || status === 'Frozen';
 
-/** Includes `?project=` except for the default project, as in lists and events. */
+/**
+ * Returns the instance's API path as it appears in lists and events, with `?project=` unless the project is
+ * `default`.
+ */
 export function pathOfInstance({ name, project }: Pick<Instance, 'name' | 'project'>): string {
   const path = `/1.0/instances/${encodeURIComponent(name)}`;
   return project === 'default' ? path : `${path}?project=${encodeURIComponent(project)}`;

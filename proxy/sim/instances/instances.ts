@@ -17,7 +17,7 @@ type Options = {
   /** The initial number of instances. */
   count: number;
   pools: readonly Pool[];
-  /** Also finds removed members. */
+  /** Looks up a member by ID, including removed members. */
   memberOf: (id: number) => Member | undefined;
 };
 
@@ -29,7 +29,10 @@ export type NewInstance = {
   pool: string;
 } & Partial<Pick<Instance, 'config' | 'devices' | 'ephemeral' | 'architecture' | 'memoryUsage'>>;
 
-/** `requestor`: null omits the field, and undefined stands for the control API. */
+/**
+ * If `requestor` is null, the event omits the field. If it is undefined, the event is attributed to the
+ * control API.
+ */
 type EventOptions = { requestor?: Requestor | null | undefined; context?: Record<string, string> };
 
 const actions: Partial<Record<InstanceStatus, string>> = {
@@ -42,7 +45,10 @@ const lastPowers = { Running: 'RUNNING', Frozen: 'RUNNING', Stopped: 'STOPPED' }
 
 const keyOf = (project: string, name: string): string => `${project}/${name}`;
 
-/** Instance objects are immutable. A change replaces the object, so it can serve as a cache key. */
+/**
+ * Stores all instances as immutable objects. Every change creates a new object, so the objects can be used as
+ * cache keys.
+ */
 export class Instances {
   readonly #options: Options;
   readonly #all = new Map<string, Instance>();
@@ -110,8 +116,8 @@ export class Instances {
   }
 
   /**
-   * Changes the status and emits the event. `isClean` makes a stop a shutdown. Returns undefined if the instance was
-   * ephemeral and the stop deleted it.
+   * Changes the status and emits a lifecycle event. With `isClean`, a stop is reported as a shutdown. Returns
+   * undefined if stopping an ephemeral instance deleted it.
    */
   setStatus(
     instance: Instance,
@@ -134,7 +140,7 @@ export class Instances {
     return undefined;
   }
 
-  /** Does not delete an ephemeral instance. */
+  /** Unlike a stop, a restart does not delete an ephemeral instance. */
   restart(instance: Instance, options: EventOptions): void {
     const lastUsedAtMs = this.#options.clock.nowMs();
     this.emit(
@@ -144,7 +150,7 @@ export class Instances {
     );
   }
 
-  /** Emits no event. */
+  /** Updates the instance without emitting a lifecycle event. */
   update(instance: Instance, change: Partial<Omit<Instance, 'id' | 'name' | 'project'>>): Instance {
     const updated = { ...instance, ...change };
     this.#put(updated);
@@ -156,7 +162,10 @@ export class Instances {
     return this.update(instance, { config: { ...instance.config, ...changes } });
   }
 
-  /** `byCopy`: the events show a copy under a temporary name, the deletion of the original, and a rename. */
+  /**
+   * Moves an instance to another member. With `byCopy`, the events describe the move as creating a temporary
+   * copy, deleting the original and renaming the copy.
+   */
   moveTo(
     instance: Instance,
     member: Member,

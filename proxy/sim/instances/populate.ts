@@ -29,7 +29,10 @@ function statusOf(random: Random): InstanceStatus {
   return drawn < 0.99 ? 'Frozen' : 'Error';
 }
 
-/** A random time since creation, or null for some stopped instances. */
+/**
+ * Returns a random time between the instance's creation and now. Returns null for some stopped instances, to
+ * simulate ones that never ran.
+ */
 function lastUsed(random: Random, nowMs: number, createdAtMs: number, status: InstanceStatus): number | null {
   if (status === 'Stopped' && random() < 0.2) return null;
   return Math.round(createdAtMs + random() ** 0.3 * (nowMs - createdAtMs));
@@ -68,11 +71,11 @@ export function populate(
       memberId: member?.id ?? 0,
       pool,
       description: random() < 0.3 ? `${role} for ${project === 'default' ? 'all teams' : project}` : '',
-      // An evacuation would delete an ephemeral instance.
+      // Generated instances are never ephemeral, because an evacuation would delete them.
       ephemeral: false,
       architecture: member?.architecture ?? 'x86_64',
       config: {
-        // Always explicit: with `auto`, the host directory would crash LXD 5.
+        // Set the mode explicitly. With `auto`, a disk that mounts a host directory would crash LXD 5.
         'cluster.evacuate': pool === 'local' ? 'stop' : 'migrate',
         ...(project === 'batch' && random() < 0.5 ? { 'boot.autostart': 'false' } : {}),
       },

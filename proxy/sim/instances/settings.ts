@@ -6,7 +6,7 @@ import type { Device, Instance } from './instance.ts';
 /** Prefix of every secret in instance configuration and devices, so that tests can detect leaks. */
 export const secretPrefix = 'sim-secret-';
 
-/** The `expanded_` fields include the profile. */
+/** The `expanded_*` fields include the values inherited from the profile. */
 export type Settings = {
   config: Record<string, string>;
   devices: Record<string, Device>;
@@ -49,8 +49,8 @@ const staticNic = ({ project, name }: Instance): Device => {
 };
 
 /**
- * Deterministic for an instance and seed. Like real configurations, it is 2 to 4 kB of JSON and contains
- * secrets.
+ * Generates an instance's configuration deterministically from the seed. Like a real configuration, it is 2
+ * to 4 kB of JSON and contains secrets.
  */
 export function settingsOf(instance: Instance, seed: number): Settings {
   const random = seededRandom(hashOf(`${seed}/${instance.project}/${instance.name}`));

@@ -8,7 +8,7 @@ export type Pool = {
   name: string;
   driver: 'dir' | 'ceph';
   description: string;
-  /** Cluster-wide keys only, without member-specific ones. */
+  /** The pool's cluster-wide configuration, without member-specific keys. */
   config: Record<string, string>;
   /** All members report the same usage for a shared pool. */
   isShared: boolean;
@@ -33,15 +33,18 @@ const remote: Pool = {
 /** Space is in bytes. Inode counts are 0 if the driver has no inodes. */
 type Usage = { space: { used: number; total: number }; inodes: { used: number; total: number } };
 
-type Options = { clock: Clock; seed: number; /** At cluster creation. */ memberCount: number };
+type Options = { clock: Clock; seed: number; /** The initial number of members. */ memberCount: number };
 
-/** A local pool on each member, plus a shared pool in clusters of three or more members. */
+/**
+ * The simulated storage pools: a local pool on each member, plus a shared pool in clusters of three or more
+ * members.
+ */
 export class Pools {
   readonly #options: Options;
   readonly #pools: readonly Pool[];
   /** Usage overrides from 0 to 1, keyed by pool and, for local pools, member. */
   readonly #filled = new Map<string, number>();
-  /** `POOL/MEMBER_ID` of the pools that failed to mount. */
+  /** The pools that failed to mount, as `POOL/MEMBER_ID` keys. */
   readonly #unavailable = new Set<string>();
 
   constructor(options: Options) {

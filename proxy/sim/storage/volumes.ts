@@ -1,6 +1,6 @@
 import type { Member } from '../member.ts';
 
-/** A custom volume. `memberId` is null in a shared pool. */
+/** A custom storage volume. `memberId` is null if the volume is in a shared pool. */
 export type Volume = {
   name: string;
   project: string;
