@@ -18,7 +18,7 @@ test('says of each channel what became of a test, and fails where one did not ta
   const { exitCode, stdout } = await run(CHANNELS);
   expect([exitCode, stdout]).toEqual([
     1,
-    "slack: it can't be reached: ECONNREFUSED\nemail: it can't be reached: ESOCKET\n",
+    'slack: connection failed: ECONNREFUSED\nemail: connection failed: ESOCKET\n',
   ]);
   expect((await run(CHANNELS, 'slack')).stdout).not.toContain('email');
 });

@@ -37,7 +37,7 @@ test('of wrong settings what could be understood remains, to be examined', () =>
   );
   expect(parse(`listen: nonsense\ndata: state\n${fileWith()}${second}`)).toMatchObject({
     ok: false,
-    remains: {
+    partial: {
       dataDir: '/etc/rollcall/state',
       listen: { host: '127.0.0.1', port: 8484 },
       clusters: [cluster],

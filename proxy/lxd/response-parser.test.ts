@@ -41,7 +41,7 @@ describe('an answer', () => {
           body,
           fault: null,
           next: 'nothing',
-          staysOpen: true,
+          keepAlive: true,
         });
         expect(read(whole.slice(0, -1), sizes).next).not.toBe('nothing');
       }),
@@ -74,7 +74,7 @@ describe('an answer', () => {
       etag: null,
       fault: null,
       next: 'nothing',
-      staysOpen: true,
+      keepAlive: true,
     });
   });
 
@@ -84,7 +84,7 @@ describe('an answer', () => {
     ['is followed by more', `${OK}Content-Length: 1\r\n\r\na${OK}`, 'nothing'],
     ['tells no length', `${OK}\r\na`, 'until-closed'],
   ])('is the last of its connection when it %s', (_why, text, next) => {
-    expect(read(text)).toMatchObject({ body: 'a', fault: null, next, staysOpen: false });
+    expect(read(text)).toMatchObject({ body: 'a', fault: null, next, keepAlive: false });
   });
 
   it.each([

@@ -104,7 +104,7 @@ describe('of several proxies on one database', () => {
     outdated = ['a', 'b', 'c'];
     await pass(8000, all);
     expect(all.map(({ lease }) => lease.role())).toMatchObject(
-      all.map(() => ({ kind: 'alone', isAway: false })),
+      all.map(() => ({ kind: 'alone', isDatabaseDown: false })),
     );
     outdated = ['a', 'b'];
     await pass(2000, all);

@@ -60,7 +60,7 @@ describe('node proxy/sim/main.ts', () => {
       metadata: [{ failure_domain: 'rack-1' }, { failure_domain: 'rack-2' }, {}, {}],
     });
     const control = /^control (\S+)$/m.exec(output())?.[1] ?? '';
-    expect(await (await fetch(`${control}/world`)).json()).toMatchObject({ version: 'incus-6' });
+    expect(await (await fetch(`${control}/world`)).json()).toMatchObject({ guise: 'incus-6' });
     process_.kill('SIGTERM');
     expect(await once(process_, 'exit')).toEqual([0, null]);
   });

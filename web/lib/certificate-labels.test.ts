@@ -8,10 +8,10 @@ test.each([
   [{ kind: 'identity', projects: [], groups: ['viewers'] }, 'identity in viewers', false],
   [{ kind: 'identity', projects: [], groups: [] }, 'identity in no group', false],
   [{ kind: 'unrestricted', projects: [], groups: [] }, 'unrestricted', true],
-] as const)('%j is %s', (grant, word, asks) => {
+] as const)('%j is %s', (grant, label, needsAttention) => {
   const given =
     grant === null ? null : { ...grant, projects: [...grant.projects], groups: [...grant.groups] };
-  expect(describeGrant(given)).toEqual({ word, asks });
+  expect(describeGrant(given)).toEqual({ label, needsAttention });
 });
 
 const NOW_MS = Date.UTC(2026, 10, 26);

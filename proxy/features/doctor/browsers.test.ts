@@ -74,7 +74,7 @@ describe('the provider', () => {
     const other = provider.issuer.replace('127.0.0.1', 'localhost');
     await writeOidc(other);
     expect(messagesOf(await ward.examine(), 'provider')).toEqual([
-      `problem ${other}: login will fail: it names itself otherwise than issuer does`,
+      `problem ${other}: login will fail: the reported issuer differs from the configured issuer`,
     ]);
   });
 
@@ -87,7 +87,7 @@ describe('the provider', () => {
     [
       200,
       '<h1>',
-      'login will fail because the provider did not return a valid response: its answer is no JSON',
+      'login will fail because the provider did not return a valid response: the response is not JSON',
     ],
   ])('that is none (%#)', async (status, body, what) => {
     const issuer = await startServer(status, body);
@@ -131,7 +131,7 @@ describe('the provider', () => {
     const issuer = (await startSilentServer()).replace('https:', 'http:');
     await writeOidc(issuer);
     expect(messagesOf(await ward.examine({ providerMs: 50 }), 'provider', 'time')).toEqual([
-      `problem ${issuer}: login will fail because the provider did not return a valid response: no answer in time`,
+      `problem ${issuer}: login will fail because the provider did not return a valid response: the request timed out`,
     ]);
   });
 

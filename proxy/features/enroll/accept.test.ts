@@ -44,7 +44,7 @@ it('takes the certificate that all members present, into the file that the setti
       fingerprint,
       oldFingerprint,
       presenting: expect.arrayContaining(here.sim.endpoints),
-      silent: [],
+      unreachable: [],
       file: at('prod-cluster.crt'),
     },
   });
@@ -69,7 +69,7 @@ it('says who did not answer', async () => {
   await here.sim.control.kill(gone?.name ?? '');
   expect(await accepted(fingerprint)).toMatchObject({
     ok: true,
-    value: { silent: [gone?.url], presenting: { length: 2 } },
+    value: { unreachable: [gone?.url], presenting: { length: 2 } },
   });
 });
 

@@ -17,6 +17,6 @@ it('enrols, renews and accepts at a cluster with IPv6 addresses', async ({ onTes
   await sim.control.updateCertificate();
   expect(await accept({ ...known, fingerprint: sim.serverFingerprint })).toMatchObject({
     ok: true,
-    value: { silent: [] },
+    value: { unreachable: [] },
   });
 });

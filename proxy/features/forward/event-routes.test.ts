@@ -126,7 +126,7 @@ describe('who may listen', () => {
 
   it('is not a page whose name was made to point at us', async () => {
     const rebound = { headers: { host: 'evil.example' }, origin: 'http://evil.example' };
-    const refusal = { status: 421, json: error(421, '"evil.example" is not a name of this Rollcall.') };
+    const refusal = { status: 421, json: error(421, '"evil.example" is not an allowed host name.') };
     expect(await open('/1.0/events', rebound)).toEqual(refusal);
   });
 
@@ -134,7 +134,7 @@ describe('who may listen', () => {
     const all = await Promise.all(Array.from({ length: 200 }, () => opened('/1.0/events')));
     expect(await open('/lxd/lab/1.0/events')).toEqual({
       status: 503,
-      json: error(503, '200 sockets are open already'),
+      json: error(503, '200 sockets are already open'),
     });
     all[0]?.socket.close();
     const again = async (): Promise<boolean> => 'socket' in (await open('/1.0/events'));

@@ -177,7 +177,7 @@ describe('the palette', () => {
     const { groups } = search('shop web', { cluster: 'lab', member: null });
     const found = groups.find(({ value }) => value === 'Instances')?.items;
     expect(found).toMatchObject([
-      { context: 'web-1, prod', leads: { to: '/clusters/prod/instances?q=web' } },
+      { context: 'web-1, prod', target: { to: '/clusters/prod/instances?q=web' } },
     ]);
   });
 

@@ -86,8 +86,8 @@ describe('a socket', () => {
     expect(
       frequencyRangeOf({ cores: [core(), core({ frequency: 800 }), core({ frequency: null })] }),
     ).toEqual({
-      least: 800,
-      most: 2400,
+      min: 800,
+      max: 2400,
     });
     expect(frequencyRangeOf({ cores: [core({ frequency: 0 })] })).toBeNull();
   });

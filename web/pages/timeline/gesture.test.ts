@@ -21,10 +21,10 @@ describe('the wheel', () => {
   const step = { deltaX: 0, deltaY: 100, deltaMode: 0, shiftKey: false };
 
   it('goes along when turned sideways or with Shift, in whatever unit', () => {
-    expect(normalizeWheel(step)).toEqual({ alongPx: 0, acrossPx: 100 });
-    expect(normalizeWheel({ ...step, shiftKey: true })).toEqual({ alongPx: 100, acrossPx: 0 });
-    expect(normalizeWheel({ ...step, deltaX: 120, deltaY: 5 })).toEqual({ alongPx: 120, acrossPx: 0 });
-    expect(normalizeWheel({ ...step, deltaY: 3, deltaMode: 1 })).toEqual({ alongPx: 0, acrossPx: 48 });
+    expect(normalizeWheel(step)).toEqual({ panPx: 0, zoomPx: 100 });
+    expect(normalizeWheel({ ...step, shiftKey: true })).toEqual({ panPx: 100, zoomPx: 0 });
+    expect(normalizeWheel({ ...step, deltaX: 120, deltaY: 5 })).toEqual({ panPx: 120, zoomPx: 0 });
+    expect(normalizeWheel({ ...step, deltaY: 3, deltaMode: 1 })).toEqual({ panPx: 0, zoomPx: 48 });
   });
 
   it('goes closer around the pointer, and back by the same', () => {

@@ -171,7 +171,7 @@ function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: 
     `degraded for ${degraded}, critical for ${critical}, unknown for ${unknown}. ` +
     `There is no data for ${none}`;
   const isRecorded = pieces.some(({ level }) => level !== null);
-  expect(file).toContain(isRecorded ? sums : '## Availability\n\nNo data for this time.');
+  expect(file).toContain(isRecorded ? sums : '## Availability\n\nNo data for this time range.');
   const rows = [start, end].map(({ moment, verdict: { level, sentence, quorum } }) =>
     moment.state === 'before'
       ? 'none | no data: recording had not begun |'
