@@ -69,13 +69,13 @@ export function fromRecord({ body }: StoredRecord): StoredRun | null {
     cluster,
     run,
     requester: asker,
-    plan: plan ?? fated.map(fromFated),
+    plan: plan ?? fated.map(fromLegacyPlan),
     stepsLeft: stepsLeft ?? stepsLeftByProgress(run),
     memberStatus,
   };
 }
 
-function fromFated({ fate, instance }: RecordBody['fated'][number]): TrackedInstance {
+function fromLegacyPlan({ fate, instance }: RecordBody['fated'][number]): TrackedInstance {
   if (fate !== 'moves') return { ...instance, outcome: fate, moves: fate === 'restarts' };
   return {
     ...instance,

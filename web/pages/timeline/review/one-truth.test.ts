@@ -174,7 +174,7 @@ function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: 
   expect(file).toContain(isRecorded ? sums : '## Availability\n\nNo data for this time range.');
   const rows = [start, end].map(({ moment, verdict: { level, sentence, quorum } }) =>
     moment.state === 'before'
-      ? 'none | no data: recording had not begun |'
+      ? 'none | no data: recording had not started |'
       : `${level} | ${markdownText(`${sentence} ${quorum.sentence}`)} |`,
   );
   expect(file.split('\n').filter((line) => rows.some((row) => line.endsWith(row)))).toHaveLength(2);
