@@ -129,7 +129,7 @@ function plainKey(step: PropertyKey): string {
  */
 const YAML_ERROR_MESSAGES: Record<ErrorCode, string> = {
   ALIAS_PROPS: 'an alias (*) with properties of its own',
-  BAD_ALIAS: 'an alias (*) that names no anchor',
+  BAD_ALIAS: 'an alias (*) that refers to an undefined anchor',
   BAD_COLLECTION_TYPE: 'a tag that does not fit the value',
   BAD_DIRECTIVE: 'an unknown directive (%)',
   BAD_DQ_ESCAPE: 'an unknown escape (\\) between double quotes',

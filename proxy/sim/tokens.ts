@@ -73,7 +73,7 @@ export const imageToken = (location: string, { operations }: Pick<Cluster, 'oper
 export const trustToken = (request: Readonly<Record<string, unknown>>, context: TokenContext): Operation =>
   tokenOf(context, { addresses: [new URL(context.member.clientUrl).host], request });
 
-/** Extracts the secret from a token as the CLI prints it. Returns undefined if the token is malformed. */
+/** Extracts the secret from a token in the CLI format. Returns undefined if the token is malformed. */
 export function secretIn(token: string): string | undefined {
   try {
     return EncodedToken.parse(JSON.parse(Buffer.from(token, 'base64').toString())).secret;

@@ -144,7 +144,7 @@ export async function readSamplesAt(
   const series = await seriesOf(db, { cluster, members: member === undefined ? undefined : [member] });
   const last = new Map<number, Point>();
   const oldestMs = floorTo(sinceMs - tier.stepMs, tier.chunkMs);
-  // Most series have their last point in the newest chunk. Older chunks are read only for the rest.
+  // Most series have their last point in the newest chunk. Search older chunks only for the other series.
   for (let fromMs = floorTo(atMs, tier.chunkMs); fromMs >= oldestMs; fromMs -= tier.chunkMs) {
     const missing = series.flatMap(({ id }) => (last.has(id) ? [] : [id]));
     if (missing.length === 0) break;

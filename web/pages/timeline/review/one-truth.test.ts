@@ -194,7 +194,7 @@ function checkOutage({ outage }: ExportData, pieces: readonly Piece[]): void {
     expect(new Set(seen.map(({ level }) => level))).toEqual(new Set(['critical']));
     expect(outage?.headline).not.toBe('The cluster was critical');
   } else if (pieces.some(away)) {
-    expect(outage?.headline).toMatch(/ (?:did not answer|was offline|answered)$/u);
+    expect(outage?.headline).toMatch(/ (?:did not respond|was offline|responded)$/u);
     expect(seen.some(away)).toBe(true);
     if (outage?.headline.startsWith('No member') === true)
       expect(seen.flatMap(({ members }) => Object.values(members)).every(isAway)).toBe(true);
