@@ -79,7 +79,7 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
       const { exitCode, stderr } = await rollcall('strat');
       expect({ exitCode, stderr }).toEqual({
         exitCode: 2,
-        stderr: 'rollcall: there is no command strat; did you mean start?\n',
+        stderr: 'rollcall: unknown command strat; did you mean start?\n',
       });
     });
 
