@@ -54,7 +54,7 @@ test(
         page.getByRole('link', { name: 'Markdown', exact: true }).click(),
       ]);
       const text = await readFile(await file.path(), 'utf8');
-      expect(text).toContain('A simulated cluster');
+      expect(text).toContain('This cluster is simulated');
       expect(text).toContain('Quorum');
     });
 
