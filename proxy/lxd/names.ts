@@ -9,5 +9,5 @@ export const isName = (name: string): boolean =>
   name !== '..' &&
   name.length <= MAX_NAME &&
   name.isWellFormed() &&
-  // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+  // oxlint-disable-next-line no-control-regex -- the pattern must match control characters
   !/[/\\%\u0000-\u001f\u007f]/.test(name);
