@@ -17,6 +17,9 @@ const MIN_PREDICTED_INSTANCES = 60;
 /** On a host with 32 or more CPU threads Incus moves instances in parallel, so a failure makes the others unpredictable. */
 const MAX_UNKNOWN_SHARE = availableParallelism() < 32 ? 0.02 : 0.25;
 
+/** Each daemon runs more than a dozen evacuations and restores, while other system tests share the CPU. */
+const TIMEOUT_MS = 45 * 60_000;
+
 const lxd = await findLxd();
 
 for (const [title, software] of [
@@ -53,6 +56,7 @@ for (const [title, software] of [
       expect(unknown.length / all.length).toBeLessThanOrEqual(MAX_UNKNOWN_SHARE);
       expect(actions.filter(({ failed }) => failed)).not.toEqual([]);
     },
+    TIMEOUT_MS,
   );
 }
 
