@@ -97,7 +97,8 @@ export type ManagedCluster = Cluster & {
   recorded(): Promise<void>;
   /** Switches to the certificates and pin of this configuration. */
   use(config: ClusterConfig): void;
-  setLabels(labels: ClusterConfig['labels']): void;
+  /** Applies the options that do not affect connections. */
+  setOptions(options: Pick<ClusterConfig, 'labels' | 'monitoring'>): void;
   /** Shifts existing timestamps and restarts polling after the system clock jumped by `byMs`. */
   onClockJump(byMs: number): void;
   /** Stops polling and flushes pending history writes. The last state remains readable. */
@@ -196,6 +197,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       }),
       details: members,
       runs: () => actions,
+      monitoring: () => config.monitoring,
       publish,
       onFrame: events.publish,
       onLearned: (found) => void addresses?.save(key, found),
@@ -307,9 +309,9 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       poll(moved);
     },
     use,
-    setLabels(labels) {
-      const { labels: _before, ...rest } = config;
-      config = { ...rest, ...(labels && { labels }) };
+    setOptions({ labels, monitoring }) {
+      const { labels: _labels, monitoring: _monitoring, ...rest } = config;
+      config = { ...rest, ...(labels && { labels }), ...(monitoring && { monitoring }) };
     },
     async stop() {
       stopPolling();

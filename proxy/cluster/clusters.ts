@@ -75,7 +75,7 @@ export async function openClusters(
 
   const change = async (cluster: ManagedCluster, next: ClusterConfig): Promise<void> => {
     const before = cluster.config();
-    cluster.setLabels(next.labels);
+    cluster.setOptions(next);
     if (haveEndpointsChanged(before, next)) {
       await remove(next.key);
       await add(next);
@@ -143,7 +143,7 @@ const haveEndpointsChanged = (a: ClusterConfig, b: ClusterConfig): boolean =>
 
 const haveCertificatesChanged = (a: ClusterConfig, b: ClusterConfig): boolean =>
   (['clientCertPem', 'clientKeyPem', 'serverFingerprint'] as const).some((field) => a[field] !== b[field]) ||
-  !isDeepStrictEqual([a.authority, a.actions], [b.authority, b.actions]);
+  !isDeepStrictEqual([a.authority, a.actions, a.metrics], [b.authority, b.actions, b.metrics]);
 
 function logCertificateChanges(before: ClusterConfig, next: ClusterConfig, log: ClusterDeps['log']): void {
   const { key: cluster } = next;

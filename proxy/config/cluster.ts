@@ -6,6 +6,7 @@ import type { ClientPair, ClusterConfig, ClusterFiles } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
 import { parseHostName } from './addresses.ts';
+import { readMonitoring } from './monitoring.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
 import {
@@ -40,6 +41,9 @@ export function readCluster(section: ClusterSection, context: ClusterReadContext
   const server = readServerPin(section, context);
   const authority = readAuthority(section, context);
   const actions = readActions(section, client, context);
+  const metricsSection = section.section('metrics');
+  const metrics = metricsSection === undefined ? null : readClientPair(metricsSection, context);
+  const monitoring = readMonitoring(section);
   if (name === undefined || key === undefined || client === null || server === null) return null;
   if (problems.length > before || endpoints.length === 0) return null;
   return {
@@ -53,6 +57,8 @@ export function readCluster(section: ClusterSection, context: ClusterReadContext
     ...(labels === undefined ? {} : { labels }),
     ...(authority === undefined ? {} : { authority }),
     ...(actions === undefined ? {} : { actions }),
+    ...(metrics === null ? {} : { metrics }),
+    ...(monitoring === undefined ? {} : { monitoring }),
     files: filesOf(section),
   };
 }

@@ -5,6 +5,7 @@ import type { OidcSettings } from '../auth/oidc/settings.ts';
 import type { HeaderAuthConfig } from '../auth/trusted-header.ts';
 import type { PostgresLocation } from '../history/location.ts';
 import type { Retention } from '../history/store.ts';
+import type { Thresholds } from '../wire/thresholds.ts';
 import type { Level } from '../wire/verdict.ts';
 import type { ConfigLocation } from './problems.ts';
 
@@ -14,6 +15,15 @@ export type LogLevel = (typeof LOG_LEVELS)[number];
 
 /** Contains a private key. Never log this object. */
 export type ClientPair = { clientCertPem: string; clientKeyPem: string; clientCertNotAfterMs: number };
+
+/** Options that change how a cluster is assessed and shown. They apply without reconnecting. */
+export type MonitoringConfig = {
+  /** `PROJECT/NAME` patterns, with `*` and `?`, that widen or narrow the set of watched instances. */
+  watch?: { include: string[]; exclude: string[] };
+  thresholds?: Thresholds;
+  uiUrl?: string;
+  allowWriteAccess?: true;
+};
 
 /** Contains private keys. Never log this object. */
 export type ClusterConfig = ClientPair & {
@@ -43,6 +53,9 @@ export type ClusterConfig = ClientPair & {
    * `withoutLogIn` allows actions even when login is disabled.
    */
   actions?: ClientPair & { withoutLogIn: boolean };
+  /** A certificate of type `metrics`, used only to read instance usage. */
+  metrics?: ClientPair;
+  monitoring?: MonitoringConfig;
   /** Null if only the fingerprint of the server certificate is configured. */
   serverCertNotAfterMs: number | null;
   /** Null if the certificates were not read from files. */

@@ -9,6 +9,15 @@ const texts = z.array(text).min(1);
 
 const ActionsSettings = z.strictObject({ clientCert: text, clientKey: text, withoutLogIn: text.optional() });
 
+const LimitSettings = z.strictObject({ notice: text.optional(), degraded: text.optional() });
+
+const ThresholdSettings = z.strictObject({
+  pool: LimitSettings.optional(),
+  pools: z.record(z.string(), LimitSettings).optional(),
+  memory: LimitSettings.optional(),
+  evacuated: text.optional(),
+});
+
 const ClusterSettings = z.strictObject({
   name: text,
   id: text.optional(),
@@ -22,6 +31,11 @@ const ClusterSettings = z.strictObject({
   members: z.record(z.string(), text).optional(),
   labels: z.record(z.string(), text).optional(),
   actions: ActionsSettings.optional(),
+  metrics: z.strictObject({ clientCert: text, clientKey: text }).optional(),
+  allowWriteAccess: text.optional(),
+  uiUrl: text.optional(),
+  watch: z.strictObject({ include: texts.optional(), exclude: texts.optional() }).optional(),
+  thresholds: ThresholdSettings.optional(),
 });
 
 const KeepSettings = z.strictObject({
@@ -157,6 +171,9 @@ const EMPTY_LISTS = new Map([
   ...['operators', 'operatorGroups', 'viewers', 'viewerGroups', 'operator', 'viewer'].map(
     (key) => [key, 'list a name, or remove the line'] as const,
   ),
+  ...['include', 'exclude'].map(
+    (key) => [key, 'list a pattern, such as shop/db-*, or remove the line'] as const,
+  ),
   ['scopes', 'list openid, or remove the line'],
   ['trustedProxies', 'list an IP address or CIDR range, such as 127.0.0.1, or remove the line'],
 ]);
@@ -177,6 +194,7 @@ function keysAt(path: SettingPath): string[] {
   const schema = path.reduce<z.core.$ZodType | undefined>((at, step) => {
     const within = at instanceof z.ZodOptional ? at.unwrap() : at;
     if (within instanceof z.ZodArray) return within.element;
+    if (within instanceof z.ZodRecord) return within.valueType;
     return within instanceof z.ZodObject ? within.shape[String(step)] : undefined;
   }, Settings);
   const map = schema instanceof z.ZodOptional ? schema.unwrap() : schema;

@@ -24,6 +24,8 @@ const LISTED_FIELDS: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ 
   evacuatedBy: (member) => member.evacuatedBy,
   maintenance: (member) => member.maintenance,
   leftRunning: (member) => member.leftRunning,
+  evacuatedAtShutdown: (member) => member.evacuatedAtShutdown,
+  unavailable: (member) => member.unavailable,
 } satisfies Record<Exclude<keyof Member, 'probe' | 'vitals'>, (member: Member) => unknown>);
 const withoutProbeAndMetrics = (member: Member) => ({ ...member, probe: null, vitals: null });
 

@@ -54,6 +54,7 @@ export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undef
     },
     trust: snapshot.trust,
     began: snapshot.began,
+    ...(snapshot.thresholds && { thresholds: snapshot.thresholds }),
     parts: {
       server: polled('server'),
       cluster: slowPolledPart('cluster'),

@@ -10,7 +10,10 @@ export const Instance = z.object({
   project: z.string(),
   /** `container` or `virtual-machine`. */
   type: z.string(),
-  /** For example Running, Stopped, Frozen, Error or Starting. New values can appear. */
+  /**
+   * For example Running, Stopped, Frozen, Error or Starting. New values can appear. Rollcall sets `Unknown`
+   * while the instance's member is unreachable.
+   */
   status: z.string(),
   /** The member that hosts the instance. */
   location: z.string(),
@@ -28,5 +31,18 @@ export const Instance = z.object({
    * The member that the instance was evacuated from and returns to on restore (`volatile.evacuate.origin`).
    */
   evacuatedFrom: z.exactOptional(z.string()),
+  /** The last observed status and its time. Set only if `status` is `Unknown` and there is one. */
+  lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
+  /** `boot.autostart` is true, directly or through a profile. */
+  autostart: z.exactOptional(z.literal(true)),
+  /** The value of `user.rollcall.watch`, if it is set. */
+  watch: z.exactOptional(z.boolean()),
+  /** `limits.cpu` and `limits.memory` as configured, such as `2` and `4GiB`. */
+  limits: z.exactOptional(
+    z.object({ cpu: z.exactOptional(z.string()), memory: z.exactOptional(z.string()) }),
+  ),
+  /** The storage pools and managed networks that the instance's devices use. */
+  pools: z.exactOptional(z.array(z.string())),
+  networks: z.exactOptional(z.array(z.string())),
 });
 export type Instance = z.infer<typeof Instance>;

@@ -11,13 +11,12 @@ import { Operation } from './operation.ts';
 import { Trust } from './trust.ts';
 import { MemberMetrics } from './member-metrics.ts';
 import { Warning } from './warning.ts';
+import { InstanceProblem } from './instance-problem.ts';
+import { Since } from './since.ts';
+import { Thresholds } from './thresholds.ts';
+import { UnavailableResource } from './unavailable.ts';
 
-/**
- * When a state started. If `witnessed` is false, Rollcall first observed the state at `atMs`, and it may have
- * started earlier.
- */
-export const Since = z.object({ atMs: z.number(), witnessed: z.boolean() });
-export type Since = z.infer<typeof Since>;
+export { Since };
 
 /**
  * Why a request failed.
@@ -130,6 +129,10 @@ export const Member = z.extend(LxdMember, {
    * were not counted.
    */
   leftRunning: z.exactOptional(z.number()),
+  /** Set if the member evacuated itself when its host shut down. Nothing restores it automatically. */
+  evacuatedAtShutdown: z.exactOptional(z.literal(true)),
+  /** The pools and networks that were unavailable when the member was last checked. Omitted if none were. */
+  unavailable: z.exactOptional(z.array(UnavailableResource)),
 });
 export type Member = z.infer<typeof Member>;
 
@@ -191,6 +194,10 @@ export const ClusterIdentity = z.object({
   clustered: z.nullable(z.boolean()),
   /** The server supports read-only TLS identities (LXD API extension `access_management_tls`). */
   hasIdentities: z.exactOptional(z.literal(true)),
+  /** The base URL of the server's own web UI, if configured. */
+  uiUrl: z.exactOptional(z.string()),
+  /** The operator chose a certificate with write access and turned off the warning about it. */
+  allowWriteAccess: z.exactOptional(z.literal(true)),
 });
 export type ClusterIdentity = z.infer<typeof ClusterIdentity>;
 
@@ -230,6 +237,8 @@ export const SnapshotFrame = z.object({
   trust: Trust,
   recording: Recording,
   began: ProblemStartTimes,
+  /** Omitted if the defaults apply. */
+  thresholds: z.exactOptional(Thresholds),
   /** Running and recently finished actions, newest first. */
   actions: z.exactOptional(z.array(UnvalidatedActionRun)),
 });
@@ -243,5 +252,7 @@ export const ClusterSnapshot = z.extend(SnapshotFrame, {
   members: z.array(Member),
   operations: z.array(Operation),
   warnings: z.array(Warning),
+  /** Open problems, those of watched instances first. Omitted if there are none. */
+  instanceProblems: z.exactOptional(z.array(InstanceProblem)),
 });
 export type ClusterSnapshot = z.infer<typeof ClusterSnapshot>;

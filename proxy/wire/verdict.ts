@@ -40,8 +40,25 @@ export const ReasonCode = z.enum([
   'restoring',
   'evacuation-incomplete',
   'down-for-maintenance',
+  'pool-unavailable',
+  'network-unavailable',
+  'instance-stopped',
+  'instance-not-restarted',
+  'instance-error',
+  'instance-restart-loop',
+  'evacuated-too-long',
+  'evacuated-at-shutdown',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
+
+/** A pool, network or instance that a reason is about. `member` is null for a pool that all members share. */
+export const ReasonSubject = z.object({
+  kind: z.enum(['pool', 'network', 'instance']),
+  name: z.string(),
+  project: z.exactOptional(z.string()),
+  member: z.nullable(z.string()),
+});
+export type ReasonSubject = z.infer<typeof ReasonSubject>;
 
 /** A problem or notice found by a health rule. A `notice` does not affect the cluster's health level. */
 export const Reason = z.object({
@@ -49,6 +66,8 @@ export const Reason = z.object({
   level: z.enum(['notice', 'degraded', 'critical', 'unknown']),
   /** The affected members, in list order. Empty for a cluster-wide reason. */
   members: z.array(z.string()),
+  /** Set if the reason is about pools, networks or instances on those members, not the members themselves. */
+  subjects: z.exactOptional(z.array(ReasonSubject)),
   /** A complete sentence for display. */
   text: z.string(),
   /** Null if the start time is unknown. */

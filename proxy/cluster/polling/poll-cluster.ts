@@ -22,6 +22,8 @@ import { PUBLISH_DELAY_MS, createSnapshotPublisher } from './snapshot-publisher.
 import { type Spacing, createSpacing } from './spacing.ts';
 import type { RotatedCertificate } from './certificate-rotation.ts';
 import { watchTrust } from './trust-watch.ts';
+import type { MonitoringConfig } from '../../config/config.ts';
+import { withMonitoring } from '../state/monitoring.ts';
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -36,6 +38,7 @@ export type ClusterPollingDeps = {
   recording(): Recording;
   /** Actions that were started from Rollcall. */
   runs?: () => readonly ActionRun[];
+  monitoring?: () => MonitoringConfig | undefined;
   details: MemberDetails;
   /** Receives each message from the event WebSocket before it is validated. */
   onFrame(frame: unknown): void;
@@ -78,7 +81,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     const configured = deps.validity();
     const serverNotAfterMs = client.serverNotAfterMs() ?? configured.serverNotAfterMs;
     const latest = {
-      ...base,
+      ...withMonitoring(base, deps.monitoring?.()),
       certificates: { ...configured, serverNotAfterMs },
       trust: trustWatch.trust(),
       observedAtMs: now(),

@@ -6,6 +6,14 @@ const number = z.number();
 const textOrNull = z.nullable(z.string());
 const numberOrNull = z.nullable(z.number());
 
+const limits = { notice: number, degraded: number };
+const StoredThresholds = z.object({
+  pool: z.object(limits),
+  pools: z.array(z.object({ ...limits, name: text })),
+  memory: z.object(limits),
+  evacuatedMs: number,
+});
+
 const StoredTrust = z.object({
   pin: textOrNull,
   grant: z.nullable(
@@ -35,6 +43,8 @@ export const FrameFact = z.object({
     answeringMember: textOrNull,
     clustered: z.nullable(z.boolean()),
     hasIdentities: z.exactOptional(z.literal(true)),
+    uiUrl: z.exactOptional(text),
+    allowWriteAccess: z.exactOptional(z.literal(true)),
   }),
   watchedSinceMs: number,
   rollCallIntervalMs: number,
@@ -44,6 +54,7 @@ export const FrameFact = z.object({
   certificates: z.object({ clientNotAfterMs: numberOrNull, serverNotAfterMs: numberOrNull }),
   trust: z._default(StoredTrust, { pin: null, grant: null, others: [] }),
   began: z._default(z.record(text, StoredSince), {}),
+  thresholds: z.exactOptional(StoredThresholds),
   parts: z.object({ server: SteadyPart, cluster: SteadyPart, members: SteadyPart, groups: SteadyPart }),
   order: z.array(text),
 });

@@ -16,4 +16,12 @@ export const InstanceFact = z.object({
   lastUsedAtMs: z.nullable(z.number()),
   addresses: z.exactOptional(z.array(z.string())),
   evacuatedFrom: z.exactOptional(z.string()),
+  lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
+  autostart: z.exactOptional(z.literal(true)),
+  watch: z.exactOptional(z.boolean()),
+  limits: z.exactOptional(
+    z.object({ cpu: z.exactOptional(z.string()), memory: z.exactOptional(z.string()) }),
+  ),
+  pools: z.exactOptional(z.array(z.string())),
+  networks: z.exactOptional(z.array(z.string())),
 });

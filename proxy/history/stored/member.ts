@@ -37,6 +37,20 @@ export const MemberFact = z.object({
     }),
   ),
   leftRunning: z.exactOptional(number),
+  evacuatedAtShutdown: z.exactOptional(z.literal(true)),
+  unavailable: z.exactOptional(
+    z.array(
+      z.object({
+        kind: z.enum(['pool', 'network']),
+        name: text,
+        project: z.exactOptional(text),
+        since: StoredSince,
+        instances: z.nullable(
+          z.object({ count: number, names: z.array(z.object({ project: text, name: text })) }),
+        ),
+      }),
+    ),
+  ),
   probe: z.object({
     state: z.enum(['pending', 'answering', 'silent', 'wrong']),
     version: z.nullable(text),
@@ -101,6 +115,8 @@ export const CountsFact = z.object({
   frozen: number,
   error: number,
   other: number,
+  unknown: z.exactOptional(number),
+  lastKnown: z.exactOptional(z.object({ running: number, atMs: number })),
   containers: number,
   virtualMachines: number,
 });

@@ -1,0 +1,84 @@
+/** Reads a cluster's `watch` and `thresholds` options, which tune the health rules. */
+import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
+import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../wire/thresholds.ts';
+import type { ClusterConfig } from './config.ts';
+import type { Settings } from './file-schema.ts';
+import { quote } from './problems.ts';
+import type { Section } from './section.ts';
+import { type Parsed, invalid, parseBoolean, parseDuration } from './values.ts';
+
+type ClusterSection = Section<NonNullable<Settings['clusters']>[number]>;
+type LimitsSection = Section<{ notice?: string | undefined; degraded?: string | undefined }>;
+
+/** Returns undefined if the cluster sets none of these options. */
+export function readMonitoring(section: ClusterSection): ClusterConfig['monitoring'] {
+  const watch = section.section('watch');
+  const thresholds = readThresholds(section);
+  const uiUrl = section.read('uiUrl', parseUiUrl);
+  const allowWriteAccess = section.read('allowWriteAccess', parseBoolean);
+  const monitoring: ClusterConfig['monitoring'] = {
+    ...(watch && {
+      watch: { include: watch.list('include', parsePattern), exclude: watch.list('exclude', parsePattern) },
+    }),
+    ...(thresholds && { thresholds }),
+    ...(uiUrl === undefined ? {} : { uiUrl }),
+    ...(allowWriteAccess === true ? { allowWriteAccess } : {}),
+  };
+  return Object.keys(monitoring).length === 0 ? undefined : monitoring;
+}
+
+function readThresholds(cluster: ClusterSection): Thresholds | undefined {
+  const section = cluster.section('thresholds');
+  if (section === undefined) return undefined;
+  const pool = readLimits(section.section('pool'), DEFAULT_THRESHOLDS.pool);
+  const pools = section.section('pools');
+  return {
+    pool,
+    pools: pools?.keys().map((name) => ({ name, ...readLimits(pools.section(name), pool) })) ?? [],
+    memory: readLimits(section.section('memory'), DEFAULT_THRESHOLDS.memory),
+    evacuatedMs:
+      section.read('evacuated', (text) => parseDuration(text, MINUTE_MS, 3650 * DAY_MS)) ??
+      DEFAULT_THRESHOLDS.evacuatedMs,
+  };
+}
+
+/** If only one limit is set, the default of the other one moves as far as needed to keep their order. */
+function readLimits(section: LimitsSection | undefined, defaults: UsageLimits): UsageLimits {
+  const notice = section?.read('notice', parsePercent);
+  const degraded = section?.read('degraded', parsePercent);
+  if (notice !== undefined && degraded !== undefined && notice > degraded)
+    section?.problem('is higher than degraded', 'lower it, or raise degraded', 'notice');
+  return {
+    notice: notice ?? Math.min(defaults.notice, degraded ?? 1),
+    degraded: degraded ?? Math.max(defaults.degraded, notice ?? 0),
+  };
+}
+
+/** Values below 1 are rejected, because `0.9` almost certainly means 90%. */
+function parsePercent(text: string): Parsed<number> {
+  const percent = Number(/^(\d+(?:[.,]\d+)?)\s*%?$/.exec(text)?.[1]?.replace(',', '.'));
+  return percent >= 1 && percent <= 100
+    ? { ok: true, value: percent / 100 }
+    : invalid(`${quote(text)} is not a percentage from 1 to 100`, 'use a value such as 90%');
+}
+
+/** Returns the pattern as `PROJECT/NAME`. A pattern without a project matches in every project. */
+function parsePattern(text: string): Parsed<string> {
+  if (!/^(?:[^\s/,]+\/)?[^\s/,]+$/.test(text))
+    return invalid(
+      `${quote(text)} is not an instance pattern`,
+      'use NAME or PROJECT/NAME, such as shop/db-*',
+    );
+  return { ok: true, value: text.includes('/') ? text : `*/${text}` };
+}
+
+/** Returns the URL without a trailing slash or `/ui`, which the links add. */
+function parseUiUrl(text: string): Parsed<string> {
+  const url = URL.parse(text);
+  if (url === null || !['https:', 'http:'].includes(url.protocol) || url.username + url.password !== '')
+    return invalid(
+      'is not an HTTP or HTTPS URL without a password',
+      'use a URL such as https://lxd.example.org:8443',
+    );
+  return { ok: true, value: url.origin + url.pathname.replace(/\/ui(?:\/.*)?$|\/+$/, '') };
+}

@@ -1,0 +1,31 @@
+/** Problems of single instances. The server forgets that an instance was running, so the proxy tracks them. */
+import * as z from 'zod/mini';
+import { Since } from './since.ts';
+
+export const InstanceRef = z.object({ project: z.string(), name: z.string() });
+export type InstanceRef = z.infer<typeof InstanceRef>;
+
+/**
+ * - `stopped`: the instance stopped without a request.
+ * - `not-restarted`: it was running before its member restarted, and did not come back.
+ * - `error`: its status is Error although its member is healthy.
+ * - `restart-loop`: it restarts repeatedly without a request.
+ */
+export const InstanceProblemKind = z.enum(['stopped', 'not-restarted', 'error', 'restart-loop']);
+export type InstanceProblemKind = z.infer<typeof InstanceProblemKind>;
+
+/** An instance has at most one problem at a time. */
+export const InstanceProblem = z.extend(InstanceRef, {
+  kind: InstanceProblemKind,
+  member: z.string(),
+  since: Since,
+  /** Set if the start was not observed: the problem started between this time and `since.atMs`. */
+  lastRunningAtMs: z.exactOptional(z.number()),
+  /** Only problems of watched instances affect the verdict. The others are notices. */
+  watched: z.boolean(),
+  /** The instance's OOM kill counter increased shortly before it stopped. */
+  outOfMemory: z.exactOptional(z.literal(true)),
+  /** The number of restarts since `since`. Set only for `restart-loop`. */
+  restarts: z.exactOptional(z.number()),
+});
+export type InstanceProblem = z.infer<typeof InstanceProblem>;

@@ -1,0 +1,37 @@
+/** CPU and memory usage of instances, read from each member's `/1.0/metrics`. */
+import * as z from 'zod/mini';
+import { InstanceRef } from './instance-problem.ts';
+import { PartState } from './snapshot.ts';
+
+export const InstanceUsage = z.extend(InstanceRef, {
+  member: z.string(),
+  observedAtMs: z.number(),
+  /** The mean number of busy CPU cores since the previous reading. Null for the first reading. */
+  cpuCores: z.nullable(z.number()),
+  memoryBytes: z.nullable(z.number()),
+  /** The memory available to the instance: its limit, or the host's memory if it has none. */
+  memoryTotalBytes: z.nullable(z.number()),
+});
+export type InstanceUsage = z.infer<typeof InstanceUsage>;
+
+/**
+ * Response to `GET /api/clusters/:cluster/instance-usage`. It lists the running instances that have a recent
+ * reading, and is null if usage has never been read.
+ */
+export const InstanceUsageResponse = z.object({ part: PartState, value: z.nullable(z.array(InstanceUsage)) });
+export type InstanceUsageResponse = z.infer<typeof InstanceUsageResponse>;
+
+const Column = z.array(z.nullable(z.number()));
+
+/**
+ * Response to `GET /api/clusters/:cluster/projects/:project/instances/:instance/series`. Index `i` covers the
+ * interval that starts at `fromMs + i * stepMs`. Gaps are null.
+ */
+export const InstanceSeries = z.object({
+  nowMs: z.number(),
+  stepMs: z.number(),
+  fromMs: z.number(),
+  cpuCores: Column,
+  memoryBytes: Column,
+});
+export type InstanceSeries = z.infer<typeof InstanceSeries>;
