@@ -1,0 +1,50 @@
+/** The state and history of one instance. */
+import * as z from 'zod/mini';
+import { RecordedEvent } from './event.ts';
+import { DataGap } from './history-point.ts';
+import { Instance } from './instance.ts';
+import { PartState } from './snapshot.ts';
+
+export const MAX_INSTANCE_EVENTS = 200;
+
+/** An interval in which the status and member of an instance did not change. `toMs` is exclusive. */
+export const InstanceSpan = z.object({
+  fromMs: z.number(),
+  toMs: z.number(),
+  /**
+   * - `observed`: `status` and `member` are set.
+   * - `unknown`: the status was not observed, because of a data gap, an unreachable member or a failing
+   *   instance list. It counts as neither up nor down. `member` is the last known member, if any.
+   * - `absent`: the instance did not exist.
+   */
+  state: z.enum(['observed', 'unknown', 'absent']),
+  status: z.nullable(z.string()),
+  member: z.nullable(z.string()),
+});
+export type InstanceSpan = z.infer<typeof InstanceSpan>;
+
+/**
+ * Response to `GET /api/clusters/:cluster/projects/:project/instances/:instance`. The range ends at `at`, or
+ * now, and its length is set by `range`: `hour`, `day` (the default), `week` or `month`.
+ */
+export const InstanceHistory = z.object({
+  project: z.string(),
+  name: z.string(),
+  /** The state of the instance list. */
+  part: PartState,
+  /** Null if the instance did not exist at `toMs`, or if the instance list is not available. */
+  value: z.nullable(Instance),
+  fromMs: z.number(),
+  toMs: z.number(),
+  /** Oldest first, without holes, from `fromMs` or the start of the history to `toMs`. */
+  spans: z.array(InstanceSpan),
+  /** The data gaps in the range, oldest first. */
+  gaps: z.array(DataGap),
+  /** Lifecycle events in the range, newest first. The events of a move are one `instance-migrated` event. */
+  events: z.array(RecordedEvent),
+  /** True if the range has older events than the `MAX_INSTANCE_EVENTS` that are listed. */
+  hasMoreEvents: z.boolean(),
+  /** The number of stored rows that were omitted because this version of Rollcall cannot parse them. */
+  unreadable: z.number(),
+});
+export type InstanceHistory = z.infer<typeof InstanceHistory>;
