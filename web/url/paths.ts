@@ -42,6 +42,7 @@ export type PagePaths = {
   timeline(cluster?: string): string;
   /** `text` is the initial filter. */
   instances(cluster: string, text?: string): string;
+  instance(cluster: string, project: string, name: string): string;
   /** Omit `cluster` for all clusters. */
   wall(cluster?: string): string;
   /** The wall display setup page. */
@@ -68,6 +69,8 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
       const query = withAt(new URLSearchParams(text === undefined ? [] : [['q', text]]), at);
       return `/clusters/${segment(cluster)}/instances${suffixOf(query)}`;
     },
+    instance: (cluster, project, name) =>
+      `/clusters/${segment(cluster)}/instances/${segment(project)}/${segment(name)}${suffix}`,
     wall: (cluster) => `/wall${cluster === undefined ? '' : `/${segment(cluster)}`}${wallSuffix}`,
     wallHelp: `/help/wall${wallSuffix}`,
     enrol: '/enrol',
