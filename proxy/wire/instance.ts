@@ -33,6 +33,11 @@ export const Instance = z.object({
   evacuatedFrom: z.exactOptional(z.string()),
   /** The last observed status and its time. Set only if `status` is `Unknown` and there is one. */
   lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
+  /**
+   * The instance is stopped, but `volatile.last_state.power` is still `RUNNING`. A host shutdown, a power
+   * failure and an evacuation leave it in this state.
+   */
+  stoppedWithMember: z.exactOptional(z.literal(true)),
   /** `boot.autostart` is true, directly or through a profile. */
   autostart: z.exactOptional(z.literal(true)),
   /** The value of `user.rollcall.watch`, if it is set. */

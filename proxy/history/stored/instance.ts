@@ -17,6 +17,7 @@ export const InstanceFact = z.object({
   addresses: z.exactOptional(z.array(z.string())),
   evacuatedFrom: z.exactOptional(z.string()),
   lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
+  stoppedWithMember: z.exactOptional(z.literal(true)),
   autostart: z.exactOptional(z.literal(true)),
   watch: z.exactOptional(z.boolean()),
   limits: z.exactOptional(

@@ -1,6 +1,6 @@
 /**
  * Reads instances (API extension `instances`). Configuration and devices are dropped while parsing, except
- * for addresses and the evacuation origin.
+ * for the few values that Rollcall shows or monitors.
  */
 import { z } from 'zod';
 import type { Instance } from '../../wire/instance.ts';
@@ -17,21 +17,75 @@ import {
   text,
 } from './read.ts';
 
-const address = z.string().catch('');
-const Device = z
-  .object({ 'ipv4.address': address, 'ipv6.address': address })
-  .catch({ 'ipv4.address': '', 'ipv6.address': '' });
+const option = z.string().catch('');
+const Device = z.object({
+  type: option,
+  nictype: option,
+  pool: option,
+  network: option,
+  parent: option,
+  'ipv4.address': option,
+  'ipv6.address': option,
+});
+type Device = z.infer<typeof Device>;
+const devices = z
+  .record(z.string(), Device.nullable().catch(null))
+  .catch({})
+  .transform((byName) => Object.values(byName).filter((device) => device !== null));
+
 /** Placeholder values that are not addresses. */
 const NO_ADDRESSES: ReadonlySet<string> = new Set(['', 'none', 'auto']);
 
-const addresses = z
-  .record(z.string(), Device)
-  .catch({})
-  .transform((devices) =>
-    Object.values(devices)
-      .flatMap((device) => Object.values(device))
-      .filter((value) => !NO_ADDRESSES.has(value)),
-  );
+const addressesOf = (device: Device): string[] =>
+  [device['ipv4.address'], device['ipv6.address']].filter((value) => !NO_ADDRESSES.has(value));
+const poolOf = ({ type, pool }: Device): string => (type === 'disk' ? pool : '');
+/** Older profiles attach to a managed bridge with `parent` instead of `network`. */
+const networkOf = ({ type, nictype, network, parent }: Device): string =>
+  type === 'nic' ? network || (nictype === 'bridged' ? parent : '') : '';
+const distinctNames = (names: string[]): string[] => [...new Set(names)].filter(Boolean).toSorted();
+
+const MAX_INTERNED = 1000;
+
+/** Returns one shared object for equal values, because thousands of instances have the same few settings. */
+function createInterner<T>(): (value: T) => T {
+  const known = new Map<string, T>();
+  return (value) => {
+    const key = JSON.stringify(value);
+    const shared = known.get(key) ?? value;
+    if (known.size >= MAX_INTERNED) known.clear();
+    known.set(key, shared);
+    return shared;
+  };
+}
+const internNames = createInterner<string[]>();
+const internLimits = createInterner<NonNullable<Instance['limits']>>();
+
+/** The options that are read from the expanded configuration, which includes the profiles. */
+const Options = z.object({
+  'boot.autostart': option,
+  'user.rollcall.watch': option,
+  'limits.cpu': option,
+  'limits.memory': option,
+});
+const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(Options.shape));
+
+/** Accepts the same spellings as the server. */
+const isTrue = (value: string): boolean => /^(?:true|1|yes|on)$/i.test(value);
+const isFalse = (value: string): boolean => /^(?:false|0|no|off)$/i.test(value);
+
+const expandedConfig = Options.nullable()
+  .catch(null)
+  .transform((config): Pick<Instance, 'autostart' | 'watch' | 'limits'> => {
+    if (config === null) return {};
+    const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
+    return {
+      ...(isTrue(config['boot.autostart']) && { autostart: true }),
+      ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
+      ...(cpu + memory !== '' && {
+        limits: internLimits({ ...(cpu && { cpu }), ...(memory && { memory }) }),
+      }),
+    };
+  });
 
 /**
  * The configuration key with the addresses that an OVN interface got at instance start. Other network types
@@ -40,11 +94,13 @@ const addresses = z
  */
 const OVN_ADDRESSES_KEY = /^volatile\..+\.last_state\.ip_addresses$/;
 const ORIGIN_KEY = 'volatile.evacuate.origin';
+const POWER_KEY = 'volatile.last_state.power';
 const volatileConfig = z.unknown().transform((config) => ({
   leases: Object.entries(Object(config)).flatMap(([key, value]) =>
     OVN_ADDRESSES_KEY.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
   ),
-  origin: z.string().catch('').parse(Object(config)[ORIGIN_KEY]),
+  origin: option.parse(Object(config)[ORIGIN_KEY]),
+  power: option.parse(Object(config)[POWER_KEY]),
 }));
 
 const InstanceSchema = z
@@ -61,30 +117,41 @@ const InstanceSchema = z
     profiles: strings,
     created_at: instant,
     last_used_at: instant,
-    expanded_devices: addresses,
+    expanded_devices: devices,
+    expanded_config: expandedConfig,
     config: volatileConfig,
   })
-  .transform(({ created_at, last_used_at, expanded_devices, config, ...instance }): Instance => {
-    const all = new Set([...expanded_devices, ...(instance.status === 'Running' ? config.leases : [])]);
-    return {
-      ...instance,
-      createdAtMs: created_at,
-      lastUsedAtMs: last_used_at,
-      ...(all.size === 0 ? {} : { addresses: [...all] }),
-      ...(config.origin === '' ? {} : { evacuatedFrom: config.origin }),
-    };
-  });
+  .transform(
+    ({ created_at, last_used_at, expanded_devices, expanded_config, config, ...instance }): Instance => {
+      const leases = instance.status === 'Running' ? config.leases : [];
+      const all = new Set([...expanded_devices.flatMap(addressesOf), ...leases]);
+      const pools = distinctNames(expanded_devices.map(poolOf));
+      const networks = distinctNames(expanded_devices.map(networkOf));
+      return {
+        ...instance,
+        createdAtMs: created_at,
+        lastUsedAtMs: last_used_at,
+        ...(all.size === 0 ? {} : { addresses: [...all] }),
+        ...(config.origin === '' ? {} : { evacuatedFrom: config.origin }),
+        ...(instance.status === 'Stopped' && config.power === 'RUNNING' && { stoppedWithMember: true }),
+        ...expanded_config,
+        ...(pools.length > 0 && { pools: internNames(pools) }),
+        ...(networks.length > 0 && { networks: internNames(networks) }),
+      };
+    },
+  );
 const InstanceListSchema = responseListOf(InstanceSchema);
 /** Only the response for all projects is cached, not the per-project responses. */
 const lastInstances = createResponseCache<Instance[]>('cluster');
 
 /** Strips the unused configuration, which appears twice and makes up most of an instance's JSON. */
 const withoutConfiguration = (instance: unknown): object => {
-  const { config, devices: _devices, expanded_config: _expanded, ...rest } = Object(instance);
+  const { config, devices: _devices, expanded_config: expanded, ...rest } = Object(instance);
   const entries = Object.entries(Object(config)).filter(
-    ([key]) => key === ORIGIN_KEY || OVN_ADDRESSES_KEY.test(key),
+    ([key]) => key === ORIGIN_KEY || key === POWER_KEY || OVN_ADDRESSES_KEY.test(key),
   );
-  return { ...rest, config: Object.fromEntries(entries) };
+  const options = Object.entries(Object(expanded)).filter(([key]) => OPTION_KEYS.has(key));
+  return { ...rest, config: Object.fromEntries(entries), expanded_config: Object.fromEntries(options) };
 };
 
 /** This size limit is enough for 30,000 instances at 2 to 4 kB each. */
