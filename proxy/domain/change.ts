@@ -38,6 +38,16 @@ export function describeChange({ kind, before, after }: Pick<Change, 'kind' | 'b
       return `pinned certificate changed: ${shortStep(before, after)}`;
     case 'part':
       return `${or(before, '?')}: ${or(after, '?')}`;
+    case 'reboot':
+      return 'rebooted';
+    case 'daemon-restart':
+      return 'daemon restarted';
+    case 'pool':
+      return `storage pool ${or(before, '?')} is ${or(after, '?')}`;
+    case 'network':
+      return `network ${or(before, '?')} is ${or(after, '?')}`;
+    case 'instance-problem':
+      return `instance ${or(before, '?')} ${or(after, '?')}`;
     default:
       return `${kind.replaceAll('-', ' ')} ${step}`;
   }

@@ -4,6 +4,7 @@ import type { Change, ChangeKind } from '../wire/change.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from './freshness.ts';
 import { MAINTENANCE_PHASES } from './maintenance.ts';
 import { predecessorsOf } from './predecessors.ts';
+import { instanceProblemChanges, resourceChanges } from './problem-changes.ts';
 import { rolesWithoutLeader } from './roles.ts';
 import { hasSameListing, jsonEqual } from './same-listing.ts';
 import type { RuleResults } from './reasons/rules.ts';
@@ -75,6 +76,8 @@ export function diff(
   const predecessors =
     before.parts.members.observedAtMs === null ? new Map<Member, Member>() : diffNames(before, after, emit);
   for (const [member, old] of predecessors) diffMember([before, old], [after, member], emit);
+  for (const change of instanceProblemChanges(before, after))
+    emit(change.kind, change.member, change.before, change.after, change);
   diffLeader(before, after, predecessors, emit);
   diffCluster(before, after, emit);
   if (previous !== null && current !== null && previous.level !== current.level) {
@@ -190,6 +193,8 @@ function diffMember(
   const [previous, current] = [old.probe.version, member.probe.version];
   if (previous !== null && current !== null && previous !== current)
     emit('version', name, previous, current, { sinceMs: probeSinceMs });
+  for (const change of resourceChanges(old, member, probeSinceMs))
+    emit(change.kind, name, change.before, change.after, change);
 }
 
 /** Detects a leader change. Renaming the current leader does not count as one. */

@@ -1,6 +1,6 @@
 import type { MemberPool } from '../wire/detail.ts';
 import type { PoolTotal } from '../wire/snapshot.ts';
-import type { PoolSpace } from '../wire/member-metrics.ts';
+import type { MemberMetrics, PoolSpace } from '../wire/member-metrics.ts';
 import { share } from './usage.ts';
 
 /** Sums the pools of all members. A remote pool is shared storage, so it is counted once. */
@@ -22,9 +22,21 @@ export function poolTotals(perMember: readonly (readonly MemberPool[] | null)[])
   return [...totals.values()].toSorted((a, b) => a.name.localeCompare(b.name));
 }
 
-/** Returns the pool with the highest usage ratio, or null for an empty list. */
-export const fullestOf = (spaces: readonly PoolSpace[]): PoolSpace | null =>
-  spaces.toSorted(
+/** Splits a member's pools into the one with the highest usage ratio and the others. */
+export function poolMetricsOf(
+  spaces: readonly PoolSpace[],
+): Pick<MemberMetrics, 'fullestPool' | 'otherPools'> {
+  const [fullestPool = null, ...otherPools] = spaces.toSorted(
     (a, b) =>
       share(b.usedBytes, b.totalBytes) - share(a.usedBytes, a.totalBytes) || (a.name < b.name ? -1 : 1),
-  )[0] ?? null;
+  );
+  return otherPools.length === 0 ? { fullestPool } : { fullestPool, otherPools };
+}
+
+/** Returns all pools of a member, the fullest first. */
+export const poolSpacesOf = ({ fullestPool, otherPools = [] }: MemberMetrics): PoolSpace[] =>
+  fullestPool === null ? [] : [fullestPool, ...otherPools];
+
+/** Returns the pool with the highest usage ratio, or null for an empty list. */
+export const fullestOf = (spaces: readonly PoolSpace[]): PoolSpace | null =>
+  poolMetricsOf(spaces).fullestPool;

@@ -22,12 +22,19 @@ export const ChangeKind = z.enum([
   'pin',
   'verdict',
   'maintenance',
+  'reboot',
+  'daemon-restart',
+  'kernel',
+  'pool',
+  'network',
+  'instance-problem',
 ]);
 export type ChangeKind = z.infer<typeof ChangeKind>;
 
 /**
  * A change detected between two polls. `before` and `after` are formatted for display, and are null if the
- * value did not exist.
+ * value did not exist. For `pool`, `network` and `instance-problem`, `before` names the object and `after` is
+ * its new state.
  */
 export const Change = z.object({
   atMs: z.number(),

@@ -47,6 +47,8 @@ export const MemberMetrics = z.object({
   memory: z.nullable(MemoryUsage),
   poolsAtMs: z.nullable(z.number()),
   fullestPool: z.nullable(PoolSpace),
+  /** The member's other pools. Omitted if there are none. Use `poolSpacesOf` to get all of them. */
+  otherPools: z.exactOptional(z.array(PoolSpace)),
   instances: z.nullable(InstanceCounts),
 });
 export type MemberMetrics = z.infer<typeof MemberMetrics>;

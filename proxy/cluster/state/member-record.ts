@@ -2,7 +2,7 @@
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import type { MemberPool, MemberState, ServerFacts, StoragePool } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
-import { fullestOf } from '../../domain/pools.ts';
+import { poolMetricsOf } from '../../domain/pools.ts';
 import type { PartState } from '../../wire/snapshot.ts';
 import type { InstanceCounts, PoolSpace, MemberMetrics } from '../../wire/member-metrics.ts';
 import { validUsage, share } from '../../domain/usage.ts';
@@ -46,7 +46,7 @@ export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): M
             freeBytes: validUsage(sysinfo?.free_ram ?? null, totalBytes),
           },
     poolsAtMs: poolsPart(record).observedAtMs,
-    fullestPool: fullestOf(spacesOf(record)),
+    ...poolMetricsOf(spacesOf(record)),
     instances: counts,
   };
 }

@@ -22,6 +22,12 @@ export const StoredChangeKind = z.enum([
   'pin',
   'verdict',
   'maintenance',
+  'reboot',
+  'daemon-restart',
+  'kernel',
+  'pool',
+  'network',
+  'instance-problem',
 ]);
 
 export const StoredChange = z.object({

@@ -46,6 +46,12 @@ const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
   pin: 'config',
   verdict: 'verdict',
   maintenance: 'operations',
+  reboot: 'status',
+  'daemon-restart': 'status',
+  kernel: 'config',
+  pool: 'status',
+  network: 'status',
+  'instance-problem': 'events',
 };
 
 /** The timeline draws these kinds of change as intervals, so they are not also listed as events. */

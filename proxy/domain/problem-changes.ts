@@ -1,0 +1,69 @@
+/** Detects the start and end of problems with pools, networks and instances between two snapshots. */
+import type { Change } from '../wire/change.ts';
+import type { InstanceProblem, InstanceProblemKind } from '../wire/instance-problem.ts';
+import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
+import type { UnavailableResource } from '../wire/unavailable.ts';
+
+type ProblemChange = Omit<Change, 'atMs'>;
+
+/** The values of `Change.after` for instance problems. Do not reword them, because history stores them. */
+const INSTANCE_PROBLEM_PHASES = {
+  stopped: 'stopped without a request',
+  'not-restarted': 'did not come back after its member restarted',
+  error: 'is in Error',
+  'restart-loop': 'restarts in a loop',
+  ended: 'no longer has a problem',
+} as const satisfies Record<InstanceProblemKind | 'ended', string>;
+
+/** Returns `PROJECT/NAME`, or only the name in the default project. */
+export const qualifiedName = ({ project, name }: { project?: string; name: string }): string =>
+  project === undefined || project === 'default' ? name : `${project}/${name}`;
+
+const missingFrom = <T>(items: readonly T[], others: readonly T[], keyOf: (item: T) => string): T[] => {
+  const keys = new Set(others.map(keyOf));
+  return items.filter((item) => !keys.has(keyOf(item)));
+};
+
+export const resourceKey = (resource: Pick<UnavailableResource, 'kind' | 'name' | 'project'>): string =>
+  `${resource.kind}/${qualifiedName(resource)}`;
+
+/** `gapStartMs` is the last observation before a data gap, or null if there was no gap. */
+export function resourceChanges(old: Member, member: Member, gapStartMs: number | null): ProblemChange[] {
+  if (old.unavailable === member.unavailable) return [];
+  const [previous, current] = [old.unavailable ?? [], member.unavailable ?? []];
+  const change = (resource: UnavailableResource, after: string): ProblemChange => ({
+    kind: resource.kind,
+    member: member.server_name,
+    before: qualifiedName(resource),
+    after,
+    note: null,
+    sinceMs: gapStartMs,
+  });
+  return [
+    ...missingFrom(previous, current, resourceKey).map((each) => change(each, 'no longer unavailable')),
+    ...missingFrom(current, previous, resourceKey).map((each) => change(each, 'unavailable')),
+  ];
+}
+
+const problemKey = (problem: InstanceProblem): string => `${problem.kind}/${qualifiedName(problem)}`;
+
+export function instanceProblemChanges(before: ClusterSnapshot, after: ClusterSnapshot): ProblemChange[] {
+  if (before.instanceProblems === after.instanceProblems) return [];
+  const [previous, current] = [before.instanceProblems ?? [], after.instanceProblems ?? []];
+  const subject = (problem: InstanceProblem) =>
+    ({ kind: 'instance-problem', member: problem.member, before: qualifiedName(problem) }) as const;
+  return [
+    ...missingFrom(previous, current, qualifiedName).map((problem) => ({
+      ...subject(problem),
+      after: INSTANCE_PROBLEM_PHASES.ended,
+      note: null,
+      sinceMs: null,
+    })),
+    ...missingFrom(current, previous, problemKey).map((problem) => ({
+      ...subject(problem),
+      after: INSTANCE_PROBLEM_PHASES[problem.kind],
+      note: problem.outOfMemory ? 'out of memory' : null,
+      sinceMs: problem.lastRunningAtMs ?? null,
+    })),
+  ];
+}
