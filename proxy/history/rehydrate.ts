@@ -5,7 +5,7 @@ import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } fr
 import type { Recording } from '../wire/history-point.ts';
 import type { Operation } from '../wire/operation.ts';
 import { compareInstances } from '../domain/instance.ts';
-import { fullestOf, poolTotals } from '../domain/pools.ts';
+import { poolMetricsOf, poolTotals } from '../domain/pools.ts';
 import type {
   ClusterSnapshot,
   Member,
@@ -129,7 +129,7 @@ function vitalsAt({ name, facts, readings, time }: MemberInputs, pools: MemberPo
             usedBytes: plausibleUsage(roundOrNull(readings.of(name, 'memoryUsed')), totalBytes),
             freeBytes: roundOrNull(readings.of(name, 'memoryFree')),
           },
-    fullestPool: fullestOf(
+    ...poolMetricsOf(
       (pools ?? []).flatMap(({ name: pool, space }) =>
         space === null ? [] : [{ name: pool, usedBytes: space.used, totalBytes: space.total }],
       ),
