@@ -16,10 +16,18 @@ export type InstanceUsage = z.infer<typeof InstanceUsage>;
 
 /**
  * Response to `GET /api/clusters/:cluster/instance-usage`. It lists the running instances that have a recent
- * reading, and is null if usage has never been read.
+ * reading. `value` is null if no member has one. If only some members lack one, `part.failure` is set.
  */
 export const InstanceUsageResponse = z.object({ part: PartState, value: z.nullable(z.array(InstanceUsage)) });
 export type InstanceUsageResponse = z.infer<typeof InstanceUsageResponse>;
+
+/** The latest readings of one member, as shared between proxies. `everyMs` is the poll interval. */
+export const MemberUsage = z.object({
+  part: PartState,
+  everyMs: z.number(),
+  instances: z.array(InstanceUsage),
+});
+export type MemberUsage = z.infer<typeof MemberUsage>;
 
 const Column = z.array(z.nullable(z.number()));
 

@@ -1,0 +1,112 @@
+/** Polls each member for the CPU and memory usage of its instances. */
+import { type Clock, isWithin } from '../../clock.ts';
+import type { LxdClient } from '../../lxd/client.ts';
+import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
+import { fetchInstanceCounters } from '../../lxd/read/metrics.ts';
+import { err } from '../../result.ts';
+import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
+import type { MemberDetails } from '../state/member-details.ts';
+import { missingExtension } from '../state/part.ts';
+import { type PollEach, createPollEach } from './poll-each.ts';
+
+const INTERVAL_MS = 60_000;
+/** A rate limit across all clusters. It lengthens the interval above 600 members. */
+const MAX_PER_SECOND = 10;
+/** The server queries every running instance, which takes seconds on a full member. */
+const DEADLINE_MS = 20_000;
+/** An instance that started more recently may be missing from the metrics, which the server caches. */
+const STARTUP_MS = 30_000;
+const EXTENSION = 'metrics';
+
+const NOT_PERMITTED: Failure = {
+  kind: 'forbidden',
+  message: 'GET /1.0/metrics: the certificate may not read the metrics of any instance',
+};
+const UNREACHABLE: Failure = { kind: 'unreachable', message: 'GET /1.0/metrics: the member is unreachable' };
+
+export type UsagePollDeps = {
+  client: Pick<LxdClient, 'get'>;
+  /** Returns the client of the metrics certificate, or null if none is configured. */
+  metricsClient(): Pick<LxdClient, 'get'> | null;
+  endpoints: Pick<Endpoints, 'originFor'>;
+  details: Pick<MemberDetails, 'usage' | 'instances'>;
+  snapshot(): ClusterSnapshot;
+  probeIntervalMs: number;
+  countMembers(): number;
+  extensionsOf(url: string): ReadonlySet<string> | undefined;
+  clock: Clock;
+  random(): number;
+  signal: AbortSignal;
+};
+
+/**
+ * Adds the usage poll to the other polls of each member. It has its own queue, so that a slow response does
+ * not delay them.
+ */
+export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDeps): PollEach<ListedMember> {
+  const { details, snapshot, clock, signal } = deps;
+  const everyMs = (): number => Math.max(INTERVAL_MS, (1000 * deps.countMembers()) / MAX_PER_SECOND);
+  const listStatus = () => snapshot().rings.instances.status;
+  /** When a certificate that cannot list instances was last tried. Null if it could read their metrics. */
+  let triedAtMs: number | null = null;
+  const isLikelyDenied = (): boolean => deps.metricsClient() === null && listStatus() === 'refused';
+
+  /** A restricted certificate gets a successful response without the instances that it may not see. */
+  const hidesInstances = (member: string): boolean =>
+    isLikelyDenied() ||
+    details.instances
+      .on(member)
+      .some(
+        ({ status, lastUsedAtMs }) =>
+          status === 'Running' && clock.nowMs() - (lastUsedAtMs ?? 0) > STARTUP_MS,
+      );
+
+  const run = async (member: ListedMember): Promise<boolean> => {
+    const { server_name: name, url } = member;
+    const origin = deps.endpoints.originFor(member);
+    if (origin === null) return false;
+    if (isLikelyDenied() && details.usage.freshMembers(clock.nowMs()).length === 0) triedAtMs = clock.nowMs();
+    const client = deps.metricsClient() ?? deps.client;
+    const response =
+      deps.extensionsOf(url)?.has(EXTENSION) === true
+        ? await fetchInstanceCounters(client, origin, { deadlineMs: DEADLINE_MS, signal })
+        : err(missingExtension(EXTENSION));
+    if (signal.aborted) return true;
+    const isEmpty = response.ok && response.value.length === 0;
+    if (response.ok && !isEmpty) triedAtMs = null;
+    const isHidden = isEmpty && hidesInstances(name);
+    details.usage.update(name, isHidden ? err(NOT_PERMITTED) : response, everyMs(), clock.nowMs());
+    // The request is expensive for the server, so a failure is not retried early.
+    return true;
+  };
+
+  const isSupported = ({ url }: ListedMember): boolean =>
+    deps.extensionsOf(url) !== undefined &&
+    // The instance list is needed to interpret an empty response.
+    listStatus() !== 'pending' &&
+    !(isLikelyDenied() && triedAtMs !== null && isWithin(clock, triedAtMs, INTERVAL_MS));
+
+  const own = createPollEach({
+    ...deps,
+    queries: [{ isSupported, run, everyMs }],
+    answering: () => snapshot().members.filter(({ probe }) => probe.state === 'answering'),
+  });
+  let polledWith = deps.metricsClient();
+
+  return {
+    onProbeResponse(member) {
+      others.onProbeResponse(member);
+      if (polledWith !== deps.metricsClient()) own.refreshSoon();
+      polledWith = deps.metricsClient();
+      own.onProbeResponse(member);
+    },
+    forget(url) {
+      others.forget(url);
+      own.forget(url);
+      const name = snapshot().members.find((member) => member.url === url)?.server_name;
+      if (name !== undefined && details.usage.freshMembers(clock.nowMs()).includes(name))
+        details.usage.update(name, err(UNREACHABLE), everyMs(), clock.nowMs());
+    },
+    refreshSoon: others.refreshSoon,
+  };
+}

@@ -1,0 +1,173 @@
+/** The latest CPU and memory readings of instances, by member. */
+import { compareInstances } from '../../domain/instance.ts';
+import { instanceKey } from '../../domain/instance-events.ts';
+import type { InstanceCounters } from '../../lxd/read/metrics.ts';
+import type { Result } from '../../result.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '../../wire/instance-usage.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Failure, PartState } from '../../wire/snapshot.ts';
+import { PENDING, failedAt, succeededAt } from './part.ts';
+
+/** A reading is stale after this many poll intervals. */
+const FRESH_INTERVALS = 1.5;
+/** A CPU rate over more poll intervals than this would not describe the present. */
+const MAX_RATE_INTERVALS = 3;
+/** The server caches its metrics for 8 s, so two closer readings may be the same. */
+const MIN_RATE_MS = 10_000;
+const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen', 'Ready']);
+
+export type SharedUsage = { kind: 'usage'; member: string; value: MemberUsage };
+
+export type InstanceUsageState = {
+  update(member: string, response: Result<InstanceCounters[], Failure>, everyMs: number, nowMs: number): void;
+  /** Lists the fresh readings of one member or of all members, sorted by project and name. */
+  list(nowMs: number, member?: string): InstanceUsageResponse;
+  /** Returns the members that have fresh readings. */
+  freshMembers(nowMs: number): string[];
+  /** Returns the fresh readings of these members, without instances that have since stopped or moved. */
+  readings(members: readonly string[], nowMs: number): InstanceUsage[];
+  /**
+   * Returns the time of the reading that last showed an increase of the instance's OOM kill counter, or null.
+   * It stays available for a few minutes after the instance has stopped.
+   */
+  lastOomKillAtMs(instance: InstanceRef): number | null;
+  /** Drops the readings of all other members. */
+  retain(members: ReadonlySet<string>): void;
+  share(): Iterable<SharedUsage>;
+  applyShared(shared: SharedUsage): void;
+  clear(): void;
+};
+
+type Baseline = { atMs: number; counters: Map<string, Pick<InstanceCounters, 'cpuSeconds' | 'oomKills'>> };
+
+const OOM_RETENTION_MS = 15 * 60_000;
+
+/** `listed` returns the instance list, or null if it is unknown. */
+export function createInstanceUsage(listed: () => readonly Instance[] | null): InstanceUsageState {
+  const byMember = new Map<string, MemberUsage>();
+  /** Stored per member, because counters start again when an instance moves. */
+  const baselines = new Map<string, Baseline>();
+  const oomKills = new Map<string, number>();
+
+  const isFresh = ({ part, everyMs }: MemberUsage, nowMs: number): boolean =>
+    part.status === 'ok' && Math.abs(nowMs - (part.observedAtMs ?? 0)) <= FRESH_INTERVALS * everyMs;
+
+  const readings: InstanceUsageState['readings'] = (members, nowMs) => {
+    const latest = new Map<string, InstanceUsage>();
+    for (const member of members) {
+      const usage = byMember.get(member);
+      if (usage === undefined || !isFresh(usage, nowMs)) continue;
+      for (const reading of usage.instances) {
+        const key = instanceKey(reading);
+        if (reading.observedAtMs >= (latest.get(key)?.observedAtMs ?? 0)) latest.set(key, reading);
+      }
+    }
+    const instances = latest.size === 0 ? null : listed();
+    if (instances === null) return [...latest.values()];
+    // A metrics certificate may see projects that the instance list lacks. Their readings are kept.
+    const projects = new Set(instances.map(({ project }) => project));
+    const unlisted = [...latest.values()].filter(({ project }) => !projects.has(project));
+    const running = instances.flatMap((instance) => {
+      const reading = WITH_PROCESSES.has(instance.status) ? latest.get(instanceKey(instance)) : undefined;
+      return reading?.member === instance.location ? [reading] : [];
+    });
+    return [...running, ...unlisted];
+  };
+
+  const toReadings = (
+    member: string,
+    all: readonly InstanceCounters[],
+    everyMs: number,
+    nowMs: number,
+  ): InstanceUsage[] => {
+    const baseline = baselines.get(member);
+    const elapsedMs = nowMs - (baseline?.atMs ?? 0);
+    const hasRate = elapsedMs >= MIN_RATE_MS && elapsedMs <= MAX_RATE_INTERVALS * everyMs;
+    const counters: Baseline['counters'] = new Map();
+    baselines.set(member, { atMs: nowMs, counters });
+    return all.map(
+      ({ project, name, cpuSeconds, memoryTotalBytes, memoryAvailableBytes, oomKills: kills }) => {
+        const key = instanceKey({ project, name });
+        const before = baseline?.counters.get(key);
+        counters.set(key, { cpuSeconds, oomKills: kills });
+        // An instance that is new since a recent reading started with a counter of 0.
+        const killsBefore = before === undefined ? 0 : before.oomKills;
+        const isRecent = elapsedMs <= MAX_RATE_INTERVALS * everyMs;
+        if (isRecent && kills !== null && killsBefore !== null && kills > 0 && kills !== killsBefore)
+          oomKills.set(key, nowMs);
+        return {
+          project,
+          name,
+          member,
+          observedAtMs: nowMs,
+          cpuCores: hasRate ? coresBetween(before?.cpuSeconds ?? null, cpuSeconds, elapsedMs) : null,
+          memoryBytes:
+            memoryTotalBytes === null || memoryAvailableBytes === null
+              ? null
+              : Math.max(0, memoryTotalBytes - memoryAvailableBytes),
+          memoryTotalBytes,
+        };
+      },
+    );
+  };
+
+  return {
+    update(member, response, everyMs, nowMs) {
+      for (const [key, atMs] of oomKills) if (nowMs - atMs > OOM_RETENTION_MS) oomKills.delete(key);
+      const part = response.ok
+        ? succeededAt(nowMs)
+        : failedAt(byMember.get(member)?.part ?? PENDING, response.error, nowMs);
+      const instances = response.ok ? toReadings(member, response.value, everyMs, nowMs) : [];
+      byMember.set(member, { part, everyMs, instances });
+    },
+    list(nowMs, member) {
+      const all = [...byMember].filter(
+        // A denied certificate is tried on only one member, and the result applies to all of them.
+        ([name, { part }]) =>
+          member === undefined || name === member || (!byMember.has(member) && part.status === 'refused'),
+      );
+      const fresh = all.filter(([, usage]) => isFresh(usage, nowMs));
+      const others = all.filter((entry) => !fresh.includes(entry)).map(([, { part }]) => asStale(part));
+      if (fresh.length === 0) {
+        const part = others.find(({ status }) => status === 'refused') ?? others[0] ?? PENDING;
+        return { part, value: null };
+      }
+      const observedAtMs = Math.max(...fresh.map(([, { part }]) => part.observedAtMs ?? 0));
+      const names = fresh.map(([name]) => name);
+      return {
+        part: succeededAt(observedAtMs, others[0]?.failure),
+        value: readings(names, nowMs).toSorted(compareInstances),
+      };
+    },
+    freshMembers: (nowMs) => [...byMember].flatMap(([name, usage]) => (isFresh(usage, nowMs) ? [name] : [])),
+    readings,
+    lastOomKillAtMs: (instance) => oomKills.get(instanceKey(instance)) ?? null,
+    retain(members) {
+      for (const map of [byMember, baselines])
+        for (const name of map.keys()) if (!members.has(name)) map.delete(name);
+    },
+    *share() {
+      for (const [member, value] of byMember) yield { kind: 'usage', member, value };
+    },
+    applyShared: ({ member, value }) => void byMember.set(member, value),
+    clear() {
+      for (const map of [byMember, baselines, oomKills]) map.clear();
+    },
+  };
+}
+
+/** Returns null if the counter was reset, because the time of the restart is unknown. */
+const coresBetween = (before: number | null, after: number | null, elapsedMs: number): number | null =>
+  before === null || after === null || after < before
+    ? null
+    : Math.round(((after - before) * 1e6) / elapsedMs) / 1000;
+
+const asStale = (part: PartState): PartState =>
+  part.status === 'ok'
+    ? failedAt(
+        part,
+        { kind: 'timeout', message: 'GET /1.0/metrics: no recent response' },
+        part.observedAtMs ?? 0,
+      )
+    : part;

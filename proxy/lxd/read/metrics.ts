@@ -1,0 +1,126 @@
+/** Reads the instance counters from `GET /1.0/metrics` (API extension `metrics`), in OpenMetrics text format. */
+import { z } from 'zod';
+import { type Result, err, ok } from '../../result.ts';
+import type { Failure } from '../../wire/snapshot.ts';
+import type { GetOptions, LxdClient } from '../client.ts';
+import { parseEnvelope } from '../envelope.ts';
+
+const PATH = '/1.0/metrics';
+/** A container has about 60 lines, plus two per CPU thread with cgroup v1. */
+const MAX_BODY_BYTES = 64 * 1024 * 1024;
+const MAX_LINE_LENGTH = 16_384;
+const MAX_INSTANCES = 10_000;
+
+/** A value is null if the server does not report it. */
+export type InstanceCounters = {
+  project: string;
+  name: string;
+  cpuSeconds: number | null;
+  memoryTotalBytes: number | null;
+  memoryAvailableBytes: number | null;
+  oomKills: number | null;
+};
+
+const FIELDS = new Map<string, Exclude<keyof InstanceCounters, 'project' | 'name'>>([
+  ['cpu_seconds_total', 'cpuSeconds'],
+  ['memory_MemTotal_bytes', 'memoryTotalBytes'],
+  ['memory_MemAvailable_bytes', 'memoryAvailableBytes'],
+  ['memory_OOM_kills_total', 'oomKills'],
+]);
+const SAMPLE = new RegExp(`^(?:lxd|incus)_(${[...FIELDS.keys()].join('|')})\\{(.*)\\} (\\S+)`);
+const LABEL = /(\w+)="((?:[^"\\]|\\.)*)",?/gy;
+const METRICS_LINE = /^(?:#|(?:lxd|incus)_|\s*$)/;
+const NOT_BUSY_MODES: ReadonlySet<string> = new Set(['idle', 'iowait', 'steal']);
+
+const labelsOf = (text: string): Map<string, string> =>
+  new Map(Array.from(text.matchAll(LABEL), ([, name = '', value = '']) => [name, value]));
+
+/** Unescapes a label. The copy also keeps the label from retaining the chunk that it was sliced from. */
+const labelText = (value: string): string =>
+  Buffer.from(value, 'latin1')
+    .toString('utf8')
+    .replaceAll(/\\(.)/g, (_, character: string) => (character === 'n' ? '\n' : character));
+
+type MetricsParser = {
+  add(piece: Buffer): void;
+  /** Returns the counters, or the reason why the body is invalid. */
+  end(): Result<InstanceCounters[], string>;
+  /** The start of the body, which contains the whole of an error response. */
+  head(): string;
+};
+
+/** Parses the body as it arrives, because it is a hundred times larger than the values that are needed. */
+function createMetricsParser(): MetricsParser {
+  const instances = new Map<string, InstanceCounters>();
+  let head = '';
+  let partialLine = '';
+  let isFirstLine = true;
+  let problem: string | null = null;
+
+  const addLine = (line: string): void => {
+    if (isFirstLine && !METRICS_LINE.test(line)) problem ??= 'the body is not in the metrics format';
+    isFirstLine = false;
+    const [, metric = '', labelList = '', text = ''] = SAMPLE.exec(line) ?? [];
+    const field = FIELDS.get(metric);
+    const value = Number(text);
+    if (field === undefined || !(value >= 0 && value <= Number.MAX_SAFE_INTEGER)) return;
+    const labels = labelsOf(labelList);
+    const [project = 'default', name] = [labels.get('project'), labels.get('name')];
+    if (name === undefined || NOT_BUSY_MODES.has(labels.get('mode') ?? '')) return;
+    const key = `${project}"${name}`;
+    const counters = instances.get(key) ?? {
+      project: labelText(project),
+      name: labelText(name),
+      cpuSeconds: null,
+      memoryTotalBytes: null,
+      memoryAvailableBytes: null,
+      oomKills: null,
+    };
+    counters[field] = field === 'cpuSeconds' ? (counters.cpuSeconds ?? 0) + value : value;
+    instances.set(key, counters);
+    if (instances.size > MAX_INSTANCES) problem ??= `more than ${MAX_INSTANCES} instances`;
+  };
+
+  return {
+    add(piece) {
+      if (head.length < MAX_LINE_LENGTH) head += piece.toString('utf8', 0, MAX_LINE_LENGTH);
+      if (problem !== null) return;
+      const lines = (partialLine + piece.toString('latin1')).split('\n');
+      partialLine = lines.pop() ?? '';
+      if (partialLine.length > MAX_LINE_LENGTH) problem = 'a line is too long';
+      for (const line of lines) addLine(line);
+    },
+    end() {
+      if (problem === null) addLine(partialLine);
+      return problem === null ? ok([...instances.values()]) : err(problem);
+    },
+    head: () => head,
+  };
+}
+
+const NOTHING = Buffer.alloc(0);
+
+/** Returns the counters of the running instances that the certificate may see on the server at `origin`. */
+export async function fetchInstanceCounters(
+  client: Pick<LxdClient, 'get'>,
+  origin: string,
+  options: GetOptions,
+): Promise<Result<InstanceCounters[], Failure>> {
+  let parser = createMetricsParser();
+  const shortener = () => {
+    // The client sends the request again after a connection reset.
+    parser = createMetricsParser();
+    return (piece: Buffer): Buffer => {
+      parser.add(piece);
+      return NOTHING;
+    };
+  };
+  const response = await client.get(origin, PATH, { ...options, maxBytes: MAX_BODY_BYTES, shortener });
+  if (!response.ok) return response;
+  const { status } = response.value;
+  const counters = status === 200 ? parser.end() : err(`HTTP ${status}`);
+  if (counters.ok) return counters;
+  const envelope = parseEnvelope(parser.head(), status, z.unknown(), `GET ${PATH}`);
+  if (!envelope.ok && envelope.error.kind !== 'garbage') return envelope;
+  return err({ kind: 'garbage', message: `GET ${PATH}: ${counters.error}` });
+}
