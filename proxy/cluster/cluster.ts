@@ -22,6 +22,7 @@ import type { ActionRun } from '../wire/action.ts';
 import { type ActionCalls, type ClusterCalls, createActionClient, createClusterCalls } from './calls.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
 import { type EventFrames, type RecentFrames, createEventFrames } from './event-frames.ts';
+import { createMetricsClient } from './metrics-client.ts';
 import type { PinStore } from './pin-store.ts';
 import { type ClusterPolling, pollCluster } from './polling/poll-cluster.ts';
 import type { Spacing } from './polling/spacing.ts';
@@ -129,6 +130,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const view = (): ClusterView => views.view(key);
   const routing = { endpoints, members: () => view().snapshot.members };
   const actor = createActionClient(configured, routing);
+  const metrics = createMetricsClient(configured);
   let actions: ActionRun[] = [];
   views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
   const recording = recordCluster({
@@ -154,6 +156,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     config = next;
     client.use(next);
     actor.use(next);
+    metrics.use(next);
     polling?.reconnect();
   };
   const adoptCertificate = async ({ fingerprint, by }: RotatedCertificate): Promise<void> => {
@@ -195,6 +198,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
         clientNotAfterMs: config.clientCertNotAfterMs,
         serverNotAfterMs: config.serverCertNotAfterMs,
       }),
+      metricsClient: metrics.current,
       details: members,
       runs: () => actions,
       monitoring: () => config.monitoring,
@@ -318,13 +322,13 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       await recording.stop();
     },
     async close() {
-      await Promise.all([client.close(), actor.close()]);
+      await Promise.all([client.close(), actor.close(), metrics.close()]);
     },
     async remove() {
       stopPolling();
       views.remove(key);
       events.end();
-      await Promise.all([recording.stop(), client.close(), actor.close()]);
+      await Promise.all([recording.stop(), client.close(), actor.close(), metrics.close()]);
     },
   };
 }

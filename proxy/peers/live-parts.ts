@@ -122,5 +122,5 @@ export function createLiveParts({
 }
 
 const partName = (part: SharedPart): LivePart['part'] =>
-  part.kind === 'member' ? `member ${part.url}` : part.kind;
+  part.kind === 'member' ? `member ${part.url}` : part.kind === 'usage' ? `usage ${part.member}` : part.kind;
 const nameOf = (cluster: string, part: SharedPart): string => `${cluster} ${partName(part)}`;

@@ -6,6 +6,7 @@ import * as z from 'zod/mini';
 import type { SharedPart } from '../cluster/cluster.ts';
 import { ClusterView } from '../wire/delta.ts';
 import { HardwareResponse, MemberDetail, MemberState, StoragePool } from '../wire/detail.ts';
+import { MemberUsage } from '../wire/instance-usage.ts';
 import { Instance } from '../wire/instance.ts';
 
 const MemberRecord = z.object({
@@ -27,6 +28,7 @@ const PARTS = {
   pools: z.object({ kind: z.literal('pools'), value: z.nullable(z.array(StoragePool)) }),
   instances: z.object({ kind: z.literal('instances'), value: z.nullable(z.array(Instance)) }),
   member: z.object({ kind: z.literal('member'), url: z.string(), value: MemberRecord }),
+  usage: z.object({ kind: z.literal('usage'), member: z.string(), value: MemberUsage }),
 } satisfies { [Kind in SharedPart['kind']]: z.ZodMiniType<Extract<SharedPart, { kind: Kind }>> };
 
 const Kind = z.object({ kind: z.string() });

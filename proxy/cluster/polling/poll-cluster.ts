@@ -22,6 +22,7 @@ import { PUBLISH_DELAY_MS, createSnapshotPublisher } from './snapshot-publisher.
 import { type Spacing, createSpacing } from './spacing.ts';
 import type { RotatedCertificate } from './certificate-rotation.ts';
 import { watchTrust } from './trust-watch.ts';
+import { withUsagePoll } from './usage-poll.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
 import { withMonitoring } from '../state/monitoring.ts';
 
@@ -30,6 +31,8 @@ export type ClusterPollingDeps = {
   /** The initial snapshot. */
   first: ClusterSnapshot;
   client: LxdClient;
+  /** Returns the client of the metrics certificate, or null if none is configured. */
+  metricsClient?: () => LxdClient | null;
   endpoints: Endpoints;
   /** Expiry times of the configured certificates, in Unix ms. Null if unknown. */
   validity(): { clientNotAfterMs: number | null; serverNotAfterMs: number | null };
@@ -144,7 +147,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     extensions,
   });
 
-  const memberPolls = createMemberPolls({
+  const detailPolls = createMemberPolls({
     ...shared,
     onPollState(name, step) {
       current.setRing(name, step);
@@ -154,6 +157,14 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     countMembers: deps.countMembers ?? (() => snapshot().members.length),
     extensionsOf: (url) => monitor.extensionsOf(url),
     poolNames: clusterPolls.poolNames,
+  });
+
+  const memberPolls = withUsagePoll(detailPolls, {
+    ...shared,
+    metricsClient: deps.metricsClient ?? (() => null),
+    probeIntervalMs: cluster.probeIntervalMs,
+    countMembers: deps.countMembers ?? (() => snapshot().members.length),
+    extensionsOf: (url) => monitor.extensionsOf(url),
   });
 
   const trustWatch = watchTrust({

@@ -22,6 +22,7 @@ import { isSameList } from '../../domain/predecessors.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';
+import { type InstanceUsageState, type SharedUsage, createInstanceUsage } from './instance-usage.ts';
 import { type Instances, createInstances } from './instances.ts';
 import { type MemberRecord, NEW_RECORD, poolsOf, poolsPart, usedShares, vitalsOf } from './member-record.ts';
 import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from './part.ts';
@@ -29,12 +30,14 @@ import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts'
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 
 export type SharedDetail =
+  | SharedUsage
   | { kind: 'pools'; value: StoragePool[] | null }
   | { kind: 'instances'; value: readonly Instance[] | null }
   | { kind: 'member'; url: string; value: MemberRecord };
 
 export type MemberDetails = {
   instances: Instances;
+  usage: InstanceUsageState;
   /** Null means that the pool list is unknown. */
   setPools(pools: StoragePool[] | null): void;
   /** Returns the names of the pools reported by any member. */
@@ -68,6 +71,7 @@ export function createMemberDetails(): MemberDetails {
   const latencyTrackers = new Map<string, LatencyTracker>();
   const probedAtMs = new Map<string, number>();
   const instances = createInstances();
+  const usage = createInstanceUsage(instances.list);
   let pools: StoragePool[] | null = null;
   /** The member list as of the last change to a name, a URL or the membership. */
   let listed: readonly ListedMember[] = [];
@@ -126,6 +130,7 @@ export function createMemberDetails(): MemberDetails {
   const setMembers = (list: readonly ListedMember[]): void => {
     listed = list.map(({ server_name, url }) => ({ server_name, url }));
     members = new Map(listed.map((member) => [member.server_name, member]));
+    usage.retain(new Set(members.keys()));
     const present = new Set(listed.map(({ url }) => url));
     for (const kind of [records, samples, latencyTrackers, probedAtMs, views, sampled]) {
       for (const url of kind.keys()) if (!present.has(url)) kind.delete(url);
@@ -134,6 +139,7 @@ export function createMemberDetails(): MemberDetails {
 
   return {
     instances,
+    usage,
     setPools(list) {
       pools = list;
     },
@@ -190,18 +196,21 @@ export function createMemberDetails(): MemberDetails {
       }
     },
     *share() {
+      yield* usage.share();
       yield { kind: 'pools', value: pools };
       yield { kind: 'instances', value: instances.list() };
       for (const [url, value] of records) yield { kind: 'member', url, value };
     },
     applyShared(detail) {
       if (detail.kind === 'pools') pools = detail.value;
+      else if (detail.kind === 'usage') usage.applyShared(detail);
       else if (detail.kind === 'member') records.set(detail.url, detail.value);
       else if (detail.value === null) instances.clear();
       else instances.replace(detail.value);
     },
     onClockJump(byMs) {
       for (const kind of [records, latencyTrackers, probedAtMs, views, sampled]) kind.clear();
+      usage.clear();
       for (const each of samples.values()) each.shift(byMs);
     },
     detail: (name) =>
