@@ -3,6 +3,7 @@
  */
 import { formatDuration } from './duration.ts';
 import { isFresh, isProbeFresh } from './freshness.ts';
+import { isStandaloneMember } from './standalone.ts';
 import type { ClusterIdentity, FailureKind, Member, Probe, SnapshotFrame } from '../wire/snapshot.ts';
 
 /** Defaults to LXD while the product is unknown. */
@@ -27,7 +28,13 @@ const SHAPES: ReadonlyMap<string, StatusShapeKind> = new Map([
 export const shapeOf = (status: string): StatusShapeKind => SHAPES.get(status) ?? 'attention';
 
 export function reportedStatusOf(member: Member, frame: SnapshotFrame, nowMs: number): ReportedStatus {
-  if (!isFresh(frame.parts.members, frame, nowMs)) return { word: 'Unknown', shape: 'unknown', stale: true };
+  // A standalone server reports no status. It counts as Online only while it responds.
+  const hasStopped =
+    isStandaloneMember(member, frame) &&
+    frame.parts.members.status === 'failed' &&
+    member.probe.state !== 'answering';
+  if (hasStopped || !isFresh(frame.parts.members, frame, nowMs))
+    return { word: 'Unknown', shape: 'unknown', stale: true };
   return { word: member.status, shape: shapeOf(member.status), stale: false };
 }
 
@@ -111,6 +118,7 @@ export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean
 export function describeStatusConflict(member: Member, frame: SnapshotFrame, nowMs: number): string | null {
   const lxd = reportedStatusOf(member, frame, nowMs);
   const probeStatus = probeStatusOf(member.probe, frame, nowMs);
+  if (isStandaloneMember(member, frame)) return null;
   if (lxd.stale || probeStatus.state === 'unknown' || probeStatus.state === 'pending') return null;
   const reported = `${productName(frame.cluster)} reports ${lxd.word}`;
   if (probeStatus.state === 'wrong') return `${reported}; unexpected response: ${probeStatus.word}.`;

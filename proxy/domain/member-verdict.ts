@@ -9,6 +9,7 @@ import { type Situation, situationOf } from './reasons/situation.ts';
 import { otherProblemsSuffix } from './reasons/phrases.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import type { Level, Quorum, Reason } from '../wire/verdict.ts';
+import { isStandalone } from './standalone.ts';
 import { loadPerThread, memoryShare } from './usage.ts';
 import {
   type ProbeStatus,
@@ -76,6 +77,8 @@ function whyUnknown(
   const { stale } = reportedStatusOf(member, snapshot, nowMs);
   const allOffline = !stale && allReportedOffline(snapshot.members);
   if (!stale && !allOffline) return null;
+  if (isStandalone(snapshot))
+    return `The state of ${name} is unknown: its data is ${ageOf(snapshot.parts.members.observedAtMs, nowMs)}.`;
   const statusClause = stale
     ? `its status in ${product} is ${ageOf(snapshot.parts.members.observedAtMs, nowMs)}`
     : `${product} shows every member as Offline, so its status is unreliable`;

@@ -1,7 +1,7 @@
 /** Matches the members of two member lists, even if some were renamed. */
 import type { LxdMember } from '../wire/snapshot.ts';
 
-type MemberAddress = Pick<LxdMember, 'server_name' | 'url'>;
+type MemberAddress = Pick<LxdMember, 'server_name' | 'url'> & Partial<Pick<LxdMember, 'failure_domain'>>;
 
 /** Indexes members by URL, omitting duplicate URLs. */
 const byUniqueUrl = <T extends MemberAddress>(members: readonly T[]): Map<string, T> =>
@@ -20,7 +20,8 @@ export const isSameList = (before: readonly MemberAddress[], after: readonly Mem
 
 /**
  * Returns a function that finds a member in the earlier list. It matches by URL, because names can be
- * swapped, and falls back to the name if the URL changed.
+ * swapped, and falls back to the name if the URL changed. A standalone server can change both when it becomes
+ * a cluster, so its successor is otherwise the first member, which founded the cluster.
  */
 export function predecessorsOf<T extends MemberAddress>(
   before: readonly T[],
@@ -29,6 +30,14 @@ export function predecessorsOf<T extends MemberAddress>(
   const names = new Map(before.map((member) => [member.server_name, member]));
   if (names.size === after.length && isSameList(before, after))
     return (member) => names.get(member.server_name);
+  const [standalone] = before;
+  if (standalone?.failure_domain === '' && before.length === 1) {
+    const successor =
+      after.find(({ url }) => url === standalone.url) ??
+      after.find(({ server_name }) => server_name === standalone.server_name) ??
+      after[0];
+    return ({ server_name }) => (server_name === successor?.server_name ? standalone : undefined);
+  }
   const [oldByUrl, newByUrl] = [byUniqueUrl(before), byUniqueUrl(after)];
   const hasSameUrl = ({ url }: MemberAddress): boolean => oldByUrl.has(url) && newByUrl.has(url);
   const byName = new Map(

@@ -3,6 +3,7 @@ import { isProbeFresh } from './freshness.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
+import { isStandalone } from './standalone.ts';
 import { upgradeOf } from './upgrade.ts';
 import type { Quorum } from '../wire/verdict.ts';
 
@@ -89,7 +90,10 @@ export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
   const needed = quorumOf(voters);
   const counts = { voters, present, needed, headroom: Math.max(0, present - needed) };
   const state = stateOf(snapshot, nowMs, voters, possible < needed);
-  return { state, ...counts, sentence: quorumSentence(state, counts) };
+  const sentence = isStandalone(snapshot)
+    ? 'Standalone server: quorum does not apply.'
+    : quorumSentence(state, counts);
+  return { state, ...counts, sentence };
 }
 
 /**

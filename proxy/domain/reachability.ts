@@ -2,6 +2,7 @@
  * Determines whether the cluster and its database are responding. The verdict rules build on these checks.
  */
 import { isFresh, isProbeFresh } from './freshness.ts';
+import { isStandalone } from './standalone.ts';
 import type { ClusterSnapshot, FailureKind } from '../wire/snapshot.ts';
 
 /**
@@ -36,5 +37,5 @@ const DATABASE_FAILURES: ReadonlySet<FailureKind> = new Set([
 export function isDatabaseFailing(snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { status, failure } = snapshot.parts.members;
   if (status !== 'failed' || failure === null || !DATABASE_FAILURES.has(failure.kind)) return false;
-  return anyServerResponds(snapshot, nowMs);
+  return !isStandalone(snapshot) && anyServerResponds(snapshot, nowMs);
 }

@@ -3,10 +3,12 @@ import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type Endpoints, type ListedMember, originOf, silentOrigins } from '../../lxd/endpoints.ts';
 import { type HedgeOptions, hedge } from '../../lxd/hedge.ts';
-import type { ReadResult } from '../../lxd/read/read.ts';
+import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
 import { type ServerInfo, fetchCluster, fetchGroups, fetchMembers } from '../../lxd/read/cluster.ts';
 import { fetchServerWithLiveness } from '../../lxd/read/liveness.ts';
-import { type Result, err } from '../../result.ts';
+import { type Result, err, ok } from '../../result.ts';
+import { isStandalone } from '../../domain/standalone.ts';
+import { mayBeStandalone, withStandaloneServer } from '../state/standalone.ts';
 import { GROUPS_INTERVAL_MS, isFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot, Failure, LxdMember } from '../../wire/snapshot.ts';
 import { STALE_VIEW_LIMIT_MS, UNSETTLED_MS, detectStaleView } from './stale-view.ts';
@@ -166,19 +168,40 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     });
   };
 
-  /**
-   * Requests the server info. A standalone server counts as a failure, because a member that was removed from
-   * the cluster continues to respond.
-   */
   const requestServer = async (origin: string, attemptSignal: AbortSignal): ReadResult<ServerInfo> => {
     const { deadlineMs } = SERVER_HEDGE_OPTIONS;
     const onAlive = (): void => noteNoLeader(origin);
     const response =
       (await reuseProbeResponse(origin)) ??
       (await fetchServerWithLiveness(client, origin, { deadlineMs, clock, signal: attemptSignal, onAlive }));
-    if (!response.ok || response.value.value.clustered) return attributeFailure(origin, response);
-    const name = response.value.value.serverName || origin;
-    return err({ kind: 'not-clustered', message: `${name} is not in a cluster` });
+    return attributeFailure(origin, response);
+  };
+
+  /**
+   * Finds a responding server. A member that was removed from the cluster responds as a standalone server, so
+   * such a response is accepted only if no cluster is known and no endpoint responds as one.
+   */
+  const findServer = async (): ReadResult<ServerInfo> => {
+    const standalone: Fetched<ServerInfo>[] = [];
+    const attempt = async (origin: string, attemptSignal: AbortSignal): ReadResult<ServerInfo> => {
+      const response = await requestServer(origin, attemptSignal);
+      if (!response.ok || response.value.value.clustered || isStandalone(snapshot())) return response;
+      standalone.push(response.value);
+      const name = response.value.value.serverName || origin;
+      return err({ kind: 'not-clustered', message: `${name} is not in a cluster` });
+    };
+    const server = await hedge(candidates(), attempt, { ...SERVER_HEDGE_OPTIONS, clock, signal });
+    const [fallback] = standalone;
+    return !server.ok && fallback !== undefined && mayBeStandalone(snapshot()) ? ok(fallback) : server;
+  };
+
+  /** The member keeps its URL when another endpoint responds, because its metrics are tracked by URL. */
+  const applyStandalone = ({ origin, value: server }: Fetched<ServerInfo>): void => {
+    const known = snapshot().members[0]?.url;
+    const url = known !== undefined && endpoints.configured().includes(known) ? known : origin;
+    update((before) => withStandaloneServer(before, server, url, now()));
+    const [member] = snapshot().members;
+    if (member !== undefined && endpoints.originFor(member) !== origin) endpoints.setOrigin(member, origin);
   };
 
   const requestMembers = async (origin: string, attemptSignal: AbortSignal): ReadResult<LxdMember[]> => {
@@ -219,10 +242,17 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
 
   const applyMembers = (members: LxdMember[], origin: string): void => {
     const staying = new Set(members.flatMap(originsOf));
-    const gone = snapshot()
-      .members.flatMap(originsOf)
-      .filter((url) => !staying.has(url));
-    update((before) => withMembers(before, members, nameAt(origin, members), now()));
+    // A standalone server that became a cluster has not left, even if it is now listed under another URL.
+    const previous = isStandalone(snapshot()) ? [] : snapshot().members;
+    const gone = previous.flatMap(originsOf).filter((url) => !staying.has(url));
+    update((before) =>
+      withMembers(
+        { ...before, cluster: { ...before.cluster, clustered: true } },
+        members,
+        nameAt(origin, members),
+        now(),
+      ),
+    );
     if (endpoints.learn([...staying])) deps.onLearned(endpoints.learned());
     removedOrigins = new Set(
       [...removedOrigins, ...endpoints.learned(), ...gone].filter((url) => !staying.has(url)),
@@ -241,20 +271,25 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     },
     recordServer,
     async run() {
-      const server = await hedge(candidates(), requestServer, { ...SERVER_HEDGE_OPTIONS, clock, signal });
+      const server = await findServer();
       if (!server.ok) {
         const { error } = server;
         staleSinceMs = null;
         update((before) => withFailure(withFailure(before, 'server', error, now()), 'members', error, now()));
-        if (error.kind === 'not-clustered') {
-          update((before) => ({ ...before, cluster: { ...before.cluster, clustered: false } }));
-        }
         return 'unanswered';
       }
       recordServer(server.value.origin, server.value.value);
       endpoints.markResponding(server.value.origin);
       extensions = server.value.value.apiExtensions;
-      update((before) => withServer(before, server.value.value, now()));
+      if (!server.value.value.clustered) {
+        applyStandalone(server.value);
+        return 'done';
+      }
+      // A server that has just enabled clustering stays standalone until its first member list is read.
+      // Otherwise it would appear as a cluster without voters.
+      update((before) =>
+        withServer(before, { ...server.value.value, clustered: !isStandalone(before) }, now()),
+      );
 
       let waited = false;
       const list = await hedge(candidates().slice(0, MAX_LIST_CANDIDATES), requestMembers, {

@@ -1,6 +1,7 @@
 /** Probes a cluster's members, and triggers refreshes when a probe result or the member list changes. */
 import type { Clock } from '../../clock.ts';
 import { isFinal, maintenanceOf } from '../../domain/operation.ts';
+import { isStandalone } from '../../domain/standalone.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import type { Member, Probe } from '../../wire/snapshot.ts';
@@ -113,6 +114,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     clock,
     signal,
     isListed: (name) => members().some(({ server_name }) => server_name === name),
+    isStandalone: () => isStandalone(current.get()),
     onFinding(member, finding, server) {
       const result = addressFinder.interpret(member, finding);
       if (result !== null) onProbeResult(member, result, server);
@@ -130,6 +132,11 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
       const previousStatus = new Map(before.map(({ url, status }) => [url, status]));
       const currentUrls = new Set(members().map(({ url }) => url));
       for (const { url } of before) if (!currentUrls.has(url)) memberPolls.forget(url);
+
+      // Instances and warnings refer to their member by name.
+      const previousNames = new Set(before.map(({ server_name }) => server_name));
+      if (before.length === 1 && !previousNames.has(members()[0]?.server_name ?? ''))
+        clusterPolls.refreshSoon();
 
       const changed = members().filter(({ url, status }) => previousStatus.get(url) !== status);
       if (changed.length === 0) return;

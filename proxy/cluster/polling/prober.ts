@@ -59,13 +59,15 @@ export type ProberDeps = {
   /** Called with each probe result. `server` is null if the probe returned no server info. */
   onFinding(member: ProbeTarget, finding: ProbeFinding, server: RespondingServer | null): void;
   isListed(name: string): boolean;
+  /** Whether the only member is a standalone server. Defaults to false. */
+  isStandalone?: () => boolean;
   spacing: Spacing;
   clock: Clock;
   signal: AbortSignal;
 };
 
 export function createProber(deps: ProberDeps): Prober {
-  const { client, endpoints, onFinding, isListed, spacing, clock, signal } = deps;
+  const { client, endpoints, onFinding, spacing, clock, signal } = deps;
   const semaphore = createSemaphore(MAX_PROBES);
   const states = new Map<string, TargetState>();
   const stateFor = ({ url }: ProbeTarget): TargetState => {
@@ -114,7 +116,7 @@ export function createProber(deps: ProberDeps): Prober {
       return;
     }
     const { value: info, ms } = response.value;
-    onFinding(member, classifyResponse(member, info, ms, isListed), { origin, info });
+    onFinding(member, classifyResponse(member, info, ms, deps), { origin, info });
   };
 
   const probeWithLimit = async (member: ProbeTarget): Promise<void> => {
@@ -170,9 +172,9 @@ function classifyResponse(
   member: ProbeTarget,
   info: ServerInfo,
   latencyMs: number,
-  isListed: ProberDeps['isListed'],
+  { isListed, isStandalone }: Pick<ProberDeps, 'isListed' | 'isStandalone'>,
 ): ProbeFinding {
-  if (!info.clustered) {
+  if (!info.clustered && isStandalone?.() !== true) {
     return {
       failure: { kind: 'not-clustered', message: `${info.serverName || 'the server'} is not in a cluster` },
     };

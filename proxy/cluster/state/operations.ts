@@ -1,6 +1,7 @@
 /** Tracks a cluster's operations by merging the polled list with events. */
 import { MAX_OPERATIONS, type Operation } from '../../wire/operation.ts';
 import { compareOperations, isFinal } from '../../domain/operation.ts';
+import { NO_LOCATION } from '../../domain/standalone.ts';
 
 /** Finished operations stay listed briefly so that users can see the result. */
 const FINISHED_RETENTION_MS = 30_000;
@@ -27,12 +28,6 @@ export type Operations = {
   list(nowMs: number): Operation[];
 };
 
-/**
- * The location that LXD reports for an operation that started before the server was clustered. A member can
- * also have this name.
- */
-const NO_LOCATION = 'none';
-
 export function createOperations(isMember: (name: string) => boolean = () => false): Operations {
   const tracked = new Map<string, TrackedOperation>();
   /**
@@ -45,6 +40,7 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
   const upsert = (reported: Operation, receivedAtMs: number): void => {
     if (expiredIds.has(reported.id) || isImageToken(reported)) return;
     const was = tracked.get(reported.id)?.operation;
+    // An operation that started before the server was clustered has no location. A member can also have this name.
     const hasNoLocation = reported.location === NO_LOCATION && !isMember(NO_LOCATION);
     const operation = {
       ...reported,

@@ -7,6 +7,8 @@ import { changedCertificate, shortFingerprint } from '../trust.ts';
 import type { Reason, ReasonCode } from '../../wire/verdict.ts';
 import { failureLabel } from '../member-status.ts';
 import { createReason, type VerdictRule } from './situation.ts';
+import { isStandalone } from '../standalone.ts';
+import { standaloneUnreachable } from './standalone.ts';
 import { lastRestart } from './upgrade.ts';
 import { DAY_MS } from '../time.ts';
 
@@ -18,7 +20,10 @@ export const CERTIFICATE_NOTICE_MS = 30 * DAY_MS;
 const CERTIFICATE_DEGRADED_MS = 7 * DAY_MS;
 
 /** Reports that the member list cannot be read, unless a database failure is the cause. */
-export const clusterUnreadable: VerdictRule = ({ snapshot, quorum, nowMs, product }) => {
+export const clusterUnreadable: VerdictRule = (situation) => {
+  const { snapshot, quorum, nowMs, product } = situation;
+  const standaloneOutage = standaloneUnreachable(situation);
+  if (standaloneOutage.length > 0) return standaloneOutage;
   if (isMemberListCurrent(snapshot, nowMs)) return snapshot.members.length === 0 ? [emptyList(product)] : [];
   if (isDatabaseFailing(snapshot, nowMs) && quorum.voters > 0) return [];
   const { members, server } = snapshot.parts;
@@ -68,7 +73,7 @@ function certificateMismatch(
     changed === null || pin === null
       ? 'than the pinned one'
       : `(${shortFingerprint(changed.fingerprint)}) than the pinned one (${shortFingerprint(pin)})`;
-  const all = changed !== null && snapshot.members.length > 0;
+  const all = changed !== null && snapshot.members.length > 0 && !isStandalone(snapshot);
   const subject = all ? 'The members present' : 'The server presents';
   const consequence =
     level === 'degraded'
@@ -85,6 +90,7 @@ const emptyList = (product: string): Reason =>
 function listFailingText(snapshot: ClusterSnapshot, nowMs: number): string {
   const { observedAtMs, failure } = snapshot.parts.members;
   const why = failure === null ? '' : `: ${failureLabel(failure.kind)}`;
+  if (isStandalone(snapshot)) return `The server is running but does not complete requests${why}.`;
   if (observedAtMs === null) return `The member list has never been read${why}.`;
   return `The member list has not been read for ${formatDuration(nowMs - observedAtMs)}${why}.`;
 }
@@ -105,6 +111,7 @@ function lastResponseTime({ parts, members }: ClusterSnapshot): number | null {
 function unreachableText(snapshot: ClusterSnapshot, lastResponseMs: number | null, nowMs: number): string {
   if (lastResponseMs === null) return 'No member of the cluster is responding.';
   const age = formatDuration(nowMs - lastResponseMs);
+  if (isStandalone(snapshot)) return `No data from the server for ${age}.`;
   // A stale snapshot only shows that no data arrived, not that the members failed to respond.
   return isFresh(snapshot, snapshot, nowMs)
     ? `No member of the cluster has responded for ${age}.`
@@ -115,7 +122,7 @@ export const certificates: VerdictRule = ({ snapshot, nowMs }) => {
   const { clientNotAfterMs, serverNotAfterMs } = snapshot.certificates;
   const rows: [string, number | null][] = [
     ["Rollcall's certificate", clientNotAfterMs],
-    ['The cluster certificate', serverNotAfterMs],
+    [isStandalone(snapshot) ? 'The server certificate' : 'The cluster certificate', serverNotAfterMs],
   ];
   return rows.flatMap(([name, notAfterMs]) => {
     if (notAfterMs === null || notAfterMs - nowMs > CERTIFICATE_NOTICE_MS) return [];

@@ -10,6 +10,7 @@ import {
 import { isLeader, isVoter } from '../roles.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../reachability.ts';
+import { isStandalone } from '../standalone.ts';
 import type { Quorum } from '../../wire/verdict.ts';
 import { failureDomains, isSinglePointOfFailure } from '../voter-spread.ts';
 import { shapeOf } from '../member-status.ts';
@@ -84,7 +85,7 @@ function missingVoters({ members }: ClusterSnapshot, { voters }: Quorum): Member
 
 export const fewVoters: VerdictRule = ({ snapshot, quorum, nowMs, product }) => {
   const { members } = snapshot;
-  if (!isMemberListCurrent(snapshot, nowMs) || members.length === 0) return [];
+  if (!isMemberListCurrent(snapshot, nowMs) || members.length === 0 || isStandalone(snapshot)) return [];
   const missed = missingVoters(snapshot, quorum);
   if (missed.length > 0) {
     const { headroom, voters } = quorum;

@@ -6,6 +6,7 @@ import { isDownForMaintenance, isEvacuationIncomplete, runningMaintenance } from
 import { allReportedOffline } from '../quorum.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 import { anyServerResponds } from '../reachability.ts';
+import { isStandalone } from '../standalone.ts';
 import { changedCertificate } from '../trust.ts';
 import { upgradeOf } from '../upgrade.ts';
 import {
@@ -98,9 +99,10 @@ export const offlineButResponding: VerdictRule = (situation) => {
 
 /**
  * Returns unreachable members, except those that a cluster-wide outage, an election or an upgrade already
- * explains.
+ * explains. A standalone server has its own rule.
  */
 function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => boolean): Member[] {
+  if (isStandalone(situation.snapshot)) return [];
   if (!anyServerResponds(situation.snapshot, situation.nowMs) || isCoveredByElection(situation)) return [];
   const upgrade = upgradeOf(situation.snapshot);
   return membersWhere(situation, (lxd, probeStatus) => probeStatus.state === 'silent' && test(lxd)).filter(
