@@ -9,6 +9,7 @@ export const usage = `Usage: node proxy/sim/main.ts [options]
 Runs a simulated LXD or Incus cluster on loopback until you press Ctrl-C. Defaults are in parentheses.
 
   --members N           number of members (5)
+  --standalone          run one server that is not clustered
   --instances N         total number of instances (6 per member)
   --guise NAME          ${versionNames.join(', ')} (lxd-5.21)
   --speed N             run timeouts, heartbeats and elections N times faster (1)
@@ -35,6 +36,7 @@ const Options = z.object({
   'base-port': integer(1, 65_535).optional(),
   'control-port': integer(0, 65_535).default(0),
   'cert-dir': z.string().min(1).default('sim-certs'),
+  standalone: z.boolean().default(false),
   story: z.boolean().default(false),
 });
 
@@ -42,7 +44,7 @@ export type Arguments = z.output<typeof Options>;
 
 /** Throws a ZodError for an invalid value, or the `parseArgs` error for an unknown option. */
 export function readArguments(args: string[]): Arguments | 'help' {
-  const flags = ['cluster-network', 'story', 'help'];
+  const flags = ['cluster-network', 'standalone', 'story', 'help'];
   const names = [...Object.keys(Options.shape), 'help'];
   const options = names.map((name) => [name, { type: flags.includes(name) ? 'boolean' : 'string' }] as const);
   const { values } = parseArgs({ args, options: Object.fromEntries(options) });

@@ -1,17 +1,20 @@
 import { z } from 'zod';
 
 import { apiMember } from './api-member.ts';
+import { makeAllAvailable } from './availability.ts';
 import { sleep } from '../clock.ts';
 import { listenAgain } from './daemon.ts';
 import { rejectionOf } from './evacuation/rejection.ts';
 import type { MaintenanceAction } from './evacuation/rejection.ts';
-import { ControlError, fault, Name, Text } from './fault.ts';
+import { ControlError, fault, faultWith, Name, Text } from './fault.ts';
 import { urlsOf } from './fleet.ts';
 import type { Fleet, Node } from './fleet.ts';
+import { instanceFaults } from './instance-fault-control.ts';
 import { maintain } from './maintenance.ts';
 import type { LoggedRequest } from './shared-server.ts';
 import { garbageKinds } from './garbage.ts';
 import { placementControls } from './placement-control.ts';
+import { cutPower, shutDown, startDaemon, stopDaemon } from './power.ts';
 import type { Cluster } from './request.ts';
 import { quorumOf } from './roles.ts';
 import { workloadFaults } from './workload-control.ts';
@@ -52,25 +55,20 @@ export function createControl({
   const { world, clock, trust } = cluster;
 
   const nodeNamed = (name: string): Node => {
-    const member = world.find(name);
+    const member =
+      world.find(name) ?? world.members().find(({ hostname }) => hostname === name && !world.isClustered);
     const node = member && fleet.nodeOf(member);
     if (!node) throw new ControlError('unknown-member', `member ${JSON.stringify(name)} not found`);
     return node;
   };
 
-  const powerOff = async ({ member, daemon }: Node, how: 'stop' | 'kill'): Promise<void> => {
-    world.powerOff(member, how);
-    cluster.operations.lose(member.name);
-    await daemon.close();
-  };
+  const powerOff = (node: Node, how: 'stop' | 'kill') => stopDaemon(node, how, cluster);
+  const powerOn = (node: Node, prepare?: () => void) => startDaemon(node, cluster, prepare);
 
-  /** `prepare` runs just before the daemon starts listening. */
-  const powerOn = async ({ member, daemon }: Node, prepare = (): void => {}): Promise<void> => {
-    if (member.power === 'up') return;
-    await sleep(clock, world.timings.startUpMs);
-    prepare();
-    await listenAgain(daemon, clock);
-    world.powerOn(member);
+  const shutDownIfUp = async (node: Node): Promise<void> => {
+    if (!node.member.responsive)
+      throw new ControlError('not-possible', `${node.member.name} does not respond and cannot shut down`);
+    await shutDown(node, cluster);
   };
 
   const thaw = ({ member, daemon }: Node): void => {
@@ -123,8 +121,36 @@ export function createControl({
     stop: onMember('Stops the daemon cleanly (SIGTERM). A leader transfers leadership first.', (node) =>
       powerOff(node, 'stop'),
     ),
-    start: onMember('Starts the daemon. The member stays Offline until its next heartbeat.', (node) =>
-      powerOn(node),
+    start: onMember(
+      'Starts the host, the daemon and its autostart instances. The member stays Offline until its next heartbeat.',
+      (node) => powerOn(node),
+    ),
+    shutdown: onMember('Stops the instances and then the daemon, as `lxd shutdown` does.', shutDownIfUp),
+    cutPower: onMember(
+      'Switches the host off. Its instances stop without events, and connections time out.',
+      (node) => cutPower(node, cluster),
+    ),
+    reboot: faultWith(
+      'Shuts the host down and starts it again. Optional: `kernel`, `clean` (true by default).',
+      { ...example, kernel: '6.8.0-51-generic' },
+      z.strictObject({ member: Name, kernel: Name.optional(), clean: z.boolean().optional() }),
+      async ({ member, kernel, clean = true }) => {
+        const node = nodeNamed(member);
+        if (clean && node.member.responsive) await shutDown(node, cluster);
+        await cutPower(node, cluster);
+        node.member.kernel = kernel ?? node.member.kernel;
+        await powerOn(node);
+      },
+    ),
+    enableClustering: faultWith(
+      'Turns a standalone server into a cluster, with a new certificate unless `keepCertificate` is set.',
+      { name: 'node-1' },
+      z.strictObject({ name: Name, keepCertificate: z.boolean().optional() }),
+      async ({ name, keepCertificate = false }) => {
+        if (world.isClustered) throw new ControlError('not-possible', 'the server is already clustered');
+        if (!keepCertificate) await updateCertificate();
+        world.enableClustering(name);
+      },
     ),
     freeze: onMember(
       'Freezes the daemon (SIGSTOP). TCP connects, but TLS handshakes, requests and event sockets hang.',
@@ -196,6 +222,7 @@ export function createControl({
       { name: 'node-6' },
       z.tuple([Name.optional()]),
       async (wanted?: string) => {
+        if (!world.isClustered) throw new ControlError('not-possible', 'the server is not clustered');
         const count = fleet.nodes().length;
         const chosen = wanted ?? `node-${count + 1}`;
         if (world.find(chosen)) throw new ControlError('not-possible', `member ${chosen} already exists`);
@@ -310,6 +337,7 @@ export function createControl({
           node.member.blocked = false;
           node.member.forced = { load: null, memory: null };
           thaw(node);
+          makeAllAvailable(node.member, cluster);
           await powerOn(node);
           if (node.member.evacuation === 'evacuated') await runMaintenance('restore', node);
         }),
@@ -317,6 +345,7 @@ export function createControl({
     }),
 
     ...workloadFaults(cluster, (member) => nodeNamed(member).member),
+    ...instanceFaults(cluster),
     ...placementControls(cluster, (member) => nodeNamed(member).member),
 
     world: async () => ({

@@ -1,6 +1,5 @@
 import { architecturesOf } from './evacuation/targets.ts';
 import type { SimulatedVersion } from './versions.ts';
-import { kernelVersion } from './hardware/host.ts';
 import type { Member } from './member.ts';
 import type { Cluster } from './request.ts';
 import { serverVersionOf } from './upgrades.ts';
@@ -53,15 +52,15 @@ export function environmentOf(member: Member, cluster: Cluster) {
       version.product === 'incus'
         ? { ...kernelFeatures, unpriv_binfmt: 'true' }
         : { ...kernelFeatures, shiftfs: 'false' },
-    kernel_version: kernelVersion,
+    kernel_version: member.kernel,
     lxc_features: lxcFeatures,
     os_name: 'Ubuntu',
     os_version: '24.04',
     project: 'default',
     server: version.product,
-    server_clustered: true,
+    server_clustered: cluster.world.isClustered,
     server_event_mode: 'full-mesh',
-    server_name: member.name,
+    server_name: cluster.world.isClustered ? member.name : member.hostname,
     server_pid: member.pid,
     server_version: serverVersionOf(member, version),
     storage: drivers.join(' | '),

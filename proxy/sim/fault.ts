@@ -1,5 +1,8 @@
 import { z } from 'zod';
 
+import type { Instance } from './instances/instance.ts';
+import type { Instances } from './instances/instances.ts';
+
 export class ControlError extends Error {
   override name = 'ControlError';
   readonly kind: 'unknown-member' | 'not-possible';
@@ -13,6 +16,16 @@ export class ControlError extends Error {
 export const Name = z.string().min(1).max(253);
 export const Text = z.string().max(1000);
 export const Config = z.record(Name, Text);
+
+/** `project` defaults to `default`. */
+export const InstanceRef = z.strictObject({ name: Name, project: Name.optional() });
+export type InstanceRef = z.output<typeof InstanceRef>;
+
+export function instanceNamed(instances: Instances, { name, project = 'default' }: InstanceRef): Instance {
+  const instance = instances.find(project, name);
+  if (!instance) throw new ControlError('not-possible', `instance ${name} not found in project ${project}`);
+  return instance;
+}
 
 /**
  * Defines a simulator control method, which can be called directly or over HTTP through its `run` property.

@@ -27,6 +27,8 @@ async function writeCertificates(sim: Sim, directory: string): Promise<void> {
   await write('viewer.key', sim.viewer.keyPem, 0o600);
   await write('projects.crt', sim.restrictedWithProjects.certPem, 0o644);
   await write('projects.key', sim.restrictedWithProjects.keyPem, 0o600);
+  await write('metrics.crt', sim.metrics.certPem, 0o644);
+  await write('metrics.key', sim.metrics.keyPem, 0o600);
   await write('cluster.crt', sim.serverCertPem, 0o644);
 }
 
@@ -34,7 +36,7 @@ async function run(options: Arguments): Promise<void> {
   const { members, speed, seed, instances } = options;
   const basePort = options['base-port'];
   const sim = await startSim({
-    members,
+    ...(options.standalone ? { standalone: true } : { members }),
     version: options.guise,
     speed,
     seed,

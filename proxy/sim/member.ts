@@ -1,4 +1,5 @@
 import type { SimulatedVersion } from './versions.ts';
+import { kernelVersion } from './hardware/host.ts';
 import type { Random } from './random.ts';
 import type { DatabaseRole } from './roles.ts';
 import { evacuationStatus } from './status.ts';
@@ -66,6 +67,9 @@ export function memberFrom(
     name,
     url,
     clientUrl,
+    hostname: name,
+    kernel: kernelVersion,
+    isHostOff: false,
     frozen: false,
     /** Whether the member is up and not frozen. `changedAtMs` is when this last changed. */
     responsive: true,

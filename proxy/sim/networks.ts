@@ -1,3 +1,4 @@
+import type { Member } from './member.ts';
 import { isTrue } from './permissions.ts';
 import type { Projects } from './projects.ts';
 
@@ -17,8 +18,24 @@ export class Networks {
     { name: 'eno1', project: 'default', type: 'physical', managed: false },
   ];
 
+  /** The networks that failed to start, as `PROJECT/NETWORK/MEMBER_ID` keys. */
+  readonly #unavailable = new Set<string>();
+
   constructor(projects: Projects) {
     this.#projects = projects;
+  }
+
+  all(): readonly Network[] {
+    return this.#all;
+  }
+
+  setAvailable({ project, name }: Network, { id }: Member, available: boolean): void {
+    if (available) this.#unavailable.delete(`${project}/${name}/${id}`);
+    else this.#unavailable.add(`${project}/${name}/${id}`);
+  }
+
+  isAvailable({ project, name }: Network, { id }: Member): boolean {
+    return !this.#unavailable.has(`${project}/${name}/${id}`);
   }
 
   /** A project without `features.networks` uses the networks of the default project. */

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import { setNetworkAvailable, setPoolAvailable } from './availability.ts';
 import { ControlError, fault, faultWith, Config, Name } from './fault.ts';
 import type { Member } from './member.ts';
 import { networkTypes } from './networks.ts';
@@ -48,7 +49,17 @@ export function placementControls(cluster: Cluster, memberNamed: (name: string) 
       'Makes a storage pool Unavailable on the member, or available again.',
       { member: 'node-2', pool: 'local', available: false },
       z.tuple([Name, Name, z.boolean()]),
-      (member, pool, available) => pools.setAvailable(poolNamed(pool), memberNamed(member), available),
+      (member, pool, available) => setPoolAvailable(poolNamed(pool), memberNamed(member), available, cluster),
+    ),
+    setNetworkAvailable: fault(
+      'Makes a network Unavailable on the member, or available again. `project` is optional.',
+      { member: 'node-2', network: 'br0', available: false, project: 'default' },
+      z.tuple([Name, Name, z.boolean(), Name.optional()]),
+      (member, name, available, project?: string) => {
+        const network = networks.find(project ?? 'default', name);
+        if (!network?.managed) throw new ControlError('not-possible', `managed network ${name} not found`);
+        setNetworkAvailable(network, memberNamed(member), available, cluster);
+      },
     ),
     setNetwork: faultWith(
       'Creates or replaces a network. Optional: `project`, `managed` (true by default).',

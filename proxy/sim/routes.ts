@@ -1,6 +1,6 @@
 import { denial } from './permissions.ts';
 import { databaseFailure } from './database-failure.ts';
-import { notAuthorized, notFound, notImplemented } from './envelope.ts';
+import { failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import {
   deleteCertificate,
@@ -14,7 +14,8 @@ import { deleteGroup, patchGroup, postGroups, putGroup } from './handlers/groups
 import { getOwnIdentity, patchIdentity, postIdentities } from './handlers/identities.ts';
 import { patchInstance, postInstance, putInstanceState } from './handlers/instance-changes.ts';
 import { getInstance, getInstances, getInstanceState } from './handlers/instances.ts';
-import { getNetworks } from './handlers/networks.ts';
+import { getMetrics } from './handlers/metrics.ts';
+import { getNetwork, getNetworks } from './handlers/networks.ts';
 import { deleteOperation, getOperation, getOperations, waitForOperation } from './handlers/operations.ts';
 import { getProject, getProjects } from './handlers/projects.ts';
 import { getResources, getRoot, getServer, getWarning, getWarnings } from './handlers/server.ts';
@@ -108,6 +109,8 @@ const routes: readonly Route[] = [
   { path: '/1.0/storage-pools/*/volumes', get: getVolumes },
   { path: '/1.0/storage-pools/*/volumes/*', get: getVolumes },
   { path: '/1.0/networks', get: getNetworks },
+  { path: '/1.0/networks/*', get: getNetwork },
+  { path: '/1.0/metrics', publicMethod: 'GET', get: getMetrics },
   { path: '/1.0/projects', get: getProjects },
   { path: '/1.0/projects/*', get: getProject },
   { path: '/1.0/instances', get: getInstances },
@@ -162,6 +165,10 @@ export async function handleRequest(
   const handler = handlerFor(route, method, world.version);
   if (!handler) return notImplemented();
   if (!isPublic && !mayUse(route, method, request.client)) return denial(request.client, world.version);
+  if (!world.isClustered && route.path === '/1.0/cluster/members')
+    return failure(500, 'Server is not clustered');
+  if (!world.isClustered && route.path.startsWith('/1.0/cluster/groups'))
+    return failure(400, 'This server is not clustered');
   if (route.database !== 'unread') {
     const database = await world.waitForDatabase(route.database ?? 'usual');
     if (!database.ok) return databaseFailure(database.error, world.version);

@@ -32,6 +32,8 @@ export type SimOptions = {
   name?: string;
   /** Defaults to the length of `memberNames`, or 5. */
   members?: number;
+  /** Runs one server that is not clustered. Its host name is the first of `memberNames`, or `node-1`. */
+  standalone?: boolean;
   product?: Product;
   /** Defaults to `lxd-5.21`, or `incus-6` if `product` is Incus. */
   version?: VersionName;
@@ -82,7 +84,8 @@ export type Sim = Awaited<ReturnType<typeof startSim>>;
  */
 export async function startSim(options: SimOptions = {}) {
   const { seed = 1, speed = 1, memberNames = [], failureDomains = 1, clusterNetwork = false } = options;
-  const members = options.members ?? (memberNames.length || 5);
+  const members = options.members ?? (options.standalone ? 1 : memberNames.length || 5);
+  if (options.standalone && members !== 1) throw new RangeError('a standalone server has exactly 1 member');
   const { instances = 6 * members } = options;
   if (!Number.isInteger(members) || members < 1)
     throw new RangeError('members must be an integer of at least 1');
@@ -101,12 +104,13 @@ export async function startSim(options: SimOptions = {}) {
     selfSigned({ commonName, organization, algorithm, usage: 'server', fromMs, years: 10 });
   const clientCertificate = (commonName: string) =>
     selfSigned({ commonName, algorithm, usage: 'client', fromMs, years: 1 });
-  const [server, admin, restricted, restrictedWithProjects, viewer] = await Promise.all([
+  const [server, admin, restricted, restrictedWithProjects, viewer, metrics] = await Promise.all([
     serverCertificate('root@sim'),
     clientCertificate('admin'),
     clientCertificate('restricted'),
     clientCertificate('restricted-with-projects'),
     clientCertificate('viewer'),
+    clientCertificate('metrics'),
   ]);
   const sharedServer = new SharedServer(server);
   const fleet = new Fleet(options.host ?? '127.0.0.1', (socket) => sharedServer.accept(socket));
@@ -144,6 +148,7 @@ export async function startSim(options: SimOptions = {}) {
     if (daemon) fleet.assign(daemon, member);
   }
 
+  if (options.standalone) world.makeStandalone();
   raiseStartupWarnings(warnings, world.actor());
 
   const operations = new Operations({
@@ -159,6 +164,7 @@ export async function startSim(options: SimOptions = {}) {
       trustEntry('restricted', restricted, { trust: 'restricted', projects: [] }),
       trustEntry('projects', restrictedWithProjects, { trust: 'restricted', projects: ['default'] }),
       trustEntry('viewer', viewer, { trust: 'identity', groups: [viewers] }),
+      trustEntry('metrics', metrics, { trust: 'metrics', projects: null }),
     ]),
   );
   const log: LoggedRequest[] = [];
@@ -249,6 +255,8 @@ export async function startSim(options: SimOptions = {}) {
     restrictedWithProjects: pairOf(restrictedWithProjects),
     /** A read-only identity that can view all resources. Real servers support this from LXD 5.21. */
     viewer: pairOf(viewer),
+    /** A certificate of type `metrics`. It can only read `/1.0/metrics`. */
+    metrics: pairOf(metrics),
     control,
     /**
      * Returns the number of pending responses of the daemon at `origin`, or Infinity if it is frozen. A

@@ -22,6 +22,9 @@ const atSpeedOne = {
   recoveryMs: 1000,
   /** Time from a daemon's start until it responds. */
   startUpMs: 800,
+  /** Time from the last instance's stop until the daemon exits in a clean shutdown. */
+  shutdownMs: 500,
+  metricsCacheMs: 8000,
   evacuationMs: 3000,
   /** How long a removed member's port is closed while its daemon restarts standalone. */
   replacementMs: 400,

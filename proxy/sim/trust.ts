@@ -15,6 +15,8 @@ export type Client = {
   certPem: string | undefined;
   /** The projects that a restricted certificate can access. */
   projects: readonly string[];
+  /** Set for a certificate of type `metrics`, which is untrusted everywhere except on `/1.0/metrics`. */
+  metrics?: { projects: readonly string[] | null };
   /** The client's `HOST:PORT`. */
   address: string;
 };
@@ -23,6 +25,8 @@ export type Client = {
 export type Grant =
   | { trust: 'admin' }
   | { trust: 'restricted'; projects: readonly string[] }
+  /** `projects` is null unless the certificate is restricted. */
+  | { trust: 'metrics'; projects: readonly string[] | null }
   /** A fine-grained LXD identity, which gets its permissions from its groups. */
   | { trust: 'identity'; groups: readonly string[] };
 
@@ -72,7 +76,9 @@ export class TrustStore {
   }
 }
 
-function accessOf(grant: Grant | undefined): Pick<Client, 'trust' | 'projects'> {
+function accessOf(grant: Grant | undefined): Pick<Client, 'trust' | 'projects' | 'metrics'> {
+  if (grant?.trust === 'metrics')
+    return { trust: 'untrusted', projects: [], metrics: { projects: grant.projects } };
   if (grant === undefined) return { trust: 'untrusted', projects: [] };
   if (grant.trust !== 'identity') return { projects: [], ...grant };
   return { trust: grant.groups.includes(viewers) ? 'viewer' : 'powerless', projects: [] };

@@ -60,6 +60,8 @@ const defaults = {
   waitsForUpgrades: false,
   /** `PATCH` of a cluster group fails unless the group has exactly one member. */
   patchesOnlyGroupsOfOne: false,
+  /** The server honors `core.shutdown_action=evacuate`. */
+  evacuatesAtShutdown: false,
   assignableRoles: ['event-hub', 'ovn-chassis'],
 };
 
@@ -147,6 +149,7 @@ const incus7: SimulatedVersion = {
   name: 'incus-7',
   serverVersion: '7.3',
   hidesExtensions: true,
+  evacuatesAtShutdown: true,
   extensions: [...incus6.extensions, ...incus7Extensions],
   roundedMessage: true,
   refusesAllProjects: 500,

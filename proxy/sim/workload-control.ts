@@ -1,7 +1,8 @@
 import { z } from 'zod';
 
 import { runInBackground } from './background.ts';
-import { Config, ControlError, fault, faultWith, Name, Text } from './fault.ts';
+import { Config, ControlError, fault, faultWith, InstanceRef, instanceNamed, Name, Text } from './fault.ts';
+import { startError } from './instances/boot.ts';
 import { instanceTypes, pathOfInstance } from './instances/instance.ts';
 import type { Instance, InstanceStatus } from './instances/instance.ts';
 import type { Member } from './member.ts';
@@ -14,9 +15,6 @@ const skew = { type: 'Time skew detected between leader and local' };
 const shop = { name: 'shop-1', project: 'web' };
 
 const share = z.number().min(0).max(1).nullable();
-/** `project` defaults to `default`. */
-const InstanceRef = z.strictObject({ name: Name, project: Name.optional() });
-type InstanceRef = z.output<typeof InstanceRef>;
 
 const NewInstance = z.strictObject({
   ...InstanceRef.shape,
@@ -45,12 +43,6 @@ const gerunds: Record<InstanceStatus, string | undefined> = {
 export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => Member) {
   const { pools, instances, projects, operations, events, warnings, world } = cluster;
 
-  const instanceNamed = ({ name, project = 'default' }: InstanceRef): Instance => {
-    const instance = instances.find(project, name);
-    if (!instance) throw new ControlError('not-possible', `instance ${name} not found in project ${project}`);
-    return instance;
-  };
-
   const resourcesOf = (subjects: readonly Pick<Instance, 'name' | 'project'>[]): Record<string, string[]> => {
     if (world.version.name !== 'lxd-5.0') return { instances: subjects.map(pathOfInstance) };
     const paths = (collection: string) =>
@@ -76,8 +68,11 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
 
   const statusFault = (summary: string, status: InstanceStatus) =>
     faultWith(summary, shop, InstanceRef, (named) => {
-      const instance = instanceNamed(named);
+      const instance = instanceNamed(instances, named);
       if (instance.status === status) return;
+      const error =
+        status === 'Running' && instance.status === 'Stopped' ? startError(instance, cluster) : '';
+      if (error !== '') throw new ControlError('not-possible', error);
       const gerund = gerunds[status];
       const act = (): void => void instances.setStatus(instance, status);
       if (gerund === undefined) act();
@@ -144,7 +139,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
     freezeInstance: statusFault('Freezes an instance.', 'Frozen'),
     breakInstance: statusFault('Sets the instance status to Error without an event.', 'Error'),
     deleteInstance: faultWith('Deletes an instance.', shop, InstanceRef, (named) => {
-      const instance = instanceNamed(named);
+      const instance = instanceNamed(instances, named);
       operate('Deleting', instance, () => instances.remove(instance));
     }),
     /** Returns the ID of the operation. */

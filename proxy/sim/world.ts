@@ -42,6 +42,7 @@ export class World {
   /** Descriptions by group name. */
   readonly groups = new Map([['default', 'Default cluster group']]);
   readonly upgrades = new Upgrades(() => this.members());
+  isClustered = true;
   #nextId = 1;
 
   constructor({ clock, timings, random, version, events, onHeartbeat, members }: WorldOptions) {
@@ -190,6 +191,18 @@ export class World {
     if (this.version.product === 'incus')
       this.#events.lifecycle('cluster-disabled', '/1.0/cluster', member.name);
     this.#events.lifecycle('cluster-member-removed', source, actor);
+  }
+
+  /** The database of a standalone server has one member, named `none`. */
+  makeStandalone(): void {
+    this.isClustered = false;
+    for (const member of this.members()) member.name = 'none';
+  }
+
+  enableClustering(name: string): void {
+    this.isClustered = true;
+    for (const member of this.members()) member.name = name;
+    this.#events.lifecycle('cluster-enabled', '/1.0/cluster', name);
   }
 
   rename(member: Member, name: string): void {

@@ -28,6 +28,11 @@ export function rejectionOf(
     const message = `Cannot ${action} "${member.name}" because some storage pools have not started yet`;
     return { status: 400, message };
   }
+  const { networks } = context;
+  if (rules.requiresReadyPools && networks.all().some((network) => !networks.isAvailable(network, member))) {
+    const message = `Cannot ${action} "${member.name}" because some networks have not started yet`;
+    return { status: 400, message };
+  }
   const conflict = rules.rejectsConcurrent ? conflictOf(action, member, context) : undefined;
   if (conflict) return conflict;
   if (action === 'evacuate' && rules.protectsLastVoter && !force && isLastVoter(member, context))

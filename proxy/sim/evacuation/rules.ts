@@ -63,7 +63,7 @@ export type EvacuationRules = {
   rejectsMoveToEvacuated: boolean;
   movesByCopy: boolean;
   requestors: Record<
-    'evacuationStop' | 'evacuationStart' | 'restoreStop' | 'restoreStart' | 'migration',
+    'evacuationStop' | 'evacuationStart' | 'restoreStop' | 'restoreStart' | 'migration' | 'unrequested',
     RequestorForm
   >;
 };
@@ -97,6 +97,7 @@ const lxd50: EvacuationRules = {
     restoreStop: 'missing',
     restoreStart: 'missing',
     migration: 'missing',
+    unrequested: 'missing',
   },
 };
 
@@ -124,6 +125,7 @@ const lxd6: EvacuationRules = {
   requestors: {
     ...lxd521.requestors,
     evacuationStop: 'empty',
+    unrequested: 'empty',
     restoreStop: 'client',
     restoreStart: 'client',
   },

@@ -7,7 +7,7 @@ import { accepted, created, failure, notAuthorized, success } from '../envelope.
 import type { SimResponse } from '../envelope.ts';
 import type { SimRequest } from '../request.ts';
 import { tokenContext, secretIn, trustToken } from '../tokens.ts';
-import type { TrustedCertificate } from '../trust.ts';
+import type { Grant, TrustedCertificate } from '../trust.ts';
 
 const notFound = (): SimResponse => failure(404, 'Certificate not found');
 
@@ -20,14 +20,37 @@ const TokenRequest = z.object({
   token: z.literal(true),
 });
 
-/** `POST /1.0/certificates`: creates a trust token, or redeems one if the client is untrusted. */
+/** `certificate` is DER in base64. */
+const Addition = TokenRequest.omit({ token: true }).extend({ certificate: z.string().min(1) });
+
+function add(addition: z.output<typeof Addition>, { cluster }: SimRequest): SimResponse {
+  const { name, type, restricted, projects } = addition;
+  let certificate: X509Certificate;
+  try {
+    certificate = new X509Certificate(Buffer.from(addition.certificate, 'base64'));
+  } catch {
+    return failure(400, 'Invalid certificate material');
+  }
+  const fingerprint = fingerprintOf(certificate);
+  if (cluster.trust.trusted.has(fingerprint)) return failure(409, 'Certificate already in trust store');
+  const client: Grant = restricted ? { trust: 'restricted', projects } : { trust: 'admin' };
+  const grant: Grant =
+    type === 'metrics' ? { trust: 'metrics', projects: restricted ? projects : null } : client;
+  cluster.trust.trusted.set(fingerprint, { name, certPem: certificate.toString(), grant });
+  return created(null, `/1.0/certificates/${fingerprint}`);
+}
+
+/** `POST /1.0/certificates`: adds a certificate or creates a token. An untrusted client redeems a token. */
 export function postCertificates(request: SimRequest): SimResponse {
   const { cluster, client } = request;
   const { version } = cluster.world;
   if (client.trust === 'untrusted') return redeem(request);
   if (client.trust !== 'admin') return failure(403, version.restrictedError);
+  const addition = Addition.safeParse(request.body);
+  if (addition.success) return add(addition.data, request);
   const body = TokenRequest.safeParse(request.body);
   if (!body.success) return failure(400, 'Client is already trusted');
+  if (body.data.type === 'metrics') return failure(400, 'Tokens can only be issued for client certificates');
   const more = version.product === 'incus' ? { description: '', trust_token: '' } : { password: '' };
   return accepted(trustToken({ ...body.data, ...more }, tokenContext(request)));
 }
@@ -83,11 +106,12 @@ export function getCertificate(request: SimRequest): SimResponse {
   const found = find(request);
   if (found === undefined) return notFound();
   const { name, certPem, grant } = found.trusted;
+  const projects = 'projects' in grant ? grant.projects : null;
   const metadata = {
     name,
-    type: 'client',
-    restricted: grant.trust === 'restricted',
-    projects: grant.trust === 'restricted' ? grant.projects : [],
+    type: grant.trust === 'metrics' ? 'metrics' : 'client',
+    restricted: projects !== null,
+    projects: projects ?? [],
     certificate: certPem,
     fingerprint: found.fingerprint,
     ...(request.cluster.world.version.product === 'incus' ? { description: '' } : {}),

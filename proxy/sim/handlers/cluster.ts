@@ -14,8 +14,8 @@ import { tokenContext, joinToken } from '../tokens.ts';
 
 export function getCluster({ cluster, member }: SimRequest): SimResponse {
   const metadata = {
-    server_name: member.name,
-    enabled: true,
+    server_name: cluster.world.isClustered ? member.name : '',
+    enabled: cluster.world.isClustered,
     member_config: cluster.pools.list().map(({ name }) => ({
       entity: 'storage-pool',
       name,

@@ -51,7 +51,7 @@ export async function getServer(request: SimRequest): Promise<SimResponse> {
 /** Includes the cluster-wide keys only while the database is available. */
 function serverConfig(member: Member, { world, serverConfig: extra }: Cluster): Record<string, string> {
   const own = {
-    'cluster.https_address': new URL(member.url).host,
+    ...(world.isClustered ? { 'cluster.https_address': new URL(member.url).host } : {}),
     'core.https_address': new URL(member.clientUrl).host,
   };
   return world.databaseState() === 'ready' ? { ...own, ...clusterConfig, ...extra } : own;

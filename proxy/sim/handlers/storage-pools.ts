@@ -28,7 +28,8 @@ export async function getStoragePool(request: SimRequest): Promise<SimResponse> 
   if (!pool) return failure(404, noPool);
   const { config, description } = pool;
   return forwardToTarget(request, (member) => {
-    const isUnavailable = request.query.has('target') && !pools.isAvailable(pool.name, member);
+    const isLocal = request.query.has('target') || !request.cluster.world.isClustered;
+    const isUnavailable = isLocal && !pools.isAvailable(pool.name, member);
     const body = { ...apiPool(pool, request), ...(isUnavailable ? { status: 'Unavailable' } : {}) };
     return success(body, { name: pool.name, driver: pool.driver, config, description });
   });

@@ -4,6 +4,7 @@ import { hashOf, seededRandom } from '../random.ts';
 import { instanceStatusCodes, isUp } from './instance.ts';
 import type { Instance } from './instance.ts';
 import { settingsOf } from './settings.ts';
+import { memoryBytes } from './usage.ts';
 
 /** Go's zero time, which means never or unknown. */
 const never = '0001-01-01T00:00:00Z';
@@ -63,14 +64,14 @@ export function unreachableInstance(
 }
 
 /** A minimal version of the fields that `recursion=2` adds. */
-export function fullParts({ status, project, name, memoryUsage }: Instance, seed: number) {
+export function fullParts(instance: Instance, seed: number) {
+  const { status, project, name } = instance;
   const random = seededRandom(hashOf(`${seed}/${project}/${name}/state`));
   const runs = isUp({ status });
   const address = `10.10.0.${1 + Math.floor(random() * 250)}`;
   const eth0 = { addresses: [{ family: 'inet', address, netmask: '24', scope: 'global' }], state: 'up' };
   const pid = runs ? 2000 + Math.floor(random() * 60_000) : 0;
-  // The generated usage stays below 1 GiB, which is the smallest generated memory limit.
-  const usage = runs ? (memoryUsage ?? (64 + Math.floor(random() * 700)) * 2 ** 20) : 0;
+  const usage = runs ? memoryBytes(instance, seed) : 0;
   const memory = { usage, usage_peak: usage, swap_usage: 0, swap_usage_peak: 0 };
   const state = {
     status,

@@ -31,7 +31,15 @@ export type Instance = {
   lastPower: 'RUNNING' | 'STOPPED';
   /** Memory usage in bytes while the instance is running. If null, a value is generated from the seed. */
   memoryUsage: number | null;
+  /** An injected CPU load, and the CPU time used before it. If null, the load is generated from the seed. */
+  forcedCpu: { cores: number; sinceMs: number; seconds: number } | null;
+  /** Processes killed for lack of memory since the last start. */
+  oomKills: number;
+  /** If not empty, every start fails with this error. */
+  startError: string;
 };
+
+export const withoutFaults = { forcedCpu: null, oomKills: 0, startError: '' } as const;
 
 export type Device = Record<string, string>;
 

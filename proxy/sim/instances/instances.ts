@@ -5,7 +5,7 @@ import type { Member } from '../member.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
 import { hashOf, seededRandom, seededUuid } from '../random.ts';
 import type { Pool } from '../storage/pools.ts';
-import { pathOfInstance } from './instance.ts';
+import { pathOfInstance, withoutFaults } from './instance.ts';
 import type { Instance, InstanceStatus, InstanceType } from './instance.ts';
 import { populate } from './populate.ts';
 
@@ -95,6 +95,7 @@ export class Instances {
       devices: {},
       lastPower: 'STOPPED',
       memoryUsage: null,
+      ...withoutFaults,
       ...settings,
     };
     this.#put(instance);
@@ -129,6 +130,7 @@ export class Instances {
     const after = this.update(instance, {
       status,
       lastUsedAtMs: isStart ? this.#options.clock.nowMs() : instance.lastUsedAtMs,
+      oomKills: isStart ? 0 : instance.oomKills,
       lastPower: status === 'Error' ? instance.lastPower : lastPowers[status],
     });
     let action = actions[status];
@@ -145,7 +147,7 @@ export class Instances {
     const lastUsedAtMs = this.#options.clock.nowMs();
     this.emit(
       'restarted',
-      this.update(instance, { status: 'Running', lastPower: 'RUNNING', lastUsedAtMs }),
+      this.update(instance, { status: 'Running', lastPower: 'RUNNING', lastUsedAtMs, oomKills: 0 }),
       options,
     );
   }
@@ -188,7 +190,10 @@ export class Instances {
   emit(action: string, instance: Instance, options: EventOptions): void {
     const { events, memberOf } = this.#options;
     const { name, project, memberId } = instance;
-    const location = memberOf(memberId)?.name ?? '';
+    const member = memberOf(memberId);
+    // Instances outlive their daemon, but only the daemon sends events.
+    if (member?.power === 'down' && action === 'shutdown') return;
+    const location = member?.name ?? '';
     events.lifecycle(`instance-${action}`, pathOfInstance(instance), location, { project, name, ...options });
   }
 

@@ -2,7 +2,7 @@ import type { Member } from '../member.ts';
 import { hashOf, pick } from '../random.ts';
 import type { Random } from '../random.ts';
 import type { Pool } from '../storage/pools.ts';
-import { isUp } from './instance.ts';
+import { isUp, withoutFaults } from './instance.ts';
 import type { Instance, InstanceStatus } from './instance.ts';
 import { secretPrefix } from './settings.ts';
 
@@ -82,6 +82,7 @@ export function populate(
       devices: type === 'container' && pool === 'local' && hash % 2 === 0 ? { data } : {},
       lastPower: isUp({ status }) ? 'RUNNING' : 'STOPPED',
       memoryUsage: null,
+      ...withoutFaults,
       createdAtMs,
       lastUsedAtMs: lastUsed(random, nowMs, createdAtMs, status),
     };

@@ -77,7 +77,6 @@ export class Pools {
   }
 
   clearFaults(): void {
-    this.#unavailable.clear();
     this.#filled.clear();
   }
 

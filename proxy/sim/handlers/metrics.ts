@@ -1,0 +1,143 @@
+import { failure, notAuthorized } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
+import { forwardToTarget } from '../forwarding.ts';
+import { hostOf } from '../hardware/host.ts';
+import { isUp } from '../instances/instance.ts';
+import type { Instance } from '../instances/instance.ts';
+import { settingsOf } from '../instances/settings.ts';
+import { cpuSeconds, memoryBytes } from '../instances/usage.ts';
+import type { Member } from '../member.ts';
+import { mayView } from '../permissions.ts';
+import type { Cluster, SimRequest } from '../request.ts';
+
+type Sample = {
+  instance: Instance;
+  labels: string;
+  cpu: number;
+  cpus: number;
+  used: number;
+  total: number;
+};
+
+type Limits = { cpus: number | null; memory: number | null };
+
+const UNITS: Record<string, number> = { kB: 1e3, MB: 1e6, GB: 1e9, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30 };
+
+/** Generating an instance's settings is too slow to repeat for thousands of instances on each request. */
+const limitsCache = new WeakMap<Instance, Limits>();
+const sampleCache = new WeakMap<Member, { untilMs: number; pid: number; samples: Sample[] }>();
+
+function limitsOf(instance: Instance, seed: number): Limits {
+  const cached = limitsCache.get(instance);
+  if (cached) return cached;
+  const { config } = settingsOf(instance, seed);
+  const [, amount, unit = ''] = /^(\d+)([A-Za-z]*)$/.exec(config['limits.memory'] ?? '') ?? [];
+  const isVm = instance.type === 'virtual-machine';
+  const unlimited = isVm ? { cpus: 1, memory: 2 ** 30 } : { cpus: null, memory: null };
+  const limits = {
+    cpus: Number(config['limits.cpu']) || unlimited.cpus,
+    memory: Number(amount) * (UNITS[unit] ?? 1) || unlimited.memory,
+  };
+  limitsCache.set(instance, limits);
+  return limits;
+}
+
+function samplesOf(member: Member, { instances, clock, seed, world }: Cluster): Sample[] {
+  const nowMs = clock.nowMs();
+  const cached = sampleCache.get(member);
+  if (cached && cached.pid === member.pid && nowMs < cached.untilMs) return cached.samples;
+  const host = hostOf(member.id, seed);
+  const samples = instances
+    .list()
+    .filter((instance) => instance.memberId === member.id && isUp(instance))
+    .map((instance) => {
+      const { name, project, type } = instance;
+      const { cpus, memory } = limitsOf(instance, seed);
+      return {
+        instance,
+        labels: `name=${JSON.stringify(name)},project=${JSON.stringify(project)},type="${type}"`,
+        cpu: cpuSeconds(instance, seed, nowMs),
+        cpus: cpus ?? host.cpus,
+        used: memoryBytes(instance, seed),
+        total: memory ?? host.ramBytes,
+      };
+    });
+  sampleCache.set(member, { untilMs: nowMs + world.timings.metricsCacheMs, pid: member.pid, samples });
+  return samples;
+}
+
+/** Formats like Go, which writes an exponent for a million and more. */
+const goFloat = (value: number): string =>
+  value < 1e6 ? String(value) : value.toExponential().replace(/e\+(\d)$/, 'e+0$1');
+
+/** A VM's agent also reports idle time, which is not usage. */
+function cpuSeries({ instance, labels, cpu, cpus }: Sample, nowMs: number): [string, number][] {
+  const uptime = (nowMs - (instance.lastUsedAtMs ?? nowMs)) / 1000;
+  const modes = {
+    system: cpu * 0.25,
+    user: cpu * 0.75,
+    ...(instance.type === 'virtual-machine' ? { idle: Math.max(0, uptime * cpus - cpu) } : {}),
+  };
+  return Object.entries(modes).map(([mode, seconds]) => [
+    `cpu="0",mode="${mode}",${labels}`,
+    Math.round(seconds * 1e6) / 1e6,
+  ]);
+}
+
+function render(samples: readonly Sample[], { world, clock }: Cluster): string {
+  const { product, name: version } = world.version;
+  const family = (name: string, help: string, series: [string, number][]): string => {
+    if (series.length === 0) return '';
+    const metric = `${product}_${name}`;
+    const type = name.endsWith('_total') && name !== 'cpu_effective_total' ? 'counter' : 'gauge';
+    const lines = series.map(([labels, value]) => `${metric}{${labels}} ${goFloat(value)}\n`);
+    return `# HELP ${metric} ${help}\n# TYPE ${metric} ${type}\n${lines.join('')}`;
+  };
+  const each = (value: (sample: Sample) => number): [string, number][] =>
+    samples.map((sample) => [sample.labels, value(sample)]);
+  const available = each(({ total, used }) => Math.max(0, total - used));
+  const isOld = version === 'lxd-5.0';
+  return [
+    family(
+      'cpu_seconds_total',
+      'The total number of CPU time used in seconds.',
+      samples.flatMap((sample) => cpuSeries(sample, clock.nowMs())),
+    ),
+    family(
+      'cpu_effective_total',
+      'The total number of effective CPUs.',
+      isOld ? [] : each(({ cpus }) => cpus),
+    ),
+    family('memory_MemAvailable_bytes', 'The amount of available memory.', available),
+    family('memory_MemFree_bytes', 'The amount of free memory.', available),
+    family(
+      'memory_MemTotal_bytes',
+      'The amount of used memory.',
+      each(({ total }) => total),
+    ),
+    family(
+      'memory_OOM_kills_total',
+      'The number of out of memory kills.',
+      isOld ? [] : each(({ instance }) => instance.oomKills),
+    ),
+    '# EOF\n',
+  ].join('');
+}
+
+/** `GET /1.0/metrics` lists the running instances of one member, in the projects that the client can view. */
+export async function getMetrics(request: SimRequest): Promise<SimResponse> {
+  const { cluster, client, query } = request;
+  const { version } = cluster.world;
+  const { metrics } = client;
+  if (client.trust === 'untrusted' && !metrics) return notAuthorized(version);
+  if (client.trust === 'powerless') return failure(403, 'Forbidden');
+  const wanted = query.get('project');
+  const isVisible = (project: string): boolean =>
+    metrics ? (metrics.projects?.includes(project) ?? true) : mayView(client, project);
+  return forwardToTarget(request, (member) => {
+    const samples = samplesOf(member, cluster).filter(
+      ({ instance: { project } }) => isVisible(project) && (!wanted || project === wanted),
+    );
+    return { httpStatus: 200, body: render(samples, cluster) };
+  });
+}

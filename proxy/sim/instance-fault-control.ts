@@ -1,0 +1,101 @@
+import { z } from 'zod';
+
+import { ControlError, faultWith, Config, InstanceRef, instanceNamed, Text } from './fault.ts';
+import { noRequestor } from './instances/boot.ts';
+import { isUp } from './instances/instance.ts';
+import type { Instance } from './instances/instance.ts';
+import { cpuSeconds } from './instances/usage.ts';
+import { isTrue } from './permissions.ts';
+import type { Cluster } from './request.ts';
+
+const shop = { name: 'shop-1', project: 'web' };
+
+const MAX_AUTORESTARTS_PER_MINUTE = 10;
+
+/** Creates the control methods for changes that happen inside an instance, without a request. */
+export function instanceFaults(cluster: Cluster) {
+  const { instances, world, clock, seed } = cluster;
+  /** The times of recent automatic restarts, by instance ID. */
+  const autorestarts = new Map<number, number[]>();
+
+  const running = (ref: InstanceRef): Instance => {
+    const instance = instanceNamed(instances, ref);
+    if (!isUp(instance)) throw new ControlError('not-possible', `instance ${ref.name} is not running`);
+    return instance;
+  };
+
+  const eventOptions = ({ memberId }: Instance) => {
+    const member = world.get(memberId);
+    return { requestor: member && noRequestor(member, cluster) };
+  };
+
+  const claimAutorestart = ({ id, config }: Instance): boolean => {
+    if (world.version.product !== 'incus' || !isTrue(config['boot.autorestart'] ?? null)) return false;
+    const recent = (autorestarts.get(id) ?? []).filter((atMs) => clock.nowMs() - atMs < 60_000);
+    if (recent.length >= MAX_AUTORESTARTS_PER_MINUTE) return false;
+    autorestarts.set(id, [...recent, clock.nowMs()]);
+    return true;
+  };
+
+  return {
+    exitInstance: faultWith(
+      'Stops an instance from inside, as when its init is killed. Incus restarts it if `boot.autorestart` is set.',
+      shop,
+      InstanceRef,
+      (ref) => {
+        const instance = running(ref);
+        if (claimAutorestart(instance)) instances.restart(instance, eventOptions(instance));
+        else instances.setStatus(instance, 'Stopped', { ...eventOptions(instance), isClean: true });
+      },
+    ),
+    rebootInstance: faultWith(
+      'Restarts an instance from inside. Repeat it for a restart loop.',
+      shop,
+      InstanceRef,
+      (ref) => {
+        const instance = running(ref);
+        instances.restart(instance, eventOptions(instance));
+      },
+    ),
+    oomKill: faultWith(
+      'Increments the OOM counter of a running instance. The counter disappears when the instance stops.',
+      shop,
+      InstanceRef,
+      (ref) => {
+        const instance = running(ref);
+        instances.update(instance, { oomKills: instance.oomKills + 1 });
+      },
+    ),
+    setInstanceUsage: faultWith(
+      'Sets the CPU load in cores, the memory usage in bytes, or both.',
+      { ...shop, cores: 1.5, memoryBytes: 536_870_912 },
+      z.strictObject({
+        ...InstanceRef.shape,
+        cores: z.number().min(0).max(1024).optional(),
+        memoryBytes: z.int().min(0).optional(),
+      }),
+      ({ cores, memoryBytes, ...ref }) => {
+        const instance = instanceNamed(instances, ref);
+        const sinceMs = clock.nowMs();
+        const seconds = cpuSeconds(instance, seed, sinceMs);
+        instances.update(instance, {
+          forcedCpu: cores === undefined ? instance.forcedCpu : { cores, sinceMs, seconds },
+          memoryUsage: memoryBytes ?? instance.memoryUsage,
+        });
+      },
+    ),
+    setStartError: faultWith(
+      'Makes every start of an instance fail with `error`. An empty string resets it.',
+      { ...shop, error: 'Failed to mount the root disk' },
+      z.strictObject({ ...InstanceRef.shape, error: Text }),
+      ({ error, ...ref }) => void instances.update(instanceNamed(instances, ref), { startError: error }),
+    ),
+    configureInstance: faultWith(
+      'Merges keys into the config of an instance. An empty value removes a key.',
+      { ...shop, config: { 'boot.autostart': 'true' } },
+      z.strictObject({ ...InstanceRef.shape, config: Config }),
+      ({ config, ...ref }) =>
+        instances.emit('updated', instances.configure(instanceNamed(instances, ref), config), {}),
+    ),
+  };
+}

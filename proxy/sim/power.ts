@@ -1,0 +1,59 @@
+import { sleep } from '../clock.ts';
+import { listenAgain } from './daemon.ts';
+import type { Node } from './fleet.ts';
+import { autostart, stopWithHost } from './instances/boot.ts';
+import { maintain } from './maintenance.ts';
+import type { Cluster } from './request.ts';
+
+/** Ends the daemon only. Its instances keep running. */
+export async function stopDaemon(
+  { member, daemon }: Node,
+  how: 'stop' | 'kill',
+  { world, operations }: Cluster,
+): Promise<void> {
+  world.powerOff(member, how);
+  operations.lose(member.name);
+  await daemon.close();
+}
+
+/** Boots the host if it is off, and starts the daemon. `prepare` runs just before it starts listening. */
+export async function startDaemon(
+  { member, daemon }: Node,
+  cluster: Cluster,
+  prepare = (): void => {},
+): Promise<void> {
+  const { world, clock } = cluster;
+  if (member.power === 'up') return;
+  if (member.isHostOff) {
+    member.isHostOff = false;
+    member.bootedAtMs = clock.nowMs();
+    await daemon.close();
+  }
+  await sleep(clock, world.timings.startUpMs);
+  prepare();
+  await listenAgain(daemon, clock);
+  world.powerOn(member);
+  autostart(member, cluster);
+}
+
+/** Stops the instances and then the daemon, as `lxd shutdown` does. */
+export async function shutDown(node: Node, cluster: Cluster): Promise<void> {
+  const { world, clock, operations, serverConfig } = cluster;
+  const { member } = node;
+  const evacuates = world.version.evacuatesAtShutdown && serverConfig['core.shutdown_action'] === 'evacuate';
+  if (evacuates && world.isClustered && member.evacuation === 'none')
+    await operations.ended(maintain('evacuate', member, cluster).id);
+  stopWithHost(member, cluster, true);
+  await sleep(clock, world.timings.shutdownMs);
+  await stopDaemon(node, 'stop', cluster);
+}
+
+/** Switches the host off. Its port keeps accepting connections without responding, so that clients time out. */
+export async function cutPower(node: Node, cluster: Cluster): Promise<void> {
+  const { member, daemon } = node;
+  await stopDaemon(node, 'kill', cluster);
+  stopWithHost(member, cluster, false);
+  member.isHostOff = true;
+  daemon.freeze();
+  await listenAgain(daemon, cluster.clock);
+}
