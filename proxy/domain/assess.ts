@@ -9,6 +9,7 @@ import { otherProblemsSuffix, namesWithBe, namesWithHave } from './reasons/phras
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
 import { hasNoRoute } from './member-status.ts';
+import { isStandalone } from './standalone.ts';
 
 /** Severity of each level, for sorting clusters worst first. */
 export const LEVEL_RANK: Readonly<Record<Level, number>> = { critical: 3, unknown: 2, degraded: 1, ok: 0 };
@@ -71,7 +72,9 @@ function healthySentence(situation: Situation): string {
   const evacuated = membersWhere(situation, (lxd) => lxd.shape === 'evacuated');
   const pending = membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'pending');
   const unprobed = pending.filter(({ probe }) => !hasNoRoute(probe));
-  const clauses = [onlineClause(count, count - evacuated.length, pending.length > 0)];
+  const clauses = isStandalone(situation.snapshot)
+    ? ['The server is online and reachable']
+    : [onlineClause(count, count - evacuated.length, pending.length > 0)];
   if (evacuated.length > 0) clauses.push(`${namesWithBe(evacuated)} in maintenance`);
   if (unprobed.length > 0) clauses.push(`${namesWithHave(unprobed)} not been probed yet`);
   return `${clauses.join('; ')}.`;

@@ -4,6 +4,7 @@
  */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
+import { withLocation, withLocations } from '../../domain/standalone.ts';
 import { hedge } from '../../lxd/hedge.ts';
 import { fetchAllInstances, fetchInstance } from '../../lxd/read/instances.ts';
 import { fetchAllOperations } from '../../lxd/read/operations.ts';
@@ -138,7 +139,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       'instances',
       (origin) => fetchAllInstances(client, origin, options),
       (list, requestedAtMs) => {
-        details.instances.replace(list);
+        details.instances.replace(withLocations(list, snapshot()));
         instancesRequestedAtMs = requestedAtMs;
         return (before) => before;
       },
@@ -148,7 +149,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       'operation_description',
       (origin) => fetchAllOperations(client, origin, supports(LISTS_BY_PROJECT), options),
       (list, requestedAtMs) => {
-        operations.replace(list, requestedAtMs, now());
+        operations.replace(withLocations(list, snapshot()), requestedAtMs, now());
         return (before) => ({ ...before, operations: operations.list(now()) });
       },
     ),
@@ -156,7 +157,10 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       'warnings',
       'warnings',
       (origin) => fetchWarnings(client, origin, options),
-      (list) => (before) => ({ ...before, warnings: unresolvedWarnings(list, before.warnings) }),
+      (list) => (before) => ({
+        ...before,
+        warnings: unresolvedWarnings(withLocations(list, before), before.warnings),
+      }),
     ),
     pools: start(
       'pools',
@@ -172,7 +176,14 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
 
   const follower = createInstanceFollower({
     instances: details.instances,
-    fetch: (instance) => request((origin) => fetchInstance(client, origin, instance, options)),
+    async fetch(instance) {
+      const response = await request((origin) => fetchInstance(client, origin, instance, options));
+      if (!response.ok) return response;
+      return {
+        ok: true,
+        value: { ...response.value, value: withLocation(response.value.value, snapshot()) },
+      };
+    },
     onReloadNeeded: () => polls.instances.refreshSoon(),
     onUpdated: () =>
       update((before) =>

@@ -4,6 +4,7 @@ import { isFinal, maintenanceOf } from '../../domain/operation.ts';
 import { shapeOf } from '../../domain/member-status.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { ListedMember } from '../../lxd/endpoints.ts';
+import { withLocation } from '../../domain/standalone.ts';
 import { toEvent } from '../../lxd/read/events.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';
@@ -72,8 +73,8 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
       deps.onFrame(raw);
       const frame = toEvent(raw, now());
       if (frame === null) return;
-      if (frame.type === 'lifecycle') onLifecycleEvent(frame.event);
-      else onOperation(frame.operation);
+      if (frame.type === 'lifecycle') onLifecycleEvent(withLocation(frame.event, snapshot()));
+      else onOperation(withLocation(frame.operation, snapshot()));
       publisher.publishWithin(PUBLISH_DELAY_MS.event);
     },
     onListening(isOpen) {

@@ -5,6 +5,7 @@ import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import { type PoolUsage, fetchPoolUsage } from '../../lxd/read/pools.ts';
 import { fetchResources } from '../../lxd/read/resources.ts';
 import { fetchMemberState } from '../../lxd/read/state.ts';
+import { NO_LOCATION, isStandalone } from '../../domain/standalone.ts';
 import { type Result, err } from '../../result.ts';
 import type { ClusterSnapshot, Failure, SlowPollState } from '../../wire/snapshot.ts';
 import {
@@ -86,7 +87,8 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
   const hasState = supports(STATE_EXTENSION);
   const queries = [
     createQuery('state', hasState, async ({ server_name, url }, origin) => {
-      const response = await fetchMemberState(client, origin, server_name, options);
+      const name = isStandalone(deps.snapshot()) ? NO_LOCATION : server_name;
+      const response = await fetchMemberState(client, origin, name, options);
       details.updateState(url, toPartResult(response), now());
       // One hanging pool fails the whole state request, so query the pools individually.
       if (!response.ok && POOL_SPECIFIC_FAILURES.has(response.error.kind) && poolNames().length > 0) {
