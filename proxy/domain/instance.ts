@@ -8,6 +8,9 @@ const COUNTED: ReadonlyMap<string, 'running' | 'stopped' | 'frozen' | 'error'> =
   ['Error', 'error'],
 ]);
 
+/** The status that Rollcall gives to the instances of an unreachable member. */
+export const UNKNOWN = 'Unknown';
+
 export const NO_INSTANCES: InstanceCounts = {
   running: 0,
   stopped: 0,
@@ -25,9 +28,15 @@ export const compareInstances = (
 
 export function countByMember(instances: Iterable<Instance>): Map<string, InstanceCounts> {
   const counts = new Map<string, InstanceCounts>();
-  for (const { location, status, type } of instances) {
+  for (const { location, status, type, lastKnown } of instances) {
     const count = counts.get(location) ?? { ...NO_INSTANCES };
-    count[COUNTED.get(status) ?? 'other'] += 1;
+    if (status === UNKNOWN) count.unknown = (count.unknown ?? 0) + 1;
+    else count[COUNTED.get(status) ?? 'other'] += 1;
+    if (lastKnown !== undefined)
+      count.lastKnown = {
+        running: (count.lastKnown?.running ?? 0) + Number(lastKnown.status === 'Running'),
+        atMs: Math.min(count.lastKnown?.atMs ?? Infinity, lastKnown.atMs),
+      };
     count[type === 'virtual-machine' ? 'virtualMachines' : 'containers'] += 1;
     counts.set(location, count);
   }
@@ -38,6 +47,9 @@ export const totalInstances = ({ containers, virtualMachines }: InstanceCounts):
   containers + virtualMachines;
 
 type InstanceName = Pick<Instance, 'project' | 'name'>;
+
+/** `PROJECT/NAME`, which is unique because instance names contain no slash. */
+export const instanceId = ({ project, name }: InstanceName): string => `${project}/${name}`;
 
 /**
  * Formats an instance as `project/name`. The project is omitted if it is `default` and no instance in
