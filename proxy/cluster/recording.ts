@@ -81,6 +81,8 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       hardware: async (member, atMs) => (await flushUpTo(atMs)).hardware(member, atMs),
       instances: async (member, atMs) => (await flushUpTo(atMs)).instances(member, atMs),
       allInstances: async (atMs) => (await flushUpTo(atMs)).allInstances(atMs),
+      instance: async (instance, range, atMs) => (await flushUpTo(atMs)).instance(instance, range, atMs),
+      hasInstance: past.hasInstance,
       trails: async (fromMs, toMs, nowMs, member) =>
         (await flushUpTo(toMs)).trails(fromMs, toMs, nowMs, member),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
@@ -88,6 +90,8 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       // These reads do not wait for pending writes, because samples are only recorded once a minute.
       series: past.series,
       samples: past.samples,
+      usage: past.usage,
+      instanceSeries: past.instanceSeries,
     },
     start(run, recalled) {
       onUnreadable(recalled?.unreadable ?? []);
@@ -102,6 +106,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           hardware: members.hardware,
           allInstances: members.instances.all,
         },
+        usage: members.usage,
         resumeState: recalled?.resumeState,
         startedAtMs,
         hasLostData,

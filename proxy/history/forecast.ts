@@ -1,5 +1,6 @@
 /** Estimates the size of the history once every retention period is full. */
-import { samplesName } from './sql/size.ts';
+import { USAGE_ROWS, samplesName } from './sql/size.ts';
+import { USAGE_TIERS } from './sql/usage-format.ts';
 import { MINUTE, QUARTER, RAW, type Tier } from './sql/tiers.ts';
 import type { Retention, StoreSize } from './store.ts';
 import { DAY_MS } from '../domain/time.ts';
@@ -15,7 +16,7 @@ const FIXED_METRICS = 9;
  * Average bytes per stored item, measured on one year of data for 50 members. Includes indexes and unused
  * page space.
  */
-const BYTES = { fact: 400, change: 280, occurrence: 520, point: 6.6, chunk: 110 };
+const BYTES = { fact: 400, change: 280, occurrence: 520, point: 6.6, chunk: 110, usagePoint: 4.5 };
 
 /** Rows per member per day, assumed until a full day has been recorded. */
 const TYPICAL_ROWS = { facts: 4, changes: 1.2, occurrences: 16 };
@@ -41,6 +42,9 @@ export function forecast(
     [samplesName(RAW.stepMs)]: series * bytesOfSeries(RAW, retention.rawMs),
     [samplesName(MINUTE.stepMs)]: series * bytesOfSeries(MINUTE, retention.minuteMs),
     [samplesName(QUARTER.stepMs)]: series * bytesOfSeries(QUARTER, retention.quarterMs),
+    ...(size.instances !== undefined && {
+      [USAGE_ROWS]: size.instances * usagePointsOf(retention) * BYTES.usagePoint,
+    }),
   };
   return { tables, total: sumOf(Object.values(tables)) };
 }
@@ -51,6 +55,9 @@ export function forecast(
  */
 const bytesOfSeries = ({ stepMs, chunkMs }: Tier, retentionMs: number): number =>
   ((retentionMs + DAY_MS / 2) / stepMs) * BYTES.point + ((retentionMs + DAY_MS / 2) / chunkMs) * BYTES.chunk;
+
+const usagePointsOf = (retention: Retention): number =>
+  sumOf(USAGE_TIERS.map(({ stepMs, retentionMs }) => retentionMs(retention) / stepMs));
 
 /** In its first minute, a cluster has members but no series yet. */
 const recordedSeriesCount = ({ series, members }: StoreSize['clusters'][number]): number =>

@@ -6,6 +6,9 @@ import type { Result } from '../result.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '../wire/detail.ts';
 import type { HistoryPoint } from '../wire/history-point.ts';
+import type { InstanceHistory } from '../wire/instance-history.ts';
+import type { InstanceRef } from '../wire/instance-problem.ts';
+import type { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery } from './store.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
@@ -15,8 +18,17 @@ type ReadResult<T> = Promise<Result<T, StoreFailure>>;
 
 export type RangeQuery = Omit<ListQuery, 'cluster'>;
 
+export type InstanceReader = {
+  /** Returns the instance at `atMs` and its history in the range that ends then. */
+  instance(instance: InstanceRef, range: SeriesRange, atMs: number): ReadResult<InstanceHistory>;
+  /** Returns true if the instance was recorded at any time on a current member. */
+  hasInstance(instance: InstanceRef): ReadResult<boolean>;
+  usage(atMs: number, member?: string): ReadResult<InstanceUsageResponse>;
+  instanceSeries(instance: InstanceRef, range: SeriesRange, atMs: number): ReadResult<InstanceSeries>;
+};
+
 /** Reads the history of one cluster. Times are Unix milliseconds and must not be in the future. */
-export type HistoryReader = {
+export type HistoryReader = InstanceReader & {
   /**
    * Returns the cluster as it was at `atMs`, with `seq` 0 and the latest changes and events up to that time.
    * Before the start of the history, the cluster is empty.

@@ -3,7 +3,7 @@
  * while writes fail.
  */
 import type { RecordedChange } from '../wire/change.ts';
-import type { Batch, Fact, HistoryStore, NewOccurrence, Sample, StoreFailure } from './store.ts';
+import type { Batch, Fact, HistoryStore, NewOccurrence, Sample, StoreFailure, UsageSample } from './store.ts';
 
 const BATCH_DELAY_MS = 200;
 /** An empty batch is written at this interval, to record that the cluster was still being observed. */
@@ -22,6 +22,7 @@ export type JournalEntries = {
   changes: RecordedChange[];
   occurrences: NewOccurrence[];
   samples: Sample[];
+  usage: UsageSample[];
 };
 
 export type JournalDeps = {
@@ -51,7 +52,13 @@ export type Journal = {
   stop(): void;
 };
 
-const emptyEntries = (): JournalEntries => ({ facts: [], changes: [], occurrences: [], samples: [] });
+const emptyEntries = (): JournalEntries => ({
+  facts: [],
+  changes: [],
+  occurrences: [],
+  samples: [],
+  usage: [],
+});
 
 const concat = <T>(list: T[], more: readonly T[] | undefined): T[] =>
   more === undefined || more.length === 0 ? list : [...list, ...more];
@@ -137,9 +144,12 @@ export function createJournal(deps: JournalDeps): Journal {
         changes: concat(queued.changes, entries.changes),
         occurrences: concat(queued.occurrences, entries.occurrences),
         samples: concat(queued.samples, entries.samples),
+        usage: concat(queued.usage, entries.usage),
       };
       if ((failing || writing !== null) && queued.samples.length > MAX_QUEUED_SAMPLES)
         queued.samples = queued.samples.slice(-MAX_QUEUED_SAMPLES / 2);
+      if ((failing || writing !== null) && queued.usage.length > MAX_QUEUED_SAMPLES)
+        queued.usage = queued.usage.slice(-MAX_QUEUED_SAMPLES);
       const { facts, changes, occurrences } = queued;
       const stuck = failing || writing !== null;
       if (stuck && facts.length + changes.length + occurrences.length > MAX_QUEUED) drop();

@@ -1,4 +1,4 @@
-import { type Result, ok } from '../result.ts';
+import type { Result } from '../result.ts';
 import { assess } from '../domain/assess.ts';
 import { MAX_CHANGES } from '../wire/change.ts';
 import type { ClusterView } from '../wire/delta.ts';
@@ -12,11 +12,13 @@ import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
 import { VIEW_KINDS, instanceKind } from './facts.ts';
 import type { HistoryReader } from './history.ts';
+import { createInstanceReader } from './instance-reader.ts';
 import { reconstructOperations } from './past-operations.ts';
 import { readingsOf } from './readings.ts';
 import { type PastTime, detailAt, hardwareAt, instancesAt, snapshotAt } from './rehydrate.ts';
 import { seriesOf, stepsOf } from './series.ts';
 import type { Fact, HistoryStore, ParsedRows, StoreFailure } from './store.ts';
+import { catchStoreErrors, unwrap } from './store-reads.ts';
 import type { UnreadableRow } from './stored/read.ts';
 import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
 import { isUnrecordedGap } from '../domain/recording-gap.ts';
@@ -44,30 +46,6 @@ export type HistoryReaderDeps = {
   onUnreadable(rows: readonly UnreadableRow[]): void;
   now(): number;
 };
-
-/** Aborts a read at the first store failure, so that each step does not have to check its result. */
-class StoreReadError extends Error {
-  readonly failure: StoreFailure;
-  constructor(failure: StoreFailure) {
-    super(failure.message);
-    this.failure = failure;
-  }
-}
-
-const unwrap = async <T>(stored: Promise<Result<T, StoreFailure>>): Promise<T> => {
-  const result = await stored;
-  if (!result.ok) throw new StoreReadError(result.error);
-  return result.value;
-};
-
-async function catchStoreErrors<T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>> {
-  try {
-    return ok(await work());
-  } catch (error) {
-    if (error instanceof StoreReadError) return { ok: false, error: error.failure };
-    throw error;
-  }
-}
 
 export function createHistoryReader({
   store,
@@ -211,6 +189,7 @@ export function createHistoryReader({
   };
 
   return {
+    ...createInstanceReader({ store, cluster, read, trailingGap, now }),
     changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
     occurrences: (query) => reportUnreadable(store.occurrences({ cluster, ...query })),
     samples: (query) => store.samples({ cluster, ...query }),

@@ -8,6 +8,7 @@ import type { ChangeKind, RecordedChange } from '../wire/change.ts';
 import type { Display } from '../wire/display.ts';
 import type { Role } from '../wire/session.ts';
 import type { Note } from '../wire/history.ts';
+import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { Metric } from '../domain/metrics.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { StoredChange } from './stored/change.ts';
@@ -57,6 +58,26 @@ export type Sample = {
   max: number;
 };
 
+/** The usage of one instance in the minute from `atMs`. */
+export type UsageSample = InstanceRef & {
+  member: string;
+  atMs: number;
+  cpuCores: number | null;
+  memoryBytes: number | null;
+  memoryTotalBytes: number | null;
+};
+
+/** The mean usage of one instance in the `stepMs` from `atMs`. */
+export type UsagePoint = UsageSample & { stepMs: number };
+
+export type UsageQuery = {
+  cluster: string;
+  fromMs: number;
+  toMs: number;
+  instance?: InstanceRef | undefined;
+  member?: string | undefined;
+};
+
 export type NewOccurrence = StoredOccurrence extends infer One
   ? One extends StoredOccurrence
     ? Omit<One, 'id'>
@@ -88,6 +109,7 @@ export type Batch = {
   changes: readonly StoredChange[];
   occurrences: readonly NewOccurrence[];
   samples: readonly Sample[];
+  usage?: readonly UsageSample[];
 };
 
 export type RecordedRange = {
@@ -172,6 +194,8 @@ export type StoreSize = {
   bytes: number;
   rows: Readonly<Record<string, number>>;
   clusters: { cluster: string; members: number; firstMs: number; lastMs: number; series: number }[];
+  /** The number of instances whose usage is being recorded. Omitted if there are none. */
+  instances?: number;
 };
 
 export type HistoryStore = {
@@ -184,9 +208,15 @@ export type HistoryStore = {
   at(cluster: string, kinds: readonly string[], atMs: number): StoreResult<Fact[]>;
   /**
    * Returns the history records that are valid at `fromMs` or start before `toMs`, including deletions within
-   * the range. They are sorted by kind, name and time.
+   * the range. They are sorted by kind, name and time. `name` selects only the entities with that name.
    */
-  over(cluster: string, kinds: readonly string[], fromMs: number, toMs: number): StoreResult<Fact[]>;
+  over(
+    cluster: string,
+    kinds: readonly string[],
+    fromMs: number,
+    toMs: number,
+    name?: string,
+  ): StoreResult<Fact[]>;
   changes(
     query: ListQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): StoreResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;
@@ -202,6 +232,8 @@ export type HistoryStore = {
   samples(query: SamplesQuery): StoreResult<SampleRow[]>;
   /** Returns the last sample of each metric at `atMs`, if it is at most `withinMs` old. */
   samplesAt(cluster: string, atMs: number, withinMs: number, member?: string): StoreResult<SampleRow[]>;
+  /** Returns the instance usage of the steps that overlap the range, at the resolution that is stored. */
+  usage(query: UsageQuery): StoreResult<ParsedRows<UsagePoint>>;
   /** Returns the notes that overlap the range, sorted by start time. */
   notes(cluster: string, fromMs: number, toMs: number, deleted: boolean): StoreResult<Note[]>;
   addNote(cluster: string, note: Omit<Note, 'id' | 'revision' | 'deleted'>): StoreResult<Note>;

@@ -43,6 +43,23 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
     hardware: () => told(undefined),
     instances: () => told(undefined),
     allInstances: () => told({ part: NOT_READ, value: null }),
+    instance: (instance, _range, atMs) =>
+      told({
+        ...instance,
+        part: NOT_READ,
+        value: null,
+        fromMs: atMs,
+        toMs: atMs,
+        spans: [],
+        gaps: [],
+        events: [],
+        hasMoreEvents: false,
+        unreadable: 0,
+      }),
+    hasInstance: () => told(false),
+    usage: () => told({ part: NOT_READ, value: null }),
+    instanceSeries: (_instance, _range, atMs) =>
+      told({ nowMs: atMs, stepMs: 60_000, fromMs: atMs, cpuCores: [], memoryBytes: [] }),
     series: () => told(undefined),
     trails: (fromMs, toMs, nowMs, member) =>
       told(

@@ -1,5 +1,6 @@
 import type { Feature } from '../../http/feature.ts';
 import { registerHealth } from './health-routes.ts';
+import { registerInstanceDetails } from './instance-detail-routes.ts';
 import { registerInstances } from './instance-routes.ts';
 import { registerMembers } from './member-routes.ts';
 import { registerClusters } from './routes.ts';
@@ -8,5 +9,6 @@ export const clustersFeature: Feature = (app, deps) => {
   registerClusters(app, deps);
   registerMembers(app, deps);
   registerInstances(app, deps);
+  registerInstanceDetails(app, deps);
   registerHealth(app, deps);
 };

@@ -3,6 +3,7 @@ import { type Point, rollUp } from './points.ts';
 import { readTierCutoffs, readChunks } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
 import { TIERS, type Tier, finerThan, floorTo } from './tiers.ts';
+import { checkUsage } from './usage-reads.ts';
 
 type Series = { id: number; cluster: string; member: string; metric: string };
 
@@ -17,7 +18,7 @@ export async function checkSamples(db: Sql): Promise<string[]> {
   const tierStart = await readTierCutoffs(db);
   for (const series of await db.selectFrom('series').selectAll().orderBy('id').execute())
     problems.push(...(await checkSeries(db, series, tierStart)));
-  return problems;
+  return [...problems, ...(await checkUsage(db))];
 }
 
 async function checkSeries(db: Sql, series: Series, tierStart: (tier: Tier) => number): Promise<string[]> {

@@ -84,6 +84,7 @@ export async function factsAt(
   cluster: string,
   kinds: readonly string[],
   atMs: number,
+  name?: string,
 ): Promise<Fact[]> {
   if (kinds.length === 0) return [];
   const rows = await db
@@ -92,6 +93,7 @@ export async function factsAt(
     .select(['kind', 'name', 'from_ms', 'value'])
     .where('cluster', '=', cluster)
     .where('kind', 'in', kinds)
+    .where(isNamed(name))
     .where('first_ms', '<=', atMs)
     .where((eb) => eb.or([eb('gone_ms', 'is', null), eb('gone_ms', '>', atMs)]))
     .where(isLastBy(atMs))
@@ -99,6 +101,9 @@ export async function factsAt(
     .execute();
   return rows.map(toFact).toSorted(byKindNameTime);
 }
+
+const isNamed = (name: string | undefined): RawBuilder<SqlBool> =>
+  name === undefined ? sql`1 = 1` : sql`name = ${name}`;
 
 const isLastBy = (atMs: number): RawBuilder<SqlBool> =>
   sql`facts.from_ms = (select max(earlier.from_ms) from facts as earlier
@@ -110,15 +115,17 @@ export async function factsOver(
   kinds: readonly string[],
   fromMs: number,
   toMs: number,
+  name?: string,
 ): Promise<Fact[]> {
   if (kinds.length === 0) return [];
-  const initial = await factsAt(db, cluster, kinds, fromMs);
+  const initial = await factsAt(db, cluster, kinds, fromMs, name);
   const rows = await db
     .selectFrom('entities')
     .innerJoin('facts', 'facts.entity', 'entities.id')
     .select(['kind', 'name', 'from_ms', 'value'])
     .where('cluster', '=', cluster)
     .where('kind', 'in', kinds)
+    .where(isNamed(name))
     .where('last_ms', '>', fromMs)
     .where('first_ms', '<', toMs)
     .where('from_ms', '>', fromMs)

@@ -2,6 +2,8 @@ import { sql } from 'kysely';
 import type { StoreSize } from '../store.ts';
 import type { Sql } from './tables.ts';
 import { TIERS } from './tiers.ts';
+import { USAGE_CHUNKS_MS, USAGE_METRIC } from './usage-format.ts';
+import { countUsageInstances } from './usage-reads.ts';
 
 const TABLES = [
   'entities',
@@ -17,17 +19,15 @@ const TABLES = [
 /** Returns a tier's key in `StoreSize.rows`, such as `samples_10s`. */
 export const samplesName = (stepMs: number): string => `samples_${stepMs / 1000}s`;
 
+export const USAGE_ROWS = 'instance_usage';
+
 export async function sizeOf(db: Sql, bytes: number): Promise<StoreSize> {
   const rows: Record<string, number> = {};
   for (const table of TABLES) rows[table] = await countOf(db, table);
-  for (const { stepMs } of TIERS) {
-    const row = await db
-      .selectFrom('samples')
-      .select((eb) => eb.fn.countAll<number>().as('count'))
-      .where('step_ms', '=', stepMs)
-      .executeTakeFirst();
-    rows[samplesName(stepMs)] = row?.count ?? 0;
-  }
+  for (const { stepMs } of TIERS) rows[samplesName(stepMs)] = await countSamples(db, [stepMs]);
+  const usageRows = await countSamples(db, USAGE_CHUNKS_MS);
+  if (usageRows > 0) rows[USAGE_ROWS] = usageRows;
+  let instances = 0;
   const recorded = await db.selectFrom('recorded').selectAll().orderBy('cluster').execute();
   const clusters: StoreSize['clusters'] = [];
   for (const { cluster, first_ms, at_ms } of recorded) {
@@ -42,7 +42,9 @@ export async function sizeOf(db: Sql, bytes: number): Promise<StoreSize> {
       .selectFrom('series')
       .select((eb) => eb.fn.countAll<number>().as('count'))
       .where('cluster', '=', cluster)
+      .where('metric', '<>', USAGE_METRIC)
       .executeTakeFirst();
+    instances += await countUsageInstances(db, cluster, at_ms);
     clusters.push({
       cluster,
       firstMs: first_ms,
@@ -51,7 +53,16 @@ export async function sizeOf(db: Sql, bytes: number): Promise<StoreSize> {
       series: series?.count ?? 0,
     });
   }
-  return { bytes, rows, clusters };
+  return { bytes, rows, clusters, ...(instances > 0 && { instances }) };
+}
+
+async function countSamples(db: Sql, stepsMs: readonly number[]): Promise<number> {
+  const row = await db
+    .selectFrom('samples')
+    .select((eb) => eb.fn.countAll<number>().as('count'))
+    .where('step_ms', 'in', stepsMs)
+    .executeTakeFirst();
+  return row?.count ?? 0;
 }
 
 async function countOf(db: Sql, table: (typeof TABLES)[number]): Promise<number> {

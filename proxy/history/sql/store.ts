@@ -16,6 +16,7 @@ import { sizeOf } from './size.ts';
 import { attempt } from './store-error.ts';
 import type { Sql } from './tables.ts';
 import { type StoreSpace, createUpkeep } from './upkeep.ts';
+import { readUsage } from './usage-reads.ts';
 import { writeBatch } from './write.ts';
 
 export type StoreBackend = StoreSpace & {
@@ -63,14 +64,15 @@ export function createSqlStore(db: Sql, backend: StoreBackend): HistoryStore {
         return row?.id ?? 0;
       }),
     at: (cluster, kinds, atMs) => run(() => factsAt(db, cluster, kinds, atMs)),
-    over: (cluster, kinds, fromMs, toMs) =>
-      reading((snapshot) => factsOver(snapshot, cluster, kinds, fromMs, toMs)),
+    over: (cluster, kinds, fromMs, toMs, name) =>
+      reading((snapshot) => factsOver(snapshot, cluster, kinds, fromMs, toMs, name)),
     changes: (query) => run(() => listChanges(db, query)),
     occurrences: (query) => run(() => listOccurrences(db, query)),
     operationsUnderWay: (cluster, atMs) => run(() => operationsUnderWay(db, cluster, atMs)),
     samples: (query) => reading((snapshot) => readSamples(snapshot, query)),
     samplesAt: (cluster, atMs, withinMs, member) =>
       reading((snapshot) => readSamplesAt(snapshot, cluster, atMs, withinMs, member)),
+    usage: (query) => reading((snapshot) => readUsage(snapshot, query)),
     notes: (cluster, fromMs, toMs, deleted) => run(() => listNotes(db, cluster, fromMs, toMs, deleted)),
     addNote: (cluster, note) => run(() => addNote(db, cluster, note)),
     reviseNote: (cluster, id, basedOn, revision) => run(() => reviseNote(db, cluster, id, basedOn, revision)),

@@ -6,6 +6,7 @@ import { expireSamples, advanceCutoff, oldestChunk } from './expire-samples.ts';
 import { createPruner } from './prune.ts';
 import { rollUpDue } from './roll-up-due.ts';
 import type { Sql } from './tables.ts';
+import { dropOldestUsage, expireUsage } from './usage-writes.ts';
 
 export type StoreSpace = {
   /** Returns true if the data is larger than `maxBytes`. Reusable free space does not count. */
@@ -24,6 +25,7 @@ export function createUpkeep(
   const enforceSizeLimit = async ({ maxBytes }: Retention): Promise<boolean> => {
     if (!(await space.exceeds(maxBytes))) return false;
     const oldest = await oldestChunk(db);
+    if (await dropOldestUsage(db, oldest?.untilMs ?? Number.MAX_SAFE_INTEGER)) return true;
     if (oldest !== undefined) {
       await advanceCutoff(db, oldest.tier, oldest.untilMs);
       return true;
@@ -36,6 +38,7 @@ export function createUpkeep(
     const hasMore = [
       await rollUpDue(db, nowMs),
       await expireSamples(db, retention, nowMs),
+      await expireUsage(db, retention, nowMs),
       await expireLists(db, changesFromMs),
       await expireAudit(db, changesFromMs),
       await prune(changesFromMs, nowMs),

@@ -5,6 +5,7 @@ import { writeChanges, writeOccurrences } from './lists.ts';
 import { writeSamples } from './sample-writes.ts';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
+import { writeUsage } from './usage-writes.ts';
 
 export async function writeBatch(db: Sql, batch: Batch, admit?: (trx: Sql) => Promise<void>): Promise<void> {
   await db.transaction().execute(async (trx) => {
@@ -15,6 +16,7 @@ export async function writeBatch(db: Sql, batch: Batch, admit?: (trx: Sql) => Pr
     await writeChanges(trx, batch.cluster, batch.changes);
     await writeOccurrences(trx, batch.cluster, batch.occurrences);
     await writeSamples(trx, batch.cluster, batch.samples);
+    await writeUsage(trx, batch.cluster, batch.usage ?? []);
   });
 }
 

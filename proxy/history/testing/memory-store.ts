@@ -97,14 +97,16 @@ export function openMemory(): MemoryStore {
       stored(Math.max(0, ...[...clusters.values()].flatMap(({ changes }) => changes.map(({ id }) => id)))),
     at: (cluster, kinds, atMs) =>
       stored(validFacts(cluster, kinds, atMs).filter(({ value }) => value !== null)),
-    over: (cluster, kinds, fromMs, toMs) =>
+    over: (cluster, kinds, fromMs, toMs, name) =>
       stored(
         [
           ...validFacts(cluster, kinds, fromMs).filter(({ value }) => value !== null),
           ...of(cluster).facts.filter(
             (fact) => kinds.includes(fact.kind) && fact.fromMs > fromMs && fact.fromMs < toMs,
           ),
-        ].toSorted((a, b) => compare(a.kind, b.kind) || compare(a.name, b.name) || a.fromMs - b.fromMs),
+        ]
+          .filter((fact) => name === undefined || fact.name === name)
+          .toSorted((a, b) => compare(a.kind, b.kind) || compare(a.name, b.name) || a.fromMs - b.fromMs),
       ),
     changes: (query) =>
       stored(
@@ -153,6 +155,7 @@ export function openMemory(): MemoryStore {
       }
       return stored([...matches.values()]);
     },
+    usage: () => stored({ items: [], unreadable: [] }),
     notes: () => stored([]),
     addNote: missing,
     reviseNote: missing,

@@ -15,6 +15,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     operationsUnderWay: refuse,
     samples: refuse,
     samplesAt: refuse,
+    usage: refuse,
     notes: refuse,
     addNote: refuse,
     reviseNote: refuse,

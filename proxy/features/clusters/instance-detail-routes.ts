@@ -1,0 +1,162 @@
+/** The history and usage of instances, now or at an earlier time. */
+import type { FastifyInstance } from 'fastify';
+import * as z from 'zod/mini';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
+import { INSTANCE_RANGES } from '../../history/past-usage.ts';
+import type { StoreResult } from '../../history/store.ts';
+import { apiError, unknownMember } from '../../http/plugins/errors.ts';
+import { ClusterParams } from '../../http/request/cluster.ts';
+import { sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
+import { SingleParam, quoted, rejectUnknownParams } from '../../http/request/query.ts';
+import { ok } from '../../result.ts';
+import { ApiError } from '../../wire/api.ts';
+import { InstanceHistory } from '../../wire/instance-history.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
+import { SeriesRange } from '../../wire/series.ts';
+
+const InstanceParams = z.object({ cluster: z.string(), project: z.string(), instance: z.string() });
+const RangeQuery = z.object({ range: z._default(SeriesRange, 'day'), at: SingleParam });
+const UsageQuery = z.object({ member: SingleParam, at: SingleParam });
+
+const routeOptions = (
+  summary: string,
+  params: z.ZodMiniObject,
+  querystring: z.ZodMiniObject,
+  response: z.ZodMiniType,
+) => ({
+  config: { access: 'viewer' as const },
+  schema: {
+    tags: ['clusters'],
+    summary: `${summary}, now or at an earlier time`,
+    params,
+    querystring,
+    response: { 200: response, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
+  },
+  preValidation: rejectUnknownParams(querystring),
+});
+
+function refOf(params: unknown): InstanceRef {
+  const { project, instance } = InstanceParams.parse(params);
+  return { project, name: instance };
+}
+
+const unknownInstance = ({ project, name }: InstanceRef, cluster: string): ApiError =>
+  apiError(
+    'unknown-instance',
+    `There is no instance ${quoted(name)} in project ${quoted(project)} of ${cluster}.`,
+    `Its instances are at /api/clusters/${cluster}/instances.`,
+  );
+
+/**
+ * Returns undefined if the instance is known not to exist and has no history. Without the instance list, that
+ * cannot be known.
+ */
+async function ifKnown(
+  { history }: Cluster,
+  found: InstanceHistory,
+): StoreResult<InstanceHistory | undefined> {
+  const { project, name, part, value, events, spans } = found;
+  if (
+    value !== null ||
+    part.status !== 'ok' ||
+    events.length > 0 ||
+    spans.some(({ member }) => member !== null)
+  )
+    return ok(found);
+  const hasHistory = await history.hasInstance({ project, name });
+  return hasHistory.ok ? ok(hasHistory.value ? found : undefined) : hasHistory;
+}
+
+/** The current state comes from memory, so it is also available while the history is not. */
+async function liveHistory(
+  cluster: Cluster,
+  ref: InstanceRef,
+  range: SeriesRange,
+  nowMs: number,
+): Promise<InstanceHistory | undefined> {
+  const stored = await cluster.history.instance(ref, range, nowMs);
+  const fromMs = nowMs - INSTANCE_RANGES[range].lengthMs;
+  const history: Omit<InstanceHistory, 'part' | 'value'> = stored.ok
+    ? stored.value
+    : {
+        ...ref,
+        fromMs,
+        toMs: nowMs,
+        spans: [{ fromMs, toMs: nowMs, state: 'unknown', status: null, member: null }],
+        gaps: [{ fromMs, toMs: null, cause: 'not-recorded' }],
+        events: [],
+        hasMoreEvents: false,
+        unreadable: 0,
+      };
+  const { everyMs: _interval, ...part } = cluster.view().snapshot.rings.instances;
+  const listed = cluster.members.instances.list();
+  const value = listed?.find(({ project, name }) => project === ref.project && name === ref.name) ?? null;
+  const found = { ...history, part, value };
+  const known = await ifKnown(cluster, found);
+  return known.ok ? known.value : found;
+}
+
+export function registerInstanceDetails(
+  app: FastifyInstance,
+  deps: { clusters: Clusters; now(): number },
+): void {
+  const base = '/api/clusters/:cluster/projects/:project/instances/:instance';
+  app.get(
+    base,
+    routeOptions(
+      'Get the state, status spans and events of an instance',
+      InstanceParams,
+      RangeQuery,
+      InstanceHistory,
+    ),
+    (request, reply) => {
+      const [ref, { range }] = [refOf(request.params), RangeQuery.parse(request.query)];
+      return sendLiveOrHistorical<InstanceHistory>(request, reply, deps, {
+        live: (cluster, nowMs) => liveHistory(cluster, ref, range, nowMs),
+        async past(cluster, atMs) {
+          const found = await cluster.history.instance(ref, range, atMs);
+          return found.ok ? ifKnown(cluster, found.value) : found;
+        },
+        unknown: ({ key }) => unknownInstance(ref, key),
+      });
+    },
+  );
+  app.get(
+    `${base}/series`,
+    routeOptions(
+      'Get the CPU and memory usage of an instance over an hour, a day, a week or 30 days',
+      InstanceParams,
+      RangeQuery,
+      InstanceSeries,
+    ),
+    (request, reply) => {
+      const [ref, { range }] = [refOf(request.params), RangeQuery.parse(request.query)];
+      return sendLiveOrHistorical<InstanceSeries>(request, reply, deps, {
+        live: () => null,
+        past: ({ history }, atMs) => history.instanceSeries(ref, range, atMs),
+      });
+    },
+  );
+  app.get(
+    '/api/clusters/:cluster/instance-usage',
+    routeOptions(
+      'List the CPU and memory usage of running instances',
+      ClusterParams,
+      UsageQuery,
+      InstanceUsageResponse,
+    ),
+    (request, reply) => {
+      const { member } = UsageQuery.parse(request.query);
+      return sendLiveOrHistorical<InstanceUsageResponse>(request, reply, deps, {
+        live: ({ members }, nowMs) =>
+          member === undefined || members.detail(member) !== undefined
+            ? members.usage.list(nowMs, member)
+            : undefined,
+        past: ({ history }, atMs) => history.usage(atMs, member),
+        unknown: ({ key }) => unknownMember(member ?? '', key),
+      });
+    },
+  );
+}

@@ -1,0 +1,157 @@
+/** Writes instance usage, and moves expired rows to the next coarser tier. */
+import type { Retention, UsageSample } from '../store.ts';
+import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '../stored/usage.ts';
+import type { Sql } from './tables.ts';
+import { type Tier, floorTo } from './tiers.ts';
+import {
+  USAGE_CHUNKS_MS,
+  USAGE_METRIC,
+  USAGE_TIERS,
+  type UsageColumn,
+  type UsageTrack,
+  packUsage,
+  shardOf,
+  unpackUsage,
+} from './usage-format.ts';
+
+const ROWS_PER_UPKEEP = 32;
+
+const toUnits = (value: number | null, unit: number): number | null =>
+  value === null ? null : Math.round(value / unit);
+
+export async function writeUsage(db: Sql, cluster: string, samples: readonly UsageSample[]): Promise<void> {
+  if (samples.length === 0) return;
+  const [tier] = USAGE_TIERS;
+  const existing = await db
+    .selectFrom('series')
+    .select(['id', 'member'])
+    .where('cluster', '=', cluster)
+    .where('metric', '=', USAGE_METRIC)
+    .execute();
+  for (const [shard, ofShard] of Map.groupBy(samples, shardOf)) {
+    const { id } =
+      existing.find(({ member }) => member === shard) ??
+      (await db
+        .insertInto('series')
+        .values({ cluster, member: shard, metric: USAGE_METRIC })
+        .returning('id')
+        .executeTakeFirstOrThrow());
+    for (const [fromMs, ofChunk] of Map.groupBy(ofShard, ({ atMs }) => floorTo(atMs, tier.chunkMs))) {
+      await editRow(db, id, tier, fromMs, (trackOf) => {
+        for (const sample of ofChunk) {
+          const step = Math.floor((sample.atMs - fromMs) / tier.stepMs);
+          const [cpu, memory, total] = trackOf(sample).columns;
+          cpu[step] = toUnits(sample.cpuCores, CPU_UNIT_CORES) ?? cpu[step];
+          memory[step] = toUnits(sample.memoryBytes, MEMORY_UNIT_BYTES);
+          total[step] = toUnits(sample.memoryTotalBytes, MEMORY_UNIT_BYTES);
+        }
+      });
+    }
+  }
+}
+
+type TrackName = Omit<UsageTrack, 'columns'>;
+const keyOf = ({ project, name, member }: TrackName): string => JSON.stringify([project, name, member]);
+
+/** A row that cannot be read is replaced, because a failed write would stop all recording. */
+async function editRow(
+  db: Sql,
+  series: number,
+  { chunkMs }: Tier,
+  fromMs: number,
+  edit: (trackOf: (name: TrackName) => UsageTrack) => void,
+): Promise<void> {
+  const row = await db
+    .selectFrom('samples')
+    .select('data')
+    .where('series', '=', series)
+    .where('step_ms', '=', chunkMs)
+    .where('from_ms', '=', fromMs)
+    .executeTakeFirst();
+  const stored = row === undefined ? null : unpackUsage(row.data);
+  const tracks = new Map(stored?.map((track) => [keyOf(track), track]));
+  edit(({ project, name, member }) => {
+    const key = keyOf({ project, name, member });
+    const track = tracks.get(key) ?? { project, name, member, columns: [[], [], []] };
+    tracks.set(key, track);
+    return track;
+  });
+  await db
+    .insertInto('samples')
+    .values({ series, step_ms: chunkMs, from_ms: fromMs, data: packUsage(tracks.values()) })
+    .onConflict((on) =>
+      on.columns(['series', 'step_ms', 'from_ms']).doUpdateSet((eb) => ({ data: eb.ref('excluded.data') })),
+    )
+    .execute();
+}
+
+/** Moves one batch of expired rows to the next tier, or deletes them. Returns true if more remain. */
+export async function expireUsage(db: Sql, retention: Retention, nowMs: number): Promise<boolean> {
+  for (const [index, tier] of USAGE_TIERS.entries()) {
+    const expired = await db
+      .selectFrom('samples')
+      .select('id')
+      .where('step_ms', '=', tier.chunkMs)
+      .where('from_ms', '<=', nowMs - tier.retentionMs(retention) - tier.chunkMs)
+      .orderBy('from_ms')
+      .limit(ROWS_PER_UPKEEP)
+      .execute();
+    if (expired.length === 0) continue;
+    const ids = expired.map(({ id }) => id);
+    const coarser = USAGE_TIERS[index + 1];
+    await db.transaction().execute(async (trx) => {
+      const rows = await trx.deleteFrom('samples').where('id', 'in', ids).returningAll().execute();
+      if (coarser !== undefined) for (const row of rows) await rollUpRow(trx, row, tier, coarser);
+    });
+    return true;
+  }
+  return false;
+}
+
+async function rollUpRow(
+  db: Sql,
+  row: { series: number; from_ms: number; data: Uint8Array },
+  tier: Tier,
+  coarser: Tier,
+): Promise<void> {
+  const tracks = unpackUsage(row.data);
+  if (tracks === null) return;
+  const fromMs = floorTo(row.from_ms, coarser.chunkMs);
+  const firstStep = (row.from_ms - fromMs) / coarser.stepMs;
+  const ratio = coarser.stepMs / tier.stepMs;
+  const addMeans = (source: UsageColumn, target: UsageColumn): void => {
+    for (let step = 0; step * ratio < source.length; step += 1) {
+      const values = source
+        .slice(step * ratio, (step + 1) * ratio)
+        .filter((value) => typeof value === 'number');
+      if (values.length === 0) continue;
+      // A late sample must not replace the mean of the whole step.
+      target[firstStep + step] ??= Math.round(values.reduce((sum, value) => sum + value) / values.length);
+    }
+  };
+  await editRow(db, row.series, coarser, fromMs, (trackOf) => {
+    for (const track of tracks) {
+      const { columns } = trackOf(track);
+      for (const column of [0, 1, 2] as const) addMeans(track.columns[column], columns[column]);
+    }
+  });
+}
+
+/** Deletes the oldest usage to free space, if it starts before `beforeMs`. Returns true if it did. */
+export async function dropOldestUsage(db: Sql, beforeMs: number): Promise<boolean> {
+  const oldest = await db
+    .selectFrom('samples')
+    .select(['step_ms', 'from_ms'])
+    .where('step_ms', 'in', USAGE_CHUNKS_MS)
+    .where('from_ms', '<', beforeMs)
+    .orderBy('from_ms')
+    .limit(1)
+    .executeTakeFirst();
+  if (oldest === undefined) return false;
+  await db
+    .deleteFrom('samples')
+    .where('step_ms', '=', oldest.step_ms)
+    .where('from_ms', '=', oldest.from_ms)
+    .execute();
+  return true;
+}
