@@ -10,6 +10,7 @@ import { type ResumeState, readResumeState } from './resume-state.ts';
 import { STORE_TIMEOUT, createJournal } from './journal.ts';
 import { createSampler } from './sampler.ts';
 import type { HistoryStore, StoreFailure } from './store.ts';
+import { type UsageSource, createUsageSampler } from './usage-sampler.ts';
 
 const TICK_MS = 1000;
 const FLUSH_TIMEOUT_MS = 500;
@@ -30,6 +31,7 @@ export type RecorderDeps = {
   cluster: string;
   run: string;
   memberData: MemberDataSource;
+  usage?: UsageSource;
   /** The state read at startup, or undefined if the read failed. */
   resumeState: ResumeState | undefined;
   startedAtMs: number;
@@ -72,6 +74,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   let sampler = createSampler();
   const writer = createRecordWriter(memberData);
   const gaps = createGapTracker();
+  const sampleUsage = createUsageSampler(deps.usage);
   let firstMs: number | null = null;
   /** The start time of the history that already existed at startup. */
   let earlierMs: number | null = null;
@@ -220,6 +223,10 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       return;
     }
     checkNextMembers();
+    if (snapshot !== null && hasStarted()) {
+      const usage = sampleUsage(now());
+      if (usage.length > 0) journal.add(snapshot.observedAtMs, { usage });
+    }
     if (now() - sampledAtMs < SAMPLE_FLUSH_INTERVAL_MS || snapshot === null || !hasStarted()) return;
     sampledAtMs = now();
     journal.add(snapshot.observedAtMs, { samples: sampler.ended(now()) });
