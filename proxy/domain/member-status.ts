@@ -3,12 +3,23 @@
  */
 import { formatDuration } from './duration.ts';
 import { isFresh, isProbeFresh } from './freshness.ts';
-import { isStandaloneMember } from './standalone.ts';
-import type { ClusterIdentity, FailureKind, Member, Probe, SnapshotFrame } from '../wire/snapshot.ts';
+import { isStandalone, isStandaloneMember } from './standalone.ts';
+import type {
+  ClusterIdentity,
+  ClusterSnapshot,
+  FailureKind,
+  Member,
+  Probe,
+  SnapshotFrame,
+} from '../wire/snapshot.ts';
 
 /** Defaults to LXD while the product is unknown. */
 export const productName = ({ product }: Pick<ClusterIdentity, 'product'>): string =>
   product === 'incus' ? 'Incus' : 'LXD';
+
+/** Names the source of member statuses. A standalone server reports none, so Rollcall derives it. */
+export const statusSourceName = (snapshot: Pick<ClusterSnapshot, 'cluster' | 'members'>): string =>
+  isStandalone(snapshot) ? 'Rollcall' : productName(snapshot.cluster);
 
 /** Selects the icon that is shown for a member status. */
 export type StatusShapeKind = 'online' | 'offline' | 'evacuated' | 'attention' | 'unknown';

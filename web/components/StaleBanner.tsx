@@ -1,11 +1,8 @@
-import type { ReasonCode } from '~wire/verdict.ts';
+import { isStandalone } from '~domain/standalone.ts';
 import { useConnection } from '../api/live-context.tsx';
 import { Timestamp } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';
 import type { ClusterDashboard } from './useDashboard.ts';
-
-/** These reason codes mean that no data has arrived yet, so there is no stale data to warn about. */
-const NO_DATA_YET_CODES: ReadonlySet<ReasonCode> = new Set(['waiting', 'not-clustered']);
 
 /** Warns that the data is stale, with the time of the last update and the connection that failed. */
 export function StaleBanner({
@@ -15,8 +12,8 @@ export function StaleBanner({
 }) {
   const connection = useConnection();
   const code = verdict.reasons[0]?.code;
-  if (!stale || (code !== undefined && NO_DATA_YET_CODES.has(code))) return null;
   const sinceMs = view.snapshot.parts.members.observedAtMs;
+  if (!stale || code === 'waiting' || (code === 'not-clustered' && sinceMs === null)) return null;
   return (
     <section
       aria-label="Stale data"
@@ -32,7 +29,7 @@ export function StaleBanner({
           ? connection.state === 'lost' && connection.cause === 'garbled'
             ? "This page cannot read Rollcall's data. Reload the page."
             : 'This page cannot reach Rollcall. Retrying automatically.'
-          : 'Rollcall is running but cannot read the member list. Retrying automatically.'}
+          : `Rollcall is running but cannot ${isStandalone(view.snapshot) ? 'reach the server' : 'read the member list'}. Retrying automatically.`}
       </p>
     </section>
   );

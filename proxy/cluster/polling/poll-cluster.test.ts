@@ -174,15 +174,3 @@ describe('members', () => {
     expect(watching.snapshots.some(({ cluster }) => cluster.clustered === false)).toBe(false);
   });
 });
-
-it('says of a server that was never in a cluster that it is in none', async () => {
-  const { identity, watch, until } = await startCluster({ members: 1 });
-  const certificate = await certificateOf('root@test');
-  const { origin } = await startStandaloneServer(certificate, onTestFinished);
-  const watching = watch({
-    identity: { ...identity(), serverFingerprint: certificate.fingerprint },
-    endpoints: [origin],
-  });
-  await until(() => expect(watching.latest().cluster.clustered).toBe(false));
-  expect(watching.latest().parts.members.failure?.kind).toBe('not-clustered');
-});

@@ -25,7 +25,7 @@ export const standaloneUnreachable: VerdictRule = ({ snapshot, seen: [only], now
     ];
   }
   if (failure?.kind === 'refused') {
-    const text = `${product} has been down on ${name} for ${duration}: the host refuses connections.`;
+    const text = `The ${product} daemon is down: ${name} has refused connections for ${duration}.`;
     return [createReason('silent', 'critical', [member], text, since)];
   }
   const text = `${unreachable}. The host or the network may be down.`;

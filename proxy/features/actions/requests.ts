@@ -8,7 +8,8 @@ import { isName } from '../../lxd/names.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import type { Action } from '../../wire/action.ts';
 
-export type ServerVersion = Pick<ServerInfo, 'product' | 'version' | 'apiExtensions'>;
+export type ServerVersion = Pick<ServerInfo, 'product' | 'version' | 'apiExtensions'> &
+  Partial<Pick<ServerInfo, 'clustered'>>;
 
 export const SHUTDOWN_TIMEOUT_S = 60;
 
@@ -114,6 +115,8 @@ export function buildRequest<Body extends object | undefined>(
 export function notOffered(action: Action, server: ServerVersion): string | null {
   const invalid = namesIn(action).find((name) => !isName(name));
   if (invalid !== undefined) return `${JSON.stringify(invalid.slice(0, 80))} is not a valid name.`;
+  if (server.clustered === false && ('member' in action || 'group' in action || 'to' in action))
+    return 'This action needs a cluster, and the server is not clustered.';
   const missing = missingCapability(action, server);
   return missing === null ? null : `${productName(server)} ${server.version} cannot ${missing}.`;
 }

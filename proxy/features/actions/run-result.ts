@@ -64,7 +64,8 @@ export async function inferSuccess(
   acting: Acting,
   { run, plan }: StoredRun,
 ): Promise<Result<boolean | null, Failure>> {
-  const members = await acting.members();
+  // Only member actions need the member list, which a standalone server does not have.
+  const members = memberOfAction(run.action) === null ? ok([]) : await acting.members();
   if (!members.ok) return members;
   const needsInstances = memberOfAction(run.action) === null || plan.length > 0;
   const instances = needsInstances ? await acting.instances() : ok([]);

@@ -86,7 +86,8 @@ async function examineAll(
 
   /** Checks the members that are not configured as endpoints. */
   async function examineMembers({ origin, server }: TrustingServer): Promise<Finding[]> {
-    if (!server.clustered) return [reporter.note('members', 'this server is not in a cluster', null)];
+    if (!server.clustered)
+      return [reporter.ok('members', 'standalone server, shown as one member', { members: 1 })];
     const list = await fetchMembers(client, origin, {
       deadlineMs: tools.timeouts.listMs,
       signal: tools.signal,

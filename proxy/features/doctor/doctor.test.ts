@@ -128,7 +128,7 @@ test('certificates that have expired: ours, and the one that a server presents',
       /^problem prod: the cluster certificate expired on 2024-02-29: Rollcall still works/,
     ),
   ]);
-  expect(messagesOf(findings, 'members')).toEqual(['note prod: this server is not in a cluster']);
+  expect(messagesOf(findings, 'members')).toEqual(['ok prod: standalone server, shown as one member']);
 });
 
 test('when no endpoint is of use any more, those are looked at that an earlier run has learned', async () => {

@@ -4,6 +4,7 @@ import { isReadingFresh } from '~domain/freshness.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
+import { isStandalone } from '~domain/standalone.ts';
 import { LazyActions } from '../../components/LazyActions.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import type { PollTopic } from '../../lib/poll-messages.ts';
@@ -43,8 +44,11 @@ type MembersPanelProps = {
 export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanelProps) {
   const [filter, setFilter] = useParam(FILTER);
   const [sort, setSort] = useParam(SORT);
-  const [columns, setColumns] = useParam(VISIBLE_COLUMNS);
-  const [arrangement, setArrangement] = useParam(ARRANGEMENT);
+  const [chosenColumns, setColumns] = useParam(VISIBLE_COLUMNS);
+  const [chosenArrangement, setArrangement] = useParam(ARRANGEMENT);
+  const standalone = isStandalone(snapshot);
+  const columns = standalone ? chosenColumns.filter((column) => !CLUSTER_COLUMNS.has(column)) : chosenColumns;
+  const arrangement = standalone ? 'table' : chosenArrangement;
   const members = visibleMembers(snapshot, filter, sort, nowMs);
   const all = snapshot.members.length;
   const count = members.length === all ? String(all) : `${members.length} of ${all}`;
@@ -89,7 +93,12 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
     </>
   );
   return (
-    <Panel title="Members" count={count} tools={tools} className="xl:max-h-full">
+    <Panel
+      title={standalone ? 'Server' : 'Members'}
+      count={standalone ? 'standalone' : count}
+      tools={standalone ? undefined : tools}
+      className="xl:max-h-full"
+    >
       {members.length === 0 ? (
         <p className="px-5 py-8 text-center text-soft">
           No matching members.{' '}
@@ -126,6 +135,16 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
     </Panel>
   );
 }
+
+/** Columns whose values come from the member list, which a standalone server does not have. */
+const CLUSTER_COLUMNS: ReadonlySet<Column> = new Set([
+  'status',
+  'database',
+  'roles',
+  'failure-domain',
+  'groups',
+  'description',
+]);
 
 const ARRANGEMENT_LABELS = { table: 'Table', domains: 'Failure domains', groups: 'Groups' } as const;
 

@@ -7,7 +7,7 @@ export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapsh
   const failure = snapshot.parts.members.failure ?? snapshot.parts.server.failure;
   return (
     <div className="flex max-w-[44rem] flex-col gap-2 px-5 text-soft">
-      <p>{explain(snapshot, verdict)}</p>
+      <p>{explain(verdict)}</p>
       {failure !== null && (
         <p>
           Error:{' '}
@@ -20,12 +20,12 @@ export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapsh
   );
 }
 
-function explain({ cluster }: ClusterSnapshot, { reasons }: Verdict): string {
+function explain({ reasons }: Verdict): string {
   switch (reasons[0]?.code) {
     case 'waiting':
       return 'This takes a moment after startup.';
     case 'not-clustered':
-      return `This server is not clustered. Run "${cluster.product === 'incus' ? 'incus' : 'lxc'} cluster enable NAME" on it, or configure a different server.`;
+      return 'The server was not clustered, and no member data was recorded for it at this time.';
     case 'not-trusted':
       return "Add Rollcall's certificate to the cluster's trust store. A restricted certificate with no projects is enough for read access.";
     case 'certificate-mismatch':

@@ -1,5 +1,6 @@
 import { type CSSProperties, lazy } from 'react';
 import { useParams } from 'react-router';
+import { isStandalone } from '~domain/standalone.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
@@ -68,7 +69,7 @@ export function OverviewPage() {
       ) : (
         <>
           <div className="panel divide-y divide-line rounded-md border border-line bg-surface">
-            <VoterStrip snapshot={snapshot} verdict={verdict} nowMs={nowMs} />
+            {!isStandalone(snapshot) && <VoterStrip snapshot={snapshot} verdict={verdict} nowMs={nowMs} />}
             <Totals snapshot={snapshot} nowMs={nowMs} />
           </div>
           <div className="board-body" style={rows}>

@@ -2,7 +2,7 @@ import type { QueryClient } from '@tanstack/react-query';
 import { Suspense, lazy, useMemo, useState } from 'react';
 import { type LoaderFunction, useParams } from 'react-router';
 import { formatDuration } from '~domain/duration.ts';
-import { productName } from '~domain/member-status.ts';
+import { statusSourceName } from '~domain/member-status.ts';
 import { clusterQuery } from '../../api/queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
@@ -106,7 +106,7 @@ export function TimelinePage() {
   const selection = useStableValue(view.selection);
   // Mark demo data in copied and printed reports too.
   const name = snapshot.cluster.name + (snapshot.cluster.demo ? ' (DEMO)' : '');
-  const product = productName(snapshot.cluster);
+  const product = statusSourceName(snapshot);
   const selectedMs = at === 'live' ? null : at;
   const reviewNowMs = Math.floor(nowMs / REVIEW_STEP_MS) * REVIEW_STEP_MS;
   const review = useMemo(
@@ -179,7 +179,7 @@ export function TimelinePage() {
           </p>
         )}
         <footer className="flex shrink-0 flex-col gap-1 border-t border-line px-5 py-2">
-          <Legend product={productName(snapshot.cluster)} />
+          <Legend product={statusSourceName(snapshot)} />
           <HistoryNote history={loaded} extent={extent} bounds={bounds} />
           <PollStatusNote
             topic="events"

@@ -1,4 +1,5 @@
 import { databaseRole } from '~domain/roles.ts';
+import { isStandalone } from '~domain/standalone.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Quorum, Verdict } from '~wire/verdict.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
@@ -23,7 +24,9 @@ export function WallFooter({ board }: { board: ClusterDashboard }) {
       {show.some((part) => part !== 'numbers') && (
         <div style={FOOTER_STYLE} className="wall-foot flex flex-wrap items-center justify-between">
           {show.includes('activity') && <WallChanges view={view} nowMs={nowMs} />}
-          {show.includes('quorum') && <Headroom snapshot={view.snapshot} {...{ verdict, stale, nowMs }} />}
+          {show.includes('quorum') && !isStandalone(view.snapshot) && (
+            <Headroom snapshot={view.snapshot} {...{ verdict, stale, nowMs }} />
+          )}
           {show.includes('clock') && <Clock nowMs={nowMs} />}
         </div>
       )}

@@ -3,6 +3,7 @@ import type { Cluster } from '../../../cluster/cluster.ts';
 import { withMembers } from '../../../cluster/state/snapshot.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
 import { productName } from '../../../domain/member-status.ts';
+import { isStandalone } from '../../../domain/standalone.ts';
 import { type Result, err, ok } from '../../../result.ts';
 import type { Action, ActionPreview } from '../../../wire/action.ts';
 import type { Failure } from '../../../wire/snapshot.ts';
@@ -44,7 +45,7 @@ export async function assessAction(
   if (unsupported !== null) return refused(unsupported);
   const changesCluster = 'member' in action || 'group' in action || 'warning' in action;
   const [members, forbidden] = await Promise.all([
-    acting.members(),
+    isStandalone(cluster.view().snapshot) ? ok(cluster.view().snapshot.members) : acting.members(),
     changesCluster ? acting.refusal(server, productName(server)) : null,
   ]);
   if (!members.ok) {

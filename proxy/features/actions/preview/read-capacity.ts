@@ -4,6 +4,7 @@ import { isReadingFresh } from '../../../domain/freshness.ts';
 import { isRunning, poolsOf } from '../../../domain/placement/instance.ts';
 import { memoryNeededBy } from '../../../domain/placement/memory.ts';
 import type { PlacementInstance, PlacementMember } from '../../../domain/placement/types.ts';
+import { NO_LOCATION, isStandalone } from '../../../domain/standalone.ts';
 import { createSemaphore } from '../../../lxd/semaphore.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Member } from '../../../wire/snapshot.ts';
@@ -53,10 +54,11 @@ export function readMembers(
       const isFresh = isReadingFresh(vitals.resourcesAtMs, snapshot.rings.resources, nowMs);
       const { totalBytes, usedBytes = null } = (isFresh ? vitals.memory : null) ?? {};
       const polled = totalBytes === undefined || usedBytes === null ? null : { totalBytes, usedBytes };
+      const target = isStandalone(snapshot) ? NO_LOCATION : name;
       const [resources, ...pools] = await Promise.all([
-        isReadable && polled === null ? read(at`resources?target=${name}`, Resources) : null,
+        isReadable && polled === null ? read(at`resources?target=${target}`, Resources) : null,
         ...usedPools.map((pool) =>
-          isReadable ? read(at`storage-pools/${pool}?target=${name}`, Pool) : null,
+          isReadable ? read(at`storage-pools/${pool}?target=${target}`, Pool) : null,
         ),
       ]);
       return {

@@ -3,6 +3,7 @@
  */
 import { z } from 'zod';
 import { isRemote } from '../../../cluster/state/member-record.ts';
+import { withLocations } from '../../../domain/standalone.ts';
 import { memberOfAction } from '../../../domain/action.ts';
 import { instanceLabel } from '../../../domain/instance.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
@@ -65,11 +66,12 @@ export async function readContext(acting: Acting, action: Action, base: Base): P
     return result.ok ? result.value : null;
   };
   const isPlanned = PLANNED.has(action.kind);
-  const [{ instances, visibility }, operations, rules] = await Promise.all([
+  const [{ instances: listed, visibility }, operations, rules] = await Promise.all([
     isPlanned ? readInstances(acting, server) : { instances: [], visibility: 'all' as const },
     isPlanned || memberOfAction(action) !== null ? readOperations(read, server) : [],
     isPlanned ? readRules(read, base) : NO_RULES,
   ]);
+  const instances = withLocations(listed, base.snapshot);
   const affected = new Set(instances.filter((instance) => isAffected(action, instance)));
   const [members, measured, volumes] = await Promise.all([
     readMembers(read, action, [...affected], base),

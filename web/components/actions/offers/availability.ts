@@ -3,9 +3,16 @@ import { describeAction, memberOfAction, partsOfAction } from '~domain/action.ts
 import { runningMaintenance } from '~domain/maintenance.ts';
 import { isFinal } from '~domain/operation.ts';
 import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
+import { isStandalone } from '~domain/standalone.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { maintenanceOperations } from './maintenance-history.ts';
-import type { OfferContext } from './offer.ts';
+import type { Offer, OfferContext } from './offer.ts';
+
+/** Disables actions on members and groups if the server is standalone. */
+export const requiringCluster = (offers: Offer[], { snapshot }: OfferContext): Offer[] =>
+  isStandalone(snapshot)
+    ? offers.map((offer) => ({ ...offer, disabledReason: 'The server is not clustered.' }))
+    : offers;
 
 export const whyClusterReadOnly = ({ verdict }: OfferContext): string | null =>
   verdict.quorum.state === 'lost' ? 'The cluster has lost quorum and accepts no changes.' : null;

@@ -2,13 +2,13 @@
 import type { Operation } from '~wire/operation.ts';
 import type { ClusterGroup } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
-import { whyClusterReadOnly } from './availability.ts';
+import { requiringCluster, whyClusterReadOnly } from './availability.ts';
 import type { Offer, OfferContext } from './offer.ts';
 
 export function clusterOffers(context: OfferContext): Offer[] {
   const disabledReason = whyClusterReadOnly(context);
   const members = context.snapshot.members.map(({ server_name }) => server_name);
-  return [
+  const offers: Offer[] = [
     {
       label: 'Add a member',
       name: '',
@@ -30,6 +30,7 @@ export function clusterOffers(context: OfferContext): Offer[] {
       ],
     },
   ];
+  return requiringCluster(offers, context);
 }
 
 export function groupOffers({ name }: ClusterGroup, context: OfferContext): Offer[] {

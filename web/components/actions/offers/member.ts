@@ -1,5 +1,5 @@
 import type { Member } from '~wire/snapshot.ts';
-import { whyClusterReadOnly, whyMemberBusy } from './availability.ts';
+import { requiringCluster, whyClusterReadOnly, whyMemberBusy } from './availability.ts';
 import { evacuateOrRestoreOffer, recoveryOffers } from './maintenance.ts';
 import type { Offer, OfferContext } from './offer.ts';
 
@@ -8,7 +8,7 @@ export function memberOffers(member: Member, context: OfferContext): Offer[] {
   const { server_name: name, status } = member;
   const { snapshot } = context;
   const disabledReason = whyClusterReadOnly(context) ?? whyMemberBusy(member, snapshot);
-  return [
+  const offers: Offer[] = [
     evacuateOrRestoreOffer(member, context),
     ...recoveryOffers(member, context),
     {
@@ -42,4 +42,5 @@ export function memberOffers(member: Member, context: OfferContext): Offer[] {
       ],
     },
   ];
+  return requiringCluster(offers, context);
 }

@@ -1,4 +1,5 @@
 import { databaseRole } from '~domain/roles.ts';
+import { isStandalone } from '~domain/standalone.ts';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
@@ -14,7 +15,8 @@ const ROLE_DESCRIPTIONS = {
 
 /** Shows the member's database role and the impact of losing the member. */
 export function DatabaseRole() {
-  const { member, verdict } = useMember();
+  const { member, verdict, view } = useMember();
+  if (isStandalone(view.snapshot)) return null;
   const role = databaseRole(member.roles);
   return (
     <Panel title="Cluster database" count={role}>

@@ -1,3 +1,4 @@
+import { isStandalone } from '~domain/standalone.ts';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
@@ -5,6 +6,22 @@ import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
 import { useMember } from '../member-context.tsx';
 
 export function MemberFacts() {
+  const { member, view } = useMember();
+  const { snapshot } = view;
+  return (
+    <Panel title="Details">
+      <FactList>
+        {!isStandalone(snapshot) && <TextFact label="Description" text={member.description} />}
+        <TextFact label="URL" text={member.url} />
+        <TextFact label="Version" text={member.probe.version} />
+        <TextFact label="Architecture" text={member.architecture} />
+        {!isStandalone(snapshot) && <PlacementFacts />}
+      </FactList>
+    </Panel>
+  );
+}
+
+function PlacementFacts() {
   const { member, view, nowMs } = useMember();
   const { snapshot } = view;
   const others = snapshot.members.filter(
@@ -12,41 +29,35 @@ export function MemberFacts() {
       failure_domain === member.failure_domain && server_name !== member.server_name,
   ).length;
   return (
-    <Panel title="Details">
-      <FactList>
-        <TextFact label="Description" text={member.description} />
-        <TextFact label="URL" text={member.url} />
-        <TextFact label="Version" text={member.probe.version} />
-        <TextFact label="Architecture" text={member.architecture} />
-        <Fact label="Failure domain">
-          <UntrustedText text={member.failure_domain} full />
-          <span className="text-soft">
-            {others === 0
-              ? ', no other members'
-              : `, with ${others} ${others === 1 ? 'other member' : 'others'}`}
-          </span>
-        </Fact>
-        <Fact label="Groups">
-          <ul>
-            {member.groups.map((name) => (
-              <li key={name}>
-                <UntrustedText text={name} full />
-                <GroupDescription
-                  text={snapshot.groups.find((group) => group.name === name)?.description ?? ''}
-                />
-              </li>
-            ))}
-          </ul>
-          <PollStatusNote
-            topic="groups"
-            part={snapshot.parts.groups}
-            cluster={snapshot.cluster}
-            nowMs={nowMs}
-            subject="group descriptions"
-          />
-        </Fact>
-      </FactList>
-    </Panel>
+    <>
+      <Fact label="Failure domain">
+        <UntrustedText text={member.failure_domain} full />
+        <span className="text-soft">
+          {others === 0
+            ? ', no other members'
+            : `, with ${others} ${others === 1 ? 'other member' : 'others'}`}
+        </span>
+      </Fact>
+      <Fact label="Groups">
+        <ul>
+          {member.groups.map((name) => (
+            <li key={name}>
+              <UntrustedText text={name} full />
+              <GroupDescription
+                text={snapshot.groups.find((group) => group.name === name)?.description ?? ''}
+              />
+            </li>
+          ))}
+        </ul>
+        <PollStatusNote
+          topic="groups"
+          part={snapshot.parts.groups}
+          cluster={snapshot.cluster}
+          nowMs={nowMs}
+          subject="group descriptions"
+        />
+      </Fact>
+    </>
   );
 }
 

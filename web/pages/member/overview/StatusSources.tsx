@@ -9,6 +9,7 @@ import {
   productName,
 } from '~domain/member-status.ts';
 import { plainMessage } from '~domain/plain-message.ts';
+import { isStandalone } from '~domain/standalone.ts';
 import { seriesQuery } from '../../../api/member-queries.ts';
 import { ElapsedTime, Timestamp } from '../../../components/Timestamp.tsx';
 import { Sparkline } from '../../../components/Sparkline.tsx';
@@ -31,36 +32,45 @@ export function StatusSources() {
   const probeStatus = probeStatusOf(probe, snapshot, nowMs);
   return (
     <>
-      <Panel
-        title={`${productName(cluster)} status`}
-        count={cluster.answeringMember === null ? '' : `reported by ${cluster.answeringMember}`}
-      >
-        <StatusSource
-          shape={lxd.shape}
-          word={lxd.word}
-          detail={lxd.stale ? `last known: ${member.status}` : plainMessage(member.message)}
-          dates={
-            <>
-              {!lxd.stale && (
-                <Row label="Duration">
-                  {' '}
-                  <ElapsedTime since={member.statusSince} nowMs={nowMs} />
-                  {', since '}
-                  {!member.statusSince.witnessed && 'before '}
-                  <Timestamp atMs={member.statusSince.atMs} nowMs={nowMs} />
-                </Row>
-              )}
-              <Row label="Updated at">
-                {parts.members.observedAtMs === null ? (
-                  'never'
-                ) : (
-                  <Timestamp atMs={parts.members.observedAtMs} nowMs={nowMs} />
+      {isStandalone(snapshot) ? (
+        <Panel title="Standalone server">
+          <p className="px-5 py-4 text-soft">
+            This server is not clustered, so {productName(cluster)} reports no status for it. Rollcall shows
+            it as Online while it responds. Quorum, roles, groups and evacuation do not apply.
+          </p>
+        </Panel>
+      ) : (
+        <Panel
+          title={`${productName(cluster)} status`}
+          count={cluster.answeringMember === null ? '' : `reported by ${cluster.answeringMember}`}
+        >
+          <StatusSource
+            shape={lxd.shape}
+            word={lxd.word}
+            detail={lxd.stale ? `last known: ${member.status}` : plainMessage(member.message)}
+            dates={
+              <>
+                {!lxd.stale && (
+                  <Row label="Duration">
+                    {' '}
+                    <ElapsedTime since={member.statusSince} nowMs={nowMs} />
+                    {', since '}
+                    {!member.statusSince.witnessed && 'before '}
+                    <Timestamp atMs={member.statusSince.atMs} nowMs={nowMs} />
+                  </Row>
                 )}
-              </Row>
-            </>
-          }
-        />
-      </Panel>
+                <Row label="Updated at">
+                  {parts.members.observedAtMs === null ? (
+                    'never'
+                  ) : (
+                    <Timestamp atMs={parts.members.observedAtMs} nowMs={nowMs} />
+                  )}
+                </Row>
+              </>
+            }
+          />
+        </Panel>
+      )}
       <Panel title="Rollcall’s probe" count="direct connection">
         <StatusSource
           shape={probeShape(probeStatus)}

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { isStandalone } from '~domain/standalone.ts';
 import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
@@ -19,7 +20,7 @@ export const loadRaw = prefetchLoader(({ queryClient, cluster, member, at }) => 
 
 /** Shows the member's raw data and the API endpoints that return it. */
 export function RawTab() {
-  const { cluster, member, at, nowMs } = useMember();
+  const { cluster, member, at, nowMs, view } = useMember();
   const name = member.server_name;
   const detail = useQuery(detailQuery(cluster, name, at));
   const hardware = useQuery(hardwareQuery(cluster, name, at));
@@ -34,12 +35,14 @@ export function RawTab() {
           </p>
         )}
         <ul className="flex flex-col gap-1.5 px-5 py-3">
-          {at === 'live' && (
+          {at === 'live' && !isStandalone(view.snapshot) && (
             <>
               <Endpoint path={memberApiPaths.lxdMember(cluster, name)}>Member (cluster API)</Endpoint>
               <Endpoint path={memberApiPaths.lxdState(cluster, name)}>State (cluster API)</Endpoint>
-              <Endpoint path={memberApiPaths.lxdResources(cluster, name)}>Hardware (cluster API)</Endpoint>
             </>
+          )}
+          {at === 'live' && (
+            <Endpoint path={memberApiPaths.lxdResources(cluster, name)}>Hardware (cluster API)</Endpoint>
           )}
           <Endpoint path={memberApiPaths.member(cluster, name, at)}>
             {at === 'live' ? 'Member (Rollcall API)' : 'Member (Rollcall history)'}

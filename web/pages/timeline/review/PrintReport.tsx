@@ -64,7 +64,8 @@ function ReportDocument({ name, product, history, notes, lines, range, link, now
           {time(range.fromMs)} to {time(range.toMs)}, {formatPreciseDuration(range.toMs - range.fromMs)}
         </p>
         <p className="text-sm text-soft">
-          {zoneTitle(zone)} · recorded by Rollcall from {product} · printed {time(nowMs)}
+          {zoneTitle(zone)} · recorded by Rollcall{product !== 'Rollcall' && ` from ${product}`} · printed{' '}
+          {time(nowMs)}
         </p>
         <p className="text-sm text-soft">{link}</p>
       </header>
