@@ -42,6 +42,5 @@ test('a member that hangs, and comes back, is seen without asking for anything',
     /Online → Offline.*Last heartbeat/,
     /node-6 unreachable/,
   ]);
-  // The only request is for the instances that went down with the member, which come from history.
-  expect(requests).toEqual([expect.stringMatching(/\/node-6\/instances\?at=/)]);
+  expect(requests).toEqual([]);
 });

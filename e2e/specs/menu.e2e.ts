@@ -194,11 +194,11 @@ test.describe('with a certificate that may see instances', () => {
       await parts.getByRole('link', { name: 'Instances' }).click();
       await expect(rows.first()).toBeVisible();
       await sim.control.kill('node-3');
-      await expect(table).not.toContainText('Running');
+      await expect(table).toContainText('Unknown');
 
       await parts.getByRole('link', { name: 'Overview' }).click();
       const help = page.getByRole('region', { name: 'What to do' });
-      await expect(help).toContainText(/that the machine is up/);
+      await expect(help).toContainText(/probably still running/);
       await expect(help).toContainText('systemctl status');
       const commands = page.getByRole('region', { name: 'Commands' });
       await expect(commands, 'it would have to do that itself').not.toContainText('evacuate');
@@ -207,9 +207,9 @@ test.describe('with a certificate that may see instances', () => {
       await expect(help).toContainText(`${running.length} running`);
       await expect(help).toContainText('systemctl status');
       await help.getByRole('link', { name: 'node-3' }).click();
-      const wentDown = help.getByRole('link', { name: `${running.length} running` });
-      await expect(wentDown).toBeVisible();
-      await wentDown.click();
+      const lastKnown = help.getByRole('link', { name: `${running.length} running` });
+      await expect(lastKnown).toBeVisible();
+      await lastKnown.click();
       await expect(page).toHaveURL(/at=/);
       await page.getByRole('button', { name: /^Running/ }).click();
       await expect(rows).toHaveCount(running.length);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isDown, lastUpMs } from './down.ts';
+import { isDown } from './down.ts';
 import { cutOff, listFailing, one, three, two } from './testing/reasons.ts';
 import {
   type SnapshotOverrides,
@@ -56,13 +56,4 @@ it.each<[string, SnapshotOverrides, string[]]>([
   const snapshot = snapshotOf(scene);
   const found = snapshot.members.filter((member) => isDown(member, snapshot, NOW_MS));
   expect(found.map(({ server_name }) => server_name)).toEqual(down);
-});
-
-it('was up until it fell silent, or until LXD called it Offline', () => {
-  const lastUp = (forMs: number, probe = silent({ forMs })) =>
-    lastUpMs(offline('node-3', 4 * MINUTE, { probe }));
-  expect(lastUp(4 * MINUTE + 20 * SECOND)).toBe(NOW_MS - 4 * MINUTE - 20 * SECOND - 1);
-  expect(lastUp(DAY), 'the way to it was broken before').toBe(NOW_MS - 4 * MINUTE - 1);
-  expect(lastUp(0, outOfReach)).toBe(NOW_MS - 4 * MINUTE - 1);
-  expect(lastUp(0, silent({ forMs: 5 * MINUTE, witnessed: false }))).toBeNull();
 });

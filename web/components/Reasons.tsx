@@ -33,7 +33,12 @@ export function Reasons({ reasons, nowMs, ofMember = false, className }: Reasons
             <StatusShape shape={LEVEL_STYLES[reason.level].shape} className="mt-[3px] size-3.5" />
           )}
           <p className={`min-w-0 ${ofMember ? '' : 'line-clamp-3'}`}>
-            <Sentence text={reason.text} members={reason.members} unlinked={ofMember} />
+            <Sentence
+              text={reason.text}
+              members={reason.members}
+              subjects={reason.subjects}
+              unlinked={ofMember}
+            />
             <span className="ml-2 text-sm whitespace-nowrap text-faint">
               <SinceWhen of={reason} nowMs={nowMs} />
             </span>

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Action } from '~wire/action.ts';
-import { commandFor, commandsOf, shellQuote } from './cli.ts';
+import { commandFor, commandsOf, daemonServices, shellQuote } from './cli.ts';
 
 /** Parses quotes and substitutions like a POSIX shell. Throws on any other shell syntax. */
 function readAsShell(line: string): string[] {
@@ -95,8 +95,11 @@ describe('the commands', () => {
   });
 
   it('at the machine are those of the service that the product is installed as', () => {
-    expect(commandsOf('lxd').daemonStatus()).toBe('systemctl status snap.lxd.daemon');
-    expect(commandsOf('incus').daemonLog()).toBe('journalctl -u incus -n 50');
+    expect(daemonServices('lxd').map(({ status }) => status)).toEqual([
+      'systemctl status snap.lxd.daemon',
+      'systemctl status lxd',
+    ]);
+    expect(daemonServices('incus').map(({ log }) => log)).toEqual(['journalctl -u incus -n 50']);
   });
 
   it('ask for the operations of all projects where the client can', () => {

@@ -1,5 +1,6 @@
 /** Builds `lxc` and `incus` commands that are safe to paste into a POSIX shell, with any resource name. */
 import type { Action } from '~wire/action.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
 
 /** The server product. If it is null (unknown), commands use the `lxc` client. */
 type Product = 'lxd' | 'incus' | null;
@@ -50,18 +51,39 @@ function isSince521(version: string | null): boolean {
 }
 
 /**
+ * Returns the commands for each systemd service that may run the daemon on a member's host. The API does not
+ * reveal how LXD was installed.
+ */
+export function daemonServices(product: Product) {
+  const units: [unit: string, installation: string | null][] =
+    product === 'incus'
+      ? [['incus', null]]
+      : [
+          ['snap.lxd.daemon', 'snap'],
+          ['lxd', 'distribution package'],
+        ];
+  return units.map(([unit, installation]) => ({
+    installation,
+    status: `systemctl status ${unit}`,
+    log: `journalctl -u ${unit} -n 50`,
+    start: `sudo systemctl start ${unit}`,
+    restart: `sudo systemctl restart ${unit}`,
+  }));
+}
+
+/** Always names the project, because the client's current project may be a different one. */
+const projectFlag = (project = 'default'): string[] => ['--project', project];
+
+/**
  * Assumes that the client has the same version as the server. Each builder returns null if a name cannot be
  * entered in a terminal.
  */
-export function commandsOf(product: Product, serverVersion: string | null = null) {
+export function commandsOf(product: Product, serverVersion: string | null = null, isStandalone = false) {
   const client = product === 'incus' ? 'incus' : 'lxc';
-  const unit = product === 'incus' ? 'incus' : 'snap.lxd.daemon';
+  // A standalone server rejects `--target`, and its instances have no location.
+  const target = (member: string): string[] => (isStandalone ? [] : ['--target', member]);
   const allProjectsFlag = product === 'incus' || isSince521(serverVersion) ? ['--all-projects'] : [];
   return {
-    /** The daemon commands must be run on the member's host. */
-    daemonStatus: () => `systemctl status ${unit}`,
-    daemonLog: () => `journalctl -u ${unit} -n 50`,
-    daemonRestart: () => `sudo systemctl restart ${unit}`,
     members: () => joinArgs([client, 'cluster', 'list']),
     member: (member: string) => commandWithName(client, ['cluster', 'show'], member),
     /**
@@ -76,12 +98,23 @@ export function commandsOf(product: Product, serverVersion: string | null = null
       ),
     restore: (member: string, moveBack = true) =>
       commandWithName(client, ['cluster', 'restore', ...(moveBack ? [] : ['--action=skip'])], member),
-    instances: (member: string) => joinArgs([client, 'list', locationFilter(member), '--all-projects']),
+    instances: (member: string) =>
+      joinArgs([client, 'list', ...(isStandalone ? [] : [locationFilter(member)]), '--all-projects']),
     operations: () => joinArgs([client, 'operation', 'list', ...allProjectsFlag]),
     warnings: () => joinArgs([client, 'warning', 'list']),
-    resources: (member: string) => joinArgs([client, 'info', '--resources', '--target', member]),
+    resources: (member: string) => joinArgs([client, 'info', '--resources', ...target(member)]),
     pool: (pool: string, member: string) =>
-      commandWithName(client, ['storage', 'info', '--target', member], pool),
+      commandWithName(client, ['storage', 'info', ...target(member)], pool),
+    poolConfig: (pool: string, member: string) =>
+      commandWithName(client, ['storage', 'show', ...target(member)], pool),
+    networkConfig: (network: string, member: string, project?: string) =>
+      commandWithName(client, ['network', 'show', ...projectFlag(project), ...target(member)], network),
+    instanceLog: ({ project, name }: InstanceRef) =>
+      commandWithName(client, ['info', '--show-log', ...projectFlag(project)], name),
+    consoleLog: ({ project, name }: InstanceRef) =>
+      commandWithName(client, ['console', '--show-log', ...projectFlag(project)], name),
+    start: ({ project, name }: InstanceRef) =>
+      commandWithName(client, ['start', ...projectFlag(project)], name),
   };
 }
 

@@ -49,7 +49,17 @@ export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: 
         <Figure label="Running instances" of={instances} members={members}>
           {instances !== null && (
             <>
-              {formatCount(instances.running)} <Suffix text={`of ${formatCount(instances.total)}`} />
+              {(instances.unknown === 0 || instances.unknown < instances.total) && (
+                <>
+                  {formatCount(instances.running)} <Suffix text={`of ${formatCount(instances.total)}`} />
+                </>
+              )}
+              {instances.unknown > 0 && (
+                <span className="flex items-center gap-1">
+                  <StatusShape shape="unknown" className="size-3" />
+                  {formatCount(instances.unknown)} unknown
+                </span>
+              )}
               {instances.error > 0 && (
                 <span className="flex items-center gap-1 font-semibold">
                   <StatusShape shape="offline" className="size-3" />

@@ -41,6 +41,7 @@ export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: numbe
           <Sentence
             text={leading?.text ?? verdict.sentence}
             members={(leading ?? verdict.reasons[0])?.members ?? []}
+            subjects={leading?.subjects}
           />
         </h1>
         <p className="mt-0.5 text-lg text-soft">{quorumDetail(verdict)}</p>

@@ -1,5 +1,6 @@
 /** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
 import type { ReactNode } from 'react';
+import { formatDuration } from '~domain/duration.ts';
 import { totalInstances } from '~domain/instance.ts';
 import { isNearlyFull } from '~domain/reasons/capacity.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
@@ -107,6 +108,15 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
 export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
   const { instances: counts } = row.member.vitals;
   if (counts === null) return unknown;
+  if (counts.unknown !== undefined && counts.unknown > 0) {
+    const { lastKnown } = counts;
+    const title = lastKnown && `${lastKnown.running} running ${formatDuration(nowMs - lastKnown.atMs)} ago`;
+    return (
+      <span title={title} className="text-soft">
+        {counts.unknown} unknown
+      </span>
+    );
+  }
   return (
     <MetricCell
       row={row}

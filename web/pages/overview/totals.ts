@@ -25,7 +25,7 @@ export type ClusterTotals = {
   storage: Sum<{ usedBytes: number; totalBytes: number }> | null;
   /** The pool with the highest usage. `member` is null for a remote pool. */
   fullest: { pool: string; share: number; member: string | null } | null;
-  instances: Sum<{ running: number; error: number; total: number }> | null;
+  instances: Sum<{ running: number; error: number; unknown: number; total: number }> | null;
 };
 
 export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals {
@@ -120,6 +120,7 @@ function instancesOf({ members, rings }: ClusterSnapshot, nowMs: number): Cluste
   return {
     running: sum(reported, ({ running }) => running),
     error: sum(reported, ({ error }) => error),
+    unknown: sum(reported, ({ unknown = 0 }) => unknown),
     total: sum(reported, totalInstances),
     of: reported.length,
   };

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { isMemberListCurrent } from '~domain/reachability.ts';
-import type { Verdict } from '~wire/verdict.ts';
+import type { ReasonCode, Verdict } from '~wire/verdict.ts';
 import { productName } from '~domain/member-status.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { compareNatural } from '../../lib/natural.ts';
@@ -8,6 +8,7 @@ import { useHydrating } from '../../ui/Suspense.tsx';
 import { WallProblemList } from './WallProblemList.tsx';
 import { WallTile } from './WallTile.tsx';
 import { createTextMeasurer } from './fit.ts';
+import { hostedProblemLabels } from './hosted-problems.ts';
 import { marksOf } from './marks.ts';
 import { isPortrait, useWallDisplay } from './wall-display.ts';
 import { memberGrid } from './wall-grid.ts';
@@ -34,7 +35,15 @@ export function WallMembers({ board: { view, verdict, stale, nowMs } }: { board:
     );
   }
   const marks = marksOf(view.changes, view.flapping, nowMs, snapshot.members);
-  const members = toWallMembers(sorted, { snapshot, nowMs, stale, marks, full: membersAtCapacity(verdict) });
+  const members = toWallMembers(sorted, {
+    snapshot,
+    nowMs,
+    stale,
+    marks,
+    full: membersWith(verdict, ['pool-full', 'memory-full']),
+    overdue: membersWith(verdict, ['evacuated-too-long', 'evacuated-at-shutdown']),
+    hosted: hostedProblemLabels(verdict.reasons),
+  });
   return (
     <div style={AREA_STYLE} className="overflow-hidden">
       <MemberLayout members={members} />
@@ -42,10 +51,10 @@ export function WallMembers({ board: { view, verdict, stale, nowMs } }: { board:
   );
 }
 
-const membersAtCapacity = ({ reasons }: Verdict): ReadonlySet<string> =>
+const membersWith = ({ reasons }: Verdict, codes: readonly ReasonCode[]): ReadonlySet<string> =>
   new Set(
     reasons.flatMap(({ code, level, members }) =>
-      level !== 'notice' && (code === 'pool-full' || code === 'memory-full') ? members : [],
+      level !== 'notice' && codes.includes(code) ? members : [],
     ),
   );
 

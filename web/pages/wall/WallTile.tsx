@@ -28,8 +28,9 @@ export function WallTile({
   kinds,
   domain,
 }: WallTileProps) {
-  const { name, status, probeLabel, probeState, mark, severity, worse } = member;
+  const { name, status, probeLabel, probeState, mark, severity, worse, hostedLabels } = member;
   const changeNote = mark === null ? '' : '; changed recently';
+  const hostedNote = hostedLabels.length === 0 ? '' : `; ${hostedLabels[0]}`;
   const probeText = probeState === 'unknown' ? probeLabel : `probe: ${probeLabel}`;
   const texts = [shortName(name, domain)];
   const labels = severity > 0 ? [...problemLabels(member), ''] : [status];
@@ -39,7 +40,7 @@ export function WallTile({
       key={mark?.changedAtMs}
       // Outlines a member that has just developed a problem.
       data-mark={severity > 0 && mark?.kind === 'fresh' ? 'fresh' : undefined}
-      aria-label={`${name}: ${status}; ${probeText}${changeNote}`}
+      aria-label={`${name}: ${status}; ${probeText}${hostedNote}${changeNote}`}
       className={`flex min-w-0 overflow-hidden whitespace-nowrap ${LAYOUT_CLASSES[form]} ${tileClasses(worse, form === 'heat')}`}
     >
       {form === 'heat' && (
@@ -59,7 +60,10 @@ export function WallTile({
       )}
       {(form === 'pair' || form === 'tile') && (
         <p className="flex items-center gap-[0.4em]">
-          <StatusShape {...(form === 'pair' ? worse : member.lxd)} className="size-[0.8em]" />
+          <StatusShape
+            {...(form === 'pair' || hostedLabels.length > 0 ? worse : member.lxd)}
+            className="size-[0.8em]"
+          />
           <FittingText texts={texts} className="font-semibold" />
         </p>
       )}
@@ -97,11 +101,13 @@ type StatusAndProbeProps = { member: WallMember; sideBySide: boolean };
 
 /** Shows the reported status and the probe result as separate values, side by side or stacked. */
 function StatusAndProbe({ member, sideBySide }: StatusAndProbeProps) {
-  const { status, shortStatus, probeDetail, probeLabel, probeState, slow, leader } = member;
+  const { status, shortStatus, probeDetail, probeLabel, probeState, slow, leader, hostedLabels } = member;
+  const statusLabels =
+    hostedLabels.length > 0 && member.lxd.shape === 'online' ? hostedLabels : [status, shortStatus];
   return (
     <div className={`flex gap-[0.3em] ${sideBySide ? 'justify-between' : 'flex-col'}`}>
       <Small>
-        <FittingText texts={[status, shortStatus]} />
+        <FittingText texts={statusLabels} />
       </Small>
       <Small>
         <StatusShape

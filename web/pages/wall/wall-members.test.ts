@@ -63,8 +63,8 @@ describe('a member on the wall', () => {
   it('has words for its trouble that need less room', () => {
     expect(onWall(all).map(problemLabels)).toEqual([
       ['2.4 ms'],
-      ['unreachable', 'silent'],
-      ['bad response', 'wrong'],
+      ['unreachable', 'no reply'],
+      ['bad response', 'bad reply'],
       ['Offline 4 min', 'Offline'],
       ['Evacuated 2 min', 'Evacuated'],
     ]);
@@ -135,8 +135,8 @@ describe('a member on a wall whose data are old', () => {
       membersWithProblems(onWall(all.map(gone), old)).map((each) => [each.name, problemLabels(each)]),
     ).toEqual([
       ['d', ['was Offline', 'was Offline']],
-      ['c', ['was Online, had a bad response', 'had a bad response', 'was wrong']],
-      ['b', ['was Online, was unreachable', 'was unreachable', 'was silent']],
+      ['c', ['was Online, had a bad response', 'had a bad response', 'had bad reply']],
+      ['b', ['was Online, was unreachable', 'was unreachable', 'had no reply']],
       ['e', ['was Evacuated', 'was Evacuated']],
     ]);
     expect(membersWithProblems(onWall([gone(well)], old))).toEqual([]);

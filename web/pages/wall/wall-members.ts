@@ -46,6 +46,8 @@ export type WallMember = {
   metrics: WallMetric[];
   /** Whether the verdict reports the member's memory or storage as full. */
   isFull: boolean;
+  /** Labels for the problems of the member's pools, networks and instances, longest first. */
+  hostedLabels: readonly string[];
   /** Null if the member has not changed recently. */
   mark: ChangeMark | null;
   /** Higher is worse. Zero means no problem in the latest data. */
@@ -65,8 +67,15 @@ const STALE_PROBE_LABELS: Readonly<Record<NonNullable<ProbeProblem>, string>> = 
   wrong: 'had a bad response',
 };
 
+/** Labels for the narrowest tiles. */
+const SHORT_PROBE_LABELS: Readonly<Record<NonNullable<ProbeProblem>, string>> = {
+  silent: 'no reply',
+  wrong: 'bad reply',
+};
+
 /** A flapping member needs attention regardless of its current status. */
 const FLAPPING_SEVERITY = 35;
+const HOSTED_SEVERITY = 30;
 const FULL_SEVERITY = 25;
 
 /** `stale` is true when the verdict is unknown. No member may then appear to be live. */
@@ -77,6 +86,10 @@ type WallContext = {
   marks: ReadonlyMap<string, ChangeMark>;
   /** Names of the members whose storage or memory the verdict reports as full. */
   full: ReadonlySet<string>;
+  /** The result of `hostedProblemLabels`. */
+  hosted?: ReadonlyMap<string, readonly string[]>;
+  /** Names of the members that the verdict reports as left evacuated. */
+  overdue?: ReadonlySet<string>;
 };
 
 export function toWallMembers(members: readonly Member[], context: WallContext): WallMember[] {
@@ -86,7 +99,7 @@ export function toWallMembers(members: readonly Member[], context: WallContext):
 
 function toWallMember(
   member: Member,
-  { snapshot, nowMs, stale, marks, full }: WallContext,
+  { snapshot, nowMs, stale, marks, full, hosted, overdue }: WallContext,
   lastProblemOf: ReturnType<typeof lastProbeProblem>,
 ): WallMember {
   const { probe } = member;
@@ -96,18 +109,20 @@ function toWallMember(
   const mark = marks.get(member.server_name) ?? null;
   const flaps = (mark?.flapping ?? null) !== null;
   const isFull = full.has(member.server_name);
+  const hostedLabels = (lxd.stale ? undefined : hosted?.get(member.server_name)) ?? [];
+  const isOverdue = !lxd.stale && overdue?.has(member.server_name) === true;
   const probeProblem = lxd.stale ? lastProblemOf(probe) : probeProblemOf(state);
   const shape = lxd.stale ? shapeOf(member.status) : lxd.shape;
   // A probe failure can be current even when the member list is stale.
   const past = lxd.stale && (stale || probeProblemOf(state) === null);
   const probeLabel = formatProbe(member, state, probeProblem);
   const worse =
-    isEvacuationIncomplete(member) && probeProblem === null
+    (isEvacuationIncomplete(member) || isOverdue) && probeProblem === null
       ? 'attention'
       : worseOf(
           shape,
           isDownForMaintenance(member) && !lxd.stale ? null : probeProblem,
-          flaps || isFull || probeStatus.slow === true,
+          flaps || isFull || hostedLabels.length > 0 || probeStatus.slow === true,
         );
   return {
     name: member.server_name,
@@ -126,10 +141,12 @@ function toWallMember(
     leader: isLeader(member.roles),
     metrics: wallMetrics(member.vitals, snapshot.rings, nowMs),
     isFull,
+    hostedLabels,
     mark,
     severity: Math.max(
       lxd.stale ? severityOf(shape, probeProblem ?? 'answering') : memberSeverity(member, snapshot, nowMs),
       flaps ? FLAPPING_SEVERITY : 0,
+      hostedLabels.length > 0 || isOverdue ? HOSTED_SEVERITY : 0,
       isFull ? FULL_SEVERITY : 0,
     ),
   };
@@ -140,7 +157,7 @@ const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
   past,
 });
 
-/** `hasWarning` is true if the member is flapping, full or slow. */
+/** `hasWarning` is true if the member is flapping, full or slow, or something on it has a problem. */
 function worseOf(shape: StatusShapeKind, probeProblem: ProbeProblem, hasWarning: boolean): StatusShapeKind {
   if (probeProblem === 'silent') return 'offline';
   if (probeProblem === 'wrong' && shape !== 'offline') return 'attention';
@@ -176,16 +193,18 @@ export function problemLabels({
   probeProblem,
   mark,
   isFull,
+  hostedLabels,
   metrics,
 }: WallMember): string[] {
   const flapping = mark?.flapping ?? null;
   if (flapping !== null) return [`flapped ${flapCount(flapping)}`, `flapped ${flapping.times}x`];
   if (lxd.shape === 'online' || lxd.shape === 'unknown') {
+    if (hostedLabels.length > 0 && probeProblem === null) return [...hostedLabels];
     if (isFull && probeProblem === null) return [fullest(metrics)];
     const before = lxd.past ? [`${status}, ${probeLabel}`] : [];
     return probeProblem === null
       ? [probeLabel]
-      : [...before, probeLabel, worse.past ? `was ${probeProblem}` : probeProblem];
+      : [...before, probeLabel, `${worse.past ? 'had ' : ''}${SHORT_PROBE_LABELS[probeProblem]}`];
   }
   const probeNote = unexpectedProbeLabel(lxd.shape, probeState, probeProblem, probeLabel);
   return probeNote === null

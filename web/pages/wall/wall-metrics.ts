@@ -38,7 +38,7 @@ export function wallMetrics(
     const used = share(fullestPool.usedBytes, fullestPool.totalBytes);
     metrics.push({ kind: 'disk', value: formatShare(used), utilization: used });
   }
-  if (vitals.instances !== null && fresh(instances.observedAtMs, instances)) {
+  if (vitals.instances !== null && !vitals.instances.unknown && fresh(instances.observedAtMs, instances)) {
     metrics.push({ kind: 'running', value: formatCount(vitals.instances.running), utilization: null });
   }
   return metrics;

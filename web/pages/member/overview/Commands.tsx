@@ -1,11 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { isDown } from '~domain/down.ts';
 import { reportedStatusOf } from '~domain/member-status.ts';
+import { isStandalone } from '~domain/standalone.ts';
+import { diagnoseUnreachable } from '~domain/unreachable.ts';
 import { actionsQuery } from '../../../api/cluster-actions.ts';
 import { CommandLine } from '../../../components/CommandLine.tsx';
 import { whyNotItself } from '../../../components/actions/offers.ts';
-import { DownInstances } from '../../../components/DownInstances.tsx';
-import { commandsOf } from '../../../lib/cli.ts';
+import { LastKnownInstances } from '../../../components/LastKnownInstances.tsx';
+import { Sentence } from '../../../components/Sentence.tsx';
+import { commandsOf, daemonServices } from '../../../lib/cli.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { useMember } from '../member-context.tsx';
@@ -18,7 +21,8 @@ export function Commands() {
   if (at !== 'live' || verdict.quorum.state === 'lost') return null;
   const { snapshot } = view;
   const { product, serverVersion } = snapshot.cluster;
-  const commands = commandsOf(product, serverVersion);
+  const isClustered = !isStandalone(snapshot);
+  const commands = commandsOf(product, serverVersion, !isClustered);
   const { server_name: name, vitals } = member;
   const pool = vitals.fullestPool?.name;
   const { word } = reportedStatusOf(member, snapshot, nowMs);
@@ -27,7 +31,7 @@ export function Commands() {
       <div className="flex flex-col gap-2.5 px-5 py-3">
         {whyNotItself(member, snapshot, nowMs) === null && (
           <>
-            {word === 'Online' && (
+            {isClustered && word === 'Online' && (
               <CommandLine description="Evacuate for maintenance" command={commands.evacuate(name)} />
             )}
             {word === 'Evacuated' && (
@@ -45,8 +49,12 @@ export function Commands() {
             )}
           </>
         )}
-        <CommandLine description="Show member details" command={commands.member(name)} />
-        <CommandLine description="List all members" command={commands.members()} />
+        {isClustered && (
+          <>
+            <CommandLine description="Show member details" command={commands.member(name)} />
+            <CommandLine description="List all members" command={commands.members()} />
+          </>
+        )}
         <CommandLine description="List operations" command={commands.operations()} />
         <CommandLine description="List warnings" command={commands.warnings()} />
       </div>
@@ -54,31 +62,36 @@ export function Commands() {
   );
 }
 
-/**
- * For a member that is down, shows the affected instances and the troubleshooting commands to run on its
- * host.
- */
+/** For a member that is down, shows what is known about its instances and the commands to run on its host. */
 export function MemberDownHelp() {
-  const { at, cluster, member, view, nowMs } = useMember();
+  const { at, member, view, nowMs } = useMember();
   const { snapshot } = view;
-  if (at !== 'live' || !isDown(member, snapshot, nowMs)) return null;
-  const commands = commandsOf(snapshot.cluster.product);
+  const [diagnosis] = diagnoseUnreachable([member], snapshot, nowMs);
+  if (at !== 'live' || diagnosis === undefined || !isDown(member, snapshot, nowMs)) return null;
+  const { cause, finding, advice } = diagnosis;
   return (
     <Panel title="What to do">
       <div className="flex flex-col gap-2.5 px-5 py-3">
-        <p>
-          <DownInstances
-            cluster={cluster}
-            member={member}
-            memberLabel={<UntrustedText text={member.server_name} />}
-          />{' '}
-          Check that the machine is up and connected to the network. Then run these commands on it:
-        </p>
-        <div className="grid gap-x-8 gap-y-2.5 xl:grid-cols-3">
-          <CommandLine description="Check the daemon" command={commands.daemonStatus()} />
-          <CommandLine description="Show the daemon’s log" command={commands.daemonLog()} />
-          <CommandLine description="Restart the daemon" command={commands.daemonRestart()} />
+        <div>
+          <p>
+            <Sentence text={`${finding} ${advice}`} members={[member.server_name]} unlinked />
+          </p>
+          <LastKnownInstances member={member} snapshot={snapshot} nowMs={nowMs} />
         </div>
+        {daemonServices(snapshot.cluster.product).map(({ installation, status, log, start, restart }) => {
+          const suffix = installation === null ? '' : ` (${installation})`;
+          return (
+            <div key={status} className="grid gap-x-8 gap-y-2.5 xl:grid-cols-3">
+              <CommandLine description={`Check the daemon${suffix}`} command={status} />
+              <CommandLine description={`Show the daemon’s log${suffix}`} command={log} />
+              {cause === 'daemon-down' ? (
+                <CommandLine description={`Start the daemon${suffix}`} command={start} />
+              ) : (
+                <CommandLine description={`Restart the daemon${suffix}`} command={restart} />
+              )}
+            </div>
+          );
+        })}
       </div>
     </Panel>
   );
