@@ -77,7 +77,8 @@ function parseOptions(command: (typeof COMMANDS)[number], args: string[]): Comma
       values[known] = token.value;
     }
   }
-  const isOptional = info.operand?.unless?.some((name) => name in values) === true;
+  const isOptional =
+    info.operand?.unless?.some((name) => (hasValue(name) ? name in values : switches.has(name))) === true;
   if (info.operand?.required === true && operand === null && !isOptional)
     return usageError(`rollcall ${info.name} needs a ${info.operand.name}`, info);
   return { kind: 'run', command: command.name, given: { values, switches, operand } };

@@ -21,6 +21,8 @@ export const VALUES = {
 /** Boolean options. */
 export const SWITCHES = {
   actions: { help: 'create an actions certificate for the cluster given by --name' },
+  metrics: { help: 'create a metrics certificate for the cluster given by --name' },
+  scriptlet: { help: 'print a script that gives read access to the Incus cluster given by --name' },
   'insecure-listen': { help: 'allow access from other machines without login' },
   size: { help: 'show the current and projected size of the history' },
   json: { help: 'print JSON' },
@@ -99,10 +101,16 @@ export const COMMANDS = [
       '"lxc cluster update-certificate". The members must present exactly this certificate. First compare the fingerprint\n' +
       'with certificate_fingerprint in the output of "lxc info" on a member.\n' +
       '\n' +
+      '--scriptlet --name NAME prints a shell script to run on an Incus member. It installs an authorization scriptlet\n' +
+      'that lets a restricted certificate read instances, events and operations. See docs/enrollment.md for its limits.\n' +
+      '\n' +
+      '--metrics --name NAME creates a certificate that can read only the CPU and memory of running instances, and prints\n' +
+      'the command that trusts it. --metrics --renew NAME replaces that certificate.\n' +
+      '\n' +
       '--actions TOKEN --name NAME lets operators run actions on the configured cluster NAME. It creates a second\n' +
       'certificate, used only for actions. Create that TOKEN without --restricted. See docs/actions.md.',
-    options: ['config', 'name', 'renew', 'accept', 'actions'],
-    operand: { name: 'TOKEN', required: true, unless: ['renew', 'accept'] },
+    options: ['config', 'name', 'renew', 'accept', 'actions', 'scriptlet', 'metrics'],
+    operand: { name: 'TOKEN', required: true, unless: ['renew', 'accept', 'scriptlet', 'metrics'] },
   },
   {
     name: 'passwd',

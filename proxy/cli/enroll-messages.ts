@@ -1,12 +1,15 @@
 /** Success messages of `rollcall enroll`. */
+import { X509Certificate } from 'node:crypto';
 import { toDay } from '../config/certificates.ts';
 import type { AcceptedCertificate } from '../features/enroll/accept.ts';
 import type { ActionsEnrolled } from '../features/enroll/enroll-actions.ts';
+import type { MetricsEnrolled } from '../features/enroll/enroll-metrics.ts';
+import type { PreparedScriptlet } from '../features/enroll/scriptlet.ts';
 import type { Enrolled } from '../features/enroll/enroll.ts';
 import type { RenewedCertificate } from '../features/enroll/renew.ts';
 import { adviceFor, listOf } from '../features/enroll/advice.ts';
 import { escapeControlCharacters } from '../escape-control-characters.ts';
-import { describeGrant } from '../domain/grant.ts';
+import { describeGrant, metricsCommand } from '../domain/grant.ts';
 import type { Output } from './output.ts';
 
 export type CommandText = Pick<Output, 'stdout' | 'stderr'>;
@@ -54,6 +57,54 @@ export function formatActionsEnrolled(
   };
 }
 
+/** The script goes to standard output, so that it can be redirected to a file. */
+export function formatScriptlet({ installer, embedsTrustStore, hasRouting }: PreparedScriptlet): CommandText {
+  return {
+    stdout: installer,
+    stderr: lines(
+      'Save this script, review it, and run it as root on one member: sh rollcall-access.sh',
+      `The scriptlet authorizes ${hasRouting ? 'every restricted certificate' : 'every remote client'} and applies their project restrictions.`,
+      ...(embedsTrustStore
+        ? [
+            'rollcall: warning: this Incus version hides restrictions from scriptlets, so the script contains a copy of the',
+            'trust store. Generate and install it again whenever you add or edit a certificate. Until then, a new certificate',
+            'has no projects, and an edited one KEEPS ITS OLD RIGHTS. Do not use it with core.trust_ca_certificates.',
+          ]
+        : []),
+      'Limits: docs/enrollment.md#incus-authorization-scriptlet',
+    ),
+  };
+}
+
+export function formatMetricsEnrolled(
+  { id, product, certPem, isTrusted, written }: MetricsEnrolled,
+  displayPath: PathFormatter,
+): CommandText {
+  if (isTrusted) return { stdout: lines(`${id} accepts Rollcall's metrics certificate.`), stderr: '' };
+  const trust = product === 'incus' ? 'incus config trust add-certificate' : 'lxc config trust add';
+  return {
+    stdout: lines(
+      ...(written.length === 0
+        ? [`${id} has a metrics certificate, but could not be read with it.`]
+        : [
+            `Created a metrics certificate for ${id}.`,
+            `written      ${written.map(displayPath).join(', ')}`,
+          ]),
+      '',
+      'To trust it, run this on a member:',
+      '',
+      "cat > rollcall-metrics.crt <<'EOF'",
+      // Only the certificate itself is printed, in case its file also contains the key.
+      ...new X509Certificate(certPem).toString().trim().split('\n'),
+      'EOF',
+      `${trust} rollcall-metrics.crt --type=metrics`,
+      '',
+      `Then verify it: ${metricsCommand(id)}`,
+    ),
+    stderr: '',
+  };
+}
+
 export function formatRenewed(renewed: RenewedCertificate, displayPath: PathFormatter): CommandText {
   const { name, by, grant, notAfterMs, fingerprint, oldFingerprint, files } = renewed;
   return {
@@ -69,6 +120,13 @@ export function formatRenewed(renewed: RenewedCertificate, displayPath: PathForm
             `  lxc config trust remove ${oldFingerprint.slice(0, 12)}     (Incus: incus config trust remove)`,
           ]
         : []),
+      ...(renewed.scriptletCommand === null
+        ? []
+        : [
+            '',
+            'An authorization scriptlet applies to one certificate. If you use one, generate it again and run it with --replace:',
+            `  ${renewed.scriptletCommand}`,
+          ]),
       '',
       RELOAD_NOTE,
     ),

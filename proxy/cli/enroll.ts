@@ -6,10 +6,12 @@ import { systemFiles } from '../config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
 import { accept } from '../features/enroll/accept.ts';
 import { enrollActions } from '../features/enroll/enroll-actions.ts';
+import { enrollMetrics } from '../features/enroll/enroll-metrics.ts';
 import { enroll } from '../features/enroll/enroll.ts';
 import type { EnrollFailure } from '../features/enroll/failure.ts';
 import type { EnrollFileSystem } from '../features/enroll/file-system.ts';
 import { renew } from '../features/enroll/renew.ts';
+import { prepareScriptlet } from '../features/enroll/scriptlet.ts';
 import type { Result } from '../result.ts';
 import type { CommandArgs } from './command-line.ts';
 import {
@@ -17,7 +19,9 @@ import {
   formatAccepted,
   formatActionsEnrolled,
   formatEnrolled,
+  formatMetricsEnrolled,
   formatRenewed,
+  formatScriptlet,
 } from './enroll-messages.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
 
@@ -31,7 +35,7 @@ export type EnrollCommand = {
   pause(ms: number): Promise<void>;
 };
 
-/** Runs `rollcall enroll`, including its `--renew`, `--accept` and `--actions` modes. */
+/** Runs `rollcall enroll`, including its `--renew`, `--accept`, `--actions`, `--scriptlet` and `--metrics` modes. */
 export async function enrollCommand({
   given: commandArgs,
   env,
@@ -59,6 +63,22 @@ export async function enrollCommand({
     const shown = relative(cwd, path);
     return shown.startsWith('..') ? path : join(shown);
   };
+  const { switches } = commandArgs;
+  const hasOtherMode = token !== null || accepted !== undefined || switches.has('actions');
+  if (switches.has('scriptlet')) {
+    if (name === undefined || hasOtherMode || renewed !== undefined || switches.has('metrics'))
+      return errorOutput(
+        '--scriptlet requires --name NAME and cannot be combined with a token or another mode',
+      );
+    return outputOf(await prepareScriptlet({ ...deps, configPath, dataDir, name }), formatScriptlet);
+  }
+  if (switches.has('metrics')) {
+    const cluster = name ?? renewed;
+    if (cluster === undefined || hasOtherMode || (name !== undefined && renewed !== undefined))
+      return errorOutput('--metrics requires either --name NAME or --renew NAME, and takes no token');
+    const request = { ...deps, configPath, dataDir, name: cluster, renew: renewed !== undefined };
+    return outputOf(await enrollMetrics(request), (value) => formatMetricsEnrolled(value, displayPath));
+  }
   if (accepted !== undefined) {
     if (renewed !== undefined || token !== null || name === undefined)
       return errorOutput('--accept requires --name NAME and cannot be combined with --renew or a token');
@@ -70,7 +90,7 @@ export async function enrollCommand({
     const outcome = await renew({ ...deps, configPath, dataDir, name: renewed, token });
     return outputOf(outcome, (value) => formatRenewed(value, displayPath));
   }
-  if (commandArgs.switches.has('actions')) {
+  if (switches.has('actions')) {
     if (name === undefined) return errorOutput('--actions requires --name NAME to select the cluster');
     const outcome = await enrollActions({ ...deps, configPath, dataDir, name, token: token ?? '' });
     return outputOf(outcome, (value) => formatActionsEnrolled(value, displayPath));

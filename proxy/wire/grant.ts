@@ -11,5 +11,7 @@ export const Grant = z.object({
   kind: z.enum(['restricted', 'unrestricted', 'identity']),
   projects: z.array(z.string()),
   groups: z.array(z.string()),
+  /** Set if an Incus authorization scriptlet lets this `restricted` certificate view every project. */
+  scriptlet: z.exactOptional(z.literal(true)),
 });
 export type Grant = z.infer<typeof Grant>;

@@ -24,6 +24,10 @@ export const ClusterSettings = z.object({
   endpoints: z.array(z.string()),
   pin: z.string(),
   grant: z.nullable(Grant),
+  /** Set if the configuration accepts a certificate with write access. */
+  allowWriteAccess: z.exactOptional(z.literal(true)),
+  /** Set if a metrics certificate is configured. */
+  metricsNotAfterMs: z.exactOptional(z.number()),
   clientNotAfterMs: z.nullable(z.number()),
   serverNotAfterMs: z.nullable(z.number()),
   recording: Recording,

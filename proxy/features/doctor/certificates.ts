@@ -24,6 +24,17 @@ export function examineClientCertificate(cluster: ClusterConfig, nowMs: number):
   return checkExpiry(reporter, 'client-certificate', notAfterMs, nowMs, messages);
 }
 
+export function examineMetricsCertificate({ key, name, metrics }: ClusterConfig, nowMs: number): Finding[] {
+  if (metrics === undefined) return [];
+  const messages = {
+    label: 'the metrics certificate',
+    whenExpired: ', so servers reject it',
+    renew: `create a new one: rollcall enroll --metrics --renew ${key}`,
+  };
+  const reporter = reporterFor(name, name);
+  return [checkExpiry(reporter, 'metrics-certificate', metrics.clientCertNotAfterMs, nowMs, messages)];
+}
+
 /**
  * Checks the expiry of the cluster's certificate, as presented by a server or read from the configuration.
  * Rollcall's own connections check only the fingerprint.

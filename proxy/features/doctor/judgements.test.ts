@@ -82,7 +82,8 @@ describe('rights', () => {
     granted: Grant | null,
     hasIdentities = false,
     product: 'lxd' | 'incus' = 'lxd',
-  ): Finding[] => evaluatePermissions('prod', rights, granted, { product, hasIdentities });
+  ): Finding[] =>
+    evaluatePermissions({ key: 'prod', name: 'prod' }, rights, granted, { product, hasIdentities });
   const texts = (findings: Finding[]): string[] => messagesOf(findings, 'rights');
 
   test('a restricted certificate that changes nothing, and what it may not read', () => {

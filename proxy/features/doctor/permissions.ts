@@ -8,46 +8,60 @@ import {
   labelsWithResult,
 } from '../../lxd/read/permissions.ts';
 import type { Grant } from '../../wire/grant.ts';
-import { RESTRICTED_TOKEN, VIEWER_TOKEN, describeGrant } from '../../domain/grant.ts';
+import {
+  RESTRICTED_TOKEN,
+  VIEWER_TOKEN,
+  describeGrant,
+  readOnlyAdvice,
+  readOnlyMethod,
+} from '../../domain/grant.ts';
+import type { ClusterConfig } from '../../config/config.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
-const NARROWER =
-  'protect its key, or enroll with a restricted certificate, which shows neither instances nor warnings';
+const NARROWER = 'protect its key, or enroll with a restricted certificate';
 const VIEWER = `enroll as an identity in a read-only group: ${VIEWER_TOKEN}`;
 const FEWER = 'protect its key, or put the identity in a read-only group';
 
-const IDENTITY = `for more read access without write access, enroll as an identity in a read-only group: ${VIEWER_TOKEN}`;
+const DELIBERATE = 'if the write access is intended, set allowWriteAccess: true for the cluster';
 
 /** `hasIdentities` is true if the server supports fine-grained authorization. */
 type Server = { product: 'lxd' | 'incus'; hasIdentities: boolean };
 
 /** `grant` describes the certificate's access, and is null if the server does not report it. */
 export function evaluatePermissions(
-  cluster: string,
+  { key, name, metrics, monitoring }: Pick<ClusterConfig, 'key' | 'name' | 'metrics' | 'monitoring'>,
   { reads, writes }: PermissionReport,
   grant: Grant | null,
   { product, hasIdentities }: Server,
 ): Finding[] {
   const narrower = `${NARROWER}: ${RESTRICTED_TOKEN[product]}`;
-  const reporter = reporterFor(cluster, cluster);
+  const reporter = reporterFor(name, name);
   const changes = listOf(writes, 'allowed');
   const denied = listOf(reads, 'refused');
-  const better = hasIdentities && grant?.kind !== 'identity' ? IDENTITY : null;
+  const server = { product, hasIdentities };
+  const isInUse = {
+    identity: grant?.kind === 'identity',
+    scriptlet: grant?.scriptlet === true,
+    metrics: metrics !== undefined,
+  }[readOnlyMethod(server)];
+  const better = isInUse ? null : readOnlyAdvice(server, key);
   return [
     checkWrites(),
     ...(denied === '' ? [] : [reporter.note('rights', `cannot read: ${denied}`, better)]),
   ];
 
   function checkWrites(): Finding {
+    const scope = `Rollcall's certificate is ${describeGrant(grant)}`;
+    if (monitoring?.allowWriteAccess === true && (changes !== '' || grant?.kind === 'unrestricted'))
+      return reporter.ok('rights', `${scope}, and allowWriteAccess permits its write access`);
     if (grant?.kind === 'unrestricted') {
       const may = changes === '' ? 'everything' : changes;
       return reporter.warning(
         'rights',
         `Rollcall's certificate is unrestricted: anyone with its key can change ${may}`,
-        hasIdentities ? VIEWER : narrower,
+        `${hasIdentities ? VIEWER : narrower}; ${DELIBERATE}`,
       );
     }
-    const scope = `Rollcall's certificate is ${describeGrant(grant)}`;
     const unknownWrites = listOf(writes, 'unknown');
     if (changes === '' && unknownWrites !== '')
       return reporter.note('rights', `${scope}; unknown whether it can change ${unknownWrites}`, null);
@@ -63,7 +77,7 @@ export function evaluatePermissions(
       : reporter.warning(
           'rights',
           `${scope}, but can change ${changes}`,
-          grant?.kind === 'identity' ? FEWER : narrower,
+          `${grant?.kind === 'identity' ? FEWER : narrower}; ${DELIBERATE}`,
         );
   }
 }

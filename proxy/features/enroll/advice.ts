@@ -1,4 +1,6 @@
 /** Describes a certificate's permissions and suggests safer alternatives. */
+import { idFromName } from '../../config/values.ts';
+import { readOnlyAdvice } from '../../domain/grant.ts';
 import type { Enrolled } from './enroll.ts';
 import { type PermissionResult, type PermissionCheck, labelsWithResult } from '../../lxd/read/permissions.ts';
 
@@ -7,9 +9,9 @@ export const listOf = (tried: readonly PermissionCheck[], right: PermissionResul
 
 /**
  * Returns a `warning` if the certificate has write access, because a stolen key could then modify the
- * cluster. If the server supports read-only identities, `better` recommends one.
+ * cluster. Otherwise `better` explains how this server can show more without write access.
  */
-export function adviceFor({ rights, grant, hasIdentities }: Enrolled): {
+export function adviceFor({ name, product, rights, grant, hasIdentities }: Enrolled): {
   warning: string | null;
   better: string | null;
 } {
@@ -21,19 +23,17 @@ export function adviceFor({ rights, grant, hasIdentities }: Enrolled): {
       ? ', or put the identity in a read-only group'
       : hasIdentities
         ? ', or enroll as an identity in a read-only group: see docs/enrollment.md'
-        : projects.length === 0
-          ? ', or enroll with a restricted certificate with no projects, which shows neither instances nor warnings'
-          : '. A certificate with no projects is read-only, but shows no instances';
+        : `, or enroll with a restricted certificate with no projects and add ${product === 'incus' ? 'the authorization scriptlet' : 'a metrics certificate'}: see docs/enrollment.md`;
   if (changes !== 'nothing')
     return {
-      warning: `this certificate can change ${changes}${scope}, which Rollcall does not need: protect its key${instead}`,
+      warning: `this certificate can change ${changes}${scope}, which Rollcall does not need: protect its key${instead}. To keep it without further warnings, set allowWriteAccess: true`,
       better: null,
     };
-  const canImprove = hasIdentities && grant !== null && grant.kind !== 'identity';
+  const canImprove = grant?.kind === 'restricted' && grant.scriptlet !== true;
   return {
     warning: null,
     better: canImprove
-      ? 'An identity in a read-only group would also show instances and warnings, without write access: see docs/enrollment.md.'
+      ? `This certificate sees no instances. On ${name}, ${readOnlyAdvice({ product, hasIdentities }, idFromName(name))}`
       : null,
   };
 }

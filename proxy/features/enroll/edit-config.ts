@@ -40,6 +40,7 @@ export type ClusterEntry = {
   serverCert: string | null;
   serverFingerprint: string | null;
   hasActions: boolean;
+  metrics: { clientCert: string; clientKey: string } | null;
 };
 
 type Names = { name: string; id: string };
@@ -64,6 +65,7 @@ export function clusterIn(text: string, name: string): Result<ClusterEntry, stri
     return typeof value === 'string' && value !== '' ? value : null;
   };
   const endpoints = of('endpoints');
+  const metrics = of('metrics');
   return ok({
     id: cluster.id,
     endpoints: isSeq(endpoints) ? endpoints.items.map(String) : [],
@@ -72,6 +74,9 @@ export function clusterIn(text: string, name: string): Result<ClusterEntry, stri
     serverCert: written('serverCert'),
     serverFingerprint: written('serverFingerprint'),
     hasActions: of('actions') !== undefined,
+    metrics: isMap(metrics)
+      ? { clientCert: String(metrics.get('clientCert')), clientKey: String(metrics.get('clientKey')) }
+      : null,
   });
 }
 
@@ -84,16 +89,17 @@ export function withPin(text: string, name: string, fingerprint: string): string
   return written(document, text);
 }
 
-/** Sets the cluster's actions certificate. `clusterIn` must have found the cluster in `text`. */
-export function withActions(
+/** Sets the cluster's actions or metrics certificate. `clusterIn` must have found the cluster in `text`. */
+export function withPair(
   text: string,
   name: string,
+  section: 'actions' | 'metrics',
   pair: { clientCert: string; clientKey: string },
 ): string {
   const known = clustersIn(text);
   const index = known.ok ? indexOf(known.value, name) : -1;
   const document = parseDocument(text, { schema: 'failsafe' });
-  document.setIn(['clusters', index, 'actions'], document.createNode(pair));
+  document.setIn(['clusters', index, section], document.createNode(pair));
   return written(document, text);
 }
 

@@ -7,7 +7,7 @@ import { findCluster } from './configured-cluster.ts';
 import { discoverCluster } from './discover.ts';
 import { remedyAfterAcceptance } from './pki.ts';
 import type { EnrollFileSystem } from './file-system.ts';
-import { clusterIn, withActions } from './edit-config.ts';
+import { clusterIn, withPair } from './edit-config.ts';
 import { parseToken } from './token.ts';
 import { becomeTrusted } from './trust.ts';
 
@@ -61,7 +61,7 @@ export async function enrollActions(
       const pair = { clientCert: basename(files.clientCert), clientKey: basename(files.clientKey) };
       try {
         // Read the configuration again, in case it was edited in the meantime.
-        place.replace(configPath, withActions(place.read(configPath) ?? '', name, pair));
+        place.replace(configPath, withPair(place.read(configPath) ?? '', name, 'actions', pair));
       } catch (error) {
         const remedy = `the certificate is trusted; add it manually to the actions section of ${name}: clientCert ${pair.clientCert}, clientKey ${pair.clientKey}`;
         return err(configFailure(`${configPath} cannot be written: ${reasonOf(error)}`, remedy));

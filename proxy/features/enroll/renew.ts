@@ -8,6 +8,7 @@
 import { X509Certificate } from 'node:crypto';
 import { createLxdClient } from '../../lxd/client.ts';
 import { mostRelevantFailure } from '../../lxd/failure.ts';
+import { SCRIPTLET_EXTENSION, scriptletCommand } from '../../domain/grant.ts';
 import { fetchGrant } from '../../lxd/read/grant.ts';
 import { fetchServer } from '../../lxd/read/cluster.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
@@ -43,6 +44,8 @@ export type RenewedCertificate = {
   /** How the new certificate was authorized. `earlier` means that an interrupted renewal was completed. */
   by: 'certificate' | 'token' | 'earlier';
   grant: Grant | null;
+  /** Set if the server may have an authorization scriptlet that names the old certificate. */
+  scriptletCommand: string | null;
   notAfterMs: number;
   /**
    * The SHA-256 fingerprint of the new certificate. `oldFingerprint` is null if the old certificate was
@@ -237,7 +240,7 @@ type Activation = { next: PinnedIdentity; by: RenewedCertificate['by']; origin: 
 /** Verifies the new certificate, then replaces the old files. */
 async function activate(
   request: RenewRequest,
-  { name, files }: ConfiguredCluster,
+  { id, name, files }: ConfiguredCluster,
   { next, by, origin }: Activation,
 ): Promise<Result<RenewedCertificate, EnrollFailure>> {
   const { place, pause } = request;
@@ -269,6 +272,10 @@ async function activate(
     name,
     by,
     grant: learned.value.grant,
+    scriptletCommand:
+      learned.value.extensions.has(SCRIPTLET_EXTENSION) && learned.value.grant?.kind === 'restricted'
+        ? scriptletCommand(id)
+        : null,
     notAfterMs: new X509Certificate(next.clientCertPem).validToDate.getTime(),
     fingerprint: fingerprintOf(next.clientCertPem),
     oldFingerprint,

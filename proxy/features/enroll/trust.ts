@@ -78,7 +78,10 @@ export async function becomeTrusted<Files extends PairFiles, T>(
 }
 
 /** Writes the files before the token is redeemed, so that a full disk does not waste the single-use token. */
-function writeAll(place: EnrollFileSystem, texts: ReadonlyMap<string, string>): Result<null, EnrollFailure> {
+export function writeAll(
+  place: EnrollFileSystem,
+  texts: ReadonlyMap<string, string>,
+): Result<null, EnrollFailure> {
   const done: string[] = [];
   for (const [path, text] of texts) {
     try {

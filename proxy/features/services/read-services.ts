@@ -3,6 +3,7 @@
  * supports them.
  */
 import { z } from 'zod';
+import { isLimitedToProjects } from '../../domain/grant.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { parseEnvelope } from '../../lxd/envelope.ts';
 import { instant, stringMap, strings, text } from '../../lxd/read/read.ts';
@@ -41,7 +42,7 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
   // Placement groups were added during the LXD 6 series. Earlier releases return 404.
   const isNewLxd = product === 'lxd' && Number.parseInt(serverVersion ?? '', 10) >= 6;
   const isRestricted =
-    snapshot.trust.grant?.kind === 'restricted' || snapshot.rings.instances.status === 'refused';
+    isLimitedToProjects(snapshot.trust.grant) || snapshot.rings.instances.status === 'refused';
   const read: Read = async (path, schema) => {
     const response = await cluster.get(path);
     if (!response.ok) return response;

@@ -76,6 +76,8 @@ function clusterOf(cluster: ClusterConfig, snapshot: ClusterSnapshot): ClusterSe
     endpoints,
     pin: serverFingerprint,
     grant: trust.grant,
+    ...(cluster.monitoring?.allowWriteAccess === true && { allowWriteAccess: true }),
+    ...(cluster.metrics && { metricsNotAfterMs: cluster.metrics.clientCertNotAfterMs }),
     // The demo's certificate never expires.
     clientNotAfterMs: Number.isFinite(clientCertNotAfterMs) ? clientCertNotAfterMs : null,
     serverNotAfterMs: certificates.serverNotAfterMs ?? cluster.serverCertNotAfterMs,

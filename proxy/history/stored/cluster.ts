@@ -21,6 +21,7 @@ const StoredTrust = z.object({
       kind: z.enum(['restricted', 'unrestricted', 'identity']),
       projects: z.array(text),
       groups: z.array(text),
+      scriptlet: z.exactOptional(z.literal(true)),
     }),
   ),
   others: z.array(
@@ -51,7 +52,11 @@ export const FrameFact = z.object({
   probeIntervalMs: number,
   groups: z.array(z.object({ name: text, description: text, members: z.array(text) })),
   leadership: z.nullable(z.object({ member: text, since: StoredSince, previous: textOrNull })),
-  certificates: z.object({ clientNotAfterMs: numberOrNull, serverNotAfterMs: numberOrNull }),
+  certificates: z.object({
+    clientNotAfterMs: numberOrNull,
+    serverNotAfterMs: numberOrNull,
+    metricsNotAfterMs: z.exactOptional(number),
+  }),
   trust: z._default(StoredTrust, { pin: null, grant: null, others: [] }),
   began: z._default(z.record(text, StoredSince), {}),
   thresholds: z.exactOptional(StoredThresholds),

@@ -1,9 +1,11 @@
 /** Reads the permissions that the cluster grants to the client's own certificate. */
 import { z } from 'zod';
+import { SCRIPTLET_EXTENSION } from '../../domain/grant.ts';
 import { type Result, ok } from '../../result.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
+import { fetchProjects } from './projects.ts';
 import { type ReadResult, listOf, read, strings } from './read.ts';
 
 /**
@@ -65,6 +67,17 @@ export async function fetchGrant(
   const certificate = await read(client, origin, `/1.0/certificates/${fingerprint}`, Certificate, options);
   if (!certificate.ok) return certificate;
   const { restricted, projects } = certificate.value.value;
+  if (restricted && extensions.has(SCRIPTLET_EXTENSION)) {
+    // The TLS authorizer denies a project that the certificate does not list, whether or not it exists.
+    const probe = await client.get(origin, `/1.0/projects/rollcall-${fingerprint.slice(0, 12)}`, options);
+    if (!probe.ok) return probe;
+    const visible = probe.value.status === 404 ? await fetchProjects(client, origin, options) : null;
+    if (visible?.ok === true && visible.value.value.some((name) => !projects.includes(name)))
+      return ok({
+        ...certificate.value,
+        value: { kind: 'restricted', projects, groups: [], scriptlet: true },
+      });
+  }
   return ok({
     ...certificate.value,
     value: restricted

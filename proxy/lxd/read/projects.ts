@@ -36,7 +36,7 @@ function nameIn(url: string): string | null {
  * look like a cluster without instances.
  */
 export async function fetchProjects(
-  client: LxdClient,
+  client: Pick<LxdClient, 'get'>,
   origin: string,
   options: GetOptions,
 ): ReadResult<string[]> {

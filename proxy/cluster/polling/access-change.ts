@@ -1,0 +1,17 @@
+/**
+ * Detects that the certificate gained or lost access to instances. Servers check permissions when an event
+ * socket opens, so an open socket would keep filtering events by the old permissions.
+ */
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+
+/** Returns a function to call with each snapshot. */
+export function detectAccessChange(onChange: () => void): (snapshot: ClusterSnapshot) => void {
+  let previous: 'ok' | 'refused' | null = null;
+  return ({ rings }) => {
+    const { status } = rings.instances;
+    if (status !== 'ok' && status !== 'refused') return;
+    const hasChanged = previous !== null && previous !== status;
+    previous = status;
+    if (hasChanged) onChange();
+  };
+}

@@ -1,0 +1,120 @@
+/**
+ * Creates a metrics certificate and adds it to the configuration. Servers issue tokens only for client
+ * certificates, so an administrator has to add this one to the trust store.
+ */
+import { basename, dirname, join, resolve } from 'node:path';
+import { createLxdClient } from '../../lxd/client.ts';
+import type { ServerInfo } from '../../lxd/read/cluster.ts';
+import { checkMetricsAccess } from '../../lxd/read/metrics-access.ts';
+import { type Result, err, ok } from '../../result.ts';
+import { makeClientPair } from './client-pair.ts';
+import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
+import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
+import { clusterIn, withPair } from './edit-config.ts';
+import { type EnrollFailure, configFailure, reasonOf } from './failure.ts';
+import type { EnrollFileSystem } from './file-system.ts';
+import { REQUEST_OPTIONS, firstResponding } from './first-responding.ts';
+import { writeAll } from './trust.ts';
+
+export type EnrollMetricsRequest = {
+  name: string;
+  /** Replaces the configured metrics certificate. */
+  renew: boolean;
+  /** Absolute path. */
+  configPath: string;
+  dataDir: string | null;
+  nowMs: number;
+  place: EnrollFileSystem;
+};
+
+export type MetricsEnrolled = {
+  id: string;
+  product: ServerInfo['product'];
+  certPem: string;
+  isTrusted: boolean;
+  /** Absolute paths. Empty if the certificate already existed. */
+  written: string[];
+};
+
+/** If the cluster already has a metrics certificate, reports whether it is trusted. */
+export async function enrollMetrics(
+  request: EnrollMetricsRequest,
+): Promise<Result<MetricsEnrolled, EnrollFailure>> {
+  const { name, renew, configPath, dataDir, place } = request;
+  const cluster = findCluster(place, configPath, name, dataDir);
+  if (!cluster.ok) return cluster;
+  const { id, pin } = cluster.value;
+  const polling = loadIdentity(place, cluster.value.files, pin);
+  if (!polling.ok) return polling;
+  const client = createLxdClient(polling.value, ENROLL_CLIENT_OPTIONS);
+  const responding = await firstResponding(client, cluster.value).finally(() => client.close());
+  if (!responding.ok) return responding;
+  const { origin, server } = responding.value;
+
+  const configured = configuredFiles(request);
+  const path = join(dirname(configPath), `${id}-metrics`);
+  const files = configured ?? { clientCert: `${path}.crt`, clientKey: `${path}.key` };
+  let written: Result<string[], EnrollFailure> = ok([]);
+  if (configured === null) written = await createPair(request, files);
+  else if (renew) written = await replacePair(request, cluster.value, files);
+  if (!written.ok) return written;
+
+  const identity = loadIdentity(place, files, pin);
+  if (!identity.ok) return identity;
+  const isTrusted =
+    written.value.length === 0 &&
+    (await checkMetricsAccess(identity.value, origin, REQUEST_OPTIONS.deadlineMs)) === 'allowed';
+  const certPem = identity.value.clientCertPem;
+  return ok({ id, product: server.product, certPem, isTrusted, written: written.value });
+}
+
+const COMMON_NAME = 'rollcall-metrics';
+
+function configuredFiles({ name, configPath, place }: EnrollMetricsRequest): ClientFiles | null {
+  const entry = clusterIn(place.read(configPath) ?? '', name);
+  if (!entry.ok || entry.value.metrics === null) return null;
+  const { clientCert, clientKey } = entry.value.metrics;
+  const directory = dirname(configPath);
+  return { clientCert: resolve(directory, clientCert), clientKey: resolve(directory, clientKey) };
+}
+
+async function createPair(
+  { name, configPath, nowMs, place }: EnrollMetricsRequest,
+  { clientCert, clientKey }: ClientFiles,
+): Promise<Result<string[], EnrollFailure>> {
+  const { certPem, keyPem } = await makeClientPair(COMMON_NAME, nowMs);
+  const texts = new Map([
+    [clientKey, keyPem],
+    [clientCert, certPem],
+  ]);
+  const created = writeAll(place, texts);
+  if (!created.ok) return created;
+  try {
+    const pair = { clientCert: basename(clientCert), clientKey: basename(clientKey) };
+    place.replace(configPath, withPair(place.read(configPath) ?? '', name, 'metrics', pair));
+  } catch (error) {
+    for (const path of texts.keys()) place.remove(path);
+    return err(configFailure(`${configPath} cannot be written: ${reasonOf(error)}`, 'make it writable'));
+  }
+  return ok([configPath, clientCert, clientKey]);
+}
+
+async function replacePair(
+  { name, nowMs, place }: EnrollMetricsRequest,
+  cluster: ConfiguredCluster,
+  { clientCert, clientKey }: ClientFiles,
+): Promise<Result<string[], EnrollFailure>> {
+  if (clientKey === cluster.files.clientKey || clientCert === cluster.files.clientCert) {
+    const what = `the metrics section of ${name} lists the files of the cluster's client certificate`;
+    return err(configFailure(what, 'remove that section and run the command again'));
+  }
+  const { certPem, keyPem } = await makeClientPair(COMMON_NAME, nowMs);
+  try {
+    place.replace(clientKey, keyPem);
+    place.replace(clientCert, certPem);
+  } catch (error) {
+    const what = `${clientKey} and ${clientCert} cannot be replaced: ${reasonOf(error)}`;
+    return err(configFailure(what, 'make their directory writable and run the command again'));
+  }
+  return ok([clientCert, clientKey]);
+}
