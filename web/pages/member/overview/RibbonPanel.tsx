@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
 import type { StatusSpan, StatusHistory } from '~wire/series.ts';
-import { productName } from '~domain/member-status.ts';
+import { statusSourceName } from '~domain/member-status.ts';
 import { statusHistoryQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { RecordedSince } from '../../../components/RecordedSince.tsx';
@@ -40,7 +40,7 @@ export function RibbonPanel() {
       ),
     [statusHistory, name, knownUntilMs, nowMs],
   );
-  const product = productName(snapshot.cluster);
+  const product = statusSourceName(snapshot);
   return (
     <Panel
       title="Status over time"
