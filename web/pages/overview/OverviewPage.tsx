@@ -54,7 +54,7 @@ export function OverviewPage() {
       <VerdictBand verdict={verdict} nowMs={nowMs} />
       {verdict.level !== 'ok' && moment === undefined && (
         <Suspense>
-          <RecoverySteps snapshot={snapshot} quorum={verdict.quorum} nowMs={nowMs} />
+          <RecoverySteps snapshot={snapshot} verdict={verdict} nowMs={nowMs} />
         </Suspense>
       )}
       {snapshot.trust.others.length > 0 && (
