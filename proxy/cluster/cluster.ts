@@ -197,6 +197,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       validity: () => ({
         clientNotAfterMs: config.clientCertNotAfterMs,
         serverNotAfterMs: config.serverCertNotAfterMs,
+        ...(config.metrics && { metricsNotAfterMs: config.metrics.clientCertNotAfterMs }),
       }),
       metricsClient: metrics.current,
       details: members,

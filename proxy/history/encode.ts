@@ -51,6 +51,9 @@ export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undef
     certificates: {
       clientNotAfterMs: finite(certificates.clientNotAfterMs),
       serverNotAfterMs: finite(certificates.serverNotAfterMs),
+      ...(Number.isFinite(certificates.metricsNotAfterMs) && {
+        metricsNotAfterMs: Number(certificates.metricsNotAfterMs),
+      }),
     },
     trust: snapshot.trust,
     began: snapshot.began,

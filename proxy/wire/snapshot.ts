@@ -233,6 +233,8 @@ export const SnapshotFrame = z.object({
   certificates: z.object({
     clientNotAfterMs: z.nullable(z.number()),
     serverNotAfterMs: z.nullable(z.number()),
+    /** Set if a metrics certificate is configured. */
+    metricsNotAfterMs: z.exactOptional(z.number()),
   }),
   trust: Trust,
   recording: Recording,

@@ -22,6 +22,7 @@ import { PUBLISH_DELAY_MS, createSnapshotPublisher } from './snapshot-publisher.
 import { type Spacing, createSpacing } from './spacing.ts';
 import type { RotatedCertificate } from './certificate-rotation.ts';
 import { watchTrust } from './trust-watch.ts';
+import { detectAccessChange } from './access-change.ts';
 import { withUsagePoll } from './usage-poll.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
 import { withMonitoring } from '../state/monitoring.ts';
@@ -35,7 +36,7 @@ export type ClusterPollingDeps = {
   metricsClient?: () => LxdClient | null;
   endpoints: Endpoints;
   /** Expiry times of the configured certificates, in Unix ms. Null if unknown. */
-  validity(): { clientNotAfterMs: number | null; serverNotAfterMs: number | null };
+  validity(): ClusterSnapshot['certificates'];
   /** Publishes a snapshot with the events received since the previous call, oldest first. */
   publish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
   recording(): Recording;
@@ -98,6 +99,11 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     );
   };
 
+  const checkAccess = detectAccessChange(() => {
+    trustWatch.refreshGrant();
+    for (const origin of candidates()) events.disconnectFrom(origin);
+  });
+
   const publisher = createSnapshotPublisher({
     ...shared,
     maintenance: createMaintenanceTracker({
@@ -108,7 +114,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     enrich,
     runs: () => deps.runs?.() ?? [],
     instancesRequestedAtMs: () => clusterPolls.instancesRequestedAtMs(),
-    onPublish: deps.publish,
+    onPublish(published, received) {
+      deps.publish(published, received);
+      checkAccess(published);
+    },
   });
 
   const scheduler = createPollScheduler({

@@ -73,6 +73,8 @@ export type TrustWatch = {
   onMismatch(): void;
   /** Handles the fingerprint that a member reported over a connection that matched the pin. */
   onAnnounced(fingerprint: string): void;
+  /** Reads the permissions of the client certificate again. */
+  refreshGrant(): void;
   trust(): Trust;
   /** Resets the state after the client certificate or pin changed. */
   reset(): void;
@@ -218,6 +220,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
       if (action === 'cluster-certificate-updated') void checkAll();
       if (/^(?:certificate|identity|auth-group)-updated$/.test(action)) grantPoll.refreshSoon();
     },
+    refreshGrant: grantPoll.refreshSoon,
     onMismatch() {
       if (isWithin(clock, suspectedAtMs, MISMATCH_THROTTLE_MS)) return;
       suspectedAtMs = now();

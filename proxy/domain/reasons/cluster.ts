@@ -119,9 +119,10 @@ function unreachableText(snapshot: ClusterSnapshot, lastResponseMs: number | nul
 }
 
 export const certificates: VerdictRule = ({ snapshot, nowMs }) => {
-  const { clientNotAfterMs, serverNotAfterMs } = snapshot.certificates;
+  const { clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs = null } = snapshot.certificates;
   const rows: [string, number | null][] = [
     ["Rollcall's certificate", clientNotAfterMs],
+    ["Rollcall's metrics certificate", metricsNotAfterMs],
     [isStandalone(snapshot) ? 'The server certificate' : 'The cluster certificate', serverNotAfterMs],
   ];
   return rows.flatMap(([name, notAfterMs]) => {

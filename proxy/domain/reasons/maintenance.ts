@@ -39,7 +39,7 @@ export const maintenanceRunning: VerdictRule = (situation) =>
 
 /** Evacuations belong to no project, so a certificate that is restricted to projects may not see them. */
 const seesAllOperations = ({ rings, trust }: ClusterSnapshot): boolean =>
-  rings.operations.status === 'ok' && trust.grant?.kind !== 'restricted';
+  rings.operations.status === 'ok' && (trust.grant?.kind !== 'restricted' || trust.grant.scriptlet === true);
 
 function describeIncomplete(member: Member, { snapshot, nowMs }: Situation): string {
   const { server_name: name, maintenance, leftRunning, probe } = member;

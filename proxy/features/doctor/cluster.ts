@@ -8,12 +8,17 @@ import { findMember } from '../../lxd/find-member.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from '../../lxd/read/grant.ts';
 import { type ServerInfo, fetchMembers } from '../../lxd/read/cluster.ts';
 import { examineActions } from './actions.ts';
-import { examineClientCertificate, examineClusterCertificate } from './certificates.ts';
+import {
+  examineClientCertificate,
+  examineClusterCertificate,
+  examineMetricsCertificate,
+} from './certificates.ts';
 import { collect, within } from './collect.ts';
 import { examineEndpoint } from './endpoint.ts';
 import { examineExtensions } from './extensions.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { examineEach } from './members.ts';
+import { examineMetrics } from './metrics.ts';
 import { evaluatePermissions } from './permissions.ts';
 import type { DoctorContext } from './context.ts';
 
@@ -80,6 +85,7 @@ async function examineAll(
       examineMembers(trusting),
       examineRights(trusting),
       examineActions(cluster, trusting.origin, tools),
+      examineMetrics(cluster, trusting.origin, tools),
     ];
     return (await Promise.all(parts)).flat();
   });
@@ -140,7 +146,8 @@ async function examineAll(
     const [rights, grant] = tried;
     const hasIdentities = server.apiExtensions.has(IDENTITIES_EXTENSION);
     const { product } = server;
-    return evaluatePermissions(name, rights, grant.ok ? grant.value.value : null, { product, hasIdentities });
+    const granted = grant.ok ? grant.value.value : null;
+    return evaluatePermissions(cluster, rights, granted, { product, hasIdentities });
   }
 
   const findings = [...(await endpointFindings), ...(await clusterFindings)];
@@ -148,6 +155,7 @@ async function examineAll(
     ...findings,
     ...examineExtensions(name, extensionsByServer),
     examineClientCertificate(cluster, tools.now()),
+    ...examineMetricsCertificate(cluster, tools.now()),
     ...(notAfterMs === null ? [] : [examineClusterCertificate(name, notAfterMs, tools.now())]),
   ];
 }
