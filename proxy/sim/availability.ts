@@ -5,15 +5,14 @@ import type { Network } from './networks.ts';
 import type { Cluster } from './request.ts';
 import type { Pool } from './storage/pools.ts';
 
-type Failure = { type: string; entity_url: string; last_message: string; project?: string };
+type Failure = { type: string; subject: string; last_message: string; project?: string };
 
 function report(failure: Failure, member: Member, available: boolean, cluster: Cluster): void {
-  const subject = failure.entity_url;
   if (!available) {
-    cluster.warnings.raise({ ...failure, location: member.name, severity: 'high', subject });
+    cluster.warnings.raise({ ...failure, location: member.name, severity: 'high' });
     return;
   }
-  cluster.warnings.resolve(member.name, failure.type, subject);
+  cluster.warnings.resolve(member.name, failure.type, failure.subject);
   if (member.responsive) autostart(member, cluster);
 }
 
@@ -22,7 +21,7 @@ export function setPoolAvailable(pool: Pool, member: Member, available: boolean,
   cluster.pools.setAvailable(pool, member, available);
   const failure = {
     type: 'Storage pool unavailable',
-    entity_url: `/1.0/storage-pools/${encodeURIComponent(pool.name)}`,
+    subject: pool.name,
     last_message: 'Failed to mount the storage pool: no such file or directory',
   };
   report(failure, member, available, cluster);
@@ -38,7 +37,7 @@ export function setNetworkAvailable(
   cluster.networks.setAvailable(network, member, available);
   const failure = {
     type: 'Network unavailable',
-    entity_url: `/1.0/networks/${encodeURIComponent(network.name)}`,
+    subject: `${network.project}/${network.name}`,
     last_message: 'Failed starting: Parent interface not found',
     project: network.project,
   };

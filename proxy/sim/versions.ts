@@ -62,6 +62,8 @@ const defaults = {
   patchesOnlyGroupsOfOne: false,
   /** The server honors `core.shutdown_action=evacuate`. */
   evacuatesAtShutdown: false,
+  /** A restricted client certificate gets 403 for `/1.0/metrics` unless it has the `default` project. */
+  metricsNeedDefaultProject: true,
   assignableRoles: ['event-hub', 'ovn-chassis'],
 };
 
@@ -97,6 +99,7 @@ const lxd521: SimulatedVersion = {
   extensions: [...lxd50.extensions, ...lxd521Extensions],
   blockedMessage: 'LXD version is older than other members',
   refusesAllProjects: 403,
+  metricsNeedDefaultProject: false,
   tokenFields: ['password', 'trust_token'],
   restrictedError: 'Certificate is restricted',
   refusedEventsStatus: 403,
@@ -150,6 +153,7 @@ const incus7: SimulatedVersion = {
   serverVersion: '7.3',
   hidesExtensions: true,
   evacuatesAtShutdown: true,
+  metricsNeedDefaultProject: false,
   extensions: [...incus6.extensions, ...incus7Extensions],
   roundedMessage: true,
   refusesAllProjects: 500,

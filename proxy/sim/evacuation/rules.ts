@@ -93,8 +93,8 @@ const lxd50: EvacuationRules = {
   movesByCopy: true,
   requestors: {
     evacuationStop: 'missing',
-    evacuationStart: 'missing',
-    restoreStop: 'missing',
+    evacuationStart: 'member',
+    restoreStop: 'member',
     restoreStart: 'missing',
     migration: 'missing',
     unrequested: 'missing',
@@ -111,7 +111,7 @@ const lxd521: EvacuationRules = {
   requiresReadyPools: true,
   rejectsMoveToEvacuated: true,
   movesByCopy: false,
-  requestors: { ...lxd50.requestors, evacuationStart: 'member', restoreStop: 'member', migration: 'empty' },
+  requestors: { ...lxd50.requestors, migration: 'empty' },
 };
 
 const lxd6: EvacuationRules = {
@@ -145,7 +145,7 @@ const incus6: EvacuationRules = {
   afterError: 'stop',
   restoresFrozen: false,
   movesByCopy: false,
-  requestors: { ...lxd50.requestors, evacuationStart: 'client', restoreStop: 'client' },
+  requestors: { ...lxd50.requestors, migration: 'member' },
 };
 
 const incus7: EvacuationRules = {

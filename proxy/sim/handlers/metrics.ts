@@ -131,6 +131,10 @@ export async function getMetrics(request: SimRequest): Promise<SimResponse> {
   const { metrics } = client;
   if (client.trust === 'untrusted' && !metrics) return notAuthorized(version);
   if (client.trust === 'powerless') return failure(403, 'Forbidden');
+  if (client.trust === 'restricted' && version.metricsNeedDefaultProject && !mayView(client, 'default')) {
+    const isIncus = version.product === 'incus';
+    return failure(403, isIncus ? 'User does not have permissions for project "default"' : 'not authorized');
+  }
   const wanted = query.get('project');
   const isVisible = (project: string): boolean =>
     metrics ? (metrics.projects?.includes(project) ?? true) : mayView(client, project);
