@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { startStandaloneServer } from '../../lxd/testing/servers.ts';
 import { selfSigned } from '../../self-signed.ts';
 import { startTime } from '../../testing/time.ts';

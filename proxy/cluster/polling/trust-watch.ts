@@ -44,6 +44,13 @@ const MISMATCH_THROTTLE_MS = 30_000;
  */
 const ANNOUNCEMENT_THROTTLE_MS = 5000;
 
+/**
+ * Enabling clustering replaces the certificate without an event, so a new connection can see it before the
+ * next probe returns the announcement. While the only member still responds, a mismatch is reported after
+ * this delay.
+ */
+const ANNOUNCEMENT_GRACE_MS = 5000;
+
 export type TrustWatchDeps = {
   client: LxdClient;
   endpoints: Pick<Endpoints, 'originFor'>;
@@ -236,10 +243,15 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
     trust() {
       const pin = client.pin();
       const isPending = isCheckingAll || (successor !== null && successor.fingerprint !== pin);
+      const { members, parts } = snapshot();
+      const mayBeAnnounced = (other: OtherCertificate): boolean =>
+        members.length === 1 &&
+        parts.server.status === 'ok' &&
+        isWithin(clock, other.sinceMs, ANNOUNCEMENT_GRACE_MS);
       return {
         pin,
         grant,
-        others: isPending ? shown : others(),
+        others: (isPending ? shown : others()).filter((other) => !mayBeAnnounced(other)),
         ...(successor?.fingerprint === pin ? { pinBy: successor.by } : {}),
       };
     },
