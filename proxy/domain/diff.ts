@@ -1,6 +1,7 @@
 /** Compares two cluster snapshots. The resulting changes feed both the history and the activity list. */
 import { assess } from './assess.ts';
 import type { Change, ChangeKind } from '../wire/change.ts';
+import { formatDuration } from './duration.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from './freshness.ts';
 import { MAINTENANCE_PHASES } from './maintenance.ts';
 import { predecessorsOf } from './predecessors.ts';
@@ -193,8 +194,20 @@ function diffMember(
   const [previous, current] = [old.probe.version, member.probe.version];
   if (previous !== null && current !== null && previous !== current)
     emit('version', name, previous, current, { sinceMs: probeSinceMs });
+  diffHost(old, member, after.observedAtMs, emit);
   for (const change of resourceChanges(old, member, probeSinceMs))
     emit(change.kind, name, change.before, change.after, change);
+}
+
+/** A reboot includes a daemon restart, which is therefore not reported separately. */
+function diffHost({ host: previous }: Member, member: Member, nowMs: number, emit: EmitChange): void {
+  const { server_name: name, host } = member;
+  if (previous === undefined || host === undefined || previous === host) return;
+  const sinceMs = host.changedAfterMs ?? null;
+  if (previous.bootAtMs !== null && host.bootAtMs !== null && host.bootAtMs !== previous.bootAtMs)
+    emit('reboot', name, null, null, { note: `uptime ${formatDuration(nowMs - host.bootAtMs)}`, sinceMs });
+  else if (previous.pid !== host.pid) emit('daemon-restart', name, null, null, { sinceMs });
+  if (previous.kernel !== host.kernel) emit('kernel', name, previous.kernel, host.kernel, { sinceMs });
 }
 
 /** Detects a leader change. Renaming the current leader does not count as one. */

@@ -36,7 +36,3 @@ export function poolMetricsOf(
 /** Returns all pools of a member, the fullest first. */
 export const poolSpacesOf = ({ fullestPool, otherPools = [] }: MemberMetrics): PoolSpace[] =>
   fullestPool === null ? [] : [fullestPool, ...otherPools];
-
-/** Returns the pool with the highest usage ratio, or null for an empty list. */
-export const fullestOf = (spaces: readonly PoolSpace[]): PoolSpace | null =>
-  poolMetricsOf(spaces).fullestPool;

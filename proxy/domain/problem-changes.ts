@@ -3,11 +3,13 @@ import type { Change } from '../wire/change.ts';
 import type { InstanceProblem, InstanceProblemKind } from '../wire/instance-problem.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import type { UnavailableResource } from '../wire/unavailable.ts';
+import { qualifiedName } from './instance-name.ts';
+import { describeDependents, resourceKey } from './unavailable.ts';
 
 type ProblemChange = Omit<Change, 'atMs'>;
 
 /** The values of `Change.after` for instance problems. Do not reword them, because history stores them. */
-const INSTANCE_PROBLEM_PHASES = {
+export const INSTANCE_PROBLEM_PHASES = {
   stopped: 'stopped without a request',
   'not-restarted': 'did not come back after its member restarted',
   error: 'is in Error',
@@ -15,33 +17,41 @@ const INSTANCE_PROBLEM_PHASES = {
   ended: 'no longer has a problem',
 } as const satisfies Record<InstanceProblemKind | 'ended', string>;
 
-/** Returns `PROJECT/NAME`, or only the name in the default project. */
-export const qualifiedName = ({ project, name }: { project?: string; name: string }): string =>
-  project === undefined || project === 'default' ? name : `${project}/${name}`;
+/** The values of `Change.after` for pools and networks, which history also stores. */
+export const RESOURCE_PHASES = { started: 'unavailable', ended: 'no longer unavailable' } as const;
 
 const missingFrom = <T>(items: readonly T[], others: readonly T[], keyOf: (item: T) => string): T[] => {
   const keys = new Set(others.map(keyOf));
   return items.filter((item) => !keys.has(keyOf(item)));
 };
 
-export const resourceKey = (resource: Pick<UnavailableResource, 'kind' | 'name' | 'project'>): string =>
-  `${resource.kind}/${qualifiedName(resource)}`;
+const noteOf = (resource: UnavailableResource): string | null =>
+  [
+    resource.since.witnessed ? null : 'Already unavailable at the first check.',
+    describeDependents([resource]),
+  ]
+    .filter((sentence) => sentence !== null)
+    .join(' ') || null;
 
 /** `gapStartMs` is the last observation before a data gap, or null if there was no gap. */
 export function resourceChanges(old: Member, member: Member, gapStartMs: number | null): ProblemChange[] {
   if (old.unavailable === member.unavailable) return [];
   const [previous, current] = [old.unavailable ?? [], member.unavailable ?? []];
-  const change = (resource: UnavailableResource, after: string): ProblemChange => ({
+  const change = (resource: UnavailableResource, after: string, note: string | null): ProblemChange => ({
     kind: resource.kind,
     member: member.server_name,
     before: qualifiedName(resource),
     after,
-    note: null,
+    note,
     sinceMs: gapStartMs,
   });
   return [
-    ...missingFrom(previous, current, resourceKey).map((each) => change(each, 'no longer unavailable')),
-    ...missingFrom(current, previous, resourceKey).map((each) => change(each, 'unavailable')),
+    ...missingFrom(previous, current, resourceKey).map((each) =>
+      change(each, RESOURCE_PHASES.ended, describeDependents([each])),
+    ),
+    ...missingFrom(current, previous, resourceKey).map((each) =>
+      change(each, RESOURCE_PHASES.started, noteOf(each)),
+    ),
   ];
 }
 
@@ -62,7 +72,10 @@ export function instanceProblemChanges(before: ClusterSnapshot, after: ClusterSn
     ...missingFrom(current, previous, problemKey).map((problem) => ({
       ...subject(problem),
       after: INSTANCE_PROBLEM_PHASES[problem.kind],
-      note: problem.outOfMemory ? 'out of memory' : null,
+      note:
+        [problem.outOfMemory && 'out of memory', !problem.watched && 'not watched']
+          .filter(Boolean)
+          .join(', ') || null,
       sinceMs: problem.lastRunningAtMs ?? null,
     })),
   ];

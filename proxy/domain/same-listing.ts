@@ -25,6 +25,7 @@ const LISTED_FIELDS: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ 
   maintenance: (member) => member.maintenance,
   leftRunning: (member) => member.leftRunning,
   evacuatedAtShutdown: (member) => member.evacuatedAtShutdown,
+  host: (member) => member.host,
   unavailable: (member) => member.unavailable,
 } satisfies Record<Exclude<keyof Member, 'probe' | 'vitals'>, (member: Member) => unknown>);
 const withoutProbeAndMetrics = (member: Member) => ({ ...member, probe: null, vitals: null });

@@ -11,6 +11,8 @@ export const UnavailableResource = z.object({
   /** Set for a network outside the default project. */
   project: z.exactOptional(z.string()),
   since: Since,
+  /** Set if the latest check failed, or none has run since the member returned or Rollcall started. */
+  stale: z.exactOptional(z.literal(true)),
   /**
    * The member's instances that depend on the resource, or null if Rollcall cannot see instances. `names` has
    * at most `MAX_DEPENDENT_INSTANCES` entries.

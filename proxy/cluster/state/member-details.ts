@@ -42,6 +42,7 @@ export type MemberDetails = {
   setPools(pools: StoragePool[] | null): void;
   /** Returns the names of the pools reported by any member. */
   poolNames(): string[];
+  serverOf(url: string): MemberRecord['server'];
   updateServer(url: string, facts: ServerFacts, nowMs: number): void;
   updateState(url: string, response: PartResult<MemberState>, nowMs: number): void;
   updateHardware(url: string, response: PartResult<Hardware>, nowMs: number): void;
@@ -146,6 +147,7 @@ export function createMemberDetails(): MemberDetails {
     poolNames: () => [
       ...new Set([...records.values()].flatMap(({ state }) => Object.keys(state.value?.storage_pools ?? {}))),
     ],
+    serverOf: (url) => recordOf(url).server,
     updateServer(url, value, nowMs) {
       const before = recordOf(url).server.value;
       amend(url, ({ server }) => ({ server: updatePart(server, { ok: true, value }, nowMs) }));

@@ -36,6 +36,13 @@ export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: 
     },
     began: Object.fromEntries(Object.entries(began).map(([key, since]) => [key, moveSince(since)])),
     leadership: leadership && { ...leadership, since: moveSince(leadership.since) },
+    ...(snapshot.instanceProblems && {
+      instanceProblems: snapshot.instanceProblems.map((problem) => ({
+        ...problem,
+        since: moveSince(problem.since),
+        ...(problem.lastRunningAtMs !== undefined && { lastRunningAtMs: move(problem.lastRunningAtMs) }),
+      })),
+    }),
     members: snapshot.members.map((member) => ({
       ...member,
       statusSince: moveSince(member.statusSince),
@@ -45,6 +52,11 @@ export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: 
           startedAtMs: move(member.maintenance.startedAtMs),
           endedAtMs: moveAny(member.maintenance.endedAtMs),
         },
+      }),
+      // The boot time is computed from the uptime, so it is read again with the corrected clock.
+      ...(member.host && { host: { ...member.host, bootAtMs: null } }),
+      ...(member.unavailable && {
+        unavailable: member.unavailable.map((each) => ({ ...each, since: moveSince(each.since) })),
       }),
       probe: {
         ...member.probe,

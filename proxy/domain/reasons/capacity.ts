@@ -3,24 +3,19 @@ import { isReadingFresh } from '../freshness.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import type { PoolSpace } from '../../wire/member-metrics.ts';
+import type { UsageLimits } from '../../wire/thresholds.ts';
+import { poolSpacesOf } from '../pools.ts';
+import { memoryLimits, poolLimits } from '../thresholds.ts';
 import { memoryShare, share } from '../usage.ts';
 import { type VerdictRule, type Situation, createReason } from './situation.ts';
 import { namesOf } from './phrases.ts';
 
-/** Usage thresholds, from 0 to 1. */
-type Limits = { notice: number; degraded: number };
-const POOL_LIMITS: Limits = { notice: 0.9, degraded: 0.95 };
-/**
- * The memory threshold is higher than the storage threshold, because a host can run with little free memory.
- */
-const MEMORY_LIMITS: Limits = { notice: 0.9, degraded: 0.97 };
-
-function levelOf(used: number, { notice, degraded }: Limits): 'notice' | 'degraded' | null {
+function levelOf(used: number, { notice, degraded }: UsageLimits): 'notice' | 'degraded' | null {
   if (used >= degraded) return 'degraded';
   return used >= notice ? 'notice' : null;
 }
 
-export const isNearlyFull = (used: number): boolean => used >= POOL_LIMITS.notice;
+export const isNearlyFull = (used: number): boolean => used >= 0.9;
 
 /** Rounds like the UI, but shows 100% only if the resource is completely full. */
 const percent = (used: number): string => `${used < 1 ? Math.min(99, Math.round(used * 100)) : 100}%`;
@@ -35,7 +30,7 @@ type MemberUsage = { member: Member; used: number };
 /** Groups members by the threshold that they exceed, and returns one `Reason` per group. */
 function perLevel(
   usages: readonly MemberUsage[],
-  limits: Limits,
+  limits: UsageLimits,
   create: (level: Reason['level'], members: Member[], used: string) => Reason,
 ): Reason[] {
   return (['degraded', 'notice'] as const).flatMap((level) => {
@@ -53,11 +48,14 @@ function perLevel(
 
 type FullPool = { member: Member; pool: PoolSpace };
 
-/** The fullest pool of each member that has fresh pool metrics. */
+/** Skips unavailable pools, for which the server reports the file system below the mount point. */
 const freshPools = ({ seen, snapshot, nowMs }: Situation): FullPool[] =>
   seen.flatMap(({ member }) => {
-    const { fullestPool: pool, poolsAtMs } = member.vitals;
-    return pool !== null && isReadingFresh(poolsAtMs, snapshot.rings.pools, nowMs) ? [{ member, pool }] : [];
+    const { vitals, unavailable = [] } = member;
+    if (!isReadingFresh(vitals.poolsAtMs, snapshot.rings.pools, nowMs)) return [];
+    return poolSpacesOf(vitals)
+      .filter((pool) => !unavailable.some(({ kind, name }) => kind === 'pool' && name === pool.name))
+      .map((pool) => ({ member, pool }));
   });
 
 /** Tolerance for comparing usage, because members read a shared pool at slightly different times. */
@@ -82,20 +80,22 @@ export const fullPools: VerdictRule = (situation) =>
       member,
       used: share(pool.usedBytes, pool.totalBytes),
     }));
+    const limits = poolLimits(situation.snapshot, name);
+    const create = (level: Reason['level'], members: Member[], text: string): Reason => ({
+      ...createReason('pool-full', level, members, text),
+      subjects: (members.length === 0 ? [null] : members).map((member) => ({
+        kind: 'pool',
+        name,
+        member: member?.server_name ?? null,
+      })),
+    });
     if (isShared(name, reports, situation.snapshot)) {
       const used = Math.max(...usages.map((usage) => usage.used));
-      const level = levelOf(used, POOL_LIMITS);
-      return level === null
-        ? []
-        : [createReason('pool-full', level, [], `Storage pool ${name} is ${percent(used)} full.`)];
+      const level = levelOf(used, limits);
+      return level === null ? [] : [create(level, [], `Storage pool ${name} is ${percent(used)} full.`)];
     }
-    return perLevel(usages, POOL_LIMITS, (level, members, used) =>
-      createReason(
-        'pool-full',
-        level,
-        members,
-        `Storage pool ${name} is ${used} full on ${namesOf(members)}.`,
-      ),
+    return perLevel(usages, limits, (level, members, used) =>
+      create(level, members, `Storage pool ${name} is ${used} full on ${namesOf(members)}.`),
     );
   });
 
@@ -105,7 +105,7 @@ export const fullMemory: VerdictRule = ({ seen, snapshot, nowMs }) => {
     const fresh = isReadingFresh(member.vitals.resourcesAtMs, snapshot.rings.resources, nowMs);
     return used !== null && fresh ? [{ member, used }] : [];
   });
-  return perLevel(usages, MEMORY_LIMITS, (level, members, used) =>
+  return perLevel(usages, memoryLimits(snapshot), (level, members, used) =>
     createReason('memory-full', level, members, `Memory is ${used} used on ${namesOf(members)}.`),
   );
 };

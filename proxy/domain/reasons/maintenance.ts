@@ -1,6 +1,7 @@
 /** Health rules for members that are being evacuated, are evacuated, or are being restored. */
 import type { MaintenanceProgress } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { DEFAULT_THRESHOLDS } from '../../wire/thresholds.ts';
 import { formatDuration } from '../duration.ts';
 import { isReadingFresh } from '../freshness.ts';
 import {
@@ -10,7 +11,14 @@ import {
   runningMaintenance,
 } from '../maintenance.ts';
 import { type VerdictRule, type Situation, createReason, membersWhere, reasonForAll } from './situation.ts';
-import { earliestSince, namesWithBe } from './phrases.ts';
+import {
+  durationSuffix,
+  earliestSince,
+  namesOf,
+  namesWithBe,
+  namesWithHave,
+  singularOrPlural,
+} from './phrases.ts';
 
 const instances = (count: number): string => `${count} ${count === 1 ? 'instance' : 'instances'}`;
 
@@ -102,3 +110,38 @@ export const downForMaintenance: VerdictRule = (situation) => {
     );
   });
 };
+
+const evacuatedMembers = (situation: Situation): Member[] =>
+  listedMembers(situation).filter(
+    (member) => member.status === 'Evacuated' && runningMaintenance(member) === null,
+  );
+
+/** The problem starts when the limit is reached, not when the member was evacuated. */
+export const evacuatedTooLong: VerdictRule = (situation) => {
+  const { snapshot, nowMs } = situation;
+  const { evacuatedMs } = snapshot.thresholds ?? DEFAULT_THRESHOLDS;
+  const overdue = evacuatedMembers(situation).filter(
+    ({ statusSince }) => nowMs - statusSince.atMs > evacuatedMs,
+  );
+  return reasonForAll(overdue, (members) => {
+    const duration = durationSuffix(members, ({ statusSince }) => statusSince, nowMs);
+    const text = `${namesWithHave(members)} been evacuated${duration}. The limit is ${formatDuration(evacuatedMs)}.`;
+    const since = earliestSince(members, ({ statusSince }) => ({
+      ...statusSince,
+      atMs: statusSince.atMs + evacuatedMs,
+    }));
+    return createReason('evacuated-too-long', 'degraded', members, text, since);
+  });
+};
+
+export const evacuatedAtShutdown: VerdictRule = (situation) =>
+  reasonForAll(
+    evacuatedMembers(situation).filter((member) => member.evacuatedAtShutdown),
+    (members) => {
+      const itself = singularOrPlural(members, 'itself', 'themselves');
+      const stays = singularOrPlural(members, 'stays evacuated until it is', 'stay evacuated until they are');
+      const text = `${namesOf(members)} evacuated ${itself} at shutdown and ${stays} restored.`;
+      const since = earliestSince(members, ({ statusSince }) => statusSince);
+      return createReason('evacuated-at-shutdown', 'degraded', members, text, since);
+    },
+  );

@@ -9,13 +9,22 @@ import { findReasons } from './rules.ts';
 import { startFields } from './situation.ts';
 import { downSince, earliest } from './phrases.ts';
 
-/** Start times are keyed by reason code and member, because members can recover at different times. */
-const keysOf = ({ code, members }: Reason): string[] =>
-  (members.length === 0 ? [''] : members).map((name) => `${code}/${name}`);
+/**
+ * Start times are keyed by reason code and member, because members can recover at different times. A full
+ * pool has the key `pool-full:POOL/MEMBER`.
+ */
+function keysOf({ code, members, subjects }: Reason): string[] {
+  const prefix = code === 'pool-full' && subjects?.[0] !== undefined ? `${code}:${subjects[0].name}` : code;
+  return (members.length === 0 ? [''] : members).map((name) => `${prefix}/${name}`);
+}
+
+/** Falls back to the key without the pool name, which older versions stored. */
+const startOf = (began: ProblemStartTimes, key: string): Since | undefined =>
+  began[key] ?? began[key.replace(/^pool-full:[^/]*/, 'pool-full')];
 
 /** Replaces the start time of a reason with the tracked one, if there is one. */
 export function withStartTime(reason: Reason, { began }: Pick<ClusterSnapshot, 'began'>): Reason {
-  const first = earliest(keysOf(reason).flatMap((key) => began[key] ?? []));
+  const first = earliest(keysOf(reason).flatMap((key) => startOf(began, key) ?? []));
   return first === undefined ? reason : { ...reason, ...startFields(first) };
 }
 
@@ -63,13 +72,10 @@ export function trackStartTimes(
         if (first !== undefined && own !== undefined && first.atMs < own.atMs) began[key] = first;
       } else if (sinceMs === null || CLUSTER_UNREADABLE_CODES.includes(code)) {
         const witnessed = sinceMs !== null || isObservable(key, before, then);
-        began[key] = trackedStart(
-          CLUSTER_UNREADABLE_CODES.includes(code) ? CLUSTER_UNREADABLE_CODES : [code],
-          name,
-        ) ?? {
-          atMs: sinceMs ?? nowMs,
-          witnessed,
-        };
+        const tracked = CLUSTER_UNREADABLE_CODES.includes(code)
+          ? trackedStart(CLUSTER_UNREADABLE_CODES, name)
+          : startOf(previous, key);
+        began[key] = tracked ?? { atMs: sinceMs ?? nowMs, witnessed };
       }
     }
   }
@@ -87,7 +93,7 @@ function isObservable(key: string, snapshot: ClusterSnapshot, named: MembersByNa
   const member = named.get(nameIn(key));
   if (nameIn(key) !== '' && member === undefined) return true;
   const affected = member === undefined ? members : [member];
-  if (key.startsWith('pool-full/'))
+  if (key.startsWith('pool-full'))
     return affected.some(({ vitals }) => isReadingFresh(vitals.poolsAtMs, rings.pools, nowMs));
   if (key.startsWith('memory-full/'))
     return affected.some(({ vitals }) => isReadingFresh(vitals.resourcesAtMs, rings.resources, nowMs));

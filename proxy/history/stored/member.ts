@@ -37,6 +37,14 @@ export const MemberFact = z.object({
     }),
   ),
   leftRunning: z.exactOptional(number),
+  host: z.exactOptional(
+    z.object({
+      pid: numberOrNull,
+      kernel: text,
+      bootAtMs: numberOrNull,
+      changedAfterMs: z.exactOptional(number),
+    }),
+  ),
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),
   unavailable: z.exactOptional(
     z.array(
@@ -45,6 +53,7 @@ export const MemberFact = z.object({
         name: text,
         project: z.exactOptional(text),
         since: StoredSince,
+        stale: z.exactOptional(z.literal(true)),
         instances: z.nullable(
           z.object({ count: number, names: z.array(z.object({ project: text, name: text })) }),
         ),

@@ -7,6 +7,8 @@ import { rulesFor } from '../../../domain/placement/rules.ts';
 import type { PlacementInstance, Plan } from '../../../domain/placement/types.ts';
 import { nameList } from '../../../domain/reasons/phrases.ts';
 import { productName, shapeOf } from '../../../domain/member-status.ts';
+import { qualifiedName } from '../../../domain/instance-name.ts';
+import { currentUnavailable } from '../../../domain/unavailable.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { describeMaintenance, runningMaintenance } from './conflicts.ts';
@@ -55,6 +57,7 @@ function findingsOf(action: MaintenanceAction, member: Member, context: Context)
     effects: [
       ...failureEffects(action, plan, context),
       ...visibilityEffects(context),
+      ...networkEffects(member, plan, context),
       ...(isEmpty ? [plain(nothing)] : []),
       ...(action.kind === 'evacuate' ? evacuationEffects(member, plan, context) : []),
     ],
@@ -115,6 +118,23 @@ function crashGuard(action: MaintenanceAction, plan: Plan, context: Context): Fi
 
 const labelsOf = (instances: readonly PlacementInstance[], { state }: Context): string =>
   listNames(instances.map((instance) => instanceLabel(instance, state.instances)));
+
+/** Warns about unavailable networks on the member and on the possible targets of its instances. */
+function networkEffects(subject: Member, { instances }: Plan, { snapshot, nowMs }: Context): Effect[] {
+  const targets = new Set(instances.flatMap(({ possibleTargets }) => possibleTargets));
+  return snapshot.members
+    .filter(({ server_name: name }) => name === subject.server_name || targets.has(name))
+    .flatMap((member) =>
+      currentUnavailable(member, snapshot, nowMs)
+        .filter(({ kind }) => kind === 'network')
+        .map((network) =>
+          warning(
+            `network:${member.server_name}:${qualifiedName(network)}`,
+            `Network ${qualifiedName(network)} is unavailable on ${member.server_name}. Instances that use it cannot start there.`,
+          ),
+        ),
+    );
+}
 
 function failureEffects(action: MaintenanceAction, { failure, instances }: Plan, context: Context): Effect[] {
   if (failure === null) return [];

@@ -1,7 +1,9 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { MemberDetail, MemberPool } from '~wire/detail.ts';
 import type { PoolTotal } from '~wire/snapshot.ts';
-import { isNearlyFull } from '~domain/reasons/capacity.ts';
+import type { UsageLimits } from '~wire/thresholds.ts';
+import { isNearlyFull, poolLimits } from '~domain/thresholds.ts';
+import { currentUnavailable } from '~domain/unavailable.ts';
 import { share } from '~domain/usage.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { DatedValue } from '../../../components/DatedValue.tsx';
@@ -42,8 +44,12 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
 type PoolProps = { pool: MemberPool; total: PoolTotal | undefined; atMs: number | null };
 
 function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: PoolProps) {
-  const { view, nowMs } = useMember();
+  const { member, view, nowMs } = useMember();
   const shared = remote ?? total?.remote ?? null;
+  const limits = poolLimits(view.snapshot, name);
+  const unavailable = member.unavailable?.find((each) => each.kind === 'pool' && each.name === name);
+  const isCurrent = currentUnavailable(member, view.snapshot, nowMs).length > 0 && !unavailable?.stale;
+  const status = unavailable ? `Unavailable${isCurrent ? '' : ' when last checked'}` : pool?.status;
   return (
     <li className="grid gap-x-8 gap-y-2 border-t border-line px-5 py-3 first:border-t-0 md:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)_minmax(0,1fr)]">
       <div className="min-w-0">
@@ -54,7 +60,7 @@ function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: Pool
               <UntrustedText text={pool.driver} />
             </span>
           )}
-          {pool !== null && <PoolStatus status={pool.status} />}
+          {status !== undefined && <PoolStatus status={status} />}
         </h3>
         {pool !== null && pool.description !== '' && (
           <p className="text-soft">
@@ -64,10 +70,11 @@ function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: Pool
         <p className="text-sm text-faint">{describePoolScope(shared, total)}</p>
       </div>
       <DatedValue atMs={atMs} ring={view.snapshot.rings.pools} nowMs={nowMs}>
-        <Usage title="Space" usage={space} format={formatBytes} />
+        {/* For an unavailable pool, the server reports the file system below the mount point. */}
+        <Usage title="Space" limits={limits} usage={unavailable ? null : space} format={formatBytes} />
       </DatedValue>
       <DatedValue atMs={atMs} ring={view.snapshot.rings.pools} nowMs={nowMs}>
-        <Usage title="Inodes" usage={inodes} format={formatCount} />
+        <Usage title="Inodes" limits={limits} usage={unavailable ? null : inodes} format={formatCount} />
       </DatedValue>
     </li>
   );
@@ -95,12 +102,13 @@ function PoolStatus({ status }: { status: string }) {
 
 type UsageProps = {
   title: string;
+  limits: UsageLimits;
   usage: MemberPool['space'];
   format(amount: number): string;
 };
 
 /** Shows usage as text and a bar. Drivers without inodes report a total of 0. */
-function Usage({ title, usage, format }: UsageProps) {
+function Usage({ title, limits, usage, format }: UsageProps) {
   const label = <span className="text-sm text-faint">{title}</span>;
   if (usage === null || usage.total === 0) {
     return (
@@ -115,7 +123,7 @@ function Usage({ title, usage, format }: UsageProps) {
       <p className="flex flex-wrap justify-between gap-x-3">
         {label}
         <span className="flex items-center gap-1.5">
-          {isNearlyFull(used) && <StatusShape shape="attention" className="size-3" />}
+          {isNearlyFull(used, limits) && <StatusShape shape="attention" className="size-3" />}
           {format(usage.used)} of {format(usage.total)}, {formatShare(used)}
         </span>
       </p>

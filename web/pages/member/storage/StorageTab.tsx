@@ -7,6 +7,7 @@ import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { DiskPanel } from '../hardware/DiskPanel.tsx';
 import { useMember } from '../member-context.tsx';
 import { PoolPanel } from './PoolPanel.tsx';
+import { UnavailablePanel } from './UnavailablePanel.tsx';
 
 export const loadStorage = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(detailQuery(cluster, member, at)),
@@ -21,6 +22,7 @@ export function StorageTab() {
   const { part, value } = hardware.data ?? { part: undefined, value: null };
   return (
     <>
+      <UnavailablePanel />
       <PoolPanel query={useQuery(detailQuery(cluster, name, at))} />
       {part?.status !== 'ok' && <MemberQueryNote query={hardware} part={part} topic="resources" />}
       {value !== null && (

@@ -1,0 +1,193 @@
+/**
+ * Checks which storage pools and networks are unavailable on each member. They become unavailable when a
+ * daemon starts, so members are checked when they return and only rarely otherwise. Checks run one at a time,
+ * because the server lists every instance that uses the resource to build each response.
+ */
+import { type Clock, sleep } from '../../clock.ts';
+import { runningMaintenance } from '../../domain/maintenance.ts';
+import type { LxdClient } from '../../lxd/client.ts';
+import type { Endpoints } from '../../lxd/endpoints.ts';
+import { type ResourceRef, fetchIsUnavailable, fetchManagedNetworks } from '../../lxd/read/availability.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { ClusterSnapshot, Failure, Member } from '../../wire/snapshot.ts';
+import type { AvailabilityResult } from '../state/member-conditions.ts';
+import type { MemberDetails } from '../state/member-details.ts';
+
+const DEADLINE_MS = 10_000;
+/** The interval while a resource is unavailable or a request fails, and of the second check after a return. */
+const RECHECK = { everyMs: 15_000, costShare: 0.02 } as const;
+/** `costShare` is the fraction of one server core for the whole cluster. */
+const ROUTINE = { everyMs: 600_000, costShare: 0.0005 } as const;
+/** After a check that is not urgent, the poll pauses for this multiple of its duration. */
+const PAUSE_FACTOR = 4;
+
+/** The resource was deleted, or the certificate cannot read it. Retrying would not help. */
+const FINAL_FAILURES: ReadonlySet<Failure['kind']> = new Set(['not-found', 'forbidden', 'not-implemented']);
+
+type Kind = ResourceRef['kind'];
+const KINDS: readonly Kind[] = ['pool', 'network'];
+
+export type AvailabilityPollDeps = {
+  client: Pick<LxdClient, 'get'>;
+  endpoints: Pick<Endpoints, 'originFor'>;
+  details: Pick<MemberDetails, 'instances' | 'poolNames' | 'serverOf'>;
+  /** The names from the cluster's pool list. */
+  poolNames(): readonly string[];
+  onResult(url: string, result: AvailabilityResult): void;
+  clock: Clock;
+  signal: AbortSignal;
+};
+
+export type AvailabilityPoll = {
+  /** Starts the checks that are due. Call it with every published snapshot. */
+  onPublish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
+};
+
+/** A check is repeated at `dueAtMs`, or as soon as the member or the set of resources changes. */
+type LastCheck = { memberState: string; resources: string; dueAtMs: number };
+type Check = { member: Member; kind: Kind; isUrgent: boolean };
+
+export function createAvailabilityPoll(deps: AvailabilityPollDeps): AvailabilityPoll {
+  const { client, endpoints, details, clock, signal } = deps;
+  const now = clock.nowMs;
+  const options = { deadlineMs: DEADLINE_MS, signal };
+  const lastChecks = { pool: new Map<string, LastCheck>(), network: new Map<string, LastCheck>() };
+  let latest: ClusterSnapshot;
+  let isRunning = false;
+  let poolNames: string[] = [];
+  let defaultNetworks: { names: readonly string[]; expiresAtMs: number } | null = null;
+  /** Change when the set of pools or networks may have changed. */
+  const versions = { pool: '', network: '' };
+
+  const stateOf = (member: Member): string =>
+    `${member.probe.since.atMs} ${details.serverOf(member.url).value?.server_pid} ${areNetworksStarted(member)}`;
+
+  const isCheckable = (member: Member, kind: Kind): boolean => {
+    if (member.probe.state !== 'answering' || details.serverOf(member.url).value === null) return false;
+    if (member.unavailable?.some((resource) => resource.kind === kind) === true) return true;
+    return kind === 'pool' ? poolNames.length > 0 : latest.rings.instances.status === 'ok';
+  };
+
+  const nextCheck = (): Check | undefined => {
+    let routine: Check | undefined;
+    for (const member of latest.members) {
+      const memberState = stateOf(member);
+      for (const kind of KINDS) {
+        if (!isCheckable(member, kind)) continue;
+        const last = lastChecks[kind].get(member.url);
+        const hasReturned =
+          last === undefined ? member.probe.since.witnessed : last.memberState !== memberState;
+        const isDue = last === undefined || last.resources !== versions[kind] || last.dueAtMs <= now();
+        if (hasReturned || (isDue && member.unavailable !== undefined))
+          return { member, kind, isUrgent: hasReturned };
+        if (isDue) routine ??= { member, kind, isUrgent: false };
+      }
+    }
+    return routine;
+  };
+
+  const listDefaultNetworks = async (origin: string): Promise<readonly string[]> => {
+    if (defaultNetworks !== null && now() < defaultNetworks.expiresAtMs) return defaultNetworks.names;
+    const response = await fetchManagedNetworks(client, origin, options);
+    const costMs = response.ok ? response.value.ms : 0;
+    defaultNetworks = {
+      names: response.ok ? response.value.value : (defaultNetworks?.names ?? []),
+      expiresAtMs: now() + (response.ok ? intervalMs(ROUTINE, costMs) : RECHECK.everyMs),
+    };
+    return defaultNetworks.names;
+  };
+
+  const resourcesOf = async ({ member, kind }: Check, origin: string): Promise<ResourceRef[]> => {
+    const known = member.unavailable?.filter((resource) => resource.kind === kind) ?? [];
+    const refs = new Map<string, ResourceRef>();
+    const add = (name: string, project = 'default'): void =>
+      void refs.set(`${project}/${name}`, { kind, name, ...(project !== 'default' && { project }) });
+    if (kind === 'network' && !areNetworksStarted(member)) return [];
+    for (const { name, project } of known) add(name, project);
+    if (kind === 'pool') {
+      for (const name of poolNames) add(name);
+      return [...refs.values()];
+    }
+    const shared = await listDefaultNetworks(origin);
+    for (const name of shared) add(name);
+    for (const { networks = [], project } of details.instances.on(member.server_name))
+      for (const name of networks) if (!shared.includes(name)) add(name, project);
+    return [...refs.values()];
+  };
+
+  /** Resolves to the time that the server needed. */
+  const run = async (check: Check): Promise<number> => {
+    const { member, kind, isUrgent } = check;
+    const last = {
+      memberState: stateOf(member),
+      resources: versions[kind],
+      dueAtMs: now() + RECHECK.everyMs,
+    };
+    lastChecks[kind].set(member.url, last);
+    const origin = endpoints.originFor(member);
+    if (origin === null) return 0;
+    const target = latest.cluster.clustered === false ? null : member.server_name;
+    const unavailable: ResourceRef[] = [];
+    const unchecked: ResourceRef[] = [];
+    let costMs = 0;
+    for (const resource of await resourcesOf(check, origin)) {
+      const response = await fetchIsUnavailable(client, origin, resource, target, options);
+      if (signal.aborted) return 0;
+      if (response.ok) {
+        costMs += response.value.ms;
+        if (response.value.value) unavailable.push(resource);
+      } else if (!FINAL_FAILURES.has(response.error.kind)) unchecked.push(resource);
+    }
+    // A daemon that has just started may still be bringing up its resources, so it is checked twice.
+    const needsRecheck = isUrgent || unavailable.length + unchecked.length > 0;
+    last.dueAtMs =
+      now() +
+      (needsRecheck ? intervalMs(RECHECK, costMs) : intervalMs(ROUTINE, costMs * latest.members.length));
+    deps.onResult(member.url, { kind, unavailable, unchecked });
+    return costMs;
+  };
+
+  const runDueChecks = async (): Promise<void> => {
+    isRunning = true;
+    for (let check = nextCheck(); check !== undefined && !signal.aborted; check = nextCheck()) {
+      const costMs = await run(check);
+      if (!check.isUrgent && costMs > 0) await sleep(clock, PAUSE_FACTOR * costMs, signal);
+    }
+    isRunning = false;
+  };
+
+  /** Incus 6 does not list pools to a restricted certificate, so the names come from every other source. */
+  const findPoolNames = (): string[] => {
+    const listed = [...deps.poolNames(), ...details.poolNames()];
+    if (listed.length > 0) return listed;
+    return [
+      ...(details.instances.list() ?? []).flatMap(({ pools = [] }) => pools),
+      ...(latest.thresholds?.pools ?? []).map(({ name }) => name),
+    ];
+  };
+
+  return {
+    onPublish(snapshot, events) {
+      latest = snapshot;
+      poolNames = [...new Set(findPoolNames())].toSorted();
+      versions.pool = poolNames.join('/');
+      if (events.some(({ action }) => /^network-(?:created|deleted|renamed)$/.test(action))) {
+        defaultNetworks = null;
+        versions.network = String(now());
+      }
+      for (const checks of Object.values(lastChecks)) {
+        if (checks.size <= snapshot.members.length) continue;
+        const urls = new Set(snapshot.members.map(({ url }) => url));
+        for (const url of checks.keys()) if (!urls.has(url)) checks.delete(url);
+      }
+      if (!isRunning) void runDueChecks();
+    },
+  };
+}
+
+const intervalMs = ({ everyMs, costShare }: typeof RECHECK | typeof ROUTINE, costMs: number): number =>
+  Math.max(everyMs, costMs / costShare);
+
+/** An evacuated member starts no networks, which is not a fault. */
+const areNetworksStarted = (member: Member): boolean =>
+  member.status !== 'Evacuated' && runningMaintenance(member) === null;

@@ -1,0 +1,61 @@
+/** Tracks the daemon process, kernel and boot time of one member. */
+import type { ServerFacts } from '../../wire/detail.ts';
+import type { HostIdentity } from '../../wire/host.ts';
+import type { Member, SnapshotFrame } from '../../wire/snapshot.ts';
+import type { CachedPart } from './part.ts';
+
+/** The computed boot time varies this much because of clock skew and response latency. */
+const BOOT_TOLERANCE_MS = 10_000;
+/** How long a daemon restart is withheld while the uptime, which could prove a reboot, is unread. */
+const UPTIME_TIMEOUT_MS = 60_000;
+
+export type HostTracker = (
+  member: Member,
+  server: CachedPart<ServerFacts>,
+  frame: SnapshotFrame,
+) => HostIdentity | undefined;
+
+/** `stored` is the member as history last recorded it. The result is the same object until it changes. */
+export function createHostTracker(stored?: Member): HostTracker {
+  let host = stored?.host;
+  /** The last time at which `host` was known to be correct. */
+  let confirmedAtMs =
+    (stored?.probe.state === 'answering' ? stored.probe.observedAtMs : stored?.probe.since.atMs) ?? 0;
+  let noticedAtMs: number | undefined;
+
+  return ({ vitals: { stateAtMs, uptimeS } }, { value: server, part }, frame) => {
+    if (server === null || part.observedAtMs === null) return host;
+    const { server_pid: pid, kernel_version: kernel } = server;
+    const bootAtMs = stateAtMs === null || uptimeS === null ? null : Math.round(stateAtMs - uptimeS * 1000);
+    host ??= { pid, kernel, bootAtMs };
+
+    // A paused virtual machine also moves the computed boot time, but not past the previous observation.
+    const hasRebooted =
+      bootAtMs !== null &&
+      host.bootAtMs !== null &&
+      bootAtMs > host.bootAtMs + BOOT_TOLERANCE_MS &&
+      bootAtMs > confirmedAtMs - BOOT_TOLERANCE_MS;
+    const hasRestarted = pid !== host.pid || kernel !== host.kernel;
+    const hasUptime = frame.rings.state.status !== 'unsupported';
+
+    if (!hasRebooted && !hasRestarted) {
+      if (host.bootAtMs === null && bootAtMs !== null) host = { ...host, bootAtMs };
+      // A daemon can get the same process ID after a reboot, so only the uptime confirms the boot time.
+      confirmedAtMs = (hasUptime ? stateAtMs : part.observedAtMs) ?? confirmedAtMs;
+      return host;
+    }
+
+    noticedAtMs ??= part.observedAtMs;
+    const isUptimeDue = hasUptime && !hasRebooted && (stateAtMs ?? 0) < noticedAtMs;
+    if (isUptimeDue && frame.observedAtMs - noticedAtMs < UPTIME_TIMEOUT_MS) return host;
+    host = {
+      pid,
+      kernel,
+      bootAtMs: hasRebooted ? bootAtMs : host.bootAtMs,
+      ...(confirmedAtMs < frame.watchedSinceMs && { changedAfterMs: confirmedAtMs }),
+    };
+    if (!isUptimeDue) confirmedAtMs = part.observedAtMs;
+    noticedAtMs = undefined;
+    return host;
+  };
+}

@@ -1,0 +1,34 @@
+/** The rule for storage pools and networks that a member failed to bring up. */
+import { qualifiedName } from '../instance-name.ts';
+import { RESOURCE_LABELS, currentUnavailable, describeDependents, resourceKey } from '../unavailable.ts';
+import { earliest, namesOf } from './phrases.ts';
+import { type VerdictRule, createReason } from './situation.ts';
+
+/** Returns one reason per pool or network. */
+export const unavailableResources: VerdictRule = ({ seen, snapshot, nowMs }) => {
+  const found = seen.flatMap(({ member }) =>
+    currentUnavailable(member, snapshot, nowMs).map((resource) => ({ member, resource })),
+  );
+  return [...Map.groupBy(found, ({ resource }) => resourceKey(resource)).values()].flatMap((group) => {
+    const members = group.map(({ member }) => member);
+    const resources = group.map(({ resource }) => resource);
+    const [first] = resources;
+    if (first === undefined) return [];
+    const { kind, name, project } = first;
+    const state = resources.some(({ stale }) => stale)
+      ? `was unavailable on ${namesOf(members)} when last checked`
+      : `is unavailable on ${namesOf(members)}`;
+    const impact = describeDependents(resources) ?? 'Instances that use it cannot start.';
+    const text = `${RESOURCE_LABELS[kind]} ${qualifiedName(first)} ${state}. ${impact}`;
+    const start = earliest(resources.map(({ since }) => since));
+    return {
+      ...createReason(`${kind}-unavailable`, 'degraded', members, text, start),
+      subjects: members.map(({ server_name }) => ({
+        kind,
+        name,
+        ...(project && { project }),
+        member: server_name,
+      })),
+    };
+  });
+};

@@ -1,0 +1,13 @@
+/** Looks up the limits that the health rules and the meters share. */
+import type { SnapshotFrame } from '../wire/snapshot.ts';
+import { DEFAULT_THRESHOLDS, type UsageLimits } from '../wire/thresholds.ts';
+
+type Configured = Pick<SnapshotFrame, 'thresholds'>;
+
+export const poolLimits = ({ thresholds = DEFAULT_THRESHOLDS }: Configured, pool: string): UsageLimits =>
+  thresholds.pools.find(({ name }) => name === pool) ?? thresholds.pool;
+
+export const memoryLimits = ({ thresholds = DEFAULT_THRESHOLDS }: Configured): UsageLimits =>
+  thresholds.memory;
+
+export const isNearlyFull = (used: number, { notice }: UsageLimits): boolean => used >= notice;
