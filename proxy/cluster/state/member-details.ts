@@ -129,6 +129,9 @@ export function createMemberDetails(): MemberDetails {
     return member === undefined ? undefined : make(member);
   };
   const setMembers = (list: readonly ListedMember[]): void => {
+    // A standalone server can get another URL when it becomes a cluster.
+    const carried = listed.length === 1 && list.length === 1 ? samples.get(listed[0]?.url ?? '') : undefined;
+    if (carried !== undefined && list[0] !== undefined) samples.set(list[0].url, carried);
     listed = list.map(({ server_name, url }) => ({ server_name, url }));
     members = new Map(listed.map((member) => [member.server_name, member]));
     usage.retain(new Set(members.keys()));
