@@ -5,9 +5,9 @@ test('the overview says what our certificate may, once what it lacks, and until 
   sim,
 }) => {
   await board.open();
-  const notice = board.page.getByText("No access to warnings: Rollcall's certificate lacks permission.");
+  const notice = board.page.getByRole('note', { name: 'Limited access' });
   await expect(notice).toHaveCount(1);
-  await expect(notice).toContainText('Use a view-only identity for read-only access.');
+  await expect(notice).toContainText('lxc auth identity create tls/rollcall --group viewers');
   await expect(board.page.getByRole('region', { name: 'Warnings' })).toHaveCount(0);
 
   const button = board.totals.getByRole('button', { name: 'restricted' });

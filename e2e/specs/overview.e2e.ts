@@ -30,13 +30,10 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
   await expect(page.getByRole('region', { name: 'Activity' })).toContainText(/(?:Monitoring|Recorded) since/);
   await expectAccessible(page, 'all is well');
 
-  const lacking = 'lacks permission. Use a view-only identity for read-only access.';
-  await expect(page.getByRole('region', { name: 'Members' })).toContainText(
-    `No access to instances: Rollcall's certificate ${lacking}`,
-  );
-  await expect(page.getByRole('region', { name: 'Activity' })).toContainText(
-    `No access to warnings: Rollcall's certificate ${lacking}`,
-  );
+  const notice = page.getByRole('note', { name: 'Limited access' });
+  await expect(notice).toContainText(/cannot read instances.* or warnings/);
+  await expect(notice).toContainText('npx rollcall enroll --renew prod TOKEN');
+  await expect(page.getByText('No access to')).toHaveCount(0);
   await expect(board.cell('node-1', 'Instances')).toHaveText('–');
   await expect(board.totals).toContainText(/Running instances\s*–/);
   await expectNoSlips(page);

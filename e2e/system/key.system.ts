@@ -108,6 +108,9 @@ describe('settings that are wrong', () => {
         ['clientCert: client.key', 'clientCert'],
         // A different certificate is reported as a key mismatch.
         ['clientCert: other.crt', 'clientKey'],
+        ['metrics: { clientCert: client.crt, clientKey: cut.key }', 'metrics.clientKey'],
+        ['metrics: { clientCert: client.key, clientKey: client.key }', 'metrics.clientCert'],
+        [`metrics: { clientCert: client.crt, clientKey: ${inOneLine} }`, 'metrics.clientKey'],
         [`clientKey: ${inOneLine}`, 'clientKey'],
         [`clientCert: ${inOneLine}`, 'clientCert'],
         [`name: ${inOneLine}`, 'name'],

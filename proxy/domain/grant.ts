@@ -36,7 +36,7 @@ export function readOnlyMethod({ product, hasIdentities }: AccessServer): ReadOn
 export function readOnlyAdvice(server: AccessServer, id: string): string {
   switch (readOnlyMethod(server)) {
     case 'identity':
-      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP} && ${VIEWER_TOKEN}", then run: npx rollcall enroll --renew ${id} TOKEN`;
+      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP}; ${VIEWER_TOKEN}", then run: npx rollcall enroll --renew ${id} TOKEN`;
     case 'scriptlet':
       return `an authorization scriptlet also shows instances, events and operations, without write access: ${scriptletCommand(id)}`;
     case 'metrics':

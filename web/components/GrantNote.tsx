@@ -6,7 +6,7 @@ import { StatusShape } from './StatusShape.tsx';
 
 /** Describes the permissions of Rollcall's certificate, with a warning icon if they need attention. */
 export function GrantNote({ grant, server }: { grant: Grant | null; server: GrantServer }) {
-  const { label, needsAttention } = describeGrant(grant);
+  const { label, needsAttention } = describeGrant(grant, server.allowWriteAccess);
   return (
     <p className="flex items-baseline gap-2">
       {needsAttention && <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />}

@@ -3,9 +3,14 @@ import { formatDuration } from '~domain/duration.ts';
 import type { Grant } from '~wire/grant.ts';
 import { DAY_MS } from '~domain/time.ts';
 
-export function describeGrant(grant: Grant | null): { label: string; needsAttention: boolean } {
+/** `allowWriteAccess` is the cluster's option of that name. */
+export function describeGrant(
+  grant: Grant | null,
+  allowWriteAccess: boolean = false,
+): { label: string; needsAttention: boolean } {
   if (grant === null) return { label: 'permissions unknown', needsAttention: false };
   const { kind, projects, groups } = grant;
+  if (grant.scriptlet === true) return { label: 'restricted, with scriptlet', needsAttention: false };
   if (kind === 'restricted')
     return {
       label: ['restricted', projects.join(', ')].filter((part) => part !== '').join(' to '),
@@ -16,7 +21,7 @@ export function describeGrant(grant: Grant | null): { label: string; needsAttent
       label: `identity in ${groups.length === 0 ? 'no group' : groups.join(', ')}`,
       needsAttention: false,
     };
-  return { label: kind, needsAttention: true };
+  return { label: kind, needsAttention: !allowWriteAccess };
 }
 
 /** Matches the threshold at which the cluster verdict warns about an expiring certificate. */

@@ -55,6 +55,13 @@ describe('poll status messages', () => {
       undefined,
       "No access to operations: Rollcall's certificate lacks permission. Use a view-only identity for read-only access.",
     ],
+    [
+      'instances',
+      refused,
+      { ...incus, key: 'prod' },
+      undefined,
+      "No access to instances: Rollcall's certificate lacks permission. For read-only access, run: npx rollcall enroll --scriptlet --name prod > rollcall-access.sh",
+    ],
     ['warnings', untrusted, lxd5, undefined, "No access to warnings: Rollcall's certificate is not trusted."],
     ['pools', pendingPart, lxd5, undefined, 'Storage pools: not loaded yet.'],
     ['pools', failed('timeout', 1000), lxd5, undefined, 'Storage pools could not be read: no response.'],

@@ -1,5 +1,6 @@
 /** Messages that explain why polled data is missing and how to fix it. */
 import type { ClusterIdentity, Failure, PartState, SlowPolls } from '~wire/snapshot.ts';
+import { readOnlyMethod, scriptletCommand } from '~domain/grant.ts';
 import { failureLabel } from '~domain/member-status.ts';
 
 export type PollTopic = keyof SlowPolls | 'groups';
@@ -64,9 +65,11 @@ export function pollStatusMessage(
       if (failure?.kind === 'untrusted')
         return `No access to ${subject}: Rollcall's certificate is not trusted.`;
       const denied = `No access to ${subject}: Rollcall's certificate lacks permission.`;
-      return cluster.hasIdentities
-        ? `${denied} Use a view-only identity for read-only access.`
-        : `${denied} ${grant.certificate} can read this, but can also modify ${grant.canModify}.`;
+      const method = readOnlyMethod(cluster);
+      if (method === 'identity') return `${denied} Use a view-only identity for read-only access.`;
+      if (method === 'scriptlet' && topic !== 'warnings')
+        return `${denied} For read-only access, run: ${scriptletCommand(cluster.key)}`;
+      return `${denied} ${grant.certificate} can read this, but can also modify ${grant.canModify}.`;
     }
     case 'failed':
       return `${capitalize(subject)} could not be read: ${failure === null ? 'no response' : describeFailure(failure)}.`;

@@ -3,10 +3,10 @@
  * steps.
  */
 import { shellQuote } from './cli.ts';
-import { RESTRICTED_TOKEN, VIEWER_TOKEN } from '~domain/grant.ts';
+import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '~domain/grant.ts';
 import type { GrantServer } from './explain-grant.ts';
 
-export { RESTRICTED_TOKEN, VIEWER_TOKEN };
+export { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN };
 
 type EnrolledCluster = GrantServer & {
   /** The cluster's name in the configuration. */
@@ -16,9 +16,6 @@ type EnrolledCluster = GrantServer & {
 
 /** `command` is null if a name cannot be entered in a terminal. */
 export type CommandStep = { description: string; command: string | null };
-
-export const VIEWERS_GROUP =
-  'lxc auth group create viewers && lxc auth group permission add viewers server viewer';
 
 /** `configOption` is the flag for the configuration file with a leading space, or an empty string. */
 export function readOnlyCertificateSteps(

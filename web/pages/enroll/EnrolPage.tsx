@@ -57,10 +57,13 @@ function Steps({ onDone }: { onDone(enrolment: Enrollment): void }) {
         />
         <CommandLine description="Then create a token for an identity in that group" command={VIEWER_TOKEN} />
         <CommandLine
-          description="Older LXD (read-only access, excluding instances and warnings)"
+          description="Older LXD (read-only, without instances; a metrics certificate can add their CPU and memory later)"
           command={RESTRICTED_TOKEN.lxd}
         />
-        <CommandLine description="Incus (same access as older LXD)" command={RESTRICTED_TOKEN.incus} />
+        <CommandLine
+          description="Incus (read-only; an authorization scriptlet can add instances and events later)"
+          command={RESTRICTED_TOKEN.incus}
+        />
       </li>
       <li className="flex flex-col gap-3">
         <h2 className="text-base font-semibold">2. Paste the token</h2>

@@ -2,6 +2,8 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { RecordedSince } from '../../components/RecordedSince.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { UptimeSummary } from '../../components/UptimeSummary.tsx';
+import { isInAccessNotice } from '../../lib/access-topics.ts';
+import { AccessNotice } from './AccessNotice.tsx';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 
@@ -18,7 +20,10 @@ export const ActivityNotes = ({ snapshot, nowMs }: { snapshot: ClusterSnapshot; 
         <UptimeSummary snapshot={snapshot} />
       </span>
     </p>
-    {TOPICS.filter((topic) => snapshot.rings[topic].status !== 'pending').map((topic) => (
+    {TOPICS.filter(
+      (topic) =>
+        snapshot.rings[topic].status !== 'pending' && !isInAccessNotice(topic, snapshot.rings[topic]),
+    ).map((topic) => (
       <PollStatusNote
         key={topic}
         topic={topic}
@@ -28,5 +33,6 @@ export const ActivityNotes = ({ snapshot, nowMs }: { snapshot: ClusterSnapshot; 
         className=""
       />
     ))}
+    <AccessNotice snapshot={snapshot} />
   </>
 );

@@ -12,7 +12,7 @@ const CertificatesDialog = lazy(async () => ({
 export function Certificates({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const [open, setOpen] = useState(false);
   const { certificates, trust } = snapshot;
-  const grant = describeGrant(trust.grant);
+  const grant = describeGrant(trust.grant, snapshot.cluster.allowWriteAccess);
   const clientExpiry = expiryWarning(certificates.clientNotAfterMs, nowMs);
   const serverExpiry = expiryWarning(certificates.serverNotAfterMs, nowMs);
   const expiry = clientExpiry ?? (serverExpiry === null ? null : `cluster certificate ${serverExpiry}`);

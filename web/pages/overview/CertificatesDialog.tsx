@@ -17,7 +17,7 @@ type CertificatesDialogProps = { snapshot: ClusterSnapshot; nowMs: number; onClo
  */
 export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDialogProps) {
   const { cluster, certificates, trust } = snapshot;
-  const { clientNotAfterMs, serverNotAfterMs } = certificates;
+  const { clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs } = certificates;
   const paths = usePaths();
   const name = shellQuote(cluster.key);
   const renew = name === null ? null : `npx rollcall enroll --renew ${name}`;
@@ -34,6 +34,15 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
           <CertificateValidity notAfterMs={clientNotAfterMs} nowMs={nowMs} />
           <CommandLine description="To renew it, run on the Rollcall host" command={renew} />
         </Section>
+        {metricsNotAfterMs !== undefined && (
+          <Section title="Rollcall’s metrics certificate">
+            <CertificateValidity notAfterMs={metricsNotAfterMs} nowMs={nowMs} />
+            <CommandLine
+              description="To replace it, run on the Rollcall host"
+              command={name === null ? null : `npx rollcall enroll --metrics --renew ${name}`}
+            />
+          </Section>
+        )}
         <Section title="The cluster’s certificate (pinned)">
           {trust.pin === null ? (
             <p className="text-soft">No data for this time.</p>

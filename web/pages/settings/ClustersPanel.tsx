@@ -74,7 +74,7 @@ function Cluster({
           ) : (
             <CertificateValidity notAfterMs={clientNotAfterMs} nowMs={nowMs} />
           )}
-          {grant?.kind === 'unrestricted' && from !== 'demo' && (
+          {grant?.kind === 'unrestricted' && cluster.allowWriteAccess !== true && from !== 'demo' && (
             <div className="mt-2 flex flex-col gap-2 border-l-2 border-line pl-3">
               {readOnlyCertificateSteps(cluster, configOption).map(({ description, command }) => (
                 <CommandLine key={description} description={description} command={command} />
@@ -82,6 +82,11 @@ function Cluster({
             </div>
           )}
         </Fact>
+        {cluster.metricsNotAfterMs !== undefined && (
+          <Fact label="Metrics certificate">
+            <CertificateValidity notAfterMs={cluster.metricsNotAfterMs} nowMs={nowMs} />
+          </Fact>
+        )}
         <Fact label="Cluster certificate">
           <p className="flex flex-wrap items-center gap-x-3 gap-y-1">
             <span className="sr-only">Pinned fingerprint (SHA-256): </span>

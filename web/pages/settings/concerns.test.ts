@@ -9,6 +9,18 @@ const of = (differs: Partial<SettingsResponse>) =>
   concernsOf(settingsAnswer(differs)).map(({ text }) => text);
 const access = settingsAnswer().access;
 
+it('accepts an unrestricted certificate if allowWriteAccess is set', () => {
+  const clusters = [clusterSettings({ grant, allowWriteAccess: true })];
+  expect(concernsOf(settingsAnswer({ clusters }))).toEqual([]);
+});
+
+it('reports an expired metrics certificate', () => {
+  const clusters = [clusterSettings({ metricsNotAfterMs: 1 })];
+  expect(concernsOf(settingsAnswer({ clusters }))).toMatchObject([
+    { text: expect.stringContaining('expired') },
+  ]);
+});
+
 describe('what asks for attention', () => {
   it('is nothing where all is as Rollcall asks for it', () => {
     expect(of({})).toEqual([]);

@@ -10,11 +10,14 @@ const MAX_LISTED_CLUSTERS = 3;
 /** Returns the problems in the order of the panels on the page. */
 export function concernsOf({ clusters, access, record, nowMs }: SettingsResponse): Concern[] {
   const real = clusters.filter(({ from }) => from !== 'demo');
-  const unrestricted = real.filter(({ grant }) => grant !== null && describeGrant(grant).needsAttention);
+  const unrestricted = real.filter(
+    ({ grant, allowWriteAccess }) => describeGrant(grant, allowWriteAccess).needsAttention,
+  );
   const unknownGrant = real.filter(({ grant }) => grant === null);
-  const expiring = real.filter(
-    ({ clientNotAfterMs, serverNotAfterMs }) =>
-      expiryWarning(clientNotAfterMs, nowMs) !== null || expiryWarning(serverNotAfterMs, nowMs) !== null,
+  const expiring = real.filter(({ clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs = null }) =>
+    [clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs].some(
+      (atMs) => expiryWarning(atMs, nowMs) !== null,
+    ),
   );
   const failing = clusters.filter(({ recording }) => recording.state === 'failing');
   const { logIn, loopback, tls } = access;
