@@ -124,6 +124,10 @@ describe('the level and the sentence', () => {
 
 /** Each scenario has lasted 5 min, and its problem is the only or the worst one. */
 const FOR_MS = 5 * MINUTE;
+const withUnavailable = (kind: 'pool' | 'network'): SnapshotOverrides => {
+  const since = { atMs: NOW_MS - FOR_MS, witnessed: true };
+  return { members: [one, two, { ...three, unavailable: [{ kind, name: 'a', since, instances: null }] }] };
+};
 const offlineFor = offline('node-3', FOR_MS);
 const silentFor = silent({ forMs: FOR_MS });
 const used = (usedBytes: number) => ({ usedBytes, totalBytes: 100 });
@@ -150,6 +154,12 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverri
     members: [one, two, evacuated('node-3', DAY, { probe: silentFor, evacuatedBy: 'cluster' })],
   },
   'evacuation-incomplete': { members: [one, two, evacuated('node-3', FOR_MS, { leftRunning: 2 })] },
+  'evacuated-too-long': { members: [one, two, evacuated('node-3', DAY + FOR_MS)] },
+  'evacuated-at-shutdown': {
+    members: [one, two, evacuated('node-3', FOR_MS, { evacuatedAtShutdown: true })],
+  },
+  'pool-unavailable': withUnavailable('pool'),
+  'network-unavailable': withUnavailable('network'),
   'probe-stale': { members: [one, two, { ...three, probe: answering({ ageMs: FOR_MS }) }] },
   blocked: {
     members: [

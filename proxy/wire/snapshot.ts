@@ -5,6 +5,7 @@
  */
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
+import { HostIdentity } from './host.ts';
 import { Maintenance } from './maintenance.ts';
 import { Recording } from './history-point.ts';
 import { Operation } from './operation.ts';
@@ -129,6 +130,8 @@ export const Member = z.extend(LxdMember, {
    * were not counted.
    */
   leftRunning: z.exactOptional(z.number()),
+  /** Omitted until the member has responded. */
+  host: z.exactOptional(HostIdentity),
   /** Set if the member evacuated itself when its host shut down. Nothing restores it automatically. */
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),
   /** The pools and networks that were unavailable when the member was last checked. Omitted if none were. */
@@ -205,7 +208,7 @@ export type ClusterIdentity = z.infer<typeof ClusterIdentity>;
 export const Leadership = z.object({ member: z.string(), since: Since, previous: z.nullable(z.string()) });
 export type Leadership = z.infer<typeof Leadership>;
 
-/** The start time of each problem, keyed by `code/member`. See `proxy/domain/reasons/start-times.ts`. */
+/** The start time of each problem, keyed by code and member. See `proxy/domain/reasons/start-times.ts`. */
 export const ProblemStartTimes = z.record(z.string(), Since);
 export type ProblemStartTimes = z.infer<typeof ProblemStartTimes>;
 

@@ -9,9 +9,11 @@ import type { Recording } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
+import { createMemberConditions } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createOperations } from '../state/operations.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
+import { createAvailabilityPoll } from './availability-poll.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
 import { startEventDispatcher } from './event-dispatcher.ts';
 import { createMemberMonitor } from './member-monitor.ts';
@@ -104,6 +106,15 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     for (const origin of candidates()) events.disconnectFrom(origin);
   });
 
+  const conditions = createMemberConditions(deps.first.members, details);
+  const availabilityPoll = createAvailabilityPoll({
+    ...shared,
+    poolNames: () => clusterPolls.poolNames(),
+    onResult(url, result) {
+      if (conditions.update(url, result, now())) publisher.publishWithin(PUBLISH_DELAY_MS.urgent);
+    },
+  });
+
   const publisher = createSnapshotPublisher({
     ...shared,
     maintenance: createMaintenanceTracker({
@@ -114,8 +125,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     enrich,
     runs: () => deps.runs?.() ?? [],
     instancesRequestedAtMs: () => clusterPolls.instancesRequestedAtMs(),
-    onPublish(published, received) {
+    onPublish(polled, received) {
+      const published = conditions.apply(polled, received);
       deps.publish(published, received);
+      availabilityPoll.onPublish(published, received);
       checkAccess(published);
     },
   });

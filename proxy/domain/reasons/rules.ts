@@ -1,6 +1,12 @@
 import { certificates, certificateChanged, groupsFailing, clusterUnreadable } from './cluster.ts';
 import { allOffline, databaseDown, failureDomain, fewVoters, leaderChanged, noLeader } from './database.ts';
-import { downForMaintenance, evacuationIncomplete, maintenanceRunning } from './maintenance.ts';
+import {
+  downForMaintenance,
+  evacuatedAtShutdown,
+  evacuatedTooLong,
+  evacuationIncomplete,
+  maintenanceRunning,
+} from './maintenance.ts';
 import {
   unusualStatus,
   inMaintenance,
@@ -20,6 +26,7 @@ import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { fullMemory, fullPools } from './capacity.ts';
 import { type VerdictRule, type Situation, situationOf } from './situation.ts';
+import { unavailableResources } from './unavailable.ts';
 import { upgrading } from './upgrade.ts';
 
 /** The order matters: problems of the same severity are listed in the order of these rules. */
@@ -39,7 +46,10 @@ export const RULES: readonly VerdictRule[] = [
   unexpectedResponse,
   unprobed,
   unusualStatus,
+  unavailableResources,
   evacuationIncomplete,
+  evacuatedAtShutdown,
+  evacuatedTooLong,
   noLeader,
   fewVoters,
   fullPools,
