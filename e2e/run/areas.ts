@@ -82,7 +82,13 @@ export const AREAS: readonly Area[] = [
   { changed: ['proxy/features/doctor/'], tests: ['proxy/features/doctor/', 'e2e/system/doctor'] },
   {
     changed: ['proxy/features/enroll/'],
-    tests: ['proxy/features/enroll/', 'e2e/system/enroll', 'e2e/system/renew', `${PAGES}enrol`],
+    tests: [
+      'proxy/features/enroll/',
+      'e2e/system/enroll',
+      'e2e/system/renew',
+      'e2e/system/read-only',
+      `${PAGES}enrol`,
+    ],
   },
   {
     changed: ['proxy/features/forward/'],

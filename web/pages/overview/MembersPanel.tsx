@@ -7,6 +7,7 @@ import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
 import { isStandalone } from '~domain/standalone.ts';
 import { LazyActions } from '../../components/LazyActions.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
+import { isInAccessNotice } from '../../lib/access-topics.ts';
 import type { PollTopic } from '../../lib/poll-messages.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
@@ -173,6 +174,7 @@ function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {
   const missing = topics
     .map((topic) => ({ topic, part: topic === 'groups' ? parts.groups : rings[topic] }))
     .filter(({ part }) => part.status !== 'pending' && (part.status !== 'ok' || part.failure !== null))
+    .filter(({ topic, part }) => !isInAccessNotice(topic, part))
     // Skip the note if only some members failed and the others have fresh metrics.
     .filter(
       ({ topic, part }) =>
