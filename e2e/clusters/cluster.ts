@@ -52,6 +52,8 @@ export type TestCluster = {
   /** Sends SIGTERM and waits for the exit. */
   stop(name: string): Promise<void>;
   kill(name: string): Promise<void>;
+  /** Stops the member's instances and then its daemon, as a clean host shutdown does. */
+  shutdown(name: string): Promise<void>;
   /** Sends SIGSTOP. Sockets stay open but get no response. */
   freeze(name: string): Promise<void>;
   thaw(name: string): Promise<void>;
@@ -73,6 +75,8 @@ export type TestCluster = {
    */
   createInstance(instance: InstanceName & { member: string; stopsAfterS?: number }): Promise<void>;
   deleteInstance(instance: InstanceName): Promise<void>;
+  /** Sends SIGKILL to the init process of a running container. */
+  killInit(instance: InstanceName): Promise<void>;
   makeJoinToken(memberName: string): Promise<Token>;
   makeTrustToken(clientName: string): Promise<Token>;
   /** Returns a trust token as `lxc` or `incus` prints it. Null `projects` means unrestricted. */

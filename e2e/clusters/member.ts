@@ -2,6 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Address, formatAddress } from '../../proxy/lxd/address.ts';
 import { makeDaemon, type Daemon } from './daemon.ts';
+import { pollFor } from './poll-for.ts';
 import { run, type Software } from './software.ts';
 
 /** A daemon, its directory and its admin commands. */
@@ -15,6 +16,8 @@ export type Member = {
   client(args: readonly string[], input?: string): Promise<string>;
   /** Bootstraps or joins a cluster. */
   init(preseed: string): Promise<void>;
+  /** Runs `lxd shutdown` or `incusd shutdown`, and waits for the daemon to exit. */
+  shutdown(): Promise<void>;
 };
 
 export type MemberOptions = Address & { name: string; dir: string };
@@ -41,6 +44,13 @@ export function startMember(software: Software, { name, dir, host, port }: Membe
     daemon,
     address: formatAddress({ host, port }),
     client: (args, input) => run([...software.client, ...args], env, input === undefined ? {} : { input }),
+    async shutdown() {
+      await run([...software.daemon, 'shutdown'], env);
+      await pollFor(
+        async () => daemon.state === 'ended' || undefined,
+        'has a member that does not shut down',
+      );
+    },
     init: async (preseed) => {
       await run([...software.daemon, 'waitready', '--timeout', '240'], env);
       await run(software.init, env, { input: preseed });

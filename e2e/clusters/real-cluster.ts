@@ -46,6 +46,7 @@ export function realCluster({ software, roster, credentials, startNext, close }:
     leader: () => pollFor(async () => leaderIn(await membersSeenBy(roster.agent())), 'has elected no leader'),
     stop: async (name) => daemonOf(name).stop(),
     kill: async (name) => daemonOf(name).kill(),
+    shutdown: async (name) => roster.named(name).shutdown(),
     freeze: async (name) => daemonOf(name).freeze(),
     thaw: async (name) => daemonOf(name).thaw(),
     async start(name) {

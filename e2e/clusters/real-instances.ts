@@ -5,6 +5,8 @@ import type { Member } from './member.ts';
 import type { Roster } from './roster.ts';
 
 const Projects = z.array(z.object({ name: z.string() }));
+/** A stopped instance has the PID 0 or -1, which `kill` would apply to many processes. */
+const RunningState = z.object({ pid: z.int().check(z.gt(1)) });
 /** Projects share images and profiles with `default`, which has the image. */
 const SHARED = ['--config', 'features.images=false', '--config', 'features.profiles=false'];
 
@@ -15,7 +17,7 @@ const PASSWORD = 'user.password=rollcall-test-password';
 export function realInstances(
   roster: Roster,
   dir: string,
-): Pick<TestCluster, 'createInstance' | 'deleteInstance'> {
+): Pick<TestCluster, 'createInstance' | 'deleteInstance' | 'killInit'> {
   let image: Promise<void> | undefined;
   return {
     async createInstance({ name, member, project = 'default', stopsAfterS = 0 }) {
@@ -27,6 +29,10 @@ export function realInstances(
         ...['init', IDLE_IMAGE, name, '--target', member, '--project', project],
         ...['--config', PASSWORD, '--config', `environment.STOPS_AFTER_S=${stopsAfterS}`],
       ]);
+    },
+    async killInit({ name, project = 'default' }) {
+      const state = await roster.agent().client(['query', `/1.0/instances/${name}/state?project=${project}`]);
+      process.kill(RunningState.parse(JSON.parse(state)).pid, 'SIGKILL');
     },
     async deleteInstance({ name, project = 'default' }) {
       await roster.agent().client(['delete', name, '--force', '--project', project]);

@@ -64,6 +64,7 @@ export async function startSimulated({
     leader: () => pollFor(async () => (await control.leader()) ?? undefined, 'has elected no leader'),
     stop: control.stop,
     kill: control.kill,
+    shutdown: control.shutdown,
     freeze: control.freeze,
     thaw: control.thaw,
     start: control.start,
@@ -89,6 +90,7 @@ export async function startSimulated({
     setGroups: control.setGroups,
     createInstance: control.createInstance,
     deleteInstance: control.deleteInstance,
+    killInit: control.exitInstance,
     ...tokenHandles(administrator),
     updateCertificate: control.updateCertificate,
     async startLongOperation() {
