@@ -22,6 +22,7 @@ export type MemberRow = {
   contradiction: string | null;
   /** The status of the low-frequency polls that fetch the metrics. */
   rings: SlowPolls;
+  thresholds: SnapshotFrame['thresholds'];
   /** True if the member changed in the last few seconds. */
   changed: boolean;
 };
@@ -34,6 +35,7 @@ export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, chang
     databaseRole: databaseRole(member.roles),
     contradiction: describeStatusConflict(member, frame, nowMs),
     rings: frame.rings,
+    thresholds: frame.thresholds,
     changed,
   };
 }

@@ -2,7 +2,8 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { totalInstances } from '~domain/instance.ts';
-import { isNearlyFull } from '~domain/reasons/capacity.ts';
+import { isNearlyFull, memoryLimits, poolLimits } from '~domain/thresholds.ts';
+import type { UsageLimits } from '~wire/thresholds.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import { loadPerThread, memoryShare, share } from '~domain/usage.ts';
@@ -75,14 +76,14 @@ export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
   return (
     <MetricCell row={row} nowMs={nowMs} ring="resources" atMs={resourcesAtMs} title={title}>
       <Meter share={used} className={BAR} />
-      <Share used={used} />
+      <Share used={used} limits={memoryLimits(row)} />
     </MetricCell>
   );
 }
 
 /** Shows a usage percentage, with a warning icon if the resource is nearly full. */
-function Share({ used }: { used: number }) {
-  if (!isNearlyFull(used)) return <span className="shrink-0">{formatShare(used)}</span>;
+function Share({ used, limits }: { used: number; limits: UsageLimits }) {
+  if (!isNearlyFull(used, limits)) return <span className="shrink-0">{formatShare(used)}</span>;
   return (
     <span className="flex shrink-0 items-center gap-1 font-semibold">
       {formatShare(used)}
@@ -99,7 +100,7 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
   return (
     <MetricCell row={row} nowMs={nowMs} ring="pools" atMs={poolsAtMs} title={title}>
       <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
-      <Share used={share(pool.usedBytes, pool.totalBytes)} />
+      <Share used={share(pool.usedBytes, pool.totalBytes)} limits={poolLimits(row, pool.name)} />
       <UntrustedText text={pool.name} className="one-line min-w-0 text-sm text-faint max-md:hidden" />
     </MetricCell>
   );

@@ -121,9 +121,6 @@ function StatusAndProbe({ member, sideBySide }: StatusAndProbeProps) {
   );
 }
 
-/** Matches the threshold at which the verdict reports a resource as nearly full. */
-const NEARLY_FULL = 0.9;
-
 type TileMetricsProps = { metrics: readonly WallMetric[]; kinds: readonly WallMetricKind[]; perRow: number };
 
 /** Shows each metric in a fixed position, with a utilization bar. */
@@ -138,8 +135,8 @@ function TileMetrics({ metrics, kinds, perRow }: TileMetricsProps) {
       className="grid"
     >
       {kinds.map((kind) => {
-        const { value = '–', utilization = null } = metrics.find((each) => each.kind === kind) ?? {};
-        const full = utilization !== null && utilization >= NEARLY_FULL;
+        const { value = '–', utilization = null, limit } = metrics.find((each) => each.kind === kind) ?? {};
+        const full = utilization !== null && limit !== undefined && utilization >= limit;
         return (
           <p key={kind} className="flex flex-col">
             <span className="flex justify-between gap-[0.3em]">

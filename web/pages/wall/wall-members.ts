@@ -139,7 +139,7 @@ function toWallMember(
     slow: probeStatus.slow === true,
     probeProblem,
     leader: isLeader(member.roles),
-    metrics: wallMetrics(member.vitals, snapshot.rings, nowMs),
+    metrics: wallMetrics(member.vitals, snapshot, nowMs),
     isFull,
     hostedLabels,
     mark,

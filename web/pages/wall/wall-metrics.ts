@@ -1,5 +1,6 @@
 import { isReadingFresh } from '~domain/freshness.ts';
-import type { SlowPollState, SlowPolls } from '~wire/snapshot.ts';
+import { memoryLimits, poolLimits } from '~domain/thresholds.ts';
+import type { SlowPollState, SnapshotFrame } from '~wire/snapshot.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
 import { loadPerThread, memoryShare, share } from '~domain/usage.ts';
 import { formatCount, formatLoad, formatShare } from '../../lib/units.ts';
@@ -14,14 +15,23 @@ export type WallMetricKind = (typeof WALL_METRIC_KINDS)[number];
 /**
  * `utilization` is a fraction of capacity and can exceed 1. It is null if the metric has no known capacity.
  */
-export type WallMetric = { kind: WallMetricKind; value: string; utilization: number | null };
+export type WallMetric = {
+  kind: WallMetricKind;
+  value: string;
+  utilization: number | null;
+  /** The utilization from which the metric is highlighted. */
+  limit?: number;
+};
+
+const LOAD_LIMIT = 0.9;
 
 /** Returns the member's metrics, omitting unknown and stale ones. */
 export function wallMetrics(
   vitals: MemberMetrics,
-  { state, resources, pools, instances }: SlowPolls,
+  frame: Pick<SnapshotFrame, 'rings' | 'thresholds'>,
   nowMs: number,
 ): WallMetric[] {
+  const { state, resources, pools, instances } = frame.rings;
   const { load, fullestPool } = vitals;
   const memory = memoryShare(vitals);
   const metrics: WallMetric[] = [];
@@ -29,14 +39,16 @@ export function wallMetrics(
     atMs !== null && isReadingFresh(atMs, ring, nowMs);
   if (load !== null && fresh(vitals.stateAtMs, state)) {
     const value = load[0] < 10 ? formatLoad(load[0]) : load[0].toFixed(load[0] < 100 ? 1 : 0);
-    metrics.push({ kind: 'load', value, utilization: loadPerThread(vitals) });
+    metrics.push({ kind: 'load', value, utilization: loadPerThread(vitals), limit: LOAD_LIMIT });
   }
   if (memory !== null && fresh(vitals.resourcesAtMs, resources)) {
-    metrics.push({ kind: 'mem', value: formatShare(memory), utilization: memory });
+    const limit = memoryLimits(frame).notice;
+    metrics.push({ kind: 'mem', value: formatShare(memory), utilization: memory, limit });
   }
   if (fullestPool !== null && fresh(vitals.poolsAtMs, pools)) {
     const used = share(fullestPool.usedBytes, fullestPool.totalBytes);
-    metrics.push({ kind: 'disk', value: formatShare(used), utilization: used });
+    const limit = poolLimits(frame, fullestPool.name).notice;
+    metrics.push({ kind: 'disk', value: formatShare(used), utilization: used, limit });
   }
   if (vitals.instances !== null && !vitals.instances.unknown && fresh(instances.observedAtMs, instances)) {
     metrics.push({ kind: 'running', value: formatCount(vitals.instances.running), utilization: null });
