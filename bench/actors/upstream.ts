@@ -8,6 +8,8 @@ export type Upstream = {
   clientCert: string;
   clientKey: string;
   serverCert: string;
+  /** The URL of the simulator's control API. */
+  controlUrl: string;
 };
 
 const SIM = join(import.meta.dirname, '../../proxy/sim/main.ts');
@@ -32,6 +34,7 @@ export async function startSimulated(scope: Scope, members: number, instances?: 
   const identity = instances === undefined ? 'restricted' : 'viewer';
   return {
     endpoints: sim.readyMatch.input.match(MEMBER)?.slice(0, 3) ?? [],
+    controlUrl: `${sim.readyMatch[1]}/control`,
     clientCert: join(dir, `${identity}.crt`),
     clientKey: join(dir, `${identity}.key`),
     serverCert: join(dir, 'cluster.crt'),

@@ -15,6 +15,7 @@ import {
   lifecycle,
   operationEnded,
   sample,
+  usageSample,
   warningBegan,
 } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
@@ -41,6 +42,7 @@ async function fill(): Promise<void> {
         fact('a', atMs, { text: 'ü "\\\u2028\n', list: [hour] }),
         fact('b', atMs, hour % 2 === 0 ? null : 0),
       ],
+      usage: [usageSample(atMs)],
       changes: [change(hour, atMs, { note: '{"not":"json' })],
       occurrences: [lifecycle(atMs, 'web-1'), operationEnded(atMs, atMs - 1), warningBegan(atMs, 'some')],
       samples: [sample(atMs), sample(atMs, { metric: 'pool:a b' })],

@@ -16,6 +16,7 @@ import {
   lifecycle,
   operationEnded,
   sample,
+  usageSample,
 } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { runUpkeep, valueOf } from './testing/store-suite.ts';
@@ -34,6 +35,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
         changes: [change(7, DAY_0), change(8, DAY_0)],
         occurrences: [operationEnded(DAY_0 + 2, DAY_0), lifecycle(DAY_0, 'web-1')],
         samples: [sample(DAY_0), sample(DAY_0, { member: 'node-2' })],
+        usage: [usageSample(DAY_0)],
       }),
     ),
   last: (store) => store.last('prod'),
@@ -45,6 +47,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   operationsUnderWay: (store) => store.operationsUnderWay('prod', DAY_0 + 1),
   samples: (store) => store.samples({ ...DURING, stepMs: HOUR }),
   samplesAt: (store) => store.samplesAt('prod', DAY_0, HOUR, 'node-2'),
+  usage: (store) => store.usage(DURING),
   addNote: (store) => store.addNote('prod', { ...NOTE, createdAtMs: DAY_0 }),
   reviseNote: (store) => store.reviseNote('prod', 1, 1, { ...NOTE, deleted: true }),
   revisions: (store) => store.revisions('prod', 1),

@@ -1,6 +1,6 @@
 /** Fixtures for store tests. */
 import type { RecordedChange } from '../../wire/change.ts';
-import type { Batch, Fact, Json, StoredToken, NewOccurrence, Sample } from '../store.ts';
+import type { Batch, Fact, Json, StoredToken, NewOccurrence, Sample, UsageSample } from '../store.ts';
 
 /** Midnight UTC. */
 export const DAY_0 = Date.UTC(2026, 0, 1);
@@ -113,6 +113,19 @@ export const warningBegan = (atMs: number, type: string): NewOccurrence => ({
     firstSeenAtMs: atMs,
     lastSeenAtMs: atMs,
   },
+});
+
+export const MIB = 2 ** 20;
+
+export const usageSample = (atMs: number, more: Partial<UsageSample> = {}): UsageSample => ({
+  project: 'default',
+  name: 'web-1',
+  member: 'node-1',
+  atMs,
+  cpuCores: 0.5,
+  memoryBytes: 100 * MIB,
+  memoryTotalBytes: 1024 * MIB,
+  ...more,
 });
 
 export const sample = (atMs: number, more: Partial<Sample> = {}): Sample => ({

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Result } from '../../result.ts';
 import { DEFAULT_RETENTION } from '../retention.ts';
-import type { AuditQuery, HistoryStore, StoreFailure } from '../store.ts';
+import type { AuditQuery, HistoryStore, StoreFailure, UsageQuery } from '../store.ts';
 import type { AuditEntry } from '../../wire/audit.ts';
 import {
   DAY,
@@ -19,6 +19,8 @@ import {
   operationEnded,
   sample,
   warningBegan,
+  usageSample,
+  MIB,
 } from './batches.ts';
 
 export type MadeStore = { store: HistoryStore; dispose(): Promise<void> };
@@ -378,6 +380,52 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(await left(bytes / 2)).toMatchObject({ samples: 0, changes: 20 });
       // The last row of each list is kept, so that IDs continue from it.
       expect(await left(1)).toEqual({ samples: 0, occurrences: 1, changes: 1 });
+    });
+
+    test('a range of facts can be limited to one name', async () => {
+      const facts = ['a', 'b'].flatMap((name) => [fact(name, DAY_0, 1), fact(name, DAY_0 + HOUR, 2)]);
+      await write(1, DAY_0 + HOUR, { facts });
+      const found = valueOf(await store.over('prod', ['member'], DAY_0 + MINUTE, DAY_0 + DAY, 'b'));
+      expect(found).toEqual(facts.slice(2));
+    });
+
+    const usageOf = async (query: Partial<UsageQuery> = {}) =>
+      valueOf(await store.usage({ cluster: 'prod', fromMs: DAY_0, toMs: DAY_0 + DAY, ...query })).items;
+
+    test('instance usage is found by time, member and instance, also after a move', async () => {
+      const first = [usageSample(DAY_0, { cpuCores: null }), usageSample(DAY_0, { project: 'shop' })];
+      const moved = usageSample(DAY_0 + 2 * MINUTE, { member: 'node-2', memoryBytes: 7 * MIB });
+      await write(1, DAY_0, { usage: first });
+      await write(2, moved.atMs, { usage: [moved] });
+      const instance = { project: 'default', name: 'web-1' };
+      expect(await usageOf({ instance })).toMatchObject([first[0], moved]);
+      expect(await usageOf({ member: 'node-2' })).toEqual([{ ...moved, stepMs: MINUTE }]);
+      expect(await usageOf({ fromMs: DAY_0 + 30 * SECOND, toMs: DAY_0 + 31 * SECOND })).toHaveLength(2);
+      expect(await usageOf({ fromMs: DAY_0 + MINUTE, toMs: DAY_0 + MINUTE + 1 })).toEqual([]);
+      expect(await usageOf({ cluster: 'other' })).toEqual([]);
+      expect(valueOf(await store.size())).toMatchObject({ instances: 2, clusters: [{ series: 0 }] });
+    });
+
+    test('instance usage becomes 5 min means, then hourly means, and then expires', async () => {
+      const usage = [0, 1, 10].map((minute) => usageSample(DAY_0 + minute * MINUTE, { cpuCores: minute }));
+      await write(1, DAY_0, { usage });
+      const cpuAfter = async (ms: number) => {
+        await runUpkeep(store, DAY_0 + ms);
+        return (await usageOf()).map(({ atMs, stepMs, cpuCores }) => [atMs - DAY_0, stepMs, cpuCores]);
+      };
+      expect(await cpuAfter(3 * HOUR)).toHaveLength(3);
+      expect(await cpuAfter(4 * HOUR)).toEqual([
+        [0, 5 * MINUTE, 0.5],
+        [10 * MINUTE, 5 * MINUTE, 10],
+      ]);
+      expect(await cpuAfter(31 * DAY)).toEqual([[0, HOUR, 5.25]]);
+      expect(await cpuAfter(402 * DAY)).toEqual([]);
+    });
+
+    test('the size limit deletes instance usage', async () => {
+      await write(1, DAY_0, { usage: [usageSample(DAY_0)] });
+      await runUpkeep(store, DAY_0 + HOUR, { ...DEFAULT_RETENTION, maxBytes: 1 });
+      expect(await usageOf()).toEqual([]);
     });
 
     test('notes keep every revision', async () => {

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import type { InstanceCounters } from '../../lxd/read/metrics.ts';
+import { err, ok } from '../../result.ts';
+import { createInstanceUsage } from './instance-usage.ts';
+
+const MINUTE = 60_000;
+const START_MS = Date.UTC(2026, 0, 1);
+const DB = { project: 'default', name: 'db-1' };
+
+function setUp() {
+  const usage = createInstanceUsage(() => null);
+  const at = (minute: number): number => START_MS + minute * MINUTE;
+  const read = (minute: number, more: Partial<InstanceCounters> = {}, member = 'node-1') => {
+    const counters = { ...DB, cpuSeconds: 0, memoryTotalBytes: 900, memoryAvailableBytes: 600, oomKills: 0 };
+    usage.update(member, ok([{ ...counters, ...more }]), MINUTE, at(minute));
+    return usage.list(at(minute)).value;
+  };
+  return { usage, at, read };
+}
+
+test('computes CPU cores between two readings, but not across a counter reset or a long pause', () => {
+  const { read } = setUp();
+  expect(read(0, { cpuSeconds: 100 })).toMatchObject([{ cpuCores: null, memoryBytes: 300 }]);
+  expect(read(1, { cpuSeconds: 190 })).toMatchObject([{ cpuCores: 1.5 }]);
+  expect(read(2, { cpuSeconds: 6 })).toMatchObject([{ cpuCores: null }]);
+  expect(read(3, { cpuSeconds: 12 })).toMatchObject([{ cpuCores: 0.1 }]);
+  expect(read(30, { cpuSeconds: 900 })).toMatchObject([{ cpuCores: null }]);
+});
+
+test('lists a moved instance once, without a rate from the other member', () => {
+  const { read } = setUp();
+  read(0, { cpuSeconds: 1 });
+  expect(read(1, { cpuSeconds: 50 }, 'node-2')).toMatchObject([{ member: 'node-2', cpuCores: null }]);
+});
+
+test('does not list stale readings, or those of a member whose request failed', () => {
+  const { usage, at, read } = setUp();
+  read(0);
+  expect(usage.list(at(2))).toMatchObject({ part: { status: 'failed', observedAtMs: at(0) }, value: null });
+  read(2, { name: 'web-1' }, 'node-2');
+  usage.update('node-1', err({ kind: 'timeout', message: 'no response' }), MINUTE, at(2));
+  expect(usage.list(at(2))).toMatchObject({
+    part: { status: 'ok', failure: { kind: 'timeout' } },
+    value: [{ name: 'web-1' }],
+  });
+});
+
+test('reports when the OOM counter last increased, also after the instance stopped', () => {
+  const { usage, at, read } = setUp();
+  read(0, { oomKills: 3 });
+  read(1, { oomKills: 3 });
+  expect(usage.lastOomKillAtMs(DB)).toBeNull();
+  read(2, { oomKills: 4 });
+  usage.update('node-1', ok([]), MINUTE, at(3));
+  expect(usage.lastOomKillAtMs(DB)).toBe(at(2));
+});
+
+test('another proxy lists the shared readings', () => {
+  const { usage, at, read } = setUp();
+  read(0);
+  const follower = createInstanceUsage(() => null);
+  for (const part of usage.share()) follower.applyShared(structuredClone(part));
+  expect(follower.list(at(1))).toEqual(usage.list(at(1)));
+  expect(follower.list(at(1)).value).toHaveLength(1);
+});

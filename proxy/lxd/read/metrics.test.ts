@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { ok } from '../../result.ts';
+import type { LxdClient } from '../client.ts';
+import { errorEnvelope } from '../envelope.ts';
+import { fetchInstanceCounters } from './metrics.ts';
+
+/** Delivers the body in chunks that end in the middle of lines. */
+function fetchBody(body: string, status = 200): ReturnType<typeof fetchInstanceCounters> {
+  const get: LxdClient['get'] = async (_origin, _path, { shortener }) => {
+    const [shorten, bytes] = [shortener?.(), Buffer.from(body)];
+    for (let from = 0; from < bytes.length; from += 7) shorten?.(bytes.subarray(from, from + 7));
+    return ok({ status, contentType: null, etag: null, date: null, body: Buffer.alloc(0), ms: 1 });
+  };
+  return fetchInstanceCounters({ get }, 'https://node-1.test', { deadlineMs: 1000 });
+}
+
+test.each(['lxd', 'incus'])('sums the busy CPU time and reads the memory of %s instances', async (prefix) => {
+  const labels = 'name="db-1",project="shop",type="virtual-machine"';
+  const lines = [
+    `cpu_seconds_total{cpu="0",mode="user",${labels}} 1.5`,
+    `cpu_seconds_total{cpu="1",mode="system",${labels}} 2`,
+    ...['idle', 'iowait', 'steal'].map((mode) => `cpu_seconds_total{cpu="0",mode="${mode}",${labels}} 900`),
+    `memory_MemTotal_bytes{${labels}} 1.073741824e+09`,
+    `memory_MemAvailable_bytes{${labels}} 1000`,
+    `memory_OOM_kills_total{${labels}} 2`,
+    'go_goroutines 70',
+  ];
+  const body = `# TYPE ${prefix}_cpu_seconds_total counter\n${lines.map((line) => `${prefix}_${line}\n`).join('')}# EOF\n`;
+  expect(await fetchBody(body)).toEqual(
+    ok([
+      {
+        project: 'shop',
+        name: 'db-1',
+        cpuSeconds: 3.5,
+        memoryTotalBytes: 2 ** 30,
+        memoryAvailableBytes: 1000,
+        oomKills: 2,
+      },
+    ]),
+  );
+});
+
+test('decodes labels and ignores impossible values', async () => {
+  const labels = String.raw`{name="a",project="bü\"} 1,ro"}`;
+  const body = [
+    `lxd_memory_MemTotal_bytes${labels} 5`,
+    `lxd_memory_MemAvailable_bytes${labels} -1`,
+    `lxd_cpu_seconds_total${labels} NaN`,
+  ].join('\n');
+  expect(await fetchBody(body)).toMatchObject({
+    value: [{ project: 'bü"} 1,ro', memoryTotalBytes: 5, memoryAvailableBytes: null, cpuSeconds: null }],
+  });
+});
+
+test.each([
+  ['a denied request', JSON.stringify(errorEnvelope(403, 'not authorized')), 403, 'forbidden'],
+  ['an error page', 'Bad gateway', 502, 'garbage'],
+  ['another format', '<html></html>', 200, 'garbage'],
+  ['an endless line', `# ${'x'.repeat(20_000)}`, 200, 'garbage'],
+])('fails for %s', async (_title, body, status, kind) => {
+  expect(await fetchBody(body, status)).toMatchObject({ ok: false, error: { kind } });
+});
