@@ -63,3 +63,7 @@ test('another proxy lists the shared readings', () => {
   expect(follower.list(at(1))).toEqual(usage.list(at(1)));
   expect(follower.list(at(1)).value).toHaveLength(1);
 });
+
+test('memory is unknown if the server reports more available than total memory', () => {
+  expect(setUp().read(0, { memoryAvailableBytes: 901 })).toMatchObject([{ memoryBytes: null }]);
+});

@@ -102,10 +102,7 @@ export function createInstanceUsage(listed: () => readonly Instance[] | null): I
           member,
           observedAtMs: nowMs,
           cpuCores: hasRate ? coresBetween(before?.cpuSeconds ?? null, cpuSeconds, elapsedMs) : null,
-          memoryBytes:
-            memoryTotalBytes === null || memoryAvailableBytes === null
-              ? null
-              : Math.max(0, memoryTotalBytes - memoryAvailableBytes),
+          memoryBytes: usedBytes(memoryTotalBytes, memoryAvailableBytes),
           memoryTotalBytes,
         };
       },
@@ -162,6 +159,10 @@ const coresBetween = (before: number | null, after: number | null, elapsedMs: nu
   before === null || after === null || after < before
     ? null
     : Math.round(((after - before) * 1e6) / elapsedMs) / 1000;
+
+/** Incus 7 reports more available than total memory if it cannot read the usage, as with cgroup v1. */
+const usedBytes = (total: number | null, available: number | null): number | null =>
+  total === null || available === null || available > total ? null : total - available;
 
 const asStale = (part: PartState): PartState =>
   part.status === 'ok'
