@@ -25,20 +25,30 @@ export function withParam<T>(params: URLSearchParams | string, param: Param<T>, 
 
 /**
  * View changes do not add browser history entries. They render synchronously, so that a quick second click
- * sees the updated state.
+ * sees the updated state. They also skip the route loaders, because the router updates the URL only after the
+ * loaders finish, and a second change in that time would discard the first.
  */
-const REPLACE_OPTIONS: NavigateOptions = { replace: true, preventScrollReset: true, flushSync: true };
+const REPLACE_OPTIONS: NavigateOptions = {
+  replace: true,
+  preventScrollReset: true,
+  flushSync: true,
+  defaultShouldRevalidate: false,
+};
 
-/** Reads and writes a value in the URL. The value keeps its identity until the query string changes. */
+/**
+ * Reads and writes a value in the URL. The value keeps its identity until the query string changes. `update`
+ * derives the new value from the URL, which is newer than the rendered value without `flushSync`.
+ */
 export function useParam<T>(
   param: Param<T>,
   options: NavigateOptions = REPLACE_OPTIONS,
-): [value: T, set: (value: T) => void] {
+): [value: T, set: (value: T) => void, update: (change: (current: T) => T) => void] {
   const [params, setParams] = useSearchParams();
   const value = useMemo(() => param.read(params), [param, params]);
   // Start from `location.search`, because `params` lacks updates that have not rendered yet and would revert
   // them.
-  return [value, (next) => setParams(withParam(location.search, param, next), options)];
+  const set = (next: T): void => setParams(withParam(location.search, param, next), options);
+  return [value, set, (change) => set(change(param.read(new URLSearchParams(location.search))))];
 }
 
 /**

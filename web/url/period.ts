@@ -64,18 +64,20 @@ export type TimelineView = {
   setSelection(selection: Selection): void;
   setForm(form: TimelineView['form']): void;
   setLanes(lanes: TimelineView['lanes']): void;
-  setFilter(filter: TimelineFilter): void;
+  setFilter(change: (current: TimelineFilter) => TimelineFilter): void;
 };
 
 /** `flushSync` is not used here, because the timeline is slow to render and should not block input. */
 const REPLACE_OPTIONS = { replace: true, preventScrollReset: true };
+/** Filters need no new data, and a running loader would delay the URL update. */
+const FILTER_OPTIONS = { ...REPLACE_OPTIONS, defaultShouldRevalidate: false };
 
 export function useTimelineView(): TimelineView {
   const [period, setPeriod] = useParam(PERIOD, REPLACE_OPTIONS);
   const [selection, setSelection] = useParam(SELECTION, REPLACE_OPTIONS);
   const [form, setForm] = useParam(FORM, REPLACE_OPTIONS);
   const [lanes, setLanes] = useParam(LANES, REPLACE_OPTIONS);
-  const [filter, setFilter] = useParam(TIMELINE_FILTER, REPLACE_OPTIONS);
+  const [filter, , setFilter] = useParam(TIMELINE_FILTER, FILTER_OPTIONS);
   const [, setAt] = useParam(AT, REPLACE_OPTIONS);
   return {
     period,

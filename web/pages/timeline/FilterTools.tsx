@@ -23,7 +23,10 @@ const KIND_LABELS: Readonly<Record<TimelineKind, string>> = {
   alerts: 'Alerts',
 };
 
-type FilterToolsProps = { filter: TimelineFilter; onChange(filter: TimelineFilter): void };
+type FilterToolsProps = {
+  filter: TimelineFilter;
+  onChange(change: (current: TimelineFilter) => TimelineFilter): void;
+};
 
 export function FilterTools({ filter, onChange }: FilterToolsProps) {
   const { kinds } = filter;
@@ -33,14 +36,14 @@ export function FilterTools({ filter, onChange }: FilterToolsProps) {
         label="Filter by member"
         placeholder="Member"
         text={filter.member}
-        onChange={(member) => onChange({ ...filter, member })}
+        onChange={(member) => onChange((current) => ({ ...current, member }))}
       />
       <TextFilter
         label="Search events"
         placeholder="Search events"
         shortcut={false}
         text={filter.text}
-        onChange={(text) => onChange({ ...filter, text })}
+        onChange={(text) => onChange((current) => ({ ...current, text }))}
       />
       <div>
         <Button look="tool" popoverTarget="timeline-kinds">
@@ -54,7 +57,7 @@ export function FilterTools({ filter, onChange }: FilterToolsProps) {
               <input
                 type="checkbox"
                 checked={includesKind(filter, kind)}
-                onChange={() => onChange(toggleKind(filter, kind))}
+                onChange={() => onChange((current) => toggleKind(current, kind))}
                 className="accent-accent"
               />
               {KIND_LABELS[kind]}
@@ -62,7 +65,7 @@ export function FilterTools({ filter, onChange }: FilterToolsProps) {
           ))}
           <Button
             look="link"
-            onClick={() => onChange({ ...filter, kinds: [] })}
+            onClick={() => onChange((current) => ({ ...current, kinds: [] }))}
             className="mt-1 w-full border-t border-line px-2.5 pt-2 pb-1 text-left"
           >
             All types{' '}
