@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import type { ClusterView } from '~wire/delta.ts';
+import type { InstanceCounts } from '~wire/member-metrics.ts';
+import { NO_INSTANCES } from '~domain/instance.ts';
 import {
   NOW_MS,
   STILL_FRESH_MS,
@@ -62,6 +64,34 @@ it('asks again for what was still on its way for the first time', async () => {
   await expect.poll(() => observer.getCurrentResult().data).toBe('after it');
   expect(asked).toBe(2);
   unsubscribe();
+});
+
+it('lets a slow refetch finish while the data keeps changing, then refetches once', async () => {
+  const client = new QueryClient();
+  const queryKey = ['cluster', 'prod', 'instances'];
+  client.setQueryData(queryKey, 'initial');
+  const responses = [Promise.withResolvers<string>(), Promise.withResolvers<string>()];
+  let requests = 0;
+  const queryFn = () => responses[requests++]?.promise ?? 'one request too many';
+  const observer = new QueryObserver(client, { queryKey, queryFn, staleTime: Infinity });
+  const unsubscribe = observer.subscribe(() => {});
+  for (const ageMs of [1, 2, 3])
+    markOutdated(client, viewOf({ rings: { instances: ring(ageMs) } }), viewOf());
+  expect(requests).toBe(1);
+  responses[0]?.resolve('during the changes');
+  await expect.poll(() => observer.getCurrentResult().data).toBe('during the changes');
+  responses[1]?.resolve('after the changes');
+  await expect.poll(() => observer.getCurrentResult().data).toBe('after the changes');
+  expect(requests).toBe(2);
+  unsubscribe();
+});
+
+it('invalidates instance lists when the instances of a member become unknown', () => {
+  const viewWith = (instances: InstanceCounts) =>
+    viewOf({ members: [online('node-1', undefined, { vitals: { ...vitals(), instances } })] });
+  expect(
+    outdated(viewWith({ ...NO_INSTANCES, running: 2 }), viewWith({ ...NO_INSTANCES, unknown: 2 })),
+  ).toContain('instances node-1');
 });
 
 describe('what a new view makes old', () => {

@@ -8,7 +8,11 @@ import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
 /** The resolution of the finest metrics series. */
 const SERIES_STEP_MS = 10_000;
 
-const stepOf = ({ snapshot }: ClusterView): number => Math.floor(snapshot.observedAtMs / SERIES_STEP_MS);
+/** The stream does not announce usage readings, which each member delivers once a minute. */
+const USAGE_STEP_MS = 20_000;
+
+const stepOf = ({ snapshot }: ClusterView, stepMs = SERIES_STEP_MS): number =>
+  Math.floor(snapshot.observedAtMs / stepMs);
 
 /** Invalidates the queries whose data changed between the two views. */
 export function markOutdated(queryClient: QueryClient, before: ClusterView, after: ClusterView): void {
@@ -33,30 +37,45 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
     if (read || stateChanged || upgraded) invalidate('detail', server_name);
     if (was?.resourcesAtMs !== vitals.resourcesAtMs || resourcesChanged) invalidate('hardware', server_name);
   }
-  if (
+  const instancesChanged =
     previousPolls.instances.observedAtMs !== nextPolls.instances.observedAtMs ||
-    statusChanged('instances')
-  ) {
-    invalidate('instances');
-  }
-  if (stepOf(before) !== stepOf(after)) invalidate('series');
+    statusChanged('instances') ||
+    membersWithUnknownInstances(before) !== membersWithUnknownInstances(after) ||
+    problemsOf(before) !== problemsOf(after);
+  const isNewStep = stepOf(before) !== stepOf(after);
+  if (instancesChanged) invalidate('instances');
+  if (instancesChanged || isNewStep || before.events[0]?.id !== after.events[0]?.id) invalidate('instance');
+  if (isNewStep) invalidate('series');
+  if (stepOf(before, USAGE_STEP_MS) !== stepOf(after, USAGE_STEP_MS)) invalidate('usage');
   if (statusHistoryGrew(before, after)) invalidate('trails');
 }
 
+/** The requests after which their query is invalidated again. */
+const outdatedRequests = new WeakSet<Promise<unknown>>();
+
 /**
- * An in-flight response may predate the invalidation. React Query restarts a refetch but not an initial
- * fetch, so invalidate again after an initial fetch completes.
+ * An in-flight response may predate the invalidation, so the query is invalidated again when it arrives. The
+ * request is not restarted, because a large response would never arrive while the cluster keeps changing.
  */
 function invalidateKey(queryClient: QueryClient, queryKey: QueryKey): void {
-  const first = queryClient
-    .getQueryCache()
-    .findAll({ queryKey, fetchStatus: 'fetching', predicate: ({ state }) => state.data === undefined });
-  void queryClient.invalidateQueries({ queryKey });
-  for (const query of first) {
-    const again = (): void => void queryClient.invalidateQueries({ queryKey: query.queryKey, exact: true });
-    query.promise?.then(again, () => {});
+  const inFlight = queryClient.getQueryCache().findAll({ queryKey, fetchStatus: 'fetching' });
+  void queryClient.invalidateQueries({ queryKey }, { cancelRefetch: false });
+  for (const { promise, queryKey: key } of inFlight) {
+    if (promise === undefined || outdatedRequests.has(promise)) continue;
+    outdatedRequests.add(promise);
+    const again = (): void => void queryClient.invalidateQueries({ queryKey: key, exact: true });
+    promise.then(again, () => {});
   }
 }
+
+/** Changes when a member's instances become unknown or known again, which needs no new instance list. */
+const membersWithUnknownInstances = ({ snapshot }: ClusterView): string =>
+  snapshot.members
+    .flatMap(({ server_name, vitals }) => ((vitals.instances?.unknown ?? 0) > 0 ? server_name : []))
+    .join();
+
+const problemsOf = ({ snapshot }: ClusterView): string =>
+  (snapshot.instanceProblems ?? []).map(({ project, name, kind }) => `${project}/${name} ${kind}`).join();
 
 /**
  * Whether the status history has a new interval. That happens after a recorded change, and when a source
