@@ -149,6 +149,11 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                         await import('./pages/instances/InstancesPage.tsx');
                       return [InstancesPage, loadClusterInstances];
                     }),
+                    page('instances/:project/:instance', async () => {
+                      const { InstancePage, loadInstance } =
+                        await import('./pages/instance/InstancePage.tsx');
+                      return [InstancePage, loadInstance];
+                    }),
                     page('compare', async () => {
                       const { ComparePage, loadCompare } = await import('./pages/compare/ComparePage.tsx');
                       return [ComparePage, loadCompare];

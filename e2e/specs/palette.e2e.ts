@@ -109,7 +109,7 @@ test.describe('on a page that is of no cluster', () => {
             await expect(highlighted(page), typed).toHaveText(found);
           }
           await page.keyboard.press('Enter');
-          await expect(page).toHaveURL(/\/clusters\/prod\/instances\?q=/);
+          await expect(page).toHaveURL(/\/clusters\/prod\/instances\/[^/]+\/[^/]+$/);
         }
       },
     );

@@ -15,7 +15,7 @@ import { DAY_MS } from '~domain/time.ts';
 const GC_TIME_MS = 5 * 60_000;
 
 /** `refetchOnMount` refetches a query that was invalidated while it was inactive. */
-const CACHE_OPTIONS = { staleTime: Infinity, gcTime: GC_TIME_MS, refetchOnMount: true } as const;
+export const CACHE_OPTIONS = { staleTime: Infinity, gcTime: GC_TIME_MS, refetchOnMount: true } as const;
 
 export const detailQuery = (cluster: string, member: string, at: At = 'live') =>
   queryOptions({

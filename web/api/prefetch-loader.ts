@@ -7,6 +7,8 @@ type PrefetchContext = {
   queryClient: QueryClient;
   cluster: string;
   member: string;
+  project: string;
+  instance: string;
   at: At;
   params: URLSearchParams;
 };
@@ -18,11 +20,11 @@ const MAX_WAIT_MS = 400;
 export const prefetchLoader =
   (fetches: (context: PrefetchContext) => Promise<void>[]) =>
   (queryClient: QueryClient): LoaderFunction =>
-  async ({ params: { cluster = '', member = '' }, request }) => {
+  async ({ params: { cluster = '', member = '', project = '', instance = '' }, request }) => {
     const params = new URL(request.url).searchParams;
     const timeout = new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS));
     await Promise.race([
-      Promise.all(fetches({ queryClient, cluster, member, at: parseAt(params), params })),
+      Promise.all(fetches({ queryClient, cluster, member, project, instance, at: parseAt(params), params })),
       timeout,
     ]);
     return null;

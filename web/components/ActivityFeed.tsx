@@ -2,12 +2,13 @@ import { memo, useDeferredValue, useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import { involvesMember } from '~domain/event.ts';
-import { MIGRATED, foldMoves, instancesIn } from '~domain/instance-events.ts';
+import { MIGRATED, foldMoves, instanceOf, instancesIn } from '~domain/instance-events.ts';
 import { nameList } from '~domain/reasons/phrases.ts';
 import { type Activity, mergeActivity, rendersSame } from '../lib/activity.ts';
 import { type NearbyInstances, actorOf, describeEvents, nameOf } from '../lib/format-event.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';
+import { InstanceLink } from './InstanceLink.tsx';
 import { MaintenanceEntry } from './MaintenanceEntry.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
@@ -75,7 +76,8 @@ function Events({ events, member, nearby }: EventsProps) {
   return (
     <>
       <p className="line-clamp-3 text-pretty">
-        {before} {name !== '' && <UntrustedText text={name} className="font-medium" />}{' '}
+        {before}{' '}
+        {name !== '' && <InstanceLink instance={instanceOf(newest)} label={name} className="font-medium" />}{' '}
         <UntrustedText text={after} />
       </p>
       {name === '' && names.length > 1 && (
@@ -89,12 +91,13 @@ function Events({ events, member, nearby }: EventsProps) {
 }
 
 function EventOrigin({ event, member }: { event: RecordedEvent; member: string | undefined }) {
-  const { action, source, location, project, requestor, movedTo } = event;
+  const { action, source, location, project, requestor, movedTo, maintenanceOf } = event;
   const actor = actorOf(event);
   // Do not show the project for an instance, because the instance's label already includes it.
   const projectLabel = project === 'default' || source.startsWith('/1.0/instances/') ? null : project;
   const otherMember = location === member || (action === MIGRATED && movedTo === undefined) ? null : location;
-  if (actor === null && projectLabel === null && otherMember === null) return null;
+  if (actor === null && projectLabel === null && otherMember === null && maintenanceOf === undefined)
+    return null;
   return (
     <p className="flex flex-wrap gap-x-2.5 text-sm text-faint">
       {actor !== null && (
@@ -105,6 +108,11 @@ function EventOrigin({ event, member }: { event: RecordedEvent; member: string |
       {otherMember !== null && (
         <span>
           {action === MIGRATED ? 'from' : 'on'} <MemberLink name={otherMember} />
+        </span>
+      )}
+      {maintenanceOf !== undefined && (
+        <span>
+          during maintenance of <MemberLink name={maintenanceOf} />
         </span>
       )}
       {projectLabel !== null && (

@@ -3,9 +3,11 @@ import type { RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/change.ts';
 import { formatDuration } from '~domain/duration.ts';
 import { plainMessage } from '~domain/plain-message.ts';
+import { instanceOfChange } from '../lib/instance-of-change.ts';
 import { formatBetween, formatClock, formatDay, zoneName } from '../lib/instant.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { useZone } from '../url/display.tsx';
+import { InstanceLink } from './InstanceLink.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
 /** Focusable, so that a long list can be scrolled with the keyboard. */
@@ -43,6 +45,31 @@ type ChangeDescriptionProps = { change: RecordedChange; cluster?: string; hideMe
 
 export function ChangeDescription({ change, cluster, hideMember = false }: ChangeDescriptionProps) {
   const zone = useZone();
+  const instance = instanceOfChange(change);
+  if (instance !== null) {
+    return (
+      <>
+        <p className="line-clamp-3 text-pretty">
+          <InstanceLink
+            instance={instance}
+            label={change.before ?? ''}
+            cluster={cluster}
+            className="font-medium"
+          />{' '}
+          <UntrustedText text={change.after} />
+        </p>
+        <p className="flex flex-wrap gap-x-2.5 text-sm text-faint">
+          {change.sinceMs !== null && <span>{formatBetween(change.sinceMs, change.atMs, zone)}</span>}
+          <UntrustedText text={change.note} />
+          {change.member !== null && !hideMember && (
+            <span>
+              on <MemberLink name={change.member} cluster={cluster} />
+            </span>
+          )}
+        </p>
+      </>
+    );
+  }
   return (
     <>
       <p className="line-clamp-3 text-pretty">

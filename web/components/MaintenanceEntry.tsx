@@ -3,6 +3,7 @@ import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance.ts
 import { type NearbyInstances, actorOf } from '../lib/format-event.ts';
 import { type InstanceStep, type MaintenanceGroup, instanceSteps } from '../lib/maintenance-activity.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
+import { InstanceLink } from './InstanceLink.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
 const MAX_VISIBLE_STEPS = 8;
@@ -53,9 +54,10 @@ export function MaintenanceEntry({ group: { first, last, events }, nearby, membe
 }
 
 function Steps({ steps }: { steps: readonly InstanceStep[] }) {
-  return steps.map(({ key, label, outcome }) => (
+  return steps.map(({ key, instance, label, outcome }) => (
     <p key={key} className="border-l border-edge pl-2.5 text-sm break-words text-soft">
-      <UntrustedText text={label} className="font-medium" /> <UntrustedText text={outcome} />
+      <InstanceLink instance={instance} label={label} className="font-medium" />{' '}
+      <UntrustedText text={outcome} />
     </p>
   ));
 }

@@ -3,6 +3,7 @@ import { MIGRATED, describeMove, instanceKey, instanceOf } from '~domain/instanc
 import { isMaintenanceStart } from '~domain/maintenance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
 import { type NearbyInstances, nameOf } from './format-event.ts';
 
 export type MaintenanceGroup = {
@@ -45,7 +46,7 @@ export function groupMaintenance(
   return { groups, ungrouped };
 }
 
-export type InstanceStep = { key: string; label: string; outcome: string };
+export type InstanceStep = { key: string; instance: InstanceRef | null; label: string; outcome: string };
 
 const STOP_EVENTS: ReadonlySet<string> = new Set(['instance-shutdown', 'instance-stopped']);
 
@@ -59,7 +60,7 @@ export function instanceSteps(events: readonly RecordedEvent[], nearby: NearbyIn
     const last = own.at(-1);
     return key === null || last === undefined
       ? []
-      : { key, label: nameOf(last, nearby), outcome: outcomeOf(own, last) };
+      : { key, instance: instanceOf(last), label: nameOf(last, nearby), outcome: outcomeOf(own, last) };
   });
 }
 

@@ -62,3 +62,9 @@ export const formatUptime = (seconds: number): string => formatDuration(seconds 
 
 /** Two decimals, like the `uptime` command. */
 export const formatLoad = (load: number): string => load.toFixed(2);
+
+/** Formats a number of busy CPU cores as `top` does: 100% is one core. */
+export const formatCpu = (cores: number): string =>
+  cores < 0.0995 && cores !== 0
+    ? `${(cores * 100).toFixed(1)}%`
+    : `${COUNTS.format(Math.round(cores * 100))}%`;

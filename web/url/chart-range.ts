@@ -13,3 +13,10 @@ export const CHART_RANGE_LABELS: Readonly<Record<SeriesRange, string>> = {
 };
 
 export const CHART_RANGE = enumParam<SeriesRange>('range', CHART_RANGES, CHART_RANGE_LABELS);
+
+/** The instance page defaults to 24 hours, because its range also applies to the uptime and the events. */
+export const INSTANCE_RANGE = enumParam<SeriesRange>(
+  'range',
+  ['day', 'hour', 'week', 'month'],
+  CHART_RANGE_LABELS,
+);

@@ -12,6 +12,8 @@ export const INSTANCE_COLUMNS = [
   'type',
   'status',
   'address',
+  'cpu',
+  'memory',
   'started',
   'created',
   'architecture',
@@ -20,4 +22,7 @@ export const INSTANCE_COLUMNS = [
 ] as const;
 export type InstanceColumn = (typeof INSTANCE_COLUMNS)[number];
 
-export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: 'name', descending: false });
+export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: 'name', descending: false }, [
+  'cpu',
+  'memory',
+]);

@@ -20,6 +20,7 @@ import { PAGE_HEADERS, policyWith, withNonce } from './headers.ts';
 const PAGE_PATHS = [
   /^\/$/,
   /^\/clusters\/[^/]+(?:\/(?:instances|timeline|compare))?$/,
+  /^\/clusters\/[^/]+\/instances\/[^/]+\/[^/]+$/,
   /^\/timeline$/,
   /^\/wall(?:\/[^/]+)?$/,
   /^\/help(?:\/wall)?$/,

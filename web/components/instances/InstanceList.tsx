@@ -1,7 +1,9 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
+import { instanceId } from '~domain/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
-import type { Instance } from '~wire/instance.ts';
+import type { InstanceProblem } from '~wire/instance-problem.ts';
+import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
 import type { ClusterIdentity } from '~wire/snapshot.ts';
 import type { Filter } from '../../lib/rows.ts';
 import { formatCount } from '../../lib/units.ts';
@@ -15,13 +17,26 @@ import { ActionsMenu } from '../actions/ActionsMenu.tsx';
 import { instanceOffers } from '../actions/offers.ts';
 import { useCanAct } from '../actions/useCanAct.ts';
 import { QueryStatusNote } from '../QueryStatusNote.tsx';
+import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
-import { InstanceTable, keyOf } from './InstanceTable.tsx';
-import { countStatuses, filterInstances, kindOf, sortInstances } from './instance-rows.ts';
+import { UsageNote } from './UsageNote.tsx';
+import { InstanceTable } from './InstanceTable.tsx';
+import {
+  HAS_PROBLEM,
+  type InstanceRow,
+  countStatuses,
+  filterInstances,
+  kindOf,
+  rowFromUsage,
+  sortInstances,
+  toRows,
+} from './instance-rows.ts';
 
 type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
+  usage: Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
+  problems: readonly InstanceProblem[] | undefined;
   cluster: ClusterIdentity;
   nowMs: number;
   columns: readonly InstanceColumn[];
@@ -31,11 +46,16 @@ type InstanceListProps = {
   note?: ReactNode;
 };
 
-const NONE: readonly Instance[] = [];
+const NONE: readonly never[] = [];
+
+/** The columns that the metrics provide. */
+const METRICS_COLUMNS: ReadonlySet<InstanceColumn> = new Set(['name', 'member', 'project', 'cpu', 'memory']);
 
 /** A filterable, sortable list of instances. */
 export function InstanceList({
   query,
+  usage,
+  problems = NONE,
   cluster,
   nowMs,
   columns,
@@ -45,19 +65,26 @@ export function InstanceList({
 }: InstanceListProps) {
   const [filter, setFilter] = useParam(FILTER);
   const [sort, setSort] = useParam(INSTANCE_SORT);
-  const all = query.data?.value ?? NONE;
+  const instances = query.data?.value ?? NONE;
+  const readings = usage.data?.value ?? NONE;
   const part = query.data?.part;
+  const metricsOnly = part?.status === 'refused' && instances.length === 0 && readings.length > 0;
+  const all = useMemo(
+    () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, problems)),
+    [metricsOnly, instances, readings, problems],
+  );
   const shown = useMemo(() => sortInstances(filterInstances(all, filter), sort), [all, filter, sort]);
   const count =
     shown.length === all.length
       ? formatCount(all.length)
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
   const visibleColumns = useMemo(
-    () => columns.filter((column) => isColumnUseful(column, all)),
-    [columns, all],
+    () =>
+      columns.filter((column) => (metricsOnly ? METRICS_COLUMNS.has(column) : isColumnUseful(column, all))),
+    [columns, all, metricsOnly],
   );
-  const hasData = query.data !== undefined && query.data.value !== null;
-  const mayAct = useCanAct(cluster.key);
+  const hasData = metricsOnly || (query.data !== undefined && query.data.value !== null);
+  const mayAct = useCanAct(cluster.key) && !metricsOnly;
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const onSelect = useCallback(
     (key: string, isSelected: boolean) =>
@@ -67,17 +94,26 @@ export function InstanceList({
     [],
   );
   // Actions never apply to selected rows that the filter hides.
-  const selected = keys.size === 0 ? NONE : shown.filter((instance) => keys.has(keyOf(instance)));
+  const selected = keys.size === 0 ? NONE : shown.filter((instance) => keys.has(instanceId(instance)));
   return (
     <Panel
       title={title}
       count={hasData ? count : ''}
       tools={hasData && all.length > 0 && <InstanceFilters all={all} filter={filter} onFilter={setFilter} />}
     >
-      {(part === undefined || part.status !== 'ok') && (
+      {metricsOnly && (
+        <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
+          Rollcall's certificate can read metrics but cannot list instances. Only running instances are shown,
+          and unexpected stops are not detected.
+        </p>
+      )}
+      {!metricsOnly && part?.status !== 'ok' && (
         <QueryStatusNote query={query} part={part} topic="instances" cluster={cluster} nowMs={nowMs} />
       )}
       {all.length > 0 && note}
+      {all.length > 0 && (
+        <UsageNote query={usage} className="border-b border-line px-5 py-2.5 text-sm text-soft" />
+      )}
       {hasData && all.length === 0 && <p className="px-5 py-4 text-soft">{emptyMessage}</p>}
       {all.length > 0 && shown.length === 0 && (
         <p className="px-5 py-8 text-center text-soft">
@@ -123,18 +159,25 @@ export function InstanceList({
 }
 
 /** Hides uninformative columns: most clusters have one architecture, and many assign no static addresses. */
-function isColumnUseful(column: InstanceColumn, all: readonly Instance[]): boolean {
+function isColumnUseful(column: InstanceColumn, all: readonly InstanceRow[]): boolean {
   if (column === 'address') return all.some(({ addresses }) => addresses !== undefined);
+  if (column === 'cpu' || column === 'memory') return all.some(({ usage }) => usage !== undefined);
   if (column === 'architecture') return new Set(all.map(({ architecture }) => architecture)).size > 1;
   return true;
 }
 
-type InstanceFiltersProps = { all: readonly Instance[]; filter: Filter; onFilter(filter: Filter): void };
+type InstanceFiltersProps = { all: readonly InstanceRow[]; filter: Filter; onFilter(filter: Filter): void };
 
 function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
   const counts = countStatuses(all);
-  const absentStatuses = filter.statuses.filter((status) => !counts.some(([hasData]) => hasData === status));
-  const kinds = [...Map.groupBy(all, kindOf)].map(([kind, group]) => pluralize(group.length, kind));
+  const absentStatuses = filter.statuses.filter(
+    (status) => status !== HAS_PROBLEM && !counts.some(([counted]) => counted === status),
+  );
+  const problemCount = all.filter(({ problem }) => problem !== undefined).length;
+  const problemsSelected = filter.statuses.includes(HAS_PROBLEM);
+  const kinds = [...Map.groupBy(all, kindOf)].flatMap(([kind, group]) =>
+    kind === '' ? [] : pluralize(group.length, kind),
+  );
   return (
     <>
       <TextFilter
@@ -156,6 +199,16 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
             <span className="text-faint">{formatCount(count)}</span>
           </Button>
         ))}
+        {(problemCount > 0 || problemsSelected) && (
+          <Button
+            look="tool"
+            aria-pressed={problemsSelected}
+            onClick={() => onFilter(toggleStatus(filter, HAS_PROBLEM))}
+          >
+            <StatusShape shape="attention" className="size-3" />
+            With a problem <span className="text-faint">{formatCount(problemCount)}</span>
+          </Button>
+        )}
       </div>
       <p className="ml-auto text-sm text-faint max-md:hidden">
         <UntrustedText text={kinds.join(', ')} />

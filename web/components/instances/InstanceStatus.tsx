@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { StatusShape } from '../StatusShape.tsx';
 
 type StatusStyle = { tone: string; form: ReactNode };
 
@@ -52,10 +53,11 @@ const STATUS_STYLES: ReadonlyMap<string, StatusStyle> = new Map([
 ]);
 
 /** The icon for an instance status. It needs a text label next to it. */
-export function InstanceShape({ status }: { status: string }) {
+export function InstanceShape({ status, className = 'size-3' }: { status: string; className?: string }) {
+  if (status === 'Unknown') return <StatusShape shape="unknown" className={className} />;
   const { tone, form } = STATUS_STYLES.get(status) ?? DEFAULT_STYLE;
   return (
-    <svg aria-hidden="true" viewBox="0 0 16 16" className={`size-3 shrink-0 text-mark ${tone}`}>
+    <svg aria-hidden="true" viewBox="0 0 16 16" className={`shrink-0 text-mark ${tone} ${className}`}>
       {form}
     </svg>
   );

@@ -1,14 +1,15 @@
 import { useMemo } from 'react';
-import type { Instance } from '~wire/instance.ts';
+import { instanceId } from '~domain/instance.ts';
 import type { Sort } from '../../lib/rows.ts';
 import { LongTable } from '../../ui/LongTable.tsx';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
+import type { InstanceRow } from './instance-rows.ts';
 
 const AGE_REFRESH_MS = 10_000;
 
 type InstanceTableProps = {
-  instances: readonly Instance[];
+  instances: readonly InstanceRow[];
   columns: readonly InstanceColumn[];
   sort: Sort<InstanceColumn>;
   onSort(sort: Sort<InstanceColumn>): void;
@@ -20,19 +21,21 @@ type InstanceTableProps = {
 
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, selected, onSelect } = props;
+  const wideStatus = useMemo(() => instances.some(hasStatusDetail), [instances]);
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
+      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '10rem' }) },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
-        cell: (instance: Instance) => (
+        cell: (instance: InstanceRow) => (
           <>
             {selected !== undefined && (
               <input
                 type="checkbox"
                 aria-label={`Select ${instance.name}`}
-                checked={selected.has(keyOf(instance))}
-                onChange={(event) => onSelect(keyOf(instance), event.target.checked)}
+                checked={selected.has(instanceId(instance))}
+                onChange={(event) => onSelect(instanceId(instance), event.target.checked)}
                 className="mr-2.5 align-middle accent-accent"
               />
             )}
@@ -41,13 +44,13 @@ export function InstanceTable(props: InstanceTableProps) {
         ),
       },
     }),
-    [selected, onSelect],
+    [selected, onSelect, wideStatus],
   );
   return (
     <LongTable
       label="Instances"
       rows={instances}
-      keyOf={keyOf}
+      keyOf={instanceId}
       columns={columns}
       columnDefs={looks}
       head="name"
@@ -60,7 +63,8 @@ export function InstanceTable(props: InstanceTableProps) {
   );
 }
 
-/** The key is unique because project and instance names cannot contain a slash. */
-export const keyOf = ({ project, name }: Instance): string => `${project}/${name}`;
+const hasStatusDetail = ({ problem, lastKnown }: InstanceRow): boolean =>
+  problem !== undefined || lastKnown !== undefined;
 
-const guessPx = (_instance: Instance, stacked: boolean): number => (stacked ? 63 : 35);
+const guessPx = (instance: InstanceRow, stacked: boolean): number =>
+  (stacked ? 85 : 35) + (hasStatusDetail(instance) ? 18 : 0);

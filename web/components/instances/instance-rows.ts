@@ -1,7 +1,57 @@
+import { instanceId } from '~domain/instance.ts';
 import type { Instance } from '~wire/instance.ts';
+import type { InstanceProblem } from '~wire/instance-problem.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
+
+export type InstanceRow = Instance & {
+  usage?: InstanceUsage | undefined;
+  problem?: InstanceProblem | undefined;
+};
+
+/** The value of the status filter that matches instances with an open problem. */
+export const HAS_PROBLEM = 'problem';
+
+/** A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. */
+export const usageApplies = ({ status, location }: Instance, usage: InstanceUsage): boolean =>
+  ['Running', 'Ready', 'Frozen'].includes(status) && usage.member === location;
+
+export function toRows(
+  instances: readonly Instance[],
+  readings: readonly InstanceUsage[],
+  problems: readonly InstanceProblem[],
+): InstanceRow[] {
+  const usageByKey = new Map(readings.map((usage) => [instanceId(usage), usage]));
+  const problemByKey = new Map(problems.map((problem) => [instanceId(problem), problem]));
+  return instances.map((instance) => {
+    const key = instanceId(instance);
+    const usage = usageByKey.get(key);
+    return {
+      ...instance,
+      usage: usage !== undefined && usageApplies(instance, usage) ? usage : undefined,
+      problem: problemByKey.get(key),
+    };
+  });
+}
+
+/** Builds a row from a reading, for a certificate that can read metrics but cannot list instances. */
+export const rowFromUsage = (usage: InstanceUsage): InstanceRow => ({
+  name: usage.name,
+  project: usage.project,
+  location: usage.member,
+  status: 'Running',
+  type: '',
+  architecture: '',
+  description: '',
+  ephemeral: false,
+  stateful: false,
+  profiles: [],
+  createdAtMs: null,
+  lastUsedAtMs: null,
+  usage,
+});
 
 export const kindOf = ({ type }: Pick<Instance, 'type'>): string =>
   type === 'virtual-machine' ? 'virtual machine' : type;
@@ -22,16 +72,23 @@ const searchableFields = (instance: Instance): string[] => [
   ...(instance.addresses ?? []),
 ];
 
-export const filterInstances = (instances: readonly Instance[], filter: Filter): Instance[] =>
-  filterRows(instances, filter, ({ status }) => [status], searchableFields);
+export const filterInstances = (instances: readonly InstanceRow[], filter: Filter): InstanceRow[] =>
+  filterRows(
+    instances,
+    filter,
+    ({ status, problem }) => (problem === undefined ? [status] : [status, HAS_PROBLEM]),
+    searchableFields,
+  );
 
-const KEYS: Readonly<Record<InstanceColumn, (instance: Instance) => SortKey>> = {
+const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>> = {
   name: ({ name }) => name,
   member: ({ location }) => location,
   project: ({ project }) => project,
   type: kindOf,
   status: ({ status }) => status,
   address: ({ addresses: [first = null] = [] }) => first,
+  cpu: ({ usage }) => usage?.cpuCores ?? null,
+  memory: ({ usage }) => usage?.memoryBytes ?? null,
   started: ({ lastUsedAtMs }) => lastUsedAtMs,
   created: ({ createdAtMs }) => createdAtMs,
   architecture: ({ architecture }) => architecture,
@@ -41,9 +98,9 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: Instance) => SortKey>> = 
 
 /** Ties are ordered by project and name. */
 export function sortInstances(
-  instances: readonly Instance[],
+  instances: readonly InstanceRow[],
   { column, descending }: Sort<InstanceColumn>,
-): Instance[] {
+): InstanceRow[] {
   const byName = instances.toSorted(
     (a, b) => compareNatural(a.project, b.project) || compareNatural(a.name, b.name),
   );

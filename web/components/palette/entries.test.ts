@@ -173,11 +173,11 @@ describe('the palette', () => {
     expect(pages?.items[0]?.name).toBe(name);
   });
 
-  it('finds an instance of any cluster, and leads to where it runs', () => {
+  it('finds an instance of any cluster, and links to its page', () => {
     const { groups } = search('shop web', { cluster: 'lab', member: null });
     const found = groups.find(({ value }) => value === 'Instances')?.items;
     expect(found).toMatchObject([
-      { context: 'web-1, prod', target: { to: '/clusters/prod/instances?q=web' } },
+      { context: 'web-1, prod', target: { to: '/clusters/prod/instances/shop/web' } },
     ]);
   });
 

@@ -157,7 +157,7 @@ function instanceEntries({ clusters, instances, paths }: PaletteSources): Palett
   return instances.map(({ cluster, name, project, location }) => {
     const where = names.size > 1 ? `${location}, ${names.get(cluster) ?? cluster}` : location;
     return {
-      ...linkEntry('Instances', name, where, paths.instances(cluster, name)),
+      ...linkEntry('Instances', name, where, paths.instance(cluster, project, name)),
       id: `Instances ${cluster}/${project}/${name}`,
       keywords: project,
     };

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
+import { usageQuery } from '../../api/instance-queries.ts';
 import { prefetchLoader } from '../../api/prefetch-loader.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
@@ -11,19 +12,23 @@ import { INSTANCE_COLUMNS } from '../../url/instances.ts';
 
 export const loadClusterInstances = prefetchLoader(({ queryClient, cluster, at }) => [
   queryClient.prefetchQuery(clusterInstancesQuery(cluster, at)),
+  queryClient.prefetchQuery(usageQuery(cluster, null, at)),
 ]);
 
 /** Lists the instances on all members at the selected time. */
 export function InstancesPage() {
   const { cluster = '' } = useParams();
   const { view, verdict, nowMs } = useDashboard(cluster);
+  const at = useAt();
   const identity = view.snapshot.cluster;
   useLevelTitle(verdict.level, 'Instances', identity.name);
   return (
     <main className="flex flex-col gap-4">
       <ClusterTitle cluster={identity.name} title="Instances" />
       <InstanceList
-        query={useQuery(clusterInstancesQuery(cluster, useAt()))}
+        query={useQuery(clusterInstancesQuery(cluster, at))}
+        usage={useQuery(usageQuery(cluster, null, at))}
+        problems={view.snapshot.instanceProblems}
         cluster={identity}
         nowMs={nowMs}
         columns={INSTANCE_COLUMNS}

@@ -107,7 +107,8 @@ const SORT_KEYS: Readonly<Record<Column, (member: Member) => SortKey>> = {
   memory: ({ vitals }) => memoryShare(vitals),
   storage: ({ vitals: { fullestPool } }) =>
     fullestPool === null ? null : share(fullestPool.usedBytes, fullestPool.totalBytes),
-  instances: ({ vitals }) => vitals.instances?.running ?? null,
+  instances: ({ vitals }) =>
+    (vitals.instances?.unknown ?? 0) > 0 ? null : (vitals.instances?.running ?? null),
   uptime: ({ vitals }) => vitals.uptimeS,
   roles: (member) => otherRoles(member).join(', '),
   'failure-domain': (member) => member.failure_domain,

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { productName } from '~domain/member-status.ts';
+import { usageQuery } from '../../../api/instance-queries.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { InstanceList } from '../../../components/instances/InstanceList.tsx';
@@ -8,6 +8,7 @@ import { useMember } from '../member-context.tsx';
 
 export const loadInstances = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(instancesQuery(cluster, member, at)),
+  queryClient.prefetchQuery(usageQuery(cluster, member, at)),
 ]);
 
 const COLUMNS = INSTANCE_COLUMNS.filter((column) => column !== 'member');
@@ -15,18 +16,21 @@ const COLUMNS = INSTANCE_COLUMNS.filter((column) => column !== 'member');
 export function InstancesTab() {
   const { cluster, member, at, view, nowMs } = useMember();
   const identity = view.snapshot.cluster;
+  const query = useQuery(instancesQuery(cluster, member.server_name, at));
+  const hasUnknown = query.data?.value?.some(({ status }) => status === 'Unknown') === true;
   return (
     <InstanceList
-      query={useQuery(instancesQuery(cluster, member.server_name, at))}
+      query={query}
+      usage={useQuery(usageQuery(cluster, member.server_name, at))}
+      problems={view.snapshot.instanceProblems}
       cluster={identity}
       nowMs={nowMs}
       columns={COLUMNS}
       emptyMessage="There are no instances on this member."
       note={
-        member.status === 'Offline' && (
+        (hasUnknown || member.status === 'Offline') && (
           <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
-            {productName(identity)} cannot reach this offline member, so its instances are listed by name
-            only, with status Error.
+            This member is unreachable, so the state of its instances is unknown. They may still be running.
           </p>
         )
       }

@@ -1,14 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { seriesQuery } from '../../../api/member-queries.ts';
+import { ChartFigure } from '../../../components/charts/ChartFigure.tsx';
+import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { ParamLinks } from '../../../components/ParamLinks.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { CHART_RANGE, CHART_RANGES, CHART_RANGE_LABELS } from '../../../url/chart-range.ts';
 import { useParam } from '../../../url/param.ts';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { useMember } from '../member-context.tsx';
-import { ChartFigure } from './ChartFigure.tsx';
-import { trimLeadingGap, chartsOf, timesOf } from './member-charts.ts';
+import { type MemberChart, trimLeadingGap, chartsOf, timesOf } from './member-charts.ts';
 
 const RANGE_TITLES = {
   hour: 'Last hour, 10 s resolution',
@@ -24,7 +25,7 @@ const CHOICES = CHART_RANGES.map((value) => ({
 
 /** Shows the member's metrics in charts that share one crosshair. */
 export function ChartsPanel() {
-  const { cluster, member, at: selectedTime, view } = useMember();
+  const { cluster, member, at: selectedTime, view, nowMs } = useMember();
   const [range] = useParam(CHART_RANGE);
   const query = useQuery(seriesQuery(cluster, member.server_name, range, selectedTime));
   const [at, setAt] = useState<number | null>(null);
@@ -54,10 +55,41 @@ export function ChartsPanel() {
       ) : (
         <div className="grid gap-x-8 gap-y-5 px-5 py-4 md:grid-cols-2">
           {charts.map((chart) => (
-            <ChartFigure key={chart.key} chart={chart} timesMs={timesMs} at={at} onMove={setAt} />
+            <ChartFigure
+              key={chart.key}
+              chart={chart}
+              timesMs={timesMs}
+              at={at}
+              onMove={setAt}
+              nowMs={nowMs}
+              empty={<EmptyChart chart={chart} />}
+            />
           ))}
         </div>
       )}
     </Panel>
+  );
+}
+
+const TOPICS = { load: 'state', memory: 'resources', storage: 'pools' } as const;
+const SUBJECTS = { load: 'load', memory: 'memory', storage: 'storage pools' } as const;
+
+/** Explains why a chart has no data. */
+function EmptyChart({ chart: { key } }: { chart: MemberChart }) {
+  const { view, nowMs } = useMember();
+  const { rings, cluster } = view.snapshot;
+  if (key === 'latency')
+    return <p className="py-2 text-soft">The member was unreachable in this time range.</p>;
+  const part = rings[TOPICS[key]];
+  if (part.status === 'ok') return <p className="py-2 text-soft">No data for this time range.</p>;
+  return (
+    <PollStatusNote
+      topic={TOPICS[key]}
+      part={part}
+      cluster={cluster}
+      subject={SUBJECTS[key]}
+      nowMs={nowMs}
+      className="py-2 text-soft"
+    />
   );
 }

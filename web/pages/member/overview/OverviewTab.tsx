@@ -1,4 +1,5 @@
 import { detailQuery, seriesQuery, statusHistoryQuery } from '../../../api/member-queries.ts';
+import { usageQuery } from '../../../api/instance-queries.ts';
 import { CHART_RANGE } from '../../../url/chart-range.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { useMember } from '../member-context.tsx';
@@ -9,6 +10,7 @@ import { DatabaseRole } from './DatabaseRole.tsx';
 import { MemberFacts } from './MemberFacts.tsx';
 import { RibbonPanel } from './RibbonPanel.tsx';
 import { SoftwareFacts } from './SoftwareFacts.tsx';
+import { TopConsumers } from './TopConsumers.tsx';
 import { UsageFacts } from './UsageFacts.tsx';
 import { StatusSources } from './StatusSources.tsx';
 
@@ -16,6 +18,7 @@ export const loadOverview = prefetchLoader(({ queryClient, cluster, member, at, 
   queryClient.prefetchQuery(detailQuery(cluster, member, at)),
   queryClient.prefetchQuery(seriesQuery(cluster, member, CHART_RANGE.read(params), at)),
   queryClient.prefetchQuery(statusHistoryQuery(cluster, member, at)),
+  queryClient.prefetchQuery(usageQuery(cluster, member, at)),
 ]);
 
 export function OverviewTab() {
@@ -29,6 +32,7 @@ export function OverviewTab() {
       </div>
       <RibbonPanel />
       <ChartsPanel />
+      <TopConsumers />
       <div className="grid items-start gap-4 md:grid-cols-2 xl:grid-cols-3">
         <div className="flex min-w-0 flex-col gap-4">
           <UsageFacts />

@@ -15,7 +15,7 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { StatusRibbon, describeSpan } from './StatusRibbon.tsx';
 import { useMember } from '../member-context.tsx';
-import { TableSwitch } from './TableSwitch.tsx';
+import { TableSwitch } from '../../../components/charts/TableSwitch.tsx';
 
 /** The placeholder status for intervals in which no data was recorded. */
 const DATA_GAP: StatusSpan = { fromMs: 0, status: null, ours: 'unknown' };

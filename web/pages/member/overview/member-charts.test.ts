@@ -1,15 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Series } from '~wire/series.ts';
 import { GIB, NOW_MS } from '~domain/testing/snapshots.ts';
-import {
-  trimLeadingGap,
-  bridgeGaps,
-  chartsOf,
-  hasValues,
-  readingOf,
-  timesOf,
-  valueAt,
-} from './member-charts.ts';
+import { bridgeGaps, hasValues, readingOf, valueAt } from '../../../components/charts/chart-data.ts';
+import { trimLeadingGap, chartsOf, timesOf } from './member-charts.ts';
 
 const series = (differs: Partial<Series> = {}): Series => ({
   nowMs: NOW_MS,

@@ -3,21 +3,18 @@ import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { Series } from '~wire/series.ts';
 import { formatLatency } from '~domain/member-status.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../../lib/units.ts';
-import type { ChartLine, ChartValue } from '../../../ui/Chart.tsx';
+import {
+  BINARY_STEPS,
+  type ChartData,
+  LIMIT,
+  bridgeGaps,
+  firstShownStep,
+} from '../../../components/charts/chart-data.ts';
+import type { ChartLine } from '../../../ui/Chart.tsx';
 
 export type ChartKey = 'load' | 'memory' | 'storage' | 'latency';
 
-export type MemberChart = {
-  key: ChartKey;
-  title: string;
-  lines: ChartLine[];
-  /** The y-axis extends at least to this value. */
-  atLeast: number;
-  increments?: readonly number[];
-  format(value: number): string;
-  /** Notice about omitted lines. Null if all lines are shown. */
-  note: string | null;
-};
+export type MemberChart = ChartData & { key: ChartKey };
 
 export type MemberChartScale = {
   /** The CPU count, drawn as a reference line. Null if it is unknown. */
@@ -31,8 +28,6 @@ export type MemberChartScale = {
 /** A chart shows at most this many pools, because there are no more distinguishable line styles. */
 const MAX_POOLS = 4;
 const MIN_LATENCY_SCALE_MS = 5;
-const BINARY_STEPS = Array.from({ length: 30 }, (_, power) => 2 ** (20 + power));
-const LIMIT = { color: '--color-faint', dash: [5, 4] } as const;
 const POOL_STYLES = [
   { color: '--color-chart-1' },
   { color: '--color-chart-2', dash: [9, 3] },
@@ -40,13 +35,9 @@ const POOL_STYLES = [
   { color: '--color-chart-4', dash: [9, 3, 2, 3] },
 ] as const;
 
-const MIN_STEPS = 60;
-
 /** Removes the leading steps without data, which occur when recording started recently. */
 export function trimLeadingGap(series: Series): Series {
-  const columns = columnsOf(series);
-  const first = Math.min(...columns.map((values) => firstKnown(values)));
-  const from = Math.max(0, Math.min(first, series.load.length - MIN_STEPS));
+  const from = firstShownStep(columnsOf(series), series.load.length);
   const cut = (values: (number | null)[]): (number | null)[] => values.slice(from);
   return {
     ...series,
@@ -70,31 +61,9 @@ const columnsOf = (series: Series): (number | null)[][] => [
   ...Object.values(series.pools),
 ];
 
-function firstKnown(values: readonly (number | null)[]): number {
-  const first = values.findIndex((value) => value !== null);
-  return first === -1 ? values.length : first;
-}
-
 /** Returns the start time of each step, in ms since the epoch. */
 export const timesOf = ({ fromMs, stepMs, load }: Series): number[] =>
   load.map((_value, index) => fromMs + index * stepMs);
-
-/**
- * Replaces runs of up to `maxGap` nulls with undefined, which the chart draws across. Leading nulls are not
- * replaced.
- */
-export function bridgeGaps(values: readonly (number | null)[], maxGap: number): ChartValue[] {
-  const bridges: ChartValue[] = [...values];
-  let lastAt = -1;
-  for (const [index, value] of values.entries()) {
-    if (value === null) continue;
-    const missing = index - lastAt - 1;
-    if (lastAt >= 0 && missing > 0 && missing <= maxGap) bridges.fill(undefined, lastAt + 1, index);
-    lastAt = index;
-  }
-  if (lastAt >= 0 && values.length - 1 - lastAt <= maxGap) bridges.fill(undefined, lastAt + 1);
-  return bridges;
-}
 
 /** Returns the charts in display order, including those without data. */
 export function chartsOf(
@@ -185,35 +154,4 @@ function storageChart({ pools }: Series, maxGap: number): MemberChart {
     format: formatShare,
     note: omitted > 0 ? `the ${MAX_POOLS} fullest of ${fullest.length} pools` : null,
   };
-}
-
-/** Whether the chart has any data other than reference lines. */
-export const hasValues = ({ lines }: MemberChart): boolean =>
-  lines.some(
-    ({ values, color }) => color !== LIMIT.color && values.some((value) => typeof value === 'number'),
-  );
-
-/**
- * Formats the value of each line at index `at`, or the latest value if `at` is null. Missing values become a
- * dash.
- */
-export function readingOf(
-  { lines, format }: Pick<MemberChart, 'lines' | 'format'>,
-  at: number | null,
-): { label: string; text: string }[] {
-  return lines.map(({ label, values }) => {
-    const value = valueAt(values, at);
-    return { label, text: value === null ? '–' : format(value) };
-  });
-}
-
-/**
- * Returns the value at index `at`, or the latest value if `at` is null. In a gap that the chart draws across,
- * returns the previous sample. Returns null if there is no data.
- */
-export function valueAt(values: readonly ChartValue[], at: number | null): number | null {
-  if (at === null) return values.findLast((value) => typeof value === 'number') ?? null;
-  const value = values[at];
-  if (value !== undefined) return value;
-  return values.slice(0, at).findLast((before) => before !== undefined) ?? null;
 }

@@ -1,4 +1,4 @@
-import { Button } from '../../../ui/Button.tsx';
+import { Button } from '../../ui/Button.tsx';
 
 type TableSwitchProps = { on: boolean; onChange(on: boolean): void; subject: string };
 

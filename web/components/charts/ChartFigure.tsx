@@ -1,26 +1,26 @@
-import { Suspense, lazy, useState } from 'react';
-import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
-import { formatInstant } from '../../../lib/instant.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useZone } from '../../../url/display.tsx';
-import { useMember } from '../member-context.tsx';
+import { type ReactNode, Suspense, lazy, useState } from 'react';
+import { formatInstant } from '../../lib/instant.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useZone } from '../../url/display.tsx';
 import { ChartTable } from './ChartTable.tsx';
 import { TableSwitch } from './TableSwitch.tsx';
-import { type MemberChart, hasValues, readingOf } from './member-charts.ts';
+import { type ChartData, hasValues, readingOf } from './chart-data.ts';
 
 /** Load the chart library only when there is data to draw. */
-const Chart = lazy(async () => ({ default: (await import('../../../ui/Chart.tsx')).Chart }));
+const Chart = lazy(async () => ({ default: (await import('../../ui/Chart.tsx')).Chart }));
 
 type ChartFigureProps = {
-  chart: MemberChart;
+  chart: ChartData;
   timesMs: readonly number[];
   at: number | null;
   onMove(at: number | null): void;
+  nowMs: number;
+  /** Shown instead of a chart that has no data. */
+  empty: ReactNode;
 };
 
 /** Shows a chart with the values at the crosshair, or the same data as a table. */
-export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
-  const { nowMs } = useMember();
+export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartFigureProps) {
   const zone = useZone();
   const [asTable, setAsTable] = useState(false);
   const last = Math.max(timesMs.length - 1, 0);
@@ -35,8 +35,8 @@ export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
         {chart.note !== null && <span className="text-sm text-faint">{chart.note}</span>}
         {hasData && <TableSwitch on={asTable} onChange={setAsTable} subject={chart.title} />}
       </figcaption>
-      {!hasData && <EmptyChart chart={chart} />}
-      {hasData && asTable && <ChartTable chart={chart} timesMs={timesMs} />}
+      {!hasData && empty}
+      {hasData && asTable && <ChartTable chart={chart} timesMs={timesMs} nowMs={nowMs} />}
       {hasData && !asTable && (
         <>
           <p aria-hidden="true" className="flex min-h-[1.125rem] flex-wrap gap-x-4 text-sm text-soft">
@@ -80,28 +80,5 @@ export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
         </>
       )}
     </figure>
-  );
-}
-
-const TOPICS = { load: 'state', memory: 'resources', storage: 'pools' } as const;
-const SUBJECTS = { load: 'load', memory: 'memory', storage: 'storage pools' } as const;
-
-/** Explains why a chart has no data. */
-function EmptyChart({ chart: { key } }: { chart: MemberChart }) {
-  const { view, nowMs } = useMember();
-  const { rings, cluster } = view.snapshot;
-  if (key === 'latency')
-    return <p className="py-2 text-soft">The member was unreachable in this time range.</p>;
-  const part = rings[TOPICS[key]];
-  if (part.status === 'ok') return <p className="py-2 text-soft">No data for this time range.</p>;
-  return (
-    <PollStatusNote
-      topic={TOPICS[key]}
-      part={part}
-      cluster={cluster}
-      subject={SUBJECTS[key]}
-      nowMs={nowMs}
-      className="py-2 text-soft"
-    />
   );
 }

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { Timestamp } from '../../../components/Timestamp.tsx';
-import { DataTable } from '../../../ui/DataTable.tsx';
-import { useMember } from '../member-context.tsx';
-import { type MemberChart, valueAt } from './member-charts.ts';
+import { Timestamp } from '../Timestamp.tsx';
+import { DataTable } from '../../ui/DataTable.tsx';
+import { type ChartData, valueAt } from './chart-data.ts';
 
-export function ChartTable({ chart, timesMs }: { chart: MemberChart; timesMs: readonly number[] }) {
-  const { nowMs } = useMember();
+type ChartTableProps = { chart: ChartData; timesMs: readonly number[]; nowMs: number };
+
+export function ChartTable({ chart, timesMs, nowMs }: ChartTableProps) {
   const steps = useMemo(() => timesMs.map((atMs, index) => ({ atMs, index })).toReversed(), [timesMs]);
   return (
     <DataTable

@@ -1,0 +1,50 @@
+/** Queries for the history and usage of instances. `outdated.ts` invalidates the live ones. */
+import { mutationOptions, queryOptions } from '@tanstack/react-query';
+import * as z from 'zod/mini';
+import { InstanceHistory } from '~wire/instance-history.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
+import { InstanceSeries, InstanceUsageResponse } from '~wire/instance-usage.ts';
+import type { SeriesRange } from '~wire/series.ts';
+import type { At } from '../url/at.tsx';
+import { instanceApiPaths } from '../url/instance-paths.ts';
+import { send } from './actions.ts';
+import { ProxyFailure, get } from './client.ts';
+import { CACHE_OPTIONS } from './member-queries.ts';
+import { keyOf } from './queries.ts';
+
+/** Covers all members if `member` is null. */
+export const usageQuery = (cluster: string, member: string | null, at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'usage', member),
+    queryFn: ({ signal }) => get(InstanceUsageResponse, instanceApiPaths.usage(cluster, member, at), signal),
+    ...CACHE_OPTIONS,
+  });
+
+/** The data is null if Rollcall has no record of the instance. */
+export const instanceHistoryQuery = (cluster: string, instance: InstanceRef, range: SeriesRange, at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'instance', instance.project, instance.name, range),
+    async queryFn({ signal }) {
+      try {
+        return await get(InstanceHistory, instanceApiPaths.history(cluster, instance, range, at), signal);
+      } catch (error) {
+        if (error instanceof ProxyFailure && error.code === 'unknown-instance') return null;
+        throw error;
+      }
+    },
+    ...CACHE_OPTIONS,
+  });
+
+export const instanceSeriesQuery = (cluster: string, instance: InstanceRef, range: SeriesRange, at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'usage', instance.project, instance.name, range),
+    queryFn: ({ signal }) =>
+      get(InstanceSeries, instanceApiPaths.series(cluster, instance, range, at), signal),
+    ...CACHE_OPTIONS,
+  });
+
+/** The stream delivers the result, as a snapshot without the problem. */
+export const dismissProblem = (cluster: string, instance: InstanceRef) =>
+  mutationOptions({
+    mutationFn: () => send(z.unknown(), 'DELETE', instanceApiPaths.problem(cluster, instance)),
+  });

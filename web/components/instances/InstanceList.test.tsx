@@ -1,0 +1,126 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { MemoryRouter, Route, Routes } from 'react-router';
+import { expect, it } from 'vitest';
+import { GIB, MINUTE, NOW_MS, instance, snapshotOf } from '~domain/testing/snapshots.ts';
+import type { Instance } from '~wire/instance.ts';
+import type { InstanceProblem } from '~wire/instance-problem.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
+import type { PartState } from '~wire/snapshot.ts';
+import { INSTANCE_COLUMNS } from '../../url/instances.ts';
+import { InstanceList } from './InstanceList.tsx';
+
+const OK: PartState = { status: 'ok', failure: null, observedAtMs: NOW_MS, failingSinceMs: null };
+const REFUSED: PartState = { ...OK, status: 'refused', observedAtMs: null };
+
+const reading = (
+  name: string,
+  cpuCores: number | null,
+  memoryBytes: number,
+  observedAtMs = NOW_MS,
+): InstanceUsage => ({
+  project: 'default',
+  name,
+  member: 'node-1',
+  observedAtMs,
+  cpuCores,
+  memoryBytes,
+  memoryTotalBytes: null,
+});
+
+/** Null means that the certificate lacks permission. */
+type Scene = {
+  instances: Instance[] | null;
+  usage: InstanceUsage[] | null;
+  problems?: InstanceProblem[];
+  search?: string;
+};
+
+function render({ instances, usage, problems, search = '' }: Scene) {
+  const list = (
+    <InstanceList
+      query={{ error: null, data: { part: instances === null ? REFUSED : OK, value: instances } }}
+      usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage } }}
+      problems={problems}
+      cluster={snapshotOf({}).cluster}
+      nowMs={NOW_MS}
+      columns={INSTANCE_COLUMNS}
+      emptyMessage="None."
+    />
+  );
+  const html = renderToStaticMarkup(
+    <QueryClientProvider client={new QueryClient()}>
+      <MemoryRouter initialEntries={[`/prod${search}`]}>
+        <Routes>
+          <Route path=":cluster" element={list} />
+        </Routes>
+      </MemoryRouter>
+    </QueryClientProvider>,
+  );
+  const [head = '', ...rows] = html
+    .split('<tr')
+    .slice(1)
+    .map((row) => `<${row}`.replaceAll(/<[^>]+>/g, ''));
+  const names = [...html.matchAll(/href="\/clusters\/prod\/instances\/default\/([^"]+)"/g)].map(
+    ([, name]) => name,
+  );
+  return { html, head, rows, names };
+}
+
+const three = ['a', 'b', 'c'].map((name) => instance(name, 'node-1'));
+const usage = [reading('a', null, 2 * GIB), reading('b', 0.25, 3 * GIB), reading('c', 1.5, GIB)];
+
+it.each([
+  ['-cpu', ['c', 'b', 'a']],
+  ['cpu', ['b', 'c', 'a']],
+  ['-memory', ['b', 'a', 'c']],
+])('sorts by %s, with unknown values last', (sort, names) => {
+  expect(render({ instances: three, usage, search: `?sort=${sort}` }).names).toEqual(names);
+});
+
+it('omits the usage of an instance that has since stopped or moved', () => {
+  const instances = [
+    instance('a', 'node-1', { status: 'Stopped' }),
+    instance('b', 'node-2'),
+    instance('c', 'node-1'),
+  ];
+  const { rows } = render({ instances, usage });
+  expect(rows.map((row) => row.includes('GiB'))).toEqual([false, false, true]);
+  expect(rows[2]).toContain('150%');
+});
+
+it('shows the age of a stale reading', () => {
+  const { rows } = render({ instances: three, usage: [reading('a', 1, GIB, NOW_MS - 10.5 * MINUTE)] });
+  expect(rows[0]).toMatch(/updated 10\smin ago/);
+});
+
+it('hides the usage columns and gives the reason if metrics are denied', () => {
+  const { head, html } = render({ instances: three, usage: null });
+  expect(head).not.toMatch(/CPU|Memory/);
+  expect(html).toContain('cannot read metrics');
+});
+
+it('lists the running instances from the metrics if instances are denied', () => {
+  const { head, names, html } = render({ instances: null, usage });
+  expect(names).toEqual(['a', 'b', 'c']);
+  expect(head).toBe('NameMemberProjectCPUMemory');
+  expect(html).toContain('Only running instances are shown');
+});
+
+it('shows the last known state of an unknown instance', () => {
+  const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
+  const { rows } = render({ instances: [instance('b', 'node-1', { status: 'Unknown', lastKnown })], usage });
+  expect(rows[0]).toMatch(/UnknownRunning at \d\d:\d\d/);
+  expect(rows[0]).not.toContain('GiB');
+});
+
+it('marks instances with a problem and filters by it', () => {
+  const since = { atMs: NOW_MS, witnessed: true };
+  const problems: InstanceProblem[] = [
+    { project: 'default', name: 'b', member: 'node-1', kind: 'restart-loop', since, watched: true },
+    { project: 'other', name: 'c', member: 'node-1', kind: 'stopped', since, watched: true },
+  ];
+  const { names, rows } = render({ instances: three, usage, problems, search: '?status=problem' });
+  expect(names).toEqual(['b']);
+  expect(rows[0]).toContain('Restart loop');
+});

@@ -1,0 +1,81 @@
+import type { Instance } from '~wire/instance.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
+import { Fact, FactList, TextFact } from '../../components/FactList.tsx';
+import { UsageValue } from '../../components/instances/UsageValue.tsx';
+import { kindOf } from '../../components/instances/instance-rows.ts';
+import { MemberLink } from '../../components/MemberLink.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
+import { Panel } from '../../ui/Panel.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+
+type InstanceFactsProps = {
+  instance: Instance;
+  usage: InstanceUsage | undefined;
+  /** Null if it is unknown. */
+  watched: boolean | null;
+  nowMs: number;
+};
+
+export function InstanceFacts({ instance, usage, watched, nowMs }: InstanceFactsProps) {
+  const { location, evacuatedFrom, addresses, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
+  // The server omits the configuration of an instance on an unreachable member.
+  const hasConfig = createdAtMs !== null;
+  const time = (atMs: number | null) => (atMs === null ? null : <Timestamp atMs={atMs} nowMs={nowMs} />);
+  const limit = (text: string | undefined) =>
+    text !== undefined ? (
+      <UntrustedText text={text} />
+    ) : hasConfig ? (
+      <span className="text-soft">none</span>
+    ) : null;
+  const traits = [
+    kindOf(instance),
+    instance.architecture,
+    instance.ephemeral ? 'ephemeral' : '',
+    instance.stateful ? 'with saved state' : '',
+  ];
+  return (
+    <Panel title="Details">
+      <FactList>
+        <Fact label="Member">{location === '' ? null : <MemberLink name={location} />}</Fact>
+        {evacuatedFrom !== undefined && (
+          <Fact label="Evacuated from">
+            <MemberLink name={evacuatedFrom} />
+          </Fact>
+        )}
+        <TextFact label="Project" text={instance.project} />
+        <TextFact label="Type" text={traits.filter((trait) => trait !== '').join(', ')} />
+        {instance.description !== '' && <TextFact label="Description" text={instance.description} />}
+        {addresses === undefined && hasConfig ? (
+          <Fact label="Addresses">
+            <span className="text-soft">no static address</span>
+          </Fact>
+        ) : (
+          <TextFact label="Addresses" text={addresses?.join(', ') ?? null} />
+        )}
+        {usage !== undefined && (
+          <Fact label="Usage">
+            <UsageValue usage={usage} metric="cpu" nowMs={nowMs} /> CPU,{' '}
+            <UsageValue usage={usage} metric="memory" nowMs={nowMs} /> memory
+          </Fact>
+        )}
+        <Fact label="CPU limit">{limit(limits?.cpu)}</Fact>
+        <Fact label="Memory limit">{limit(limits?.memory)}</Fact>
+        {pools !== undefined && <TextFact label="Storage pools" text={pools.join(', ')} />}
+        {networks !== undefined && <TextFact label="Networks" text={networks.join(', ')} />}
+        <TextFact label="Profiles" text={instance.profiles.join(', ')} />
+        <Fact label="Watched">
+          {watched === null ? null : (
+            <>
+              {watched ? 'Yes' : 'No'}
+              <span className="block text-sm text-faint">
+                {watched ? 'Its problems affect the cluster status.' : 'Its problems are notices only.'}
+              </span>
+            </>
+          )}
+        </Fact>
+        <Fact label="Last start">{lastUsedAtMs === null && hasConfig ? 'never' : time(lastUsedAtMs)}</Fact>
+        <Fact label="Created">{time(createdAtMs)}</Fact>
+      </FactList>
+    </Panel>
+  );
+}

@@ -1,0 +1,99 @@
+import { Link } from 'react-router';
+import { isReadingFresh } from '~domain/freshness.ts';
+import { type StatusShapeKind, productName } from '~domain/member-status.ts';
+import type { InstanceHistory } from '~wire/instance-history.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
+import { useViewer } from '../../api/live-context.tsx';
+import { ActionsMenu } from '../../components/actions/ActionsMenu.tsx';
+import { instanceOffers } from '../../components/actions/offers.ts';
+import { useCanAct } from '../../components/actions/useCanAct.ts';
+import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
+import { PollStatusNote } from '../../components/PollStatusNote.tsx';
+import { TONES } from '../../components/StatusShape.tsx';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import { CopyButton } from '../../ui/CopyButton.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
+import { usePaths } from '../../url/paths.ts';
+import { InstanceState } from './InstanceState.tsx';
+import { OpenProblem } from './OpenProblem.tsx';
+
+type InstanceHeaderProps = {
+  history: InstanceHistory;
+  usage: InstanceUsage | undefined;
+  dashboard: ClusterDashboard;
+};
+
+const STATUS_TONES: ReadonlyMap<string, StatusShapeKind> = new Map([
+  ['Running', 'online'],
+  ['Error', 'offline'],
+]);
+
+/** Shows the instance's name, state, open problem and actions. */
+export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProps) {
+  const { project, name, value, part } = history;
+  const { nowMs } = dashboard;
+  const { cluster, rings, instanceProblems } = dashboard.view.snapshot;
+  const paths = usePaths();
+  const canAct = useCanAct(cluster.key);
+  const isOperator = useViewer()?.role !== 'viewer';
+  const problem = instanceProblems?.find((each) => each.project === project && each.name === name);
+  const stale = dashboard.stale || !isReadingFresh(part.observedAtMs, rings.instances, nowMs);
+  const status = value === null || stale ? 'Unknown' : value.status;
+  const tone =
+    problem?.watched === true && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
+  return (
+    <section
+      aria-label="State"
+      className={`${TONES[tone]} tint-tone flex flex-col gap-1.5 rounded-md border border-line border-l-[6px] border-l-(--glow) py-3.5 pr-5 pl-[0.9375rem] [--tint:5%]`}
+    >
+      <div className="flex flex-wrap justify-between gap-x-6 gap-y-1 pt-1 text-sm text-soft">
+        <Link to={paths.instances(cluster.key)} className="min-w-0 hover:text-accent hover:underline">
+          <UntrustedText text={cluster.name} />, all instances
+        </Link>
+        {cluster.uiUrl !== undefined && (value !== null || usage !== undefined) && (
+          <a
+            href={serverUiInstanceUrl(cluster.uiUrl, history)}
+            target="_blank"
+            rel="noreferrer"
+            className="text-accent underline underline-offset-3"
+          >
+            Open in the {productName(cluster)} UI
+          </a>
+        )}
+      </div>
+      <div className="flex flex-wrap items-center gap-x-4 gap-y-1">
+        <h1 className="flex min-w-0 items-center gap-3 text-verdict font-medium tracking-[-0.012em]">
+          {value !== null && <InstanceShape status={status} className="size-6" />}
+          <span className="line-clamp-3 min-w-0">
+            {project !== 'default' && (
+              <span className="font-normal text-soft">
+                <UntrustedText text={project} />/
+              </span>
+            )}
+            <UntrustedText text={name} />
+          </span>
+        </h1>
+        <div className="flex gap-2">
+          <CopyButton text={name} label="Copy name" caption="Name" />
+          {canAct && value !== null && (
+            <ActionsMenu about={name} getOffers={(context) => instanceOffers([value], context)} />
+          )}
+        </div>
+      </div>
+      <p className="text-lg text-pretty">
+        <InstanceState history={history} usage={usage} stale={stale} nowMs={nowMs} />
+      </p>
+      <PollStatusNote topic="instances" part={part} cluster={cluster} nowMs={nowMs} />
+      {problem !== undefined && (
+        <OpenProblem
+          key={`${problem.kind} ${problem.since.atMs}`}
+          cluster={cluster.key}
+          problem={problem}
+          isOperator={isOperator}
+          nowMs={nowMs}
+        />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,107 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { MemoryRouter } from 'react-router';
+import { expect, it } from 'vitest';
+import { MINUTE, NOW_MS, instance } from '~domain/testing/snapshots.ts';
+import type { InstanceHistory } from '~wire/instance-history.ts';
+import type { InstanceProblem } from '~wire/instance-problem.ts';
+import type { PartState } from '~wire/snapshot.ts';
+import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
+import { InstanceState } from './InstanceState.tsx';
+import { OpenProblem } from './OpenProblem.tsx';
+
+const OK: PartState = { status: 'ok', failure: null, observedAtMs: NOW_MS, failingSinceMs: null };
+const EARLIER_MS = NOW_MS - MINUTE;
+
+const render = (node: ReactNode): string =>
+  renderToStaticMarkup(
+    <QueryClientProvider client={new QueryClient()}>
+      <MemoryRouter>{node}</MemoryRouter>
+    </QueryClientProvider>,
+  );
+const textOf = (html: string): string => html.replaceAll(/<[^>]+>/g, '');
+
+function stateOf(overrides: Partial<InstanceHistory>, stale = false): string {
+  const history: InstanceHistory = {
+    project: 'default',
+    name: 'db-1',
+    part: OK,
+    value: instance('db-1', 'node-1'),
+    fromMs: 0,
+    toMs: NOW_MS,
+    spans: [],
+    gaps: [],
+    events: [],
+    hasMoreEvents: false,
+    unreadable: 0,
+    ...overrides,
+  };
+  return textOf(render(<InstanceState history={history} usage={undefined} stale={stale} nowMs={NOW_MS} />));
+}
+
+it('names the status and the member', () => {
+  expect(stateOf({})).toMatch(/^Running on node-1, started at /);
+});
+
+it('gives the last known state of an instance on an unreachable member', () => {
+  const value = instance('db-1', 'node-1', {
+    status: 'Unknown',
+    lastKnown: { status: 'Running', atMs: EARLIER_MS },
+  });
+  expect(stateOf({ value })).toMatch(/unknown because node-1 is unreachable\. Last known state: Running at /);
+});
+
+it('does not show a stale status as current', () => {
+  expect(stateOf({}, true)).toMatch(/^The state is unknown.*Last known state: Running at /);
+});
+
+it('says where a deleted instance was last seen', () => {
+  const spans: InstanceHistory['spans'] = [
+    { fromMs: 0, toMs: EARLIER_MS, state: 'observed', status: 'Stopped', member: 'node-2' },
+    { fromMs: EARLIER_MS, toMs: NOW_MS, state: 'absent', status: null, member: null },
+  ];
+  expect(stateOf({ value: null, spans })).toMatch(/deleted or renamed\. It was last seen on node-2/);
+});
+
+it('does not claim a deletion if the instance list is denied', () => {
+  expect(stateOf({ value: null, part: { ...OK, status: 'refused' } })).toMatch(/^The state is unknown/);
+});
+
+const STOPPED: InstanceProblem = {
+  project: 'default',
+  name: 'db-1',
+  member: 'node-1',
+  kind: 'stopped',
+  since: { atMs: NOW_MS, witnessed: true },
+  watched: true,
+};
+const problemOf = (overrides: Partial<InstanceProblem>, isOperator = true): string =>
+  render(
+    <OpenProblem
+      cluster="prod"
+      problem={{ ...STOPPED, ...overrides }}
+      isOperator={isOperator}
+      nowMs={NOW_MS}
+    />,
+  );
+
+it.each<[Partial<InstanceProblem>, RegExp]>([
+  [{ outOfMemory: true }, /^Stopped at .+ without a request\. It ran out of memory\./],
+  [{ lastRunningAtMs: EARLIER_MS }, /^Stopped between .+ and .+\. No request was seen\./],
+  [{ kind: 'restart-loop', restarts: 4 }, /^Restarted 4 times/],
+  [{ watched: false }, /only a notice/],
+])('describes the problem %j', (overrides, text) => {
+  expect(textOf(problemOf(overrides))).toMatch(text);
+});
+
+it('enables Dismiss only for operators, and gives viewers the reason', () => {
+  expect(problemOf({})).not.toContain('disabled=""');
+  expect(problemOf({}, false)).toMatch(/Only operators can dismiss it.*disabled=""/);
+});
+
+it("encodes names in the link to the server's UI", () => {
+  expect(serverUiInstanceUrl('https://lxd.example.org:8443', { project: 'a#b', name: 'db-1' })).toBe(
+    'https://lxd.example.org:8443/ui/project/a%23b/instance/db-1',
+  );
+});

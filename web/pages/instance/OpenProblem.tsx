@@ -1,0 +1,92 @@
+import { useMutation } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import type { InstanceProblem } from '~wire/instance-problem.ts';
+import { dismissProblem } from '../../api/instance-queries.ts';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
+import { Button } from '../../ui/Button.tsx';
+import { Failure } from '../../ui/Failure.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useAt } from '../../url/at.tsx';
+
+type OpenProblemProps = { cluster: string; problem: InstanceProblem; isOperator: boolean; nowMs: number };
+
+/** Describes the instance's open problem and lets operators dismiss it. */
+export function OpenProblem({ cluster, problem, isOperator, nowMs }: OpenProblemProps) {
+  const live = useAt() === 'live';
+  const dismissal = useMutation(dismissProblem(cluster, problem));
+  return (
+    <div
+      role="group"
+      aria-label="Open problem"
+      className="mt-1.5 flex flex-wrap items-center gap-x-4 gap-y-2 border-t border-line pt-3"
+    >
+      <div className="flex min-w-0 flex-[1_1_20rem] gap-2.5">
+        <StatusShape shape="attention" past={!problem.watched} className="mt-[3px] size-3.5" />
+        <p className="min-w-0">
+          <span className="font-medium">
+            {describeProblem(problem, nowMs)}
+            {problem.outOfMemory === true && ' It ran out of memory.'}
+          </span>
+          <span className="block text-sm text-soft">
+            {problem.watched
+              ? 'This problem affects the cluster status.'
+              : 'This is only a notice, because the instance is not watched.'}
+            {live && !isOperator && ' Only operators can dismiss it.'}
+          </span>
+        </p>
+      </div>
+      {live && (
+        <Button
+          disabled={!isOperator || dismissal.isPending || dismissal.isSuccess}
+          onClick={() => dismissal.mutate()}
+          className="bg-surface"
+        >
+          Dismiss
+        </Button>
+      )}
+      <Failure of={dismissal.error} className="w-full" />
+    </div>
+  );
+}
+
+function describeProblem(
+  { kind, member, since, lastRunningAtMs, restarts }: InstanceProblem,
+  nowMs: number,
+): ReactNode {
+  const time = (atMs: number): ReactNode => <Timestamp atMs={atMs} nowMs={nowMs} />;
+  const start = (
+    <>
+      {!since.witnessed && 'before '}
+      {time(since.atMs)}
+    </>
+  );
+  switch (kind) {
+    case 'stopped':
+      return lastRunningAtMs === undefined ? (
+        <>
+          Stopped {since.witnessed && 'at '}
+          {start} without a request.
+        </>
+      ) : (
+        <>
+          Stopped between {time(lastRunningAtMs)} and {time(since.atMs)}. No request was seen.
+        </>
+      );
+    case 'not-restarted':
+      return (
+        <>
+          Did not come back after <UntrustedText text={member} /> restarted. Detected at {time(since.atMs)}.
+        </>
+      );
+    case 'error':
+      return <>In error since {start}, although its member is healthy.</>;
+    case 'restart-loop':
+      return (
+        <>
+          Restarted {restarts === undefined ? 'repeatedly' : `${restarts} times`} without a request since{' '}
+          {start}.
+        </>
+      );
+  }
+}
