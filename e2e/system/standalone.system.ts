@@ -69,6 +69,9 @@ for (const [label, software] of products) {
         { location: host },
       ]);
 
+      const doctor = await runProxy({ cwd, args: ['doctor'] });
+      expect(doctor.stdout).toContain('standalone server');
+
       const post = (path: string, action: object): Promise<Response> =>
         fetch(`${proxy.url}/api/clusters/prod/actions${path}`, {
           method: 'POST',
@@ -93,8 +96,15 @@ for (const [label, software] of products) {
           reasons: [{ code: 'silent', members: [host] }],
         }),
       );
+      await eventually(async () => {
+        const report = await fetch(`${proxy.url}/api/clusters/prod/export?format=md`);
+        expect(await report.text()).toContain('daemon was down');
+      });
       daemon.start();
       await daemon.listening();
+      await expectHealthy(false);
+      await proxy.stop();
+      await proxy.start();
       const recovered = await expectHealthy(false);
 
       await client(['cluster', 'enable', 'founder']);

@@ -1,6 +1,7 @@
 import { Link } from 'react-router';
 import { assessMember } from '~domain/member-verdict.ts';
 import { reportedStatusOf } from '~domain/member-status.ts';
+import { isStandalone } from '~domain/standalone.ts';
 import { MemberActions } from '../../components/actions/MemberActions.tsx';
 import { Reasons } from '../../components/Reasons.tsx';
 import { Sentence } from '../../components/Sentence.tsx';
@@ -23,7 +24,8 @@ export function MemberHeader() {
   const sentence =
     missing !== null && clusterVerdict.level === 'unknown' ? clusterVerdict.sentence : verdict.sentence;
   const lxd = reportedStatusOf(member, snapshot, nowMs);
-  const shape = lxd.shape === 'online' ? LEVEL_STYLES[verdict.level].shape : lxd.shape;
+  const shape =
+    lxd.shape === 'online' || isStandalone(snapshot) ? LEVEL_STYLES[verdict.level].shape : lxd.shape;
   const otherReasons = verdict.reasons.filter(({ text }) => !sentence.includes(text.replace(/\.$/, '')));
   return (
     <section

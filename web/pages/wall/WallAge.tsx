@@ -1,6 +1,7 @@
 import { type CSSProperties, useMemo } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { isFresh, staleAfterMs } from '~domain/freshness.ts';
+import { isStandalone } from '~domain/standalone.ts';
 import { useConnection } from '../../api/live-context.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { formatInstant } from '../../lib/instant.ts';
@@ -36,7 +37,11 @@ export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: C
   );
   if (observedAtMs === null) return null;
   const fresh = !stale && !isFromFuture && isFresh(snapshot.parts.members, snapshot, nowMs);
-  const state = fresh ? 'live · ' : stale || proxyLost ? 'not live · ' : 'probes live · member list ';
+  const state = fresh
+    ? 'live · '
+    : stale || proxyLost
+      ? 'not live · '
+      : `probes live · ${isStandalone(snapshot) ? 'data' : 'member list'} `;
   const age = isFromFuture ? 'age unknown' : `${formatDuration(ageMs)} old`;
   return (
     <p

@@ -33,7 +33,7 @@ export function StatusSources() {
   return (
     <>
       {isStandalone(snapshot) ? (
-        <Panel title="Standalone server">
+        <Panel title="Standalone server" className="xl:col-span-2">
           <p className="px-5 py-4 text-soft">
             This server is not clustered, so {productName(cluster)} reports no status for it. Rollcall shows
             it as Online while it responds. Quorum, roles, groups and evacuation do not apply.
