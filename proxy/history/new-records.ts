@@ -178,7 +178,9 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const recordCluster = (snapshot: ClusterSnapshot): void => {
     const { observedAtMs: nowMs, parts, leadership } = snapshot;
     frames.put('', nowMs, frameFact(snapshot, frames.get('')));
-    if (isFirst || nowMs - ringsAtMs >= SLOW_POLL_FACT_INTERVAL_MS) {
+    // The status of the instance list decides whether the uptime of instances is known, so it is not delayed.
+    const hasListChanged = rings.get('')?.instances.status !== snapshot.rings.instances.status;
+    if (isFirst || hasListChanged || nowMs - ringsAtMs >= SLOW_POLL_FACT_INTERVAL_MS) {
       if (rings.put('', nowMs, ringsFact(snapshot, rings.get('')))) ringsAtMs = nowMs;
     }
     const leader = isFresh(parts.members, snapshot, nowMs) ? (leadership?.member ?? null) : null;
