@@ -10,6 +10,7 @@ import { rolesWithoutLeader } from './roles.ts';
 import { hasSameListing, jsonEqual } from './same-listing.ts';
 import type { RuleResults } from './reasons/rules.ts';
 import type { ClusterSnapshot, Member, PartState } from '../wire/snapshot.ts';
+import { isStandalone } from './standalone.ts';
 import { stripNumbers } from './strip-numbers.ts';
 import { changedCertificate } from './trust.ts';
 import type { Level, Verdict } from '../wire/verdict.ts';
@@ -243,6 +244,7 @@ function diffCluster(before: ClusterSnapshot, after: ClusterSnapshot, emit: Emit
   const sinceMs = gapStart(wasPolling, before.observedAtMs);
   diffTrust(before, after, sinceMs, emit);
   for (const part of ['server', 'cluster', 'members', 'groups'] as const) {
+    if (part !== 'server' && isStandalone(after)) continue;
     diffPart(part, before.parts[part], after.parts[part], sinceMs, emit);
   }
 }
