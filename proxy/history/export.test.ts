@@ -42,7 +42,7 @@ async function fill(): Promise<void> {
         fact('a', atMs, { text: 'ü "\\\u2028\n', list: [hour] }),
         fact('b', atMs, hour % 2 === 0 ? null : 0),
       ],
-      usage: [usageSample(atMs)],
+      usage: hour % 20 === 0 ? [usageSample(atMs)] : [],
       changes: [change(hour, atMs, { note: '{"not":"json' })],
       occurrences: [lifecycle(atMs, 'web-1'), operationEnded(atMs, atMs - 1), warningBegan(atMs, 'some')],
       samples: [sample(atMs), sample(atMs, { metric: 'pool:a b' })],
