@@ -29,6 +29,14 @@ groups:
         expr: rollcall_pool_used_bytes / rollcall_pool_size_bytes > 0.9
         for: 15m
         annotations: { summary: 'Pool {{ $labels.pool }} of {{ $labels.cluster }} is nearly full' }
+      - alert: PoolUnavailable
+        expr: rollcall_member_pool_unavailable == 1
+        for: 2m
+        annotations: { summary: 'Pool {{ $labels.pool }} is unavailable on {{ $labels.member }}' }
+      - alert: InstanceProblem
+        expr: rollcall_instance_problem == 1
+        for: 1m
+        annotations: { summary: '{{ $labels.project }}/{{ $labels.name }}: {{ $labels.kind }}' }
       - alert: CertificateEnds
         expr: rollcall_cluster_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         annotations:

@@ -9,6 +9,7 @@ import type { Note } from '../wire/history.ts';
 import { DATA_GAP_LABELS, type DataGap } from '../wire/history-point.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
 import type { RangeHistory } from './summary.ts';
+import { pairProblemChanges } from './problem-periods.ts';
 import { isUnrecordedGap } from './recording-gap.ts';
 
 export type ChronicleSource =
@@ -40,9 +41,10 @@ export function chronicle(
   toMs: number,
 ): ChronicleEntry[] {
   const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
+  const ends = new Map(pairProblemChanges(changes).map(({ start, end }) => [start, end?.atMs ?? null]));
   const entries = [
     ...trails.blind.map(gapEntry),
-    ...changes.map(changeEntry),
+    ...changes.map((item) => changeEntry(item, ends.get(item) ?? null)),
     ...foldMoveOccurrences(occurrences).map((item) => eventEntry(item, instances)),
     ...notes.filter((note) => !note.deleted).map(noteEntry),
   ];
@@ -65,11 +67,11 @@ const gapEntry = (item: DataGap): ChronicleEntry => ({
   evidence: DATA_GAP_LABELS[item.cause],
 });
 
-const changeEntry = (item: RecordedChange): ChronicleEntry => ({
+const changeEntry = (item: RecordedChange, untilMs: number | null): ChronicleEntry => ({
   source: 'change',
   item,
   atMs: item.atMs,
-  untilMs: null,
+  untilMs,
   kind: item.kind,
   member: item.member,
   text: describeChange(item),

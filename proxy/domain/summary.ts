@@ -1,5 +1,5 @@
 /** Summarizes a time range in a few lines: outages, leader changes and actions. */
-import type { ChangeKind, RecordedChange } from '../wire/change.ts';
+import type { Change, ChangeKind, RecordedChange } from '../wire/change.ts';
 import { describeAction } from './action.ts';
 import { describeChange } from './change.ts';
 import { formatPreciseDuration } from './duration.ts';
@@ -13,6 +13,8 @@ import type { StatusHistory } from '../wire/series.ts';
 import { criticalHeadline, createSentenceLookup } from './level-sentences.ts';
 import { type TimeInterval, intervalsOf, unrecordedIn } from './intervals.ts';
 import { shapeOf } from './member-status.ts';
+import type { ProblemPeriod } from '../wire/problem-period.ts';
+import { durationWithin, problemPeriods } from './problem-periods.ts';
 import { isUnrecordedGap } from './recording-gap.ts';
 
 /** The history to summarize. Items outside the range are ignored. */
@@ -21,7 +23,16 @@ export type RangeHistory = {
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   notes: readonly Note[];
+  /** The starts of problems that were already open before `changes` begins, if known. */
+  openProblems?: readonly Change[];
 };
+
+/** Returns the pool, network and instance problems that overlap the range, oldest first. */
+export const problemsIn = (
+  { changes, openProblems = [] }: Pick<RangeHistory, 'changes' | 'openProblems'>,
+  fromMs: number,
+  toMs: number,
+): ProblemPeriod[] => problemPeriods([...openProblems, ...changes], fromMs, toMs);
 
 export type SummaryLineKind =
   | 'critical'
@@ -32,6 +43,9 @@ export type SummaryLineKind =
   | 'status'
   | 'silent'
   | 'wrong'
+  | 'unavailable'
+  | 'instance-problem'
+  | 'restarts'
   | 'blind'
   | 'unrecorded'
   | 'leader'
@@ -55,17 +69,16 @@ export type SummaryEntry = {
   members: string[];
   count: number;
   ms: number | null;
+  /** Set for a pool, network or instance problem. The times span all of its occurrences. */
+  period?: ProblemPeriod;
 };
 
 /**
  * Returns the summary lines, most important first. An empty list means that the time range has complete
  * history and no events.
  */
-export function summarize(
-  { trails, changes, occurrences, notes }: RangeHistory,
-  fromMs: number,
-  toMs: number,
-): SummaryEntry[] {
+export function summarize(history: RangeHistory, fromMs: number, toMs: number): SummaryEntry[] {
+  const { trails, changes, occurrences, notes } = history;
   const within = <T extends { atMs: number }>(items: readonly T[]): T[] =>
     items.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
   const changed = within(changes).toSorted((a, b) => a.atMs - b.atMs || a.id - b.id);
@@ -78,6 +91,7 @@ export function summarize(
     ...members.wrong,
     ...members.silent,
     ...members.other,
+    ...problemLines(problemsIn(history, fromMs, toMs), fromMs, Math.min(toMs, trails.nowMs)),
     ...dataGapLines(trails, fromMs, toMs),
     ...levels.unknown,
     ...levels.degraded,
@@ -86,6 +100,7 @@ export function summarize(
     ...actionLines(occurred),
     ...evacuationLines(changed),
     ...moveLines(occurred),
+    ...restartLines(changed),
     ...membershipLines(changed),
     ...operationLines(occurred),
     ...warningLines(occurred),
@@ -179,6 +194,31 @@ function memberLines(trails: StatusHistory, fromMs: number, toMs: number): Membe
     silent: longestFirst(lines.silent),
     wrong: longestFirst(lines.wrong),
   };
+}
+
+/** Returns one line for each subject and kind of problem, pools and networks first. */
+function problemLines(periods: readonly ProblemPeriod[], fromMs: number, toMs: number): SummaryEntry[] {
+  const lines = [...Map.groupBy(periods, ({ text }) => text).values()].flatMap((group): SummaryEntry[] => {
+    const [first, last] = [group[0], group.at(-1)];
+    if (first === undefined || last === undefined) return [];
+    const { kind, text, member } = first;
+    const ms = group.reduce((sum, period) => sum + durationWithin(period, fromMs, toMs), 0);
+    const total = formatTotal({ count: group.length, ms, lasts: last.toMs === null });
+    const detail = last.detail === null ? '' : ` (${last.detail.replace(/\.$/, '')})`;
+    return [
+      {
+        kind: kind === 'instance' ? 'instance-problem' : 'unavailable',
+        text: `${text.charAt(0).toLowerCase()}${text.slice(1)} ${total}${detail}`,
+        members: uniqueOf([member]),
+        count: group.length,
+        ms,
+        period: { ...first, toMs: last.toMs },
+      },
+    ];
+  });
+  return (['unavailable', 'instance-problem'] as const).flatMap((wanted) =>
+    longestFirst(lines.filter(({ kind }) => kind === wanted)),
+  );
 }
 
 /** Shorter periods are omitted, because the state is always briefly unknown after the proxy starts. */
@@ -353,6 +393,16 @@ function moveLines(occurrences: readonly Occurrence[]): SummaryEntry[] {
   );
 }
 
+function restartLines(changes: readonly RecordedChange[]): SummaryEntry[] {
+  const of = (wanted: ChangeKind, noun: string): SummaryEntry[] =>
+    countLine(
+      'restarts',
+      changes.filter(({ kind }) => kind === wanted),
+      (count, names) => counted(count, noun) + colon(names),
+    );
+  return [...of('reboot', 'reboot'), ...of('daemon-restart', 'daemon restart')];
+}
+
 function membershipLines(changes: readonly RecordedChange[]): SummaryEntry[] {
   const of = (wanted: ChangeKind): RecordedChange[] => changes.filter(({ kind }) => kind === wanted);
   return [
@@ -368,6 +418,7 @@ function membershipLines(changes: readonly RecordedChange[]): SummaryEntry[] {
 const OTHER_KINDS: readonly (readonly [kind: ChangeKind, words: string])[] = [
   ['roles', 'roles'],
   ['version', 'version'],
+  ['kernel', 'kernel'],
   ['failure-domain', 'failure domain'],
   ['groups', 'groups'],
   ['cluster-groups', 'cluster groups'],

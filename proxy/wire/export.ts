@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { Note } from './history.ts';
 import { Occurrence } from './occurrence.ts';
+import { ProblemPeriod } from './problem-period.ts';
 import { StatusHistory } from './series.ts';
 import { ClusterIdentity } from './snapshot.ts';
 import { Verdict } from './verdict.ts';
@@ -20,6 +21,7 @@ export const ExportResponse = z.object({
   start: z.nullable(Verdict),
   end: z.nullable(Verdict),
   summary: z.array(z.string()),
+  problems: z.array(ProblemPeriod),
   trails: StatusHistory,
   changes: z.array(RecordedChange),
   events: z.array(Occurrence),

@@ -40,7 +40,9 @@ it('tells of a member that stays away, and when it is back', () => {
   const [began, ...more] = pass(100, with2(dead2));
   expect(more).toEqual([]);
   expect(began).toMatchObject({ level: 'degraded', members: ['node-2'], beganAtMs: 5000, endedAtMs: null });
-  expect(began?.text).toBe('node-2 has been offline for 4 min.');
+  expect(began?.text).toBe(
+    'node-2 has been offline for 4 min. node-2 does not respond: the host may be down. The state of its instances is unknown.',
+  );
   // A brief recovery does not resolve the alert.
   expect(pass(10, threeHealthy())).toEqual([]);
   expect(pass(10, with2(dead2))).toEqual([]);
@@ -118,4 +120,60 @@ it('tells in time, and ends in time, when the clock was a day ahead as it began'
   expect(step(with2(dead2), 86_416)).toEqual([]);
   expect(step(threeHealthy(), 18)).toEqual([]);
   expect(step(threeHealthy(), 33)).toMatchObject([{ endedAtMs: 18_000 }]);
+});
+
+const since = { atMs: NOW_MS, witnessed: true };
+const unavailable = [{ kind: 'pool' as const, name: 'data', since, instances: null }];
+const withoutPool = online('node-2', ['database'], { unavailable });
+const stopped = (name: string, watched = true) =>
+  ({ project: 'default', name, kind: 'stopped', member: 'node-2', since, watched }) as const;
+
+it('alerts on an unavailable pool separately from a simultaneous member outage', () => {
+  const members = [
+    online('node-1', ['database-leader', 'database']),
+    withoutPool,
+    offline('node-3', undefined, VOTER),
+  ];
+  const pass = watching();
+  expect(pass(20, members).map(({ keys }) => keys)).toEqual([
+    ['outage/member/node-3'],
+    ['hosted/pool/data/node-2'],
+  ]);
+  expect(pass(20, with2(withoutPool)).map(({ members: ended }) => ended)).toEqual([['node-3']]);
+});
+
+it('keeps a pool alert open, and alerts again, when its member goes down', () => {
+  const pass = watching();
+  expect(pass(20, with2(withoutPool))).toMatchObject([
+    { text: expect.stringContaining('pool data is unavailable') },
+  ]);
+  expect(pass(60, with2({ ...dead2, unavailable }))).toMatchObject([
+    { keys: ['outage/member/node-2'], endedAtMs: null },
+  ]);
+});
+
+it('alerts on each watched instance once, and not on unwatched ones', () => {
+  const pass = watching();
+  const alertsFor = (...instanceProblems: ReturnType<typeof stopped>[]) =>
+    pass(20, snapshotOf({ instanceProblems })).map(({ text }) => text.split(' ')[0]);
+  expect(alertsFor(stopped('scratch', false))).toEqual([]);
+  expect(alertsFor(stopped('db-1'))).toEqual(['db-1']);
+  expect(alertsFor(stopped('db-1'), stopped('db-2'))).toEqual(['db-2']);
+});
+
+it('limits the text of an alert about many instances', () => {
+  const instanceProblems = Array.from({ length: 200 }, (_, index) => stopped(`web-${index}`));
+  expect(watching()(20, snapshotOf({ instanceProblems }))).toMatchObject([
+    { text: expect.stringMatching(/ 190 more problems\.$/) },
+  ]);
+});
+
+it('alerts on a member that stays evacuated for too long', () => {
+  const alerts = watching()(20, with2(evacuated('node-2', 2 * 86_400_000, VOTER)));
+  expect(alerts).toMatchObject([{ keys: ['evacuated-too-long/member/node-2'] }]);
+});
+
+it('says that instances are probably running if the member refuses connections', () => {
+  const [alert] = watching()(20, with2({ ...dead2, probe: silent({}, 'refused') }));
+  expect(alert?.text).toContain('probably still running');
 });

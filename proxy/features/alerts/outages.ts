@@ -1,6 +1,7 @@
 /** Groups problems that start together into one alert, which resolves when all of them have cleared. */
 import { randomUUID } from 'node:crypto';
 import type { Alert } from '../../wire/alerts.ts';
+import { isHostedKey } from './hosted-problems.ts';
 import { type Problem, isOutageKey } from './problems.ts';
 
 /** `keys` lists the keys of the problems that the alert covers. */
@@ -17,6 +18,15 @@ export type Outages = {
     nowMs: number,
   ): TrackedAlert[];
 };
+
+/** A member that restarts can leave hundreds of instances stopped, and channels limit the message size. */
+const MAX_TEXTS = 10;
+
+function joinTexts(problems: readonly Problem[]): string {
+  const texts = [...new Set(problems.map(({ text }) => text))];
+  if (texts.length <= MAX_TEXTS + 1) return texts.join(' ');
+  return `${texts.slice(0, MAX_TEXTS).join(' ')} ${texts.length - MAX_TEXTS} more problems.`;
+}
 
 /** `lastMs` is the last time the problem was observed or could not be ruled out. */
 type ProblemTimes = { sinceMs: number; lastMs: number };
@@ -48,7 +58,7 @@ export function createOutages(
       for (const key of present) seen.set(key, { sinceMs: seen.get(key)?.sinceMs ?? atMs, lastMs: atMs });
       for (const [key, each] of seen) {
         // Do not resolve an outage while the status of members is unknown.
-        if (blind && isOutageKey(key)) each.lastMs = atMs;
+        if (blind && (isOutageKey(key) || isHostedKey(key))) each.lastMs = atMs;
         else if (atMs - each.lastMs >= afterMs) seen.delete(key);
       }
 
@@ -64,21 +74,22 @@ export function createOutages(
       const sinceOf = ({ key }: Problem): number => seen.get(key)?.sinceMs ?? atMs;
       const due = unalerted.filter((each) => atMs - sinceOf(each) >= Math.max(afterMs, each.afterMs));
       const isOutage = due.some(({ key }) => isOutageKey(key));
-      const included = unalerted.filter((each) => due.includes(each) || (isOutage && isOutageKey(each.key)));
-      const [worst] = included;
-      if (due.length === 0 || worst === undefined) return ended;
-      const started: TrackedAlert = {
+      const isDue = new Set(due);
+      const included = unalerted.filter((each) => isDue.has(each) || (isOutage && isOutageKey(each.key)));
+      // Problems of pools, networks and instances resolve independently of members, so they get their own alert.
+      const groups = Map.groupBy(included, ({ key }) => isHostedKey(key));
+      const started = [...groups.values()].map((group): TrackedAlert => ({
         id: randomUUID(),
         cluster,
-        level: worst.level,
-        members: [...new Set(included.flatMap(({ member }) => member ?? []))],
-        text: [...new Set(included.map(({ text }) => text))].join(' '),
-        beganAtMs: Math.min(...included.map(sinceOf)),
+        level: group[0]?.level ?? 'degraded',
+        members: [...new Set(group.flatMap(({ member }) => member ?? []))],
+        text: joinTexts(group),
+        beganAtMs: Math.min(...group.map(sinceOf)),
         endedAtMs: null,
-        keys: [...new Set(included.map(({ key }) => key))],
-      };
-      alerts.push(started);
-      return [...ended, started];
+        keys: [...new Set(group.map(({ key }) => key))],
+      }));
+      alerts.push(...started);
+      return [...ended, ...started];
     },
   };
 }

@@ -1,7 +1,9 @@
 /** Derives alertable problems from the reasons in a cluster's verdict, one per affected member. */
 import { LEVEL_RANK, assess } from '../../domain/assess.ts';
 import { verdictOf } from '../../domain/diff.ts';
-import type { Verdict } from '../../wire/verdict.ts';
+import { diagnoseUnreachable } from '../../domain/unreachable.ts';
+import { HOSTED_CODES, hostedProblems } from './hosted-problems.ts';
+import type { Reason, Verdict } from '../../wire/verdict.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import { shapeOf } from '../../domain/member-status.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
@@ -29,7 +31,24 @@ const SEPARATE_ALERT_DELAYS: Partial<Record<ReasonCode, number>> = {
   'memory-full': 5 * MINUTE_MS,
   'certificate-expiring': MINUTE_MS,
   slow: 5 * MINUTE_MS,
+  'evacuated-too-long': 0,
+  'evacuated-at-shutdown': 0,
+  'evacuation-incomplete': 0,
 };
+
+/** These reasons are about the evacuation itself, so they alert although the member is evacuated. */
+const EVACUATION_REASONS: ReadonlySet<ReasonCode> = new Set([
+  'evacuated-too-long',
+  'evacuated-at-shutdown',
+  'evacuation-incomplete',
+]);
+
+const UNREACHABLE_REASONS: ReadonlySet<ReasonCode> = new Set([
+  'offline',
+  'silent',
+  'evacuated-silent',
+  'unreachable',
+]);
 
 /**
  * While one of these reasons (or any reason with the level `unknown`) applies, Rollcall cannot determine
@@ -48,8 +67,11 @@ export const isOutageKey = (key: string): boolean => key.startsWith(OUTAGE);
 /** Returns the cluster's problems, most severe first. */
 export function problemsOf(snapshot: ClusterSnapshot, nowMs: number): Problem[] {
   const evacuated = new Set(snapshot.members.filter(isManuallyEvacuated).map((member) => member.server_name));
-  const problems = reasonsAt(snapshot, nowMs).flatMap(({ code, level, members, text }): Problem[] => {
-    if (level === 'notice' && code !== 'slow') return [];
+  const reasons = reasonsAt(snapshot, nowMs);
+  const problems = reasons.flatMap((reason): Problem[] => {
+    const { code, level, members } = reason;
+    if ((level === 'notice' && code !== 'slow') || HOSTED_CODES.has(code)) return [];
+    const text = withDiagnosis(reason, snapshot, nowMs);
     // Never alert while waiting for the cluster's first response. If that request fails, the failure raises
     // its own alert.
     const afterMs = code === 'waiting' ? Number.POSITIVE_INFINITY : (SEPARATE_ALERT_DELAYS[code] ?? 0);
@@ -63,12 +85,20 @@ export function problemsOf(snapshot: ClusterSnapshot, nowMs: number): Problem[] 
       return [{ key, member: null, hidesMemberStatus, ...common }];
     }
     return members
-      .filter((member) => !evacuated.has(member))
+      .filter((member) => !evacuated.has(member) || EVACUATION_REASONS.has(code))
       .map((member) => ({ key: `${kind}member/${member}`, member, hidesMemberStatus: false, ...common }));
   });
-  return [...problems, ...recordingProblems(snapshot)].toSorted(
+  return [...problems, ...hostedProblems(snapshot, reasons), ...recordingProblems(snapshot)].toSorted(
     (a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level],
   );
+}
+
+/** Adds what the probe shows about the hosts and instances of members that are down. */
+function withDiagnosis({ code, members, text }: Reason, snapshot: ClusterSnapshot, nowMs: number): string {
+  if (!UNREACHABLE_REASONS.has(code)) return text;
+  const names = new Set(members);
+  const unreachable = snapshot.members.filter(({ server_name }) => names.has(server_name));
+  return [text, ...diagnoseUnreachable(unreachable, snapshot, nowMs).map(({ finding }) => finding)].join(' ');
 }
 
 /** The expected time between snapshots at the default poll interval. */

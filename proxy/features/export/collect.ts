@@ -1,11 +1,13 @@
 /** Loads the history of a time range for all export formats. */
 import type { Cluster } from '../../cluster/cluster.ts';
+import { openProblemChanges } from '../../domain/problem-periods.ts';
 import { assessAtTime } from '../../domain/recording-gap.ts';
 import type { HistoryReader, RangeQuery } from '../../history/history.ts';
 import type { HistoryStore, Page, StoreFailure, StoreResult } from '../../history/store.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { NO_HISTORY } from '../../http/request/at.ts';
 import type { Range } from '../../http/request/range.ts';
+import type { Change } from '../../wire/change.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { findOutage } from './outage.ts';
 import type { Incident } from './report.ts';
@@ -29,23 +31,24 @@ export async function collectExportData(
   if (!occurrences.ok) return occurrences;
   const notes = await store.notes(key, fromMs, toMs, false);
   if (!notes.ok) return notes;
-  const start = await verdictAt(history, Math.min(fromMs, nowMs));
+  const start = await stateAt(history, Math.min(fromMs, nowMs));
   if (!start.ok) return start;
-  const end = await verdictAt(history, Math.min(toMs, nowMs));
+  const end = await stateAt(history, Math.min(toMs, nowMs));
   if (!end.ok) return end;
   const happenings = {
     trails: trails.value,
     changes: changes.value.items,
     occurrences: occurrences.value.items,
     notes: notes.value,
+    openProblems: start.value?.openProblems ?? [],
   };
   const outage = await findOutage(history, happenings, range, nowMs);
   if (!outage.ok) return outage;
   return ok({
     happenings,
     cut: changes.value.cut || occurrences.value.cut,
-    start: start.value,
-    end: end.value,
+    start: start.value?.verdict ?? null,
+    end: end.value?.verdict ?? null,
     outage: outage.value,
   });
 }
@@ -73,10 +76,16 @@ async function readAllPages<T>(
   return ok({ items: items.toReversed(), cut: cursor !== undefined });
 }
 
+type PastState = { verdict: Verdict; openProblems: Change[] };
+
 /** Returns null if recording had not started at that time. */
-async function verdictAt(past: HistoryReader, atMs: number): Promise<Result<Verdict | null, StoreFailure>> {
+async function stateAt(past: HistoryReader, atMs: number): Promise<Result<PastState | null, StoreFailure>> {
   const result = await past.view(atMs);
   if (!result.ok) return result;
   const { view, moment } = result.value;
-  return ok(moment.state === 'before' ? null : assessAtTime(view.snapshot, moment));
+  if (moment.state === 'before') return ok(null);
+  return ok({
+    verdict: assessAtTime(view.snapshot, moment),
+    openProblems: openProblemChanges(view.snapshot),
+  });
 }

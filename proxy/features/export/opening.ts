@@ -3,9 +3,11 @@ import { describeAction } from '../../domain/action.ts';
 import { availability } from '../../domain/availability.ts';
 import type { ChronicleEntry } from '../../domain/chronicle.ts';
 import { formatPreciseDuration } from '../../domain/duration.ts';
-import { formatNameList } from '../../domain/summary.ts';
+import { formatNameList, problemsIn } from '../../domain/summary.ts';
 import { markdownText } from './markdown-text.ts';
-import type { Period } from './outage.ts';
+import { DEGRADED_HEADLINE, type Outage, type Period } from './outage.ts';
+import { describeProblems } from './problem-text.ts';
+import type { ProblemPeriod } from '../../wire/problem-period.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { Incident } from './report.ts';
 import { formatUtc } from './format-time.ts';
@@ -17,8 +19,33 @@ const MAX_PRECEDING = 3;
  * Describes the outage, its duration, the affected members and the preceding events, followed by operator
  * actions.
  */
-export const openingParagraph = (incident: Incident): string =>
-  [summarizeOutage(incident), summarizeActions(incident)].filter((text) => text !== '').join(' ');
+export function openingParagraph(incident: Incident): string {
+  const { happenings, fromMs, toMs, outage } = incident;
+  const problems = problemsIn(happenings, fromMs, toMs);
+  const sentences =
+    outage === null || isExplainedBy(outage, problems, toMs)
+      ? [describeProblems(problems), summarizeCoverage(incident, problems)]
+      : [summarizeOutage(outage, incident), describeProblems(problems)];
+  return [...sentences, summarizeActions(incident)].filter((text) => text !== '').join(' ');
+}
+
+/** A problem and the status change that it causes can be recorded a few polls apart. */
+const TOLERANCE_MS = 10_000;
+
+/** Whether the cluster was merely degraded, and only while one of the problems lasted. */
+const isExplainedBy = (
+  { headline, periods }: Outage,
+  problems: readonly ProblemPeriod[],
+  endMs: number,
+): boolean =>
+  headline === DEGRADED_HEADLINE &&
+  periods.every((period) =>
+    problems.some(
+      ({ fromMs, toMs }) =>
+        (fromMs ?? -Infinity) - TOLERANCE_MS <= period.fromMs &&
+        (toMs ?? Infinity) + TOLERANCE_MS >= Math.min(period.toMs, endMs),
+    ),
+  );
 
 const MAX_ACTIONS = 6;
 
@@ -60,14 +87,29 @@ function summarizeAction(
   return `${time} UTC ${markdownText(`${what}${stoppedNames}.${why}`)}`;
 }
 
-function summarizeOutage({ outage, fromMs, toMs, happenings }: Incident): string {
-  if (outage === null) {
-    const { unrecordedMs, recordedShare } = availability(happenings.trails, fromMs, toMs).cluster;
-    if (recordedShare === 0) return 'No data for this time range.';
-    const missing = unrecordedMs === 0 ? '' : ` There is no data for ${formatPreciseDuration(unrecordedMs)}.`;
-    return `No outage was recorded.${missing}`;
+function summarizeCoverage(
+  { fromMs, toMs, happenings }: Incident,
+  problems: readonly ProblemPeriod[],
+): string {
+  const { unrecordedMs, recordedShare } = availability(happenings.trails, fromMs, toMs).cluster;
+  if (recordedShare === 0) return 'No data for this time range.';
+  return [
+    ...(problems.length === 0 ? ['No outage was recorded.'] : []),
+    ...(unrecordedMs === 0 ? [] : [`There is no data for ${formatPreciseDuration(unrecordedMs)}.`]),
+  ].join(' ');
+}
+
+function describeInstances({ running, isDaemonOnly }: Outage): string | false {
+  const lastSeen = `${running} ${running === 1 ? 'instance was' : 'instances were'} last seen running there`;
+  if (isDaemonOnly) {
+    const finding = 'Connections were refused: the host was up and the daemon was not';
+    return running === 0 ? `${finding}.` : `${finding}. ${lastSeen}, and probably kept running.`;
   }
-  const { headline, statusSentence, others, running, periods, before } = outage;
+  return running > 0 && `${lastSeen}; ${running === 1 ? 'its' : 'their'} state during the outage is unknown.`;
+}
+
+function summarizeOutage(outage: Outage, { fromMs, toMs }: Incident): string {
+  const { headline, statusSentence, others, periods, before } = outage;
   const ms = periods.reduce((sum, period) => sum + period.ms, 0);
   const often = periods.length === 1 ? '' : ` ${periods.length} times,`;
   const isLonger = periods.some((period) => period.fromMs < fromMs || period.toMs > toMs);
@@ -75,7 +117,7 @@ function summarizeOutage({ outage, fromMs, toMs, happenings }: Incident): string
     `**${markdownText(`${headline}${often} for ${formatPreciseDuration(ms)}`)}**, ${formatPeriods(periods)} UTC.`,
     statusSentence !== null && `Rollcall reported: ${markdownText(statusSentence)}`,
     others.length > 0 && `No response from ${markdownText(formatNameList(others))}.`,
-    running > 0 && `${running} ${running === 1 ? 'instance was' : 'instances were'} running there.`,
+    describeInstances(outage),
     before.length > 0 && `Just before: ${before.slice(-MAX_PRECEDING).map(formatEntry).join('; ')}.`,
     isLonger && 'This report covers only part of the outage.',
   ]

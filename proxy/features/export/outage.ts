@@ -6,6 +6,7 @@ import { isUnrecordedGap } from '../../domain/recording-gap.ts';
 import { type TimeInterval, intervalsOf } from '../../domain/intervals.ts';
 import type { RangeHistory } from '../../domain/summary.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { diagnoseUnreachable, lastKnownRunning } from '../../domain/unreachable.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { type Result, ok } from '../../result.ts';
@@ -27,8 +28,10 @@ export type Outage = {
   statusSentence: string | null;
   /** Other members that did not respond during the outage. */
   others: string[];
-  /** The number of instances running on the affected members when the outage started, or 0 if unknown. */
+  /** The number of instances last seen running on the affected members, or 0 if unknown. */
   running: number;
+  /** Whether the affected members refused connections, which means that their hosts were up. */
+  isDaemonOnly: boolean;
   /** The outage's periods, oldest first. They may extend beyond the requested time range. */
   periods: Period[];
   /** The events that preceded the outage, oldest first. */
@@ -53,13 +56,10 @@ export async function findOutage(
   const candidate = trails === undefined ? null : findWorst(trails, happenings, range);
   const [first] = candidate?.periods ?? [];
   if (trails === undefined || candidate === null || first === undefined) return ok(null);
-  const viewAtStart = await past.view(longestOf(candidate.periods).fromMs);
-  if (!viewAtStart.ok) return viewAtStart;
   const { affected, ...details } = candidate;
-  const running = viewAtStart.value.view.snapshot.members
-    .filter(({ server_name }) => affected.includes(server_name))
-    .reduce((sum, { vitals }) => sum + (vitals.instances?.running ?? 0), 0);
-  const outage = { ...details, running };
+  const impact = await readImpact(past, affected, longestOf(candidate.periods));
+  if (!impact.ok) return impact;
+  const outage = { ...details, ...impact.value };
   if (!first.began) return ok({ ...outage, before: [] });
   const query = { fromMs: first.fromMs - PRECEDING_WINDOW_MS, toMs: first.fromMs, limit: MAX_PRECEDING };
   const changes = await past.changes(query);
@@ -71,6 +71,35 @@ export async function findOutage(
     (entry) => isChange(entry) && !isSymptom(entry, affected, first.fromMs),
   );
   return ok({ ...outage, before });
+}
+
+/**
+ * A host that shuts down or boots also refuses connections for a short time, so the probe result is checked at
+ * the start and at several later points.
+ */
+const IMPACT_SAMPLES = [0, 0.25, 0.5, 0.75];
+
+async function readImpact(
+  past: Pick<HistoryReader, 'view'>,
+  affected: readonly string[],
+  { fromMs, toMs }: Period,
+): Promise<Result<Pick<Outage, 'running' | 'isDaemonOnly'>, StoreFailure>> {
+  const impact = { running: 0, isDaemonOnly: affected.length > 0 };
+  for (const share of IMPACT_SAMPLES) {
+    if (!impact.isDaemonOnly) break;
+    const result = await past.view(fromMs + Math.floor((toMs - fromMs) * share));
+    if (!result.ok) return result;
+    const { snapshot } = result.value.view;
+    const members = snapshot.members.filter(({ server_name }) => affected.includes(server_name));
+    if (share === 0)
+      impact.running = members.reduce(
+        (sum, each) => sum + (lastKnownRunning(each, snapshot)?.running ?? 0),
+        0,
+      );
+    const [diagnosis, ...others] = diagnoseUnreachable(members, snapshot, snapshot.observedAtMs);
+    impact.isDaemonOnly = diagnosis?.cause === 'daemon-down' && others.length === 0;
+  }
+  return ok(impact);
 }
 
 const FAILED = 400;
@@ -104,7 +133,7 @@ function isSymptom(entry: ChronicleEntry, affected: readonly string[], beganMs: 
   );
 }
 
-type OutageCandidate = Omit<Outage, 'running' | 'before'> & { affected: string[] };
+type OutageCandidate = Omit<Outage, 'running' | 'isDaemonOnly' | 'before'> & { affected: string[] };
 
 /** Shorter periods are ignored, such as the brief unknown status right after Rollcall starts. */
 const MIN_DURATION_MS = SECOND_MS;
@@ -175,9 +204,11 @@ function findWorst(trails: StatusHistory, happenings: RangeHistory, range: Range
   return null;
 }
 
+export const DEGRADED_HEADLINE = 'The cluster was degraded';
+
 const OTHER_LEVELS = [
   ['unknown', 'The cluster status was unknown'],
-  ['degraded', 'The cluster was degraded'],
+  ['degraded', DEGRADED_HEADLINE],
 ] as const;
 
 /**

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assess } from '../../domain/assess.ts';
+import { openProblemChanges } from '../../domain/problem-periods.ts';
 import { chronicle } from '../../domain/chronicle.ts';
 import { findOutage } from './outage.ts';
 import { type Incident, incidentReport } from './report.ts';
@@ -109,7 +110,7 @@ it('is a document that says what happened, when, and how that is known', async (
   expect(await reportOf()).toBe(
     `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
 
-**node-3 did not respond for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. 3 instances were running there. Just before: 03:05:00 node-1: Migrating instance: Failure.
+**node-3 did not respond for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. 3 instances were last seen running there; their state during the outage is unknown. Just before: 03:05:00 node-1: Migrating instance: Failure.
 
 - Cluster: prod, LXD 6.1
 - From: 2026-11-20 03:00:00.000 UTC (2026-11-20 04:00:00 +01:00)
@@ -306,7 +307,7 @@ describe('the first paragraph', () => {
   ];
   const QUORUM =
     '**Quorum was lost for 1 min 20 s**, from 2026-11-20 03:12:05 to 03:13:25 UTC. ' +
-    'No response from node-1, node-3. 6 instances were running there. Just before: 03:08:00 node-2: config none → a=1.';
+    'No response from node-1, node-3. 6 instances were last seen running there; their state during the outage is unknown. Just before: 03:08:00 node-2: config none → a=1.';
 
   it('is of the lost quorum, whoever was away for longer', async () => {
     expect(await first(lost, { changes: signs })).toBe(QUORUM);
@@ -328,12 +329,12 @@ describe('the first paragraph', () => {
     const members = { 'node-3': away([at(1), at(2)], [at(25), at(26)]) };
     expect(await first({ members })).toBe(
       '**node-3 did not respond 2 times, for 2 min**, from 2026-11-20 03:01:00 to 03:02:00, ' +
-        'from 03:25:00 to 03:26:00 UTC. 3 instances were running there.',
+        'from 03:25:00 to 03:26:00 UTC. 3 instances were last seen running there; their state during the outage is unknown.',
     );
     const often = { 'node-3': away(...[1, 5, 9, 13].map((min): [number, number] => [at(min), at(min + 1)])) };
     expect(await first({ members: often })).toBe(
       '**node-3 did not respond 4 times, for 4 min**, first from 2026-11-20 03:01:00 to 03:02:00, ' +
-        'last from 03:13:00 to 03:14:00 UTC. 3 instances were running there.',
+        'last from 03:13:00 to 03:14:00 UTC. 3 instances were last seen running there; their state during the outage is unknown.',
     );
   });
 
@@ -345,7 +346,7 @@ describe('the first paragraph', () => {
     };
     expect(await first({ members })).toBe(
       '**node-3 did not respond for 1 min**, from 2026-11-20 03:03:00 to 03:04:00 UTC. No response from node-9. ' +
-        '3 instances were running there.',
+        '3 instances were last seen running there; their state during the outage is unknown.',
     );
   });
 
@@ -435,6 +436,7 @@ it('keeps its form whatever a cluster says', () => {
           statusSentence: text,
           others: [text],
           running: 1,
+          isDaemonOnly: false,
           periods: [{ fromMs: FROM_MS, toMs: TO_MS, ms: MINUTE, began: true, ended: true }],
           before: chronicle(
             { trails, changes: [change(FROM_MS, { member: text, after: text })], occurrences: [], notes: [] },
@@ -470,4 +472,64 @@ it('keeps its form whatever a cluster says', () => {
       expect(report).not.toMatch(/<(?!https:)|[\u202a-\u202e]|```/);
     }),
   );
+});
+
+describe('pool and instance problems', () => {
+  const pool = (atMinute: number, after: string) =>
+    change(FROM_MS + atMinute * MINUTE, {
+      kind: 'pool',
+      member: 'node-2',
+      before: 'data',
+      after,
+      note: 'db-1 depends on it.',
+    });
+  const reportWith = (
+    differs: Partial<Incident['happenings']>,
+    levels: Incident['happenings']['trails']['levels'],
+  ) =>
+    reportOf({
+      happenings: {
+        trails: statusHistoryOf({
+          fromMs: FROM_MS,
+          toMs: TO_MS,
+          nowMs: TO_MS,
+          firstMs: FROM_MS - MINUTE,
+          members: {},
+          levels,
+        }),
+        changes: [],
+        occurrences: [],
+        notes: [],
+        ...differs,
+      },
+    });
+
+  it('opens with a pool outage, its times and its dependent instances', async () => {
+    const report = await reportWith({ changes: [pool(5, 'unavailable'), pool(9, 'no longer unavailable')] }, [
+      { fromMs: FROM_MS, level: 'ok' },
+      { fromMs: FROM_MS + 5 * MINUTE, level: 'degraded' },
+      { fromMs: FROM_MS + 9 * MINUTE, level: 'ok' },
+    ]);
+    expect(report.split('\n')[2]).toBe(
+      '**Storage pool data was unavailable on node-2**, from 2026-11-20 03:05:00 UTC to 2026-11-20 03:09:00 UTC (4 min). db-1 depends on it.',
+    );
+    expect(report).toContain('- storage pool data was unavailable on node-2 once, 4 min');
+  });
+
+  it('reports an unwatched instance that stopped before the range', async () => {
+    const problem = {
+      project: 'shop',
+      name: 'db-1',
+      kind: 'stopped',
+      member: 'node-2',
+      watched: false,
+    } as const;
+    const instanceProblems = [{ ...problem, since: { atMs: FROM_MS - MINUTE, witnessed: true } }];
+    const openProblems = openProblemChanges(snapshotOf({ instanceProblems }));
+    const report = await reportWith({ openProblems }, [{ fromMs: FROM_MS, level: 'ok' }]);
+    expect(report).toMatch(
+      /shop\/db-1 on node-2 stopped without a request.*since 2026-11-20 02:59:00 UTC, ongoing/,
+    );
+    expect(report).not.toContain('No outage');
+  });
 });

@@ -9,7 +9,7 @@ import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
 import { formatPreciseDuration } from '../../domain/duration.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import type { ClusterIdentity } from '../../wire/snapshot.ts';
-import { type RangeHistory, summarize } from '../../domain/summary.ts';
+import { type RangeHistory, problemsIn, summarize } from '../../domain/summary.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { productName } from '../../domain/member-status.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
@@ -46,6 +46,7 @@ export function incidentReport(incident: Incident): string {
     openingParagraph(incident),
     head(incident, clock),
     section('Summary', summary(happenings, fromMs, toMs)),
+    section('Pool, network and instance problems', problems(incident, clock)),
     section('Changes', changes(incident, clock)),
     section('Notes', notes(happenings, clock)),
     section('Status at start and end', verdicts(incident, clock)),
@@ -104,6 +105,18 @@ function summary(happenings: RangeHistory, fromMs: number, toMs: number): string
   const lines = summarize(happenings, fromMs, toMs);
   if (lines.length === 0) return 'Nothing happened, and no data is missing.';
   return lines.map(({ text }) => `- ${markdownText(text)}`).join('\n');
+}
+
+function problems({ happenings, fromMs, toMs }: Incident, clock: Clock): string {
+  const rows = problemsIn(happenings, fromMs, toMs).map((period) => [
+    markdownText(period.text),
+    period.fromMs === null
+      ? 'before this time range'
+      : `${clock.both(period.fromMs)}${period.witnessed ? '' : ' or earlier'}`,
+    period.toMs === null ? 'ongoing at the end' : clock.both(period.toMs),
+    markdownText(period.detail ?? ''),
+  ]);
+  return rows.length === 0 ? '' : table(['Problem', 'Start', 'End', 'Details'], rows);
 }
 
 function verdicts({ start, end, fromMs, toMs }: Incident, clock: Clock): string {

@@ -10,7 +10,7 @@ import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
 import { ExportResponse } from '../../wire/export.ts';
 import { collectExportData } from './collect.ts';
 import { type Incident, incidentReport } from './report.ts';
-import { summarize } from '../../domain/summary.ts';
+import { problemsIn, summarize } from '../../domain/summary.ts';
 import { resolveTimeZone } from './format-time.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
 import { type Csv, csvOf, timeCell } from '../../domain/csv.ts';
@@ -136,6 +136,7 @@ function toExportResponse({
     start,
     end,
     summary: summarize(happenings, fromMs, toMs).map(({ text }) => text),
+    problems: problemsIn(happenings, fromMs, toMs),
     trails,
     changes: [...changes],
     events: foldMoveOccurrences(occurrences),
@@ -155,6 +156,19 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
     entry.evidence,
     dataOf(entry),
   ]);
+  // No change in the range records the start of these problems.
+  const earlierRows = problemsIn(happenings, fromMs, toMs)
+    .filter((period) => period.fromMs !== null && period.fromMs < fromMs)
+    .map((period) => [
+      timeCell(period.fromMs),
+      timeCell(period.toMs),
+      'problem',
+      period.kind,
+      period.member,
+      period.text,
+      period.detail,
+      JSON.stringify(period),
+    ]);
   const truncationRow = [
     timeCell(fromMs),
     null,
@@ -167,7 +181,7 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
   ];
   return {
     header: ['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data'],
-    rows: cut ? [truncationRow, ...rows] : rows,
+    rows: [...(cut ? [truncationRow] : []), ...earlierRows, ...rows],
   };
 }
 

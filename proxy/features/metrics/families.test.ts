@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { assess } from '../../domain/assess.ts';
+import { NO_INSTANCES } from '../../domain/instance.ts';
 import {
   NOW_MS,
   type SnapshotOverrides,
@@ -74,8 +75,44 @@ it('never tells old numbers as new ones', () => {
 
 it('is all in the manual, and nothing else', () => {
   const manual = readFileSync(new URL('../../../docs/metrics.md', import.meta.url), 'utf8');
-  const written = [...manual.matchAll(/^\| `(rollcall_(?:cluster|pool|member)_\w+)`(.*?) \|/gm)].map(
+  const written = [...manual.matchAll(/^\| `(rollcall_(?:cluster|pool|member|instance)_\w+)`(.*?) \|/gm)].map(
     ([, name = '', labels = '']) => [name, [...labels.matchAll(/`(\w+)`/g)].map(([, label]) => label)],
   );
   expect(written).toEqual(METRIC_FAMILIES.map(({ name, labels }) => [name, labels]));
+});
+
+const since = { atMs: NOW_MS, witnessed: true };
+
+it('reports the usage and availability of pools and networks per member', () => {
+  const pool = (name: string, usedBytes: number) => ({ name, usedBytes, totalBytes: 100 });
+  const member = online('node-1', undefined, {
+    vitals: vitals({ fullestPool: pool('local', 99), otherPools: [pool('fast', 1)] }),
+    unavailable: [
+      { kind: 'pool', name: 'data', since, instances: null },
+      { kind: 'network', name: 'br0', since, instances: null },
+    ],
+  });
+  expect(told({ members: [member] }, /member_pool_used|_unavailable\{/)).toEqual([
+    'rollcall_member_pool_used_bytes{member="node-1",pool="local"} 99',
+    'rollcall_member_pool_used_bytes{member="node-1",pool="fast"} 1',
+    'rollcall_member_pool_unavailable{member="node-1",pool="data"} 1',
+    'rollcall_member_network_unavailable{member="node-1",project="default",network="br0"} 1',
+  ]);
+  expect(told({ members: [member] }, /reason.*pool-unavailable/)).toHaveLength(1);
+});
+
+it('counts all instance problems but names at most 100', () => {
+  const problem = { project: 'default', kind: 'stopped', member: 'node-1', since, watched: true } as const;
+  const instanceProblems = Array.from({ length: 150 }, (_, index) => ({ ...problem, name: `web-${index}` }));
+  expect(told({ instanceProblems }, /^rollcall_instance_problem/)).toHaveLength(100);
+  expect(told({ instanceProblems }, /cluster_instance_problems.* [^0]/)).toEqual([
+    'rollcall_cluster_instance_problems{kind="stopped",watched="true"} 150',
+  ]);
+});
+
+it('does not report 0 running instances for an unreachable member', () => {
+  const instances = { ...NO_INSTANCES, containers: 3, unknown: 3 };
+  expect(
+    told({ members: [offline('node-2', undefined, { vitals: vitals({ instances }) })] }, /member_instances/),
+  ).toEqual(['rollcall_member_instances{member="node-2",status="unknown"} 3']);
 });

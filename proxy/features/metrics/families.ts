@@ -4,6 +4,10 @@
  */
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf } from '../../domain/member-status.ts';
+import { poolSpacesOf } from '../../domain/pools.ts';
+import { isStandalone } from '../../domain/standalone.ts';
+import { currentUnavailable } from '../../domain/unavailable.ts';
+import { InstanceProblemKind } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { Level, type Verdict } from '../../wire/verdict.ts';
 
@@ -62,6 +66,47 @@ const voters = (name: string, help: string, of: 'voters' | 'present' | 'headroom
   of: ({ verdict: { quorum } }) => (quorum.state === 'unknown' ? [] : [{ value: quorum[of] }]),
 });
 
+const memberPools = (name: string, help: string, of: 'usedBytes' | 'totalBytes'): MetricFamily => ({
+  name,
+  help,
+  labels: ['member', 'pool'],
+  of: ({ snapshot: { members, rings }, nowMs }) =>
+    members
+      .filter(({ vitals }) =>
+        [rings.pools.observedAtMs, vitals.poolsAtMs].every((atMs) =>
+          isReadingFresh(atMs, rings.pools, nowMs),
+        ),
+      )
+      .flatMap(({ server_name: member, vitals }) =>
+        poolSpacesOf(vitals).map((pool) => ({ labels: { member, pool: pool.name }, value: pool[of] })),
+      ),
+});
+
+/** Returns one sample for each pool or network that is currently unavailable on a member. */
+const unavailableSamples = ({ snapshot, nowMs }: MetricsContext, kind: 'pool' | 'network'): MetricSample[] =>
+  snapshot.members.flatMap((member) =>
+    currentUnavailable(member, snapshot, nowMs)
+      .filter((resource) => resource.kind === kind && !resource.stale)
+      .map(({ name, project = 'default' }) => ({
+        labels: { member: member.server_name, ...(kind === 'network' && { project }), [kind]: name },
+        value: 1,
+      })),
+  );
+
+const hasInstances = ({ snapshot: { rings }, nowMs }: MetricsContext): boolean =>
+  isReadingFresh(rings.instances.observedAtMs, rings.instances, nowMs);
+
+/** Limits the number of series that have an instance's name as a label. */
+const MAX_INSTANCE_SERIES = 100;
+
+/** Omits the problems of instances on unreachable members, because their current state is unknown. */
+function currentProblems({ snapshot: { members, instanceProblems = [] } }: MetricsContext) {
+  const unknown = new Set(
+    members.flatMap(({ server_name, vitals }) => (vitals.instances?.unknown ? server_name : [])),
+  );
+  return instanceProblems.filter(({ member }) => !unknown.has(member));
+}
+
 const STATUSES = ['running', 'stopped', 'frozen', 'error', 'other'] as const;
 
 export const METRIC_FAMILIES: readonly MetricFamily[] = [
@@ -71,6 +116,30 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
     labels: ['level'],
     of: ({ verdict }) =>
       Level.options.map((level) => ({ labels: { level }, value: Number(verdict.level === level) })),
+  },
+  {
+    name: 'rollcall_cluster_reason',
+    help: 'Current problems and notices, by reason code and level. Always 1.',
+    labels: ['code', 'level'],
+    of: ({ verdict }) =>
+      [...Map.groupBy(verdict.reasons, ({ code, level }) => `${code} ${level}`).values()].flatMap((reasons) =>
+        reasons.slice(0, 1).map(({ code, level }) => ({ labels: { code, level }, value: 1 })),
+      ),
+  },
+  {
+    name: 'rollcall_cluster_instance_problems',
+    help: 'Number of instances with a problem, by kind and by whether they are watched.',
+    labels: ['kind', 'watched'],
+    of(context) {
+      if (!hasInstances(context)) return [];
+      const problems = currentProblems(context);
+      return InstanceProblemKind.options.flatMap((kind) =>
+        [true, false].map((watched) => ({
+          labels: { kind, watched: String(watched) },
+          value: problems.filter((each) => each.kind === kind && each.watched === watched).length,
+        })),
+      );
+    },
   },
   {
     name: 'rollcall_cluster_list_age_seconds',
@@ -120,7 +189,9 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
     of: ({ snapshot, nowMs }) =>
       snapshot.members.flatMap((member) => {
         const { word, stale } = reportedStatusOf(member, snapshot, nowMs);
-        return stale ? [] : [{ labels: { member: member.server_name, status: word }, value: 1 }];
+        return stale || isStandalone(snapshot)
+          ? []
+          : [{ labels: { member: member.server_name, status: word }, value: 1 }];
       }),
   },
   memberMetric(
@@ -128,7 +199,7 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
     'Whether the cluster reports the member as Online.',
     (member, { snapshot, nowMs }) => {
       const { shape, stale } = reportedStatusOf(member, snapshot, nowMs);
-      return stale ? null : Number(shape === 'online');
+      return stale || isStandalone(snapshot) ? null : Number(shape === 'online');
     },
   ),
   memberMetric(
@@ -182,13 +253,44 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
     name: 'rollcall_member_instances',
     help: 'Number of instances on the member, by status.',
     labels: ['member', 'status'],
-    of: ({ snapshot: { members, rings }, nowMs }) =>
-      isReadingFresh(rings.instances.observedAtMs, rings.instances, nowMs)
-        ? members.flatMap(({ server_name: member, vitals: { instances } }) =>
-            instances === null
-              ? []
-              : STATUSES.map((status) => ({ labels: { member, status }, value: instances[status] })),
-          )
+    of: (context) =>
+      hasInstances(context)
+        ? context.snapshot.members.flatMap(({ server_name: member, vitals: { instances } }) => {
+            if (instances === null) return [];
+            const { unknown = 0 } = instances;
+            // A count of 0 running instances would be a claim about an unreachable member.
+            const known = unknown > 0 ? [] : STATUSES;
+            return [
+              ...known.map((status) => ({ labels: { member, status }, value: instances[status] })),
+              { labels: { member, status: 'unknown' }, value: unknown },
+            ];
+          })
+        : [],
+  },
+  memberPools('rollcall_member_pool_used_bytes', 'Used space in a storage pool on the member.', 'usedBytes'),
+  memberPools('rollcall_member_pool_size_bytes', 'Total size of a storage pool on the member.', 'totalBytes'),
+  {
+    name: 'rollcall_member_pool_unavailable',
+    help: 'Storage pools that are unavailable on the member. Always 1.',
+    labels: ['member', 'pool'],
+    of: (context) => unavailableSamples(context, 'pool'),
+  },
+  {
+    name: 'rollcall_member_network_unavailable',
+    help: 'Networks that are unavailable on the member. Always 1.',
+    labels: ['member', 'project', 'network'],
+    of: (context) => unavailableSamples(context, 'network'),
+  },
+  {
+    name: 'rollcall_instance_problem',
+    help: `Watched instances with a problem, at most ${MAX_INSTANCE_SERIES} per cluster. Always 1.`,
+    labels: ['member', 'project', 'name', 'kind'],
+    of: (context) =>
+      hasInstances(context)
+        ? currentProblems(context)
+            .filter(({ watched }) => watched)
+            .slice(0, MAX_INSTANCE_SERIES)
+            .map(({ member, project, name, kind }) => ({ labels: { member, project, name, kind }, value: 1 }))
         : [],
   },
 ];

@@ -43,7 +43,7 @@ describe('the numbers of a whole cluster', () => {
       memory: { usedBytes: 32 * GIB, totalBytes: 128 * GIB, of: 2 },
       storage: { usedBytes: 400 * GIB, totalBytes: 1000 * GIB, of: 2 },
       fullest: { pool: 'local', share: 0.2, member: 'node-1' },
-      instances: { running: 6, error: 0, total: 8, of: 2 },
+      instances: { running: 6, error: 0, unknown: 0, total: 8, of: 2 },
     });
   });
 

@@ -1,14 +1,19 @@
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { formatPreciseDuration } from '~domain/duration.ts';
+import { formatPeriod } from '~domain/problem-periods.ts';
 import type { SummaryEntry, SummaryLineKind } from '~domain/summary.ts';
 import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { ProblemPeriod } from '~wire/problem-period.ts';
+import type { ReasonSubject } from '~wire/verdict.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
+import { formatFull } from '../../../lib/instant.ts';
 import type { Bounds } from '../../../lib/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { useZone } from '../../../url/display.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { collapseLines } from './collapse-lines.ts';
 
@@ -34,6 +39,8 @@ const SHAPES: Readonly<Partial<Record<SummaryLineKind, StatusShapeKind>>> = {
   status: 'attention',
   silent: 'offline',
   wrong: 'attention',
+  unavailable: 'attention',
+  'instance-problem': 'attention',
   blind: 'unknown',
   unrecorded: 'unknown',
   'failed-operations': 'attention',
@@ -103,7 +110,7 @@ export function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
   );
 }
 
-function SummaryLine({ line: { kind, text, members } }: { line: SummaryEntry }) {
+function SummaryLine({ line: { kind, text, members, period } }: { line: SummaryEntry }) {
   const shape = SHAPES[kind];
   return (
     <li className="flex gap-2.5">
@@ -115,8 +122,23 @@ function SummaryLine({ line: { kind, text, members } }: { line: SummaryEntry }) 
         )}
       </span>
       <span className="min-w-0">
-        <Sentence text={text} members={members} />
+        <Sentence text={text} members={members} subjects={period && subjectsOf(period)} />
+        {period !== undefined && <PeriodTimes period={period} />}
       </span>
     </li>
+  );
+}
+
+function subjectsOf({ kind, name, member }: ProblemPeriod): ReasonSubject[] {
+  const slash = name.lastIndexOf('/');
+  return [
+    { kind, member, name: name.slice(slash + 1), project: slash < 0 ? 'default' : name.slice(0, slash) },
+  ];
+}
+
+function PeriodTimes({ period }: { period: ProblemPeriod }) {
+  const zone = useZone();
+  return (
+    <span className="block text-sm text-soft">{formatPeriod(period, (atMs) => formatFull(atMs, zone))}</span>
   );
 }

@@ -1,15 +1,22 @@
 /** Formats a summary for pasting into a chat or an incident document. */
+import { formatPeriod } from '~domain/problem-periods.ts';
 import type { SummaryEntry } from '~domain/summary.ts';
 
 /** Names can contain any character, so escape Markdown syntax and collapse line breaks. */
 const escapeMarkdown = (text: string): string =>
   text.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_[\]<>|#~]/g, (char) => `\\${char}`);
 
+const formatUtc = (atMs: number): string =>
+  `${new Date(atMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+
 /** `heading` names the cluster and the time range. `link` is a permalink to the view. */
 export function summaryMarkdown(heading: string, lines: readonly SummaryEntry[], link: string): string {
   const body =
     lines.length === 0
       ? ['No events or data gaps in this time range.']
-      : lines.map(({ text }) => `- ${escapeMarkdown(text)}`);
+      : lines.map(
+          ({ text, period }) =>
+            `- ${escapeMarkdown(text)}${period ? `, ${formatPeriod(period, formatUtc)}` : ''}`,
+        );
   return [`**${escapeMarkdown(heading)}**`, '', ...body, '', `<${link}>`, ''].join('\n');
 }
