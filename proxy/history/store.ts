@@ -60,6 +60,8 @@ export type Sample = {
 
 /** The usage of one instance in the minute from `atMs`. */
 export type UsageSample = InstanceRef & {
+  /** Set for a mean over 5 minutes or an hour instead. */
+  stepMs?: number;
   member: string;
   atMs: number;
   cpuCores: number | null;

@@ -20,8 +20,17 @@ const toUnits = (value: number | null, unit: number): number | null =>
   value === null ? null : Math.round(value / unit);
 
 export async function writeUsage(db: Sql, cluster: string, samples: readonly UsageSample[]): Promise<void> {
-  if (samples.length === 0) return;
-  const [tier] = USAGE_TIERS;
+  const tierOf = ({ stepMs }: UsageSample): Tier =>
+    USAGE_TIERS.find((tier) => tier.stepMs === stepMs) ?? USAGE_TIERS[0];
+  for (const [tier, ofTier] of Map.groupBy(samples, tierOf)) await writeTier(db, cluster, tier, ofTier);
+}
+
+async function writeTier(
+  db: Sql,
+  cluster: string,
+  tier: Tier,
+  samples: readonly UsageSample[],
+): Promise<void> {
   const existing = await db
     .selectFrom('series')
     .select(['id', 'member'])
