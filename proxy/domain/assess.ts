@@ -8,6 +8,7 @@ import { type Situation, membersWhere } from './reasons/situation.ts';
 import { otherProblemsSuffix, namesWithBe, namesWithHave } from './reasons/phrases.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
+import { isReadingFresh } from './freshness.ts';
 import { hasNoRoute } from './member-status.ts';
 import { isStandalone } from './standalone.ts';
 
@@ -77,7 +78,14 @@ function healthySentence(situation: Situation): string {
     : [onlineClause(count, count - evacuated.length, pending.length > 0)];
   if (evacuated.length > 0) clauses.push(`${namesWithBe(evacuated)} in maintenance`);
   if (unprobed.length > 0) clauses.push(`${namesWithHave(unprobed)} not been probed yet`);
-  return `${clauses.join('; ')}.`;
+  return `${clauses.join('; ')}.${cannotSeeInstances(situation) ? ' Instances are not monitored.' : ''}`;
+}
+
+/** A failed request counts only when the last list has become stale. */
+function cannotSeeInstances({ snapshot, nowMs }: Situation): boolean {
+  const { instances: poll } = snapshot.rings;
+  if (poll.status === 'failed') return !isReadingFresh(poll.observedAtMs, poll, nowMs);
+  return poll.status === 'refused' || poll.status === 'unsupported';
 }
 
 function onlineClause(members: number, online: number, somePending: boolean): string {

@@ -1,10 +1,13 @@
 import type * as z from 'zod/mini';
+import type { PendingStop } from '../domain/instance-stops.ts';
+import type { InstanceProblem } from '../wire/instance-problem.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { Warning } from '../wire/warning.ts';
 import { memberOfInstanceKind } from './facts.ts';
 import type { Fact } from './store.ts';
 import { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import { InstanceFact } from './stored/instance.ts';
+import { InstanceProblemFact, PendingStopFact } from './stored/instance-problem.ts';
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import { type UnreadableRow, readRow } from './stored/read.ts';
@@ -23,6 +26,8 @@ export type DecodedFacts = {
   servers: Map<string, ServerFact>;
   hardware: Map<string, HardwareFact>;
   instances: Instance[];
+  instanceProblems: InstanceProblem[];
+  pendingStops: PendingStop[];
   warnings: Warning[];
   /** The records that failed to parse. They are missing from the other fields. */
   unreadable: UnreadableRow[];
@@ -46,6 +51,8 @@ export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
     servers: new Map(read('server', ServerFact)),
     hardware: new Map(read('hardware', HardwareFact)),
     instances: read('instance', InstanceFact).map(([, value]) => value),
+    instanceProblems: read('instance-problem', InstanceProblemFact).map(([, value]) => value),
+    pendingStops: read('pending-stop', PendingStopFact).map(([, value]) => value),
     warnings: read('warning', WarningFact).map(([, value]) => value),
     unreadable,
   };

@@ -27,5 +27,6 @@ export const VIEW_KINDS = [
   'pools',
   'counts',
   'warning',
+  'instance-problem',
   'watch',
 ] as const;

@@ -1,6 +1,6 @@
 /**
  * Writes a history record for each instance that changed. There can be thousands, so they are compared only
- * when a new list has been fetched.
+ * when the list has changed.
  */
 import type { Instance } from '../wire/instance.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
@@ -9,6 +9,7 @@ import { type Ledger, createLedger } from './ledger.ts';
 import type { Fact } from './store.ts';
 import { InstanceFact } from './stored/instance.ts';
 
+/** It must be a new object whenever an instance has changed. */
 export type ListedInstances = Iterable<Instance>;
 
 export type InstanceLedgers = {
@@ -19,7 +20,7 @@ export type InstanceLedgers = {
 
 export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedgers {
   const ledgers = new Map<string, Ledger<Instance>>();
-  let readAtMs: number | null = null;
+  let written: ListedInstances | null = null;
   const ledgerFor = (member: string): Ledger<Instance> => {
     const ledger = ledgers.get(member) ?? createLedger(instanceKind(member), InstanceFact, emit);
     ledgers.set(member, ledger);
@@ -27,10 +28,9 @@ export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedge
   };
   return {
     update({ rings: { instances: ring }, observedAtMs: nowMs }, listInstances) {
-      if (ring.observedAtMs === null || ring.observedAtMs === readAtMs) return;
-      const list = listInstances();
-      if (list === null) return;
-      readAtMs = ring.observedAtMs;
+      const list = ring.observedAtMs === null ? null : listInstances();
+      if (list === null || list === written) return;
+      written = list;
       const namesByMember = new Map<string, Set<string>>();
       for (const instance of list) {
         const name = instanceName(instance);
@@ -50,7 +50,7 @@ export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedge
     },
     restore(facts) {
       ledgers.clear();
-      readAtMs = null;
+      written = null;
       for (const fact of facts) {
         const member = memberOfInstanceKind(fact.kind);
         if (member !== null) ledgerFor(member).restore(fact);

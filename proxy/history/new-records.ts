@@ -4,6 +4,8 @@
  */
 import * as z from 'zod/mini';
 import { verdictOf } from '../domain/diff.ts';
+import type { PendingStop } from '../domain/instance-stops.ts';
+import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import { isFresh, isProbeFresh } from '../domain/freshness.ts';
@@ -20,15 +22,16 @@ import {
   serverFact,
   warningFact,
 } from './encode.ts';
-import { LEADER_LANE, VERDICT_LANE, memberLane } from './facts.ts';
+import { LEADER_LANE, VERDICT_LANE, instanceName, memberLane } from './facts.ts';
 import { type ListedInstances, createInstanceLedgers } from './instance-ledgers.ts';
-import { createLedger } from './ledger.ts';
+import { type Ledger, createLedger } from './ledger.ts';
 import { createActionTracker, createOperationTracker, lifecycleOccurrences } from './occurrences.ts';
 import type { Fact, NewOccurrence } from './store.ts';
 import { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
+import { InstanceProblemFact, PendingStopFact } from './stored/instance-problem.ts';
 import { WarningFact } from './stored/warning.ts';
 import { memberOfWarning } from '../domain/warning.ts';
 
@@ -37,6 +40,7 @@ export type MemberDataSource = {
   hardware(member: string): HardwareResponse | undefined;
   /** Null if the instance list is unknown. */
   allInstances(): ListedInstances | null;
+  pendingStops?(): readonly PendingStop[];
 };
 
 /**
@@ -67,6 +71,17 @@ export type RecordWriter = {
   recordDetails(names: readonly string[], snapshot: ClusterSnapshot): Fact[];
 };
 
+/** Makes the ledger contain exactly these entries. */
+function replaceEntries<T extends InstanceRef>(
+  ledger: Ledger<T>,
+  entries: readonly T[],
+  nowMs: number,
+): void {
+  const byName = new Map(entries.map((entry) => [instanceName(entry), entry]));
+  for (const [name, entry] of byName) ledger.put(name, nowMs, entry);
+  for (const name of ledger.names()) if (!byName.has(name)) ledger.drop(name, nowMs);
+}
+
 export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   let facts: Fact[] = [];
   const emit = (fact: Fact): void => {
@@ -88,8 +103,10 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const warnings = createLedger('warning', WarningFact, emit);
   const lanes = createLedger('lane', z.union([MemberLane, LeaderLane, VerdictLane]), emit);
   const instances = createInstanceLedgers(emit);
+  const problems = createLedger('instance-problem', InstanceProblemFact, emit);
+  const pendingStops = createLedger('pending-stop', PendingStopFact, emit);
   const memberLedgers = [members, hosts, pools, counts, servers, hardware];
-  const all = [...memberLedgers, frames, rings, warnings, lanes];
+  const all = [...memberLedgers, frames, rings, warnings, lanes, problems, pendingStops];
   const operations = createOperationTracker();
   const recordedActions = new Set<string>();
   const endedActions = createActionTracker(recordedActions);
@@ -219,6 +236,9 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       if (delta.warnings !== null || !hasWarningList || isFirst)
         occurrences.push(...recordWarnings(snapshot));
       instances.update(snapshot, memberData.allInstances);
+      if (delta.instanceProblems !== undefined || isFirst)
+        replaceEntries(problems, snapshot.instanceProblems ?? [], snapshot.observedAtMs);
+      replaceEntries(pendingStops, memberData.pendingStops?.() ?? [], snapshot.observedAtMs);
       isFirst = false;
       return { facts: drainFacts(), occurrences };
     },

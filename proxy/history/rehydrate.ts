@@ -4,6 +4,7 @@
 import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '../wire/detail.ts';
 import type { Recording } from '../wire/history-point.ts';
 import type { Operation } from '../wire/operation.ts';
+import { compareProblems } from '../domain/instance-problems.ts';
 import { compareInstances } from '../domain/instance.ts';
 import { poolMetricsOf, poolTotals } from '../domain/pools.ts';
 import type {
@@ -177,6 +178,9 @@ export function snapshotAt(
     members,
     operations,
     warnings: facts.warnings.toSorted(worstFirst),
+    ...(facts.instanceProblems.length > 0 && {
+      instanceProblems: facts.instanceProblems.toSorted(compareProblems),
+    }),
   };
 }
 

@@ -136,6 +136,7 @@ export function restoreSnapshot(
     recording,
     members: fallback.members.map((member) => ({ ...member, vitals: NO_METRICS })),
     warnings: fallback.warnings,
+    ...(fallback.instanceProblems && { instanceProblems: fallback.instanceProblems }),
   };
 }
 

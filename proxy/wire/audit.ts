@@ -17,6 +17,7 @@ export const AuditKind = z.enum([
   'token-revoked',
   'action-begun',
   'action-ended',
+  'problem-dismissed',
 ]);
 export type AuditKind = z.infer<typeof AuditKind>;
 

@@ -5,6 +5,7 @@ import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { RecordedEvent } from './event.ts';
 import { Flapping } from './flapping.ts';
+import { InstanceProblem } from './instance-problem.ts';
 import { Operation } from './operation.ts';
 import { ClusterSnapshot, Member, Probe, SnapshotFrame } from './snapshot.ts';
 import { MemberMetrics } from './member-metrics.ts';
@@ -50,6 +51,8 @@ export const Delta = z.object({
   /** `operations`, `warnings` and `flapping` are null if unchanged. */
   operations: z.nullable(z.array(Operation)),
   warnings: z.nullable(z.array(Warning)),
+  /** Omitted if unchanged. Empty if the last problem has ended. */
+  instanceProblems: z.exactOptional(z.array(InstanceProblem)),
   /** The changes and events recorded since the previous update, newest first. */
   changes: z.array(RecordedChange),
   events: z.array(RecordedEvent),

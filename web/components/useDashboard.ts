@@ -6,6 +6,7 @@ import { useConnection, useNow } from '../api/live-context.tsx';
 import { type ClusterViewAt, clusterQuery } from '../api/queries.ts';
 import { type MissingDataCause, pageVerdict } from '../lib/page-verdict.ts';
 import { type At, useAt } from '../url/at.tsx';
+import { useZone } from '../url/display.tsx';
 
 /** A cluster's state and verdict, either live or at the selected time. */
 export type ClusterDashboard = {
@@ -30,7 +31,7 @@ export function useDashboard(cluster: string, atOverride?: At): ClusterDashboard
   const proxyLost = useConnection().state === 'lost' && at === 'live';
   const nowMs = useNow(at);
   const missing = proxyLost ? 'proxy' : isInDataGap(view.moment ?? null) ? 'witness' : null;
-  const verdict = pageVerdict(view.snapshot, nowMs, missing);
+  const verdict = pageVerdict(view.snapshot, nowMs, missing, useZone());
   const stale = verdict.level === 'unknown' && !isMemberListCurrent(view.snapshot, nowMs);
   return { view, verdict, stale, nowMs, proxyLost, missing };
 }

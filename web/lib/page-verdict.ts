@@ -5,7 +5,9 @@ import { isFresh } from '~domain/freshness.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { dataGapSentence } from '~domain/recording-gap.ts';
+import { findReasons } from '~domain/reasons/rules.ts';
 import type { Verdict } from '~wire/verdict.ts';
+import { type Zone, formatInstant } from './instant.ts';
 
 /**
  * Why data is missing: `proxy` if the page cannot reach the proxy, `witness` if Rollcall was not monitoring
@@ -13,25 +15,43 @@ import type { Verdict } from '~wire/verdict.ts';
  */
 export type MissingDataCause = 'proxy' | 'witness' | null;
 
-type CachedVerdict = { nowMs: number; missing: MissingDataCause; verdict: Verdict };
+type CachedVerdict = { nowMs: number; missing: MissingDataCause; zone: Zone; verdict: Verdict };
 
 /** Verdicts are cached because several components compute the same one on each clock tick. */
 const verdictCache = new WeakMap<ClusterSnapshot, CachedVerdict>();
 
 /**
  * Evaluates the cluster's health at `nowMs`. If the data is stale because the proxy is unreachable or was not
- * recording, the verdict lists no problems, because the cluster itself may be healthy.
+ * recording, the verdict lists no problems, because the cluster itself may be healthy. Times in its
+ * sentences use `zone`, which callers that need only the level can omit.
  */
-export function pageVerdict(snapshot: ClusterSnapshot, nowMs: number, missing: MissingDataCause): Verdict {
+export function pageVerdict(
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+  missing: MissingDataCause,
+  zone?: Zone,
+): Verdict {
   const before = verdictCache.get(snapshot);
-  if (before?.nowMs === nowMs && before.missing === missing) return before.verdict;
-  const verdict = computeVerdict(snapshot, nowMs, missing);
-  verdictCache.set(snapshot, { nowMs, missing, verdict });
+  const used = zone ?? before?.zone ?? 'utc';
+  // On the server, `local` is a different zone for each request.
+  const isReusable = snapshot.instanceProblems === undefined || (before?.zone === used && zone !== 'local');
+  if (before?.nowMs === nowMs && before.missing === missing && isReusable) return before.verdict;
+  const verdict = computeVerdict(snapshot, nowMs, missing, used);
+  verdictCache.set(snapshot, { nowMs, missing, zone: used, verdict });
   return verdict;
 }
 
-function computeVerdict(snapshot: ClusterSnapshot, nowMs: number, missing: MissingDataCause): Verdict {
-  const verdict = assess(snapshot, nowMs);
+function computeVerdict(
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+  missing: MissingDataCause,
+  zone: Zone,
+): Verdict {
+  const verdict = assess(
+    snapshot,
+    nowMs,
+    findReasons(snapshot, nowMs, (atMs) => formatInstant(atMs, zone, nowMs)),
+  );
   if (missing === null || verdict.level !== 'unknown') return verdict;
   const sentence =
     missing === 'witness' ? dataGapSentence(snapshot, nowMs) : lostSentence(nowMs - snapshot.observedAtMs);

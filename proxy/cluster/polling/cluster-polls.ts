@@ -13,6 +13,7 @@ import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
 import { fetchWarnings } from '../../lxd/read/warnings.ts';
 import { type Result, err } from '../../result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Failure, SlowPolls } from '../../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
 import { createInstanceFollower } from './instance-follower.ts';
@@ -68,6 +69,8 @@ export type ClusterPolls = {
    * but sends no event.
    */
   refreshInstances(): void;
+  /** Fetches one instance, regardless of the load limit of the list. */
+  readInstance(instance: InstanceRef): Promise<void>;
   /** Refreshes instances, operations and warnings. Call it when events may have been missed. */
   refreshSoon(): void;
   refreshOperations(): void;
@@ -139,7 +142,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       'instances',
       (origin) => fetchAllInstances(client, origin, options),
       (list, requestedAtMs) => {
-        details.instances.replace(withLocations(list, snapshot()));
+        details.instances.replace(withLocations(list, snapshot()), requestedAtMs);
         instancesRequestedAtMs = requestedAtMs;
         return (before) => before;
       },
@@ -189,6 +192,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       update((before) =>
         withSlowPollState(before, 'instances', { ...before.rings.instances, observedAtMs: now() }),
       ),
+    now,
     signal,
   });
 
@@ -209,6 +213,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     },
     refreshOperations: () => polls.operations.refreshSoon(),
     instancesRequestedAtMs: () => instancesRequestedAtMs,
+    readInstance: follower.read,
     refreshInstances: () => polls.instances.refreshSoon(),
     refreshSoon() {
       for (const name of ['instances', 'operations', 'warnings'] satisfies (keyof SlowPolls)[])

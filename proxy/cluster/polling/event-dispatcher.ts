@@ -32,6 +32,7 @@ export type EventDispatcherDeps = {
   clusterPolls: ClusterPolls;
   memberPolls: PollEach<ListedMember>;
   trustWatch: TrustWatch;
+  onLifecycleEvent?(event: LifecycleEvent): void;
   /** Receives each WebSocket message before it is validated. */
   onFrame(frame: unknown): void;
   clock: Clock;
@@ -47,6 +48,7 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
   const onLifecycleEvent = (event: LifecycleEvent): void => {
     const { action, subject } = event;
     publisher.addEvent(event);
+    deps.onLifecycleEvent?.(event);
     if (action === 'cluster-member-healed') publisher.update((before) => withHealed(before, subject));
     if (action.startsWith('cluster-')) {
       listPoll.invalidateDetails();

@@ -30,6 +30,7 @@ function begin(upstream: Record<string, Instance | FailureKind>) {
     },
     onReloadNeeded,
     onUpdated,
+    now: Date.now,
     signal: stop.signal,
   });
   const statuses = () => Object.fromEntries(instances.on('node-1').map(({ name, status }) => [name, status]));
@@ -70,6 +71,16 @@ describe('the list of instances', () => {
     for (let index = 0; index < 100; index += 1) follower.onEvent(started(`web-${index}`));
     expect(onTooMuch).toHaveBeenCalled();
     expect(asked.length).toBeLessThan(20);
+  });
+
+  it('applies a burst of events while the reload is delayed', async () => {
+    const names = Array.from({ length: 30 }, (_, index) => `web-${index}`);
+    const { follower, onFollowed, statuses } = begin(
+      Object.fromEntries(names.map((name) => [name, instance(name, 'node-1')])),
+    );
+    for (const name of names) follower.onEvent(started(name));
+    await waitFor(() => expect(onFollowed).toHaveBeenCalled());
+    expect(Object.keys(statuses())).toHaveLength(31);
   });
 
   it('is asked for as a whole after a renaming, by which one would be there twice', () => {

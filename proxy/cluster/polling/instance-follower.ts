@@ -15,13 +15,23 @@ export type InstanceFollowerDeps = {
   onReloadNeeded(): void;
   /** Called when all pending events have been applied to the list. */
   onUpdated(): void;
+  now(): number;
   signal: AbortSignal;
 };
 
-export type InstanceFollower = { onEvent(event: LifecycleEvent): void };
+export type InstanceFollower = {
+  onEvent(event: LifecycleEvent): void;
+  /** Fetches one instance now, ahead of the pending ones. */
+  read(instance: InstanceName): Promise<void>;
+};
 
-/** If more instances than this are pending, the whole list is reloaded. */
-const MAX_PENDING = 8;
+/**
+ * If more instances than this are pending, the whole list is reloaded. They are still fetched one by one until
+ * it arrives, because an expensive list can be delayed for minutes.
+ */
+const RELOAD_ABOVE = 8;
+/** Above this number, the pending instances are left to the list. */
+const MAX_PENDING = 2000;
 
 /**
  * Events that change an instance's status, location or existence. File, console and snapshot events are
@@ -32,24 +42,26 @@ const ACTION =
 const RENAMED = /^(?:instance|container|virtual-machine)-renamed$/;
 
 export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFollower {
-  const { instances, fetch, onReloadNeeded, onUpdated, signal } = deps;
+  const { instances, fetch, onReloadNeeded, onUpdated, now, signal } = deps;
   /** The instances to fetch, in event order. Repeated events for the same instance cause only one request. */
-  const pending = new Map<string, InstanceName>();
+  const pending = new Map<string, { name: InstanceName; eventAtMs: number }>();
   let isFetching = false;
 
   const fetchOne = async (name: InstanceName): Promise<void> => {
+    const readAtMs = now();
     const response = await fetch(name);
     if (signal.aborted) return;
-    if (response.ok) instances.put(response.value.value);
-    else if (response.error.kind === 'not-found') instances.remove(name);
+    if (response.ok) instances.put(response.value.value, readAtMs);
+    else if (response.error.kind === 'not-found') instances.remove(name, readAtMs);
     // LXD also sends events for projects that the certificate cannot access.
     else if (response.error.kind !== 'forbidden') onReloadNeeded();
   };
   const fetchPending = async (): Promise<void> => {
     if (isFetching) return;
     isFetching = true;
-    for (const [key, name] of pending) {
+    for (const [key, { name, eventAtMs }] of pending) {
       pending.delete(key);
+      if (instances.readAtMs(name) > eventAtMs) continue;
       await fetchOne(name);
       if (signal.aborted) return;
     }
@@ -58,6 +70,7 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
   };
 
   return {
+    read: fetchOne,
     onEvent({ action, subject, project, previousName }) {
       const isRenamed = RENAMED.test(action);
       // If a rename event lacks the old name, reload the list. Otherwise the instance would appear under both
@@ -66,14 +79,11 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
       if (!isRenamed && !ACTION.test(action)) return;
       for (const each of previousName === undefined ? [subject] : [previousName, subject]) {
         const name = { project: project ?? 'default', name: each };
-        pending.set(JSON.stringify(name), name);
+        pending.set(JSON.stringify(name), { name, eventAtMs: now() });
       }
-      if (pending.size <= MAX_PENDING) {
-        void fetchPending();
-        return;
-      }
-      pending.clear();
-      onReloadNeeded();
+      if (pending.size > RELOAD_ABOVE) onReloadNeeded();
+      if (pending.size > MAX_PENDING) pending.clear();
+      else void fetchPending();
     },
   };
 }

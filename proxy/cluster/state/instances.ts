@@ -1,29 +1,52 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
+import type { PendingStop } from '../../domain/instance-stops.ts';
+import { NO_INSTANCES, compareInstances, countByMember, instanceId } from '../../domain/instance.ts';
+import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/unknown-instances.ts';
+import type { SavedInstances } from '../../history/saved-instances.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
-import { NO_INSTANCES, compareInstances, countByMember } from '../../domain/instance.ts';
 import type { InstanceCounts } from '../../wire/member-metrics.ts';
+import type { Member } from '../../wire/snapshot.ts';
 
-const keyOf = ({ project, name }: Pick<Instance, 'project' | 'name'>): string =>
-  JSON.stringify([project, name]);
-
+/** The optional `readAtMs` is when the request was sent. A response never overwrites a newer one. */
 export type Instances = {
-  replace(list: readonly Instance[]): void;
+  replace(list: readonly Instance[], readAtMs?: number): void;
   /** Adds or updates an instance. */
-  put(instance: Instance): void;
-  remove(instance: Pick<Instance, 'project' | 'name'>): void;
+  put(instance: Instance, readAtMs?: number): void;
+  remove(instance: InstanceRef, readAtMs?: number): void;
+  /** Marks instances as Unknown if their member became unreachable after they were read. */
+  setMembers(members: readonly Member[]): void;
+  /** Whether a reachable member has Unknown instances, so that the list should be fetched again. */
+  isOutdated(): boolean;
+  /** When the instance was last read. Without an argument, when the whole list was. */
+  readAtMs(instance?: InstanceRef): number;
   /** Returns the instances on one member, sorted by project and name. */
   on(member: string): Instance[];
-  /** Null if the list has not been loaded. */
-  all(): Iterable<Instance> | null;
-  /** Like `all`, but returns the same array until an instance changes. */
+  /** Returns the same array until an instance changes. Null if the list has not been loaded. */
+  all(): readonly Instance[] | null;
+  /** An alias of `all`. */
   list(): readonly Instance[] | null;
   /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;
+  /** The stops that have not been assessed yet. History stores them with the instances. */
+  pendingStops(): readonly PendingStop[];
+  setPendingStops(stops: readonly PendingStop[]): void;
+  /** Loads the state from history. It is never shown, and serves only to interpret the next list. */
+  restore(saved: SavedInstances | null): void;
+  /** Call it when polling starts. Returns the last known state, with which the first list is compared. */
+  resume(lastReadAtMs: number | null): SavedInstances | null;
   clear(): void;
 };
 
 export function createInstances(): Instances {
-  let byKey: Map<string, Instance> | null = null;
+  let readings: Map<string, Instance> | null = null;
+  let listReadAtMs = 0;
+  /** The read times of instances that were fetched, or found to be deleted, after the list was requested. */
+  const singleReadAtMs = new Map<string, number>();
+  let saved: SavedInstances | null = null;
+  let pendingStops: readonly PendingStop[] = [];
+  /** When each unreachable member became unreachable. */
+  let unreachable = new Map<string, number>();
   /**
    * Instance counts by member. They are computed lazily and cached, because counting scans thousands of
    * instances.
@@ -38,32 +61,101 @@ export function createInstances(): Instances {
   const changed = (): void => {
     [counted, listed, given] = [null, null, null];
   };
+
+  const readAtMsOf = (id: string): number => singleReadAtMs.get(id) ?? listReadAtMs;
+  const shown = (id: string, instance: Instance): Instance => {
+    const sinceMs = unreachable.get(instance.location);
+    return sinceMs === undefined || readAtMsOf(id) > sinceMs ? instance : asUnknown(instance, readAtMsOf(id));
+  };
+  const all = (): readonly Instance[] | null =>
+    (listed ??= readings && Array.from(readings, ([id, instance]) => shown(id, instance)));
+  const counts = (): Map<string, InstanceCounts> => (counted ??= countByMember(all() ?? []));
+
+  /** Replaces the placeholders of members that did not respond with the instances' last known state. */
+  const withLastKnown = (list: readonly Instance[]): readonly Instance[] => {
+    if (!list.some(isPlaceholder)) return list;
+    // A member that responded also returns a placeholder for an instance that it cannot load.
+    const responded = new Set(list.filter((each) => !isPlaceholder(each)).map(({ location }) => location));
+    const earlier = saved === null ? readings : new Map(saved.list.map((each) => [instanceId(each), each]));
+    return list.map((instance) => {
+      if (!isPlaceholder(instance)) return instance;
+      const { location } = instance;
+      const id = instanceId(instance);
+      const previous = earlier?.get(id) ?? instance;
+      if (responded.has(location)) {
+        const { lastKnown: _lastKnown, ...configuration } = previous;
+        return { ...configuration, location, status: 'Error' };
+      }
+      const unknown = asUnknown(previous, saved?.readAtMs ?? readAtMsOf(id));
+      return unknown.location === location ? unknown : { ...unknown, location };
+    });
+  };
+  const update = (id: string, instance: Instance | null, readAtMs: number | undefined): void => {
+    if (readings === null || (readAtMs ?? Infinity) < readAtMsOf(id)) return;
+    if (readAtMs !== undefined) singleReadAtMs.set(id, readAtMs);
+    if (instance === null) readings.delete(id);
+    else readings.set(id, instance);
+    changed();
+  };
+
   return {
-    replace(list) {
-      if (list === given) return;
-      byKey = new Map(list.map((instance) => [keyOf(instance), instance]));
-      changed();
-      given = list;
+    replace(list, readAtMs = Infinity) {
+      if (list !== given || unreachable.size > 0) {
+        const next = new Map(withLastKnown(list).map((instance) => [instanceId(instance), instance]));
+        for (const [id, atMs] of singleReadAtMs) {
+          const newer = readings?.get(id);
+          if (atMs <= readAtMs) singleReadAtMs.delete(id);
+          else if (newer === undefined) next.delete(id);
+          else next.set(id, newer);
+        }
+        readings = next;
+        changed();
+        given = singleReadAtMs.size === 0 ? list : null;
+      }
+      saved = null;
+      // A list without a time comes from another proxy, which has already marked the Unknown instances.
+      if (readAtMs === Infinity) unreachable.clear();
+      else listReadAtMs = readAtMs;
     },
-    put(instance) {
-      byKey?.set(keyOf(instance), instance);
+    put: (instance, readAtMs) => update(instanceId(instance), instance, readAtMs),
+    remove: (instance, readAtMs) => update(instanceId(instance), null, readAtMs),
+    setMembers(members) {
+      const next = new Map<string, number>();
+      for (const member of members) {
+        const sinceMs = unreachableSinceMs(member);
+        if (sinceMs !== null) next.set(member.server_name, sinceMs);
+      }
+      if (next.size === unreachable.size && [...next].every(([name, ms]) => unreachable.get(name) === ms))
+        return;
+      // The old readings of a member that is back must not be shown as current again.
+      for (const [id, instance] of readings ?? []) readings?.set(id, shown(id, instance));
+      unreachable = next;
       changed();
     },
-    remove(instance) {
-      byKey?.delete(keyOf(instance));
-      changed();
+    isOutdated: () =>
+      [...counts()].some(([member, { unknown }]) => unknown !== undefined && !unreachable.has(member)),
+    readAtMs: (instance) => (instance === undefined ? listReadAtMs : readAtMsOf(instanceId(instance))),
+    on: (member) => (all() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
+    all,
+    list: all,
+    counts: (member) => (readings === null ? null : (counts().get(member) ?? NO_INSTANCES)),
+    pendingStops: () => pendingStops,
+    setPendingStops(stops) {
+      pendingStops = stops;
     },
-    on: (member) =>
-      [...(byKey?.values() ?? [])].filter(({ location }) => location === member).toSorted(compareInstances),
-    all: () => byKey?.values() ?? null,
-    list: () => (listed ??= byKey && [...byKey.values()]),
-    counts(member) {
-      if (byKey === null) return null;
-      counted ??= countByMember(byKey.values());
-      return counted.get(member) ?? NO_INSTANCES;
+    restore(state) {
+      saved = state;
+      pendingStops = state?.pendingStops ?? [];
+    },
+    resume(lastReadAtMs) {
+      // The earlier read times may come from a clock that has jumped since.
+      singleReadAtMs.clear();
+      listReadAtMs = saved?.readAtMs ?? lastReadAtMs ?? 0;
+      const list = lastReadAtMs === null ? null : all();
+      return saved ?? (list && { list, readAtMs: listReadAtMs, pendingStops });
     },
     clear() {
-      byKey = null;
+      readings = null;
       changed();
     },
   };

@@ -18,16 +18,31 @@ export type Situation = {
   nowMs: number;
   product: string;
   seen: readonly MemberStatuses[];
+  formatTime: FormatTime;
 };
 
+/** Formats a time for a sentence, with its zone. */
+export type FormatTime = (atMs: number) => string;
+
+/** Formats a time as `03:12:04 UTC`, preceded by its date unless that is the date of `nowMs`. */
+function formatUtc(atMs: number, nowMs: number): string {
+  const [iso, today] = [new Date(atMs).toISOString(), new Date(nowMs).toISOString().slice(0, 10)];
+  return `${iso.startsWith(today) ? '' : `${iso.slice(0, 10)} `}${iso.slice(11, 19)} UTC`;
+}
+
 /** Computes each member's reported status and probe status once, for all rules to share. */
-export function situationOf(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): Situation {
+export function situationOf(
+  snapshot: ClusterSnapshot,
+  quorum: Quorum,
+  nowMs: number,
+  formatTime: FormatTime = (atMs) => formatUtc(atMs, nowMs),
+): Situation {
   const seen = snapshot.members.map((member) => ({
     member,
     lxd: reportedStatusOf(member, snapshot, nowMs),
     ours: probeStatusOf(member.probe, snapshot, nowMs),
   }));
-  return { snapshot, quorum, nowMs, product: productName(snapshot.cluster), seen };
+  return { snapshot, quorum, nowMs, product: productName(snapshot.cluster), seen, formatTime };
 }
 
 /** A health rule returns the problems that it finds, or an empty list. */

@@ -15,6 +15,7 @@ export const StoredAuditKind = z.enum([
   'token-revoked',
   'action-begun',
   'action-ended',
+  'problem-dismissed',
 ]);
 export type StoredAuditKind = z.infer<typeof StoredAuditKind>;
 

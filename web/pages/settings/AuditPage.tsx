@@ -34,6 +34,7 @@ const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
   'token-revoked': 'revoked a token',
   'action-begun': 'started an action',
   'action-ended': 'action ended',
+  'problem-dismissed': 'dismissed an instance problem',
 };
 
 const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {

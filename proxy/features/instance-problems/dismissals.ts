@@ -1,0 +1,60 @@
+/**
+ * Stores the dismissals of instance problems. The stored record passes a dismissal to the polling proxy, which
+ * then ends the problem in history.
+ */
+import type { FastifyBaseLogger } from 'fastify';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
+import { problemId } from '../../domain/instance-problems.ts';
+import { DAY_MS } from '../../domain/time.ts';
+import type { HistoryStore, StoreResult } from '../../history/store.ts';
+import { StoredDismissal } from '../../history/stored/instance-problem.ts';
+import type { InstanceProblem } from '../../wire/instance-problem.ts';
+
+const RECORD_KIND = 'instance-dismissal';
+/** The record is needed only until a proxy has recorded the end of the problem. */
+const RETENTION_MS = 30 * DAY_MS;
+
+export type Dismissals = {
+  add(cluster: Cluster, problem: InstanceProblem): StoreResult<void>;
+  /** Applies the stored dismissals to the clusters. */
+  load(): Promise<void>;
+};
+
+export type DismissalsDeps = {
+  clusters: Clusters;
+  store: Pick<HistoryStore, 'records' | 'putRecords'>;
+  log: FastifyBaseLogger;
+  now(): number;
+};
+
+export function createDismissals({ clusters, store, log, now }: DismissalsDeps): Dismissals {
+  return {
+    async add(cluster, problem) {
+      const body = { cluster: cluster.key, problem: problemId(problem) };
+      const atMs = now();
+      const id = `${body.cluster}/${body.problem}`;
+      const written = await store.putRecords(
+        [{ kind: RECORD_KIND, id, atMs, untilMs: atMs + RETENTION_MS, body }],
+        atMs,
+      );
+      if (written.ok) cluster.dismissProblems([body.problem]);
+      return written;
+    },
+    async load() {
+      const records = await store.records();
+      // The store reports its own failures, and history already lacks most dismissed problems.
+      if (!records.ok) return;
+      const dismissals = records.value.flatMap(({ kind, id, body }) => {
+        if (kind !== RECORD_KIND) return [];
+        const { data } = StoredDismissal.safeParse(body);
+        if (data === undefined) log.warn({ id }, 'cannot read a stored dismissal of an instance problem');
+        return data ?? [];
+      });
+      for (const cluster of clusters.all())
+        cluster.dismissProblems(
+          dismissals.filter((each) => each.cluster === cluster.key).map(({ problem }) => problem),
+        );
+    },
+  };
+}

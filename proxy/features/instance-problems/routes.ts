@@ -1,0 +1,62 @@
+import type { FastifyInstance } from 'fastify';
+import * as z from 'zod/mini';
+import type { Clusters } from '../../cluster/clusters.ts';
+import { instanceId } from '../../domain/instance.ts';
+import type { Audit } from '../../http/audit.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { apiError } from '../../http/plugins/errors.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
+import { quoted } from '../../http/request/query.ts';
+import { ApiError } from '../../wire/api.ts';
+import { InstanceProblem } from '../../wire/instance-problem.ts';
+import type { Dismissals } from './dismissals.ts';
+
+const Params = z.object({ project: z.string(), instance: z.string() });
+
+export type DismissRouteDeps = { clusters: Clusters; dismissals: Dismissals; audit: Audit };
+
+export function registerDismissRoute(
+  app: FastifyInstance,
+  { clusters, dismissals, audit }: DismissRouteDeps,
+): void {
+  app.delete(
+    '/api/clusters/:cluster/projects/:project/instances/:instance/problem',
+    {
+      config: { access: 'operator' },
+      schema: {
+        tags: ['clusters'],
+        summary: 'Dismiss the problem of an instance',
+        description:
+          'Returns the dismissed problem. The instance is not changed, and a later problem is reported again. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.',
+        querystring: z.object({}),
+        response: { 200: InstanceProblem, 413: ApiError, 415: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const cluster = resolveCluster(request, clusters);
+      if (!cluster.ok) return reply.code(404).send(cluster.error);
+      const { project, instance: name } = Params.parse(request.params);
+      const id = instanceId({ project, name });
+      const { instanceProblems } = cluster.value.view().snapshot;
+      const problem = instanceProblems?.find((each) => each.project === project && each.name === name);
+      if (problem === undefined) {
+        const message = `The instance ${quoted(id)} has no open problem.`;
+        return reply
+          .code(404)
+          .send(apiError('not-found', message, 'It may have ended or been dismissed already.'));
+      }
+      const written = await dismissals.add(cluster.value, problem);
+      if (!written.ok) {
+        const message = `The dismissal could not be saved: ${written.error.message}`;
+        return reply.code(503).send(apiError('history-unavailable', message, 'Try again later.'));
+      }
+      audit.add(
+        'problem-dismissed',
+        viewerOf(request),
+        request.raw,
+        `${id} of ${cluster.value.key}: ${problem.kind}`,
+      );
+      return reply.header('cache-control', 'no-store').send(problem);
+    },
+  );
+}
