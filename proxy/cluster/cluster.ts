@@ -3,7 +3,9 @@ import type { FastifyBaseLogger } from 'fastify';
 import { systemClock } from '../clock.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/stored-pin.ts';
+import { withoutDismissed } from '../domain/instance-problems.ts';
 import type { HistoryReader } from '../history/history.ts';
+import { savedInstances } from '../history/saved-instances.ts';
 import {
   type SavedClusterState,
   withReadTimeout,
@@ -41,6 +43,8 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   actor(): ActionCalls | null;
   /** Publishes these action runs in the cluster's snapshot. */
   showActions(runs: readonly ActionRun[]): void;
+  /** Ends the instance problems with these `problemId` values. */
+  dismissProblems(ids: readonly string[]): void;
   view(): ClusterView;
   /** Per-member data, such as hardware and instances, that `view()` does not include. */
   members: MemberDetails;
@@ -126,6 +130,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     new Map(Object.entries(configured.members ?? {})),
   );
   const members = createMemberDetails();
+  members.instances.restore(savedInstances(holding));
+  const dismissed = new Set<string>();
   const events = createEventFrames();
   const view = (): ClusterView => views.view(key);
   const routing = { endpoints, members: () => view().snapshot.members };
@@ -181,7 +187,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     hasUnsavedChanges ||= delta.changes.length > 0 || delta.events.length > 0;
     recording.add(next, delta);
   };
-  const show = (next: ClusterView): void => views.show({ ...next, snapshot: withActions(next.snapshot) });
+  const show = (next: ClusterView): void =>
+    views.show({ ...next, snapshot: withActions(withoutDismissed(next.snapshot, dismissed)) });
   const stopPolling = (): void => {
     polling?.stop();
     polling = undefined;
@@ -202,6 +209,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       metricsClient: metrics.current,
       details: members,
       runs: () => actions,
+      dismissed: () => dismissed,
       monitoring: () => config.monitoring,
       publish,
       onFrame: events.publish,
@@ -242,6 +250,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     let from = view().snapshot;
     if (latest !== undefined) {
       from = restoreSnapshot(firstSnapshot(watched, now()), latest.resumeState, latest.samples);
+      members.instances.restore(savedInstances(latest.resumeState));
       views.resume(from, { ...latest, judged: lastVerdict(latest.resumeState) });
     }
     recording.start(next, latest);
@@ -261,6 +270,14 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       actions = [...runs];
       if (isFollower) show(view());
       else publish(view().snapshot);
+    },
+    dismissProblems(ids) {
+      for (const id of ids) dismissed.add(id);
+      const snapshot = withoutDismissed(view().snapshot, dismissed);
+      if (snapshot === view().snapshot) return;
+      if (isFollower) show(view());
+      // Otherwise the first snapshot after polling starts applies the dismissal.
+      else if (polling !== undefined) publish({ ...snapshot, observedAtMs: now() });
     },
     requests: client.requests,
     config: () => config,

@@ -105,6 +105,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           detail: members.detail,
           hardware: members.hardware,
           allInstances: members.instances.all,
+          pendingStops: members.instances.pendingStops,
         },
         usage: members.usage,
         resumeState: recalled?.resumeState,

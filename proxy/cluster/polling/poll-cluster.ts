@@ -16,6 +16,7 @@ import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { createAvailabilityPoll } from './availability-poll.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
 import { startEventDispatcher } from './event-dispatcher.ts';
+import { createInstanceMonitor } from './instance-monitor.ts';
 import { createMemberMonitor } from './member-monitor.ts';
 import { createMemberPolls, withUnsupportedPolls } from './member-polls.ts';
 import { createMemberListPoll } from './member-list-poll.ts';
@@ -45,6 +46,8 @@ export type ClusterPollingDeps = {
   /** Actions that were started from Rollcall. */
   runs?: () => readonly ActionRun[];
   monitoring?: () => MonitoringConfig | undefined;
+  /** Identifies the instance problems that an operator has dismissed. */
+  dismissed?: () => ReadonlySet<string>;
   details: MemberDetails;
   /** Receives each message from the event WebSocket before it is validated. */
   onFrame(frame: unknown): void;
@@ -83,7 +86,16 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     snapshot().members.some(({ server_name }) => server_name === name),
   );
 
+  const instanceMonitor = createInstanceMonitor({
+    ...deps,
+    operations,
+    polls: () => clusterPolls,
+    publishWithin: (ms) => publisher.publishWithin(ms),
+    signal,
+  });
+
   const enrich = (base: ClusterSnapshot): ClusterSnapshot => {
+    instanceMonitor.onMembers(base);
     const configured = deps.validity();
     const serverNotAfterMs = client.serverNotAfterMs() ?? configured.serverNotAfterMs;
     const latest = {
@@ -126,7 +138,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     runs: () => deps.runs?.() ?? [],
     instancesRequestedAtMs: () => clusterPolls.instancesRequestedAtMs(),
     onPublish(polled, received) {
-      const published = conditions.apply(polled, received);
+      const published = instanceMonitor.apply(conditions.apply(polled, received));
       deps.publish(published, received);
       availabilityPoll.onPublish(published, received);
       checkAccess(published);
@@ -200,7 +212,12 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   });
 
   const components = { ...shared, publisher, scheduler, listPoll, clusterPolls, memberPolls, trustWatch };
-  const events = startEventDispatcher({ ...components, operations, onFrame: deps.onFrame });
+  const events = startEventDispatcher({
+    ...components,
+    operations,
+    onFrame: deps.onFrame,
+    onLifecycleEvent: instanceMonitor.onEvent,
+  });
   const monitor = createMemberMonitor({ ...components, spacing, onProbeFailure: events.disconnectFrom });
 
   publisher.publish();

@@ -25,7 +25,8 @@ import { assessQuorum } from '../quorum.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { fullMemory, fullPools } from './capacity.ts';
-import { type VerdictRule, type Situation, situationOf } from './situation.ts';
+import { instanceProblems } from './instances.ts';
+import { type FormatTime, type VerdictRule, type Situation, situationOf } from './situation.ts';
 import { unavailableResources } from './unavailable.ts';
 import { upgrading } from './upgrade.ts';
 
@@ -52,6 +53,7 @@ export const RULES: readonly VerdictRule[] = [
   evacuatedTooLong,
   noLeader,
   fewVoters,
+  instanceProblems,
   fullPools,
   fullMemory,
   certificates,
@@ -66,8 +68,8 @@ export const RULES: readonly VerdictRule[] = [
 
 export type RuleResults = { scene: Situation; reasons: readonly Reason[] };
 
-/** `nowMs` is on the proxy's clock. */
-export function findReasons(snapshot: ClusterSnapshot, nowMs: number): RuleResults {
-  const scene = situationOf(snapshot, assessQuorum(snapshot, nowMs), nowMs);
+/** `nowMs` is on the proxy's clock. Times in sentences are in UTC unless `formatTime` is given. */
+export function findReasons(snapshot: ClusterSnapshot, nowMs: number, formatTime?: FormatTime): RuleResults {
+  const scene = situationOf(snapshot, assessQuorum(snapshot, nowMs), nowMs, formatTime);
   return { scene, reasons: RULES.flatMap((rule) => rule(scene)) };
 }
