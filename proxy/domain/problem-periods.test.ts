@@ -50,3 +50,8 @@ it('ends an instance problem when another one starts, even on another member', (
     [120, 150],
   ]);
 });
+
+it('does not rule out a request if the stop was not observed', () => {
+  const [period] = problemPeriods([{ ...instance(110, PHASES.stopped), sinceMs: 50 }], 100, 200);
+  expect(period).toMatchObject({ text: expect.stringContaining('no observed request'), witnessed: false });
+});

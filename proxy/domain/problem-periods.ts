@@ -49,6 +49,8 @@ function describe({ kind, start }: Pair, name: string, member: string | null): s
   const where = member === null ? '' : ` on ${member}`;
   if (kind !== 'instance') return `${RESOURCE_LABELS[kind]} ${name} was unavailable${where}`;
   const phase = start?.after ?? null;
+  if (phase === INSTANCE_PROBLEM_PHASES.stopped && start?.sinceMs !== null)
+    return `Instance ${name}${where} stopped with no observed request`;
   return `Instance ${name}${where} ${PAST_TENSE.get(phase) ?? phase ?? 'had a problem'}`;
 }
 
