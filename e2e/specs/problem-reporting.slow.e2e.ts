@@ -1,0 +1,73 @@
+/** Pool and instance problems on the overview and the wall, and in alerts, the timeline and exports. */
+import { expect, expectAccessible, expectNoSidewaysScroll, test as base } from '../fixtures.ts';
+import { type Receiver, startChat } from '../fixtures/receivers.ts';
+import { wallOf } from '../fixtures/wall.ts';
+
+const test = base.extend<{ chat: Receiver }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
+  async chat({}, use) {
+    const chat = await startChat();
+    await use(chat);
+    chat.close();
+  },
+  async settings({ chat }, use) {
+    await use({ alerts: { after: '1s', channels: [{ type: 'slack', url: chat.url }] } });
+  },
+});
+
+test.use({ plans: { prod: { members: 3, speed: 2, instances: 18 } } });
+
+const EXPORT = '/api/clusters/prod/export';
+
+test('reports a pool that is unavailable after a reboot', async ({ board, page, sim, chat }) => {
+  await board.open();
+  await expect(board.row('node-3')).toContainText(/\d of \d/);
+  await sim.control.kill('node-3');
+  const help = page.getByRole('region', { name: 'What to do' });
+  await expect(help).toContainText('probably still running');
+  await expect(help).toContainText('Last known state');
+  await expect(board.row('node-3')).toContainText(/\d unknown/);
+  await expect.poll(() => chat.messages.join()).toContain('probably still running');
+
+  await sim.control.setPoolAvailable('node-3', 'local', false);
+  await sim.control.start('node-3');
+  await expect(board.title).toContainText('Storage pool local is unavailable on node-3');
+  await expect(help).toContainText('storage show --target node-3 local');
+  await expect(help).toContainText('Used by');
+  await expect.poll(() => chat.messages.join()).toContain('Storage pool local is unavailable on node-3');
+  await expectAccessible(page, 'unavailable pool');
+  await expectNoSidewaysScroll(page, 'unavailable pool');
+
+  await page.goto('/wall/prod');
+  await expect(wallOf(page).tiles.filter({ hasText: 'node-3' })).toHaveAccessibleName(
+    /pool local unavailable/,
+  );
+  await page.goto('/clusters/prod/timeline?range=all');
+  await expect(page.getByRole('region', { name: 'Summary' })).toContainText(
+    'pool local was unavailable on node-3',
+  );
+  const report = await (await page.request.get(EXPORT)).text();
+  expect(report).toMatch(/Storage pool local was unavailable on node-3\*\*, since .* depends? on it/);
+});
+
+test('reports a watched instance that stops without a request', async ({ board, page, sim, chat }) => {
+  const running = (await sim.control.instances()).filter(({ status }) => status === 'Running');
+  const { name = '', project = '' } = running[0] ?? {};
+  await sim.control.configureInstance({ name, project, config: { 'user.rollcall.watch': 'true' } });
+  await board.open();
+  await expect(board.row('node-3')).toContainText(/\d of \d/);
+  await sim.control.exitInstance({ name, project });
+  await expect(board.title.getByRole('link', { name })).toHaveAttribute(
+    'href',
+    new RegExp(`/instances/${project}/${name}`),
+  );
+  await expect(page.getByRole('region', { name: 'What to do' })).toContainText(
+    `start --project ${project} ${name}`,
+  );
+  await expect.poll(() => chat.messages.join()).toMatch(new RegExp(`${name} .*without a request`));
+  const report = await (await page.request.get(EXPORT)).text();
+  expect(report).toMatch(new RegExp(`${name} on node-\\d stopped without a request`));
+  expect(report).not.toContain('No outage was recorded');
+  await page.goto('/wall/prod');
+  await expect(wallOf(page).members.getByRole('listitem', { name: `${name} stopped` })).toBeVisible();
+});
