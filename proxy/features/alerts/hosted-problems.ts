@@ -1,9 +1,8 @@
 /** Derives one alertable problem for each unavailable pool or network and each watched instance. */
 import { qualifiedName } from '../../domain/instance-name.ts';
-import { INSTANCE_PROBLEM_PHASES } from '../../domain/problem-changes.ts';
+import { describeProblems } from '../../domain/reasons/instances.ts';
 import { RESOURCE_LABELS, describeDependents, resourceKey } from '../../domain/unavailable.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { InstanceProblem } from '../../wire/instance-problem.ts';
 import type { UnavailableResource } from '../../wire/unavailable.ts';
 import type { Reason, ReasonCode } from '../../wire/verdict.ts';
 import type { Problem } from './problems.ts';
@@ -24,9 +23,9 @@ const describeUnavailable = (resource: UnavailableResource, member: string): str
   `${RESOURCE_LABELS[resource.kind]} ${qualifiedName(resource)} is unavailable on ${member}. ` +
   (describeDependents([resource]) ?? 'Instances that use it cannot start.');
 
-const describeInstanceProblem = (problem: InstanceProblem): string =>
-  `${qualifiedName(problem)} on ${problem.member} ${INSTANCE_PROBLEM_PHASES[problem.kind]}` +
-  (problem.outOfMemory ? ' (out of memory).' : '.');
+/** Includes the date, because alerts are stored and can be delivered late. */
+const formatTime = (atMs: number): string =>
+  `${new Date(atMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 /**
  * The verdict omits a problem while its member is unreachable. That is no recovery, so such a problem keeps
@@ -64,7 +63,7 @@ export function hostedProblems(snapshot: ClusterSnapshot, reasons: readonly Reas
         return create(
           `instance/${project}/${name}`,
           ['instance', project, name, member],
-          describeInstanceProblem(problem),
+          describeProblems([problem], formatTime),
         );
       }),
   ];
