@@ -383,7 +383,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
     });
 
     test('a range of facts can be limited to one name', async () => {
-      const facts = ['a', 'b'].flatMap((name) => [fact(name, DAY_0, 1), fact(name, DAY_0 + HOUR, 2)]);
+      const facts = ['a', 'b'].flatMap((each) => [fact(each, DAY_0, 1), fact(each, DAY_0 + HOUR, 2)]);
       await write(1, DAY_0 + HOUR, { facts });
       const found = valueOf(await store.over('prod', ['member'], DAY_0 + MINUTE, DAY_0 + DAY, 'b'));
       expect(found).toEqual(facts.slice(2));

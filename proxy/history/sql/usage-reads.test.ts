@@ -1,0 +1,29 @@
+import Database from 'better-sqlite3';
+import { expect, onTestFinished, test } from 'vitest';
+import { checkHistory } from '../check.ts';
+import { openSqlite } from '../sqlite.ts';
+import { DAY_0, MINUTE, batch, usageSample } from '../testing/batches.ts';
+import { makeScratch } from '../testing/scratch.ts';
+import { valueOf } from '../testing/store-suite.ts';
+
+test('a damaged usage row is reported, and does not stop recording', async () => {
+  const scratch = await makeScratch();
+  const file = scratch.path('rollcall.db');
+  const store = valueOf(await openSqlite(file));
+  onTestFinished(async () => {
+    await store.close();
+    await scratch.dispose();
+  });
+  const read = async () =>
+    valueOf(await store.usage({ cluster: 'prod', fromMs: DAY_0, toMs: DAY_0 + 5 * MINUTE }));
+  valueOf(await store.write(batch(1, DAY_0, { usage: [usageSample(DAY_0)] })));
+  expect(valueOf(await checkHistory(file))).toEqual([]);
+
+  new Database(file).exec("update samples set data = x'ffff'").close();
+  expect(valueOf(await checkHistory(file))).toEqual([expect.stringContaining('instance usage')]);
+  expect(await read()).toMatchObject({ items: [], unreadable: [{ kind: 'instance-usage' }] });
+
+  const atMs = DAY_0 + MINUTE;
+  valueOf(await store.write(batch(2, atMs, { usage: [usageSample(atMs)] })));
+  expect(await read()).toMatchObject({ items: [{ atMs }], unreadable: [] });
+});
