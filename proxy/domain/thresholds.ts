@@ -1,8 +1,7 @@
 /** Looks up the limits that the health rules and the meters share. */
-import type { SnapshotFrame } from '../wire/snapshot.ts';
-import { DEFAULT_THRESHOLDS, type UsageLimits } from '../wire/thresholds.ts';
+import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../wire/thresholds.ts';
 
-type Configured = Pick<SnapshotFrame, 'thresholds'>;
+type Configured = { thresholds?: Thresholds | undefined };
 
 export const poolLimits = ({ thresholds = DEFAULT_THRESHOLDS }: Configured, pool: string): UsageLimits =>
   thresholds.pools.find(({ name }) => name === pool) ?? thresholds.pool;

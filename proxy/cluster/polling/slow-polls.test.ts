@@ -66,7 +66,9 @@ describe('beside the roll call', () => {
     }
     const states = (await sim.control.requests()).filter(({ path }) => path.endsWith('/state'));
     expect(states.filter(({ member, path }) => path !== `/1.0/cluster/members/${member}/state`)).toEqual([]);
-    expect(watching.asked.some(({ path }) => path.includes('target='))).toBe(false);
+    // A request with a target goes to that member, so that it is never forwarded.
+    for (const { origin, path } of watching.asked.filter((each) => each.path.includes('target=')))
+      expect(origin).toBe(watching.member(new URL(path, origin).searchParams.get('target') ?? '').url);
   });
 
   it('a cluster without member states has its memory and its pools asked for in another way', async () => {

@@ -15,8 +15,6 @@ function levelOf(used: number, { notice, degraded }: UsageLimits): 'notice' | 'd
   return used >= notice ? 'notice' : null;
 }
 
-export const isNearlyFull = (used: number): boolean => used >= 0.9;
-
 /** Rounds like the UI, but shows 100% only if the resource is completely full. */
 const percent = (used: number): string => `${used < 1 ? Math.min(99, Math.round(used * 100)) : 100}%`;
 
