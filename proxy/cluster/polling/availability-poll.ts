@@ -14,7 +14,7 @@ import type { AvailabilityResult } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 
 const DEADLINE_MS = 10_000;
-/** The interval while a resource is unavailable or a request fails, and of the second check after a return. */
+/** The interval while a resource is unavailable, and of the second check after a return. */
 const RECHECK = { everyMs: 15_000, costShare: 0.02 } as const;
 /** `costShare` is the fraction of one server core for the whole cluster. */
 const ROUTINE = { everyMs: 600_000, costShare: 0.0005 } as const;
@@ -44,7 +44,7 @@ export type AvailabilityPoll = {
 };
 
 /** A check is repeated at `dueAtMs`, or as soon as the member or the set of resources changes. */
-type LastCheck = { memberState: string; resources: string; dueAtMs: number };
+type LastCheck = { memberState: string; resources: string; dueAtMs: number; failures: number };
 type Check = { member: Member; kind: Kind; isUrgent: boolean };
 
 export function createAvailabilityPoll(deps: AvailabilityPollDeps): AvailabilityPoll {
@@ -68,22 +68,25 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     return kind === 'pool' ? poolNames.length > 0 : latest.rings.instances.status === 'ok';
   };
 
+  /** Returns a check for a member that has just returned, or else the one that has been due the longest. */
   const nextCheck = (): Check | undefined => {
-    let routine: Check | undefined;
+    let next: Check | undefined;
+    let earliestMs = now();
     for (const member of latest.members) {
       const memberState = stateOf(member);
       for (const kind of KINDS) {
         if (!isCheckable(member, kind)) continue;
         const last = lastChecks[kind].get(member.url);
         const hasReturned =
-          last === undefined ? member.probe.since.witnessed : last.memberState !== memberState;
-        const isDue = last === undefined || last.resources !== versions[kind] || last.dueAtMs <= now();
-        if (hasReturned || (isDue && member.unavailable !== undefined))
-          return { member, kind, isUrgent: hasReturned };
-        if (isDue) routine ??= { member, kind, isUrgent: false };
+          last === undefined
+            ? member.probe.since.witnessed || member.unavailable !== undefined
+            : last.memberState !== memberState;
+        if (hasReturned) return { member, kind, isUrgent: true };
+        const dueAtMs = last?.resources === versions[kind] ? last.dueAtMs : 0;
+        if (dueAtMs < earliestMs) [next, earliestMs] = [{ member, kind, isUrgent: false }, dueAtMs];
       }
     }
-    return routine;
+    return next;
   };
 
   const listDefaultNetworks = async (origin: string): Promise<readonly string[]> => {
@@ -115,13 +118,18 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     return [...refs.values()];
   };
 
-  /** Resolves to the time that the server needed. */
+  const isAnswering = ({ url }: Member): boolean =>
+    latest.members.some((member) => member.url === url && member.probe.state === 'answering');
+
+  /** Resolves to the duration of the requests. */
   const run = async (check: Check): Promise<number> => {
     const { member, kind, isUrgent } = check;
+    const failures = isUrgent ? 0 : (lastChecks[kind].get(member.url)?.failures ?? 0);
     const last = {
       memberState: stateOf(member),
       resources: versions[kind],
       dueAtMs: now() + RECHECK.everyMs,
+      failures,
     };
     lastChecks[kind].set(member.url, last);
     const origin = endpoints.originFor(member);
@@ -131,6 +139,11 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     const unchecked: ResourceRef[] = [];
     let costMs = 0;
     for (const resource of await resourcesOf(check, origin)) {
+      // A frozen member must not delay the other members by one timeout per resource.
+      if (unchecked.length > 0 && !isAnswering(member)) {
+        unchecked.push(resource);
+        continue;
+      }
       const response = await fetchIsUnavailable(client, origin, resource, target, options);
       if (signal.aborted) return 0;
       if (response.ok) {
@@ -138,11 +151,14 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
         if (response.value.value) unavailable.push(resource);
       } else if (!FINAL_FAILURES.has(response.error.kind)) unchecked.push(resource);
     }
+    last.failures = unchecked.length === 0 ? 0 : failures + 1;
     // A daemon that has just started may still be bringing up its resources, so it is checked twice.
-    const needsRecheck = isUrgent || unavailable.length + unchecked.length > 0;
+    const needsRecheck = isUrgent || unavailable.length > 0;
+    const usualMs = needsRecheck
+      ? intervalMs(RECHECK, costMs)
+      : intervalMs(ROUTINE, costMs * latest.members.length);
     last.dueAtMs =
-      now() +
-      (needsRecheck ? intervalMs(RECHECK, costMs) : intervalMs(ROUTINE, costMs * latest.members.length));
+      now() + (last.failures === 0 ? usualMs : Math.min(usualMs, RECHECK.everyMs * 2 ** failures));
     deps.onResult(member.url, { kind, unavailable, unchecked });
     return costMs;
   };

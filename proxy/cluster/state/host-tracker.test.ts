@@ -10,14 +10,14 @@ import {
   snapshotOf,
   vitals,
 } from '../../domain/testing/snapshots.ts';
-import { SERVER_FACTS } from '../../testing/server-facts.ts';
+import { serverFacts } from '../../testing/server-facts.ts';
 import { createHostTracker } from './host-tracker.ts';
 
 const DOWNTIME_MS = 60 * MINUTE;
 const UPTIME_MS = 1000 * MINUTE;
 const stored = online('node-1', [], {
   probe: answering({ ageMs: DOWNTIME_MS }),
-  host: { pid: 100, kernel: SERVER_FACTS.kernel_version, bootAtMs: NOW_MS - UPTIME_MS },
+  host: { pid: 100, kernel: serverFacts().kernel_version, bootAtMs: NOW_MS - UPTIME_MS },
 });
 
 /** Returns the changes that the first readings after a restart of Rollcall reveal. */
@@ -29,7 +29,7 @@ function changesAfterDowntime(pid: number, uptimeMs: number | null) {
   };
   const host = createHostTracker(stored)(
     member,
-    { part: ok(), value: { ...SERVER_FACTS, server_pid: pid } },
+    { part: ok(), value: serverFacts({ server_pid: pid }) },
     frame,
   );
   const after = { ...frame, members: [{ ...stored, ...(host && { host }) }] };
