@@ -23,7 +23,13 @@ export function fetchIsUnavailable(
 ): ReadResult<boolean> {
   const query = new URLSearchParams({ ...(project && { project }), ...(target && { target }) });
   const path = `/1.0/${COLLECTIONS[kind]}/${encodeURIComponent(name)}`;
-  return read(client, origin, query.size === 0 ? path : `${path}?${query}`, IsUnavailableSchema, options);
+  return read(
+    client,
+    origin,
+    query.size === 0 ? path : `${path}?${query.toString()}`,
+    IsUnavailableSchema,
+    options,
+  );
 }
 
 const ManagedNetworksSchema = responseListOf(
