@@ -18,7 +18,7 @@ const phases = {
   restore: { past: 'restored', during: 'restoring', after: 'none' },
 } as const;
 
-type Request = { mode?: string; client?: Requestor };
+type Request = { mode?: string; client?: Requestor; atShutdown?: boolean };
 
 /**
  * Starts an operation that evacuates or restores the member, one instance at a time. Call `rejectionOf`
@@ -29,7 +29,7 @@ export function maintain(
   action: MaintenanceAction,
   member: Member,
   context: Context,
-  { mode = '', client }: Request = {},
+  { mode = '', client, atShutdown = false }: Request = {},
 ): Operation {
   const { world, clock, operations } = context;
   const rules = rulesOf(context);
@@ -48,7 +48,8 @@ export function maintain(
   member.evacuation = phases[action].during;
   world.reviewVotes();
   const queue = action === 'evacuate' ? instancesToEvacuate(run) : instancesToRestore(run);
-  const job: Job = { action, run, operationId: operation.id, queue, startedAtMs: clock.nowMs(), errors: [] };
+  const startedAtMs = clock.nowMs();
+  const job: Job = { action, run, atShutdown, operationId: operation.id, queue, startedAtMs, errors: [] };
   // Defer the first step, so that the response is sent before the first progress event.
   clock.setTimeout(() => runStep(job, 0), 0);
   return operation;
@@ -65,6 +66,7 @@ function startError(action: MaintenanceAction, { context, member, mode }: Run): 
 type Job = {
   action: MaintenanceAction;
   run: Run;
+  atShutdown: boolean;
   operationId: string;
   queue: Instance[];
   startedAtMs: number;
@@ -118,7 +120,8 @@ function finish(job: Job): void {
   if (world.version.name !== 'lxd-5.0') {
     const { name } = run.member;
     const source = `/1.0/cluster/members/${name}`;
-    events.lifecycle(`cluster-member-${phases[action].past}`, source, name, { requestor: run.client });
+    const requestor = job.atShutdown ? null : run.client;
+    events.lifecycle(`cluster-member-${phases[action].past}`, source, name, { requestor });
   }
   operations.finish(operationId);
 }

@@ -42,7 +42,7 @@ export async function shutDown(node: Node, cluster: Cluster): Promise<void> {
   const { member } = node;
   const evacuates = world.version.evacuatesAtShutdown && serverConfig['core.shutdown_action'] === 'evacuate';
   if (evacuates && world.isClustered && member.evacuation === 'none')
-    await operations.ended(maintain('evacuate', member, cluster).id);
+    await operations.ended(maintain('evacuate', member, cluster, { atShutdown: true }).id);
   stopWithHost(member, cluster, true);
   await sleep(clock, world.timings.shutdownMs);
   await stopDaemon(node, 'stop', cluster);
