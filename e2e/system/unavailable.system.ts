@@ -14,7 +14,7 @@ import { startReal } from '../clusters/real.ts';
 import type { Software } from '../clusters/software.ts';
 import { type RestartableProxy, startRestartableProxy } from './restartable-proxy.ts';
 
-const POLL_OPTIONS = { timeout: 60_000, interval: 250 };
+const POLL_OPTIONS = { timeout: 40_000, interval: 250 };
 const incus7 = await findIncus(7);
 const PRODUCTS = [
   { product: 'LXD', software: await findLxd() },
@@ -67,12 +67,12 @@ for (const { product, software } of PRODUCTS) {
       const proxy = await startRollcall(dir, cluster, cluster.restricted);
       const reasons = (query?: string) => reasonsOf(proxy, 'pool-unavailable', query);
       const current = { members: [last], text: expect.stringContaining(`data is unavailable on ${last}`) };
-      await expect.poll(reasons, POLL_OPTIONS).toMatchObject([{ ...current, witnessed: false }]);
+      await expect.poll(() => reasons(), POLL_OPTIONS).toMatchObject([{ ...current, witnessed: false }]);
       const sinceMs = (await reasons())[0]?.sinceMs;
 
       await proxy.stop();
       await proxy.start();
-      await expect.poll(reasons, POLL_OPTIONS).toMatchObject([{ ...current, sinceMs }]);
+      await expect.poll(() => reasons(), POLL_OPTIONS).toMatchObject([{ ...current, sinceMs }]);
       const at = `?at=${new Date().toISOString()}`;
 
       await cluster.stop(last);
