@@ -40,7 +40,7 @@ async function startRollcall(
   const files = await writeFiles(cwd, identity, cluster.serverCertPem);
   const env = environmentOf({ endpoints: cluster.endpoints, files });
   const proxy = await startRestartableProxy({ key: 'lxd', cwd, env });
-  onTestFinished(() => proxy.stop());
+  onTestFinished(async () => void (await proxy.stop()));
   return proxy;
 }
 

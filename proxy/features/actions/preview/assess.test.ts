@@ -92,6 +92,18 @@ describe('an evacuation', () => {
     });
   });
 
+  it('warns about an unavailable network on a possible target', () => {
+    const since = { atMs: NOW_MS, witnessed: true };
+    const unavailable = [{ kind: 'network' as const, name: 'lan', since, instances: null }];
+    const members = threeHealthy().with(1, online('node-2', undefined, { unavailable }));
+    expect(previewIn(EVACUATE, { members, instances: [instance('web')] }).effects).toContainEqual(
+      expect.objectContaining({
+        weight: 'warning',
+        text: expect.stringContaining('lan is unavailable on node-2'),
+      }),
+    );
+  });
+
   it('lists the worst outcome first and names the project of a duplicate name', () => {
     const instances = [
       instance('db'),
