@@ -65,17 +65,19 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
         await administrator.request({ method: 'POST', path: '/1.0/certificates', json });
         return identity;
       };
+      await client('project', 'create', 'isolated');
       const others = {
         unrestricted: cluster.admin,
         'no projects': cluster.restricted,
         'project default': cluster.restrictedWithProjects,
         'project shop': await trusted('shop', 'client', ['shop']),
+        'project isolated': await trusted('isolated', 'client', ['isolated']),
         metrics: await trusted('metrics', 'metrics', null),
         'metrics of shop': await trusted('shop-metrics', 'metrics', ['shop']),
         untrusted: await makeIdentity('untrusted'),
       };
       const rightsOfOthers = async () => {
-        const rights: Record<string, unknown> = {};
+        const rights: Record<string, Record<string, unknown>> = {};
         for (const [name, identity] of Object.entries(others))
           rights[name] = await rightsOf(cluster, identity);
         return rights;
@@ -101,7 +103,13 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
       expect((await readFile(join(dir, backup), 'utf8')).trim()).toBe(existing);
       expect(await shell('sh access.sh')).toContain('Installed');
 
-      expect.soft(await rightsOfOthers()).toEqual(before);
+      // The one documented difference: Incus 6 lets restricted clients read a pool but not list the pools.
+      const listsPools = { 'GET /1.0/storage-pools': ['/1.0/storage-pools/local'] };
+      const expected = structuredClone(before);
+      if (label === 'Incus 6')
+        for (const name of ['no projects', 'project default', 'project shop', 'project isolated'])
+          Object.assign(expected[name] ?? {}, listsPools);
+      expect.soft(await rightsOfOthers()).toEqual(expected);
 
       const own = await pair('prod');
       const rights = await rightsOf(cluster, own);
@@ -118,16 +126,19 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
       if (bulk.status === 202) await client('query', `${JSON.parse(bulk.text).operation}/wait`);
       expect.soft(await client('list', 'web', '--format=csv', '--columns=s')).toContain('RUNNING');
 
-      // docs/security.md documents that pending tokens are readable.
+      // A pending token would let the holder of the key add a certificate with more rights.
       const token = await cluster.makeTrustToken('pending');
       const operations = await send(cluster, own, 'GET /1.0/operations?all-projects=true&recursion=1');
-      expect.soft(operations.text.includes(token.secret)).toBe(true);
+      expect.soft(operations.text.includes(token.secret)).toBe(false);
       await token.cancel();
 
-      const later = await rightsOf(cluster, await trusted('later', 'client', ['shop']));
-      expect.soft(later).toEqual(before[label === 'Incus 6' ? 'no projects' : 'project shop']);
-      if (label === 'Incus 6')
-        await expect(shell('sh access.sh')).rejects.toThrow('Generate the script again');
+      // A certificate that is added later has no projects wherever the copy of the trust store applies.
+      const later = await trusted('later', 'client', ['shop']);
+      const statusOf = async (line: string) => (await send(cluster, later, line)).status;
+      expect.soft(await statusOf('GET /1.0/projects/shop')).toBe(label === 'Incus 6' ? 403 : 200);
+      expect.soft(await statusOf('GET /1.0/instances/db?project=shop')).toBe(403);
+      expect.soft(await statusOf('GET /1.0/instances/web')).toBe(403);
+      await expect(shell('sh access.sh')).rejects.toThrow('Generate the script again');
 
       await cluster.add('incus-3');
       expect(await client('cluster', 'list', '--format=csv')).toContain('incus-3');
@@ -149,6 +160,7 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
       expect(renewed.stdout, renewed.stderr).toContain('enroll --scriptlet --name prod');
       await generate();
       await shell('sh access.sh --replace');
+      expect(await rightsOf(cluster, later)).toEqual(expected['project shop']);
       expect((await send(cluster, await pair('prod'), 'GET /1.0/instances/web')).status).toBe(200);
     },
   );

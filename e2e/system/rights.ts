@@ -64,6 +64,8 @@ const READS: readonly string[] = [
   ...inBothProjects('GET /1.0/instances', 'GET /1.0/instances/NAME', 'GET /1.0/instances/NAME/state'),
   'GET /1.0/instances?all-projects=true',
   'GET /1.0/profiles/default?project=shop',
+  'GET /1.0/profiles?project=isolated',
+  'GET /1.0/images?project=isolated',
   'GET /1.0/projects',
   'GET /1.0/projects/shop',
   'GET /1.0/cluster/members',
@@ -81,8 +83,8 @@ export async function rightsOf(cluster: TestCluster, identity: Identity): Promis
   for (const line of [...READS, ...FORBIDDEN_TO_ROLLCALL]) {
     const { status, text } = await send(cluster, identity, line);
     const list: unknown = status === 200 && !line.includes('/files') ? JSON.parse(text).metadata : undefined;
-    // Incus 6 reports some denied lists with status 500.
-    const isDenied = [401, 403].includes(status) || (status === 500 && /permission|restricted/i.test(text));
+    // Incus 6 reports some denied lists with status 400 or 500.
+    const isDenied = [401, 403].includes(status) || (status >= 400 && /permission|restricted/i.test(text));
     if (isDenied || list === null) rights[line] = 'nothing';
     else if (!Array.isArray(list)) rights[line] = status;
     // The warnings change while the test runs.

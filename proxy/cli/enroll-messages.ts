@@ -58,19 +58,18 @@ export function formatActionsEnrolled(
 }
 
 /** The script goes to standard output, so that it can be redirected to a file. */
-export function formatScriptlet({ installer, embedsTrustStore, hasRouting }: PreparedScriptlet): CommandText {
+export function formatScriptlet({ installer, seesRestrictions, hasRouting }: PreparedScriptlet): CommandText {
   return {
     stdout: installer,
     stderr: lines(
       'Save this script, review it, and run it as root on one member: sh rollcall-access.sh',
       `The scriptlet authorizes ${hasRouting ? 'every restricted certificate' : 'every remote client'} and applies their project restrictions.`,
-      ...(embedsTrustStore
-        ? [
-            'rollcall: warning: this Incus version hides restrictions from scriptlets, so the script contains a copy of the',
-            'trust store. Generate and install it again whenever you add or edit a certificate. Until then, a new certificate',
-            'has no projects, and an edited one KEEPS ITS OLD RIGHTS. Do not use it with core.trust_ca_certificates.',
-          ]
-        : []),
+      'rollcall: warning: the script contains a copy of the trust store. Generate and install it again whenever you add or',
+      `edit ${hasRouting ? 'a restricted' : 'any'} certificate, or change the features of its projects. Until then, a new certificate has no projects`,
+      seesRestrictions
+        ? 'and an edited one keeps its old rights in requests that are forwarded between members or use a bearer token.'
+        : 'and an edited one KEEPS ITS OLD RIGHTS.',
+      ...(hasRouting ? [] : ['Do not use it with core.trust_ca_certificates.']),
       'Limits: docs/enrollment.md#incus-authorization-scriptlet',
     ),
   };

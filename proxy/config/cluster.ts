@@ -67,7 +67,17 @@ function filesOf(section: ClusterSection): ClusterFiles {
   const pathOf = (key: 'clientCert' | 'clientKey' | 'serverCert') =>
     resolve(section.origin.directory, section.text(key) ?? '');
   const serverCert = section.has('serverCert') ? pathOf('serverCert') : null;
-  return { clientCert: pathOf('clientCert'), clientKey: pathOf('clientKey'), serverCert };
+  const metrics = section.section('metrics');
+  const metricsPath = (key: 'clientCert' | 'clientKey') =>
+    resolve(section.origin.directory, metrics?.text(key) ?? '');
+  return {
+    clientCert: pathOf('clientCert'),
+    clientKey: pathOf('clientKey'),
+    serverCert,
+    ...(metrics && {
+      metrics: { clientCert: metricsPath('clientCert'), clientKey: metricsPath('clientKey') },
+    }),
+  };
 }
 
 /** Returns the endpoint overrides by member name, or undefined if none are configured. */

@@ -63,7 +63,12 @@ export type ClusterConfig = ClientPair & {
 };
 
 /** Absolute paths. `serverCert` is null if only a fingerprint is configured. */
-export type ClusterFiles = { clientCert: string; clientKey: string; serverCert: string | null };
+export type ClusterFiles = {
+  clientCert: string;
+  clientKey: string;
+  serverCert: string | null;
+  metrics?: { clientCert: string; clientKey: string };
+};
 
 /** Port 0 selects any free port. An IPv6 host has no brackets. */
 export type ListenAddress = { host: string; port: number };

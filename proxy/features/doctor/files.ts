@@ -20,8 +20,13 @@ export async function examineFiles(
 ): Promise<Finding[]> {
   const ofClusters = clusters.map(async ({ name, files }) => {
     if (files === null) return [];
-    const certificates = [files.clientCert, ...(files.serverCert === null ? [] : [files.serverCert])];
-    return [...(await checkKeyFile(files.clientKey, name)), ...(await writableByOthers(certificates, name))];
+    const pairs = files.metrics === undefined ? [files] : [files, files.metrics];
+    const certificates = [
+      ...pairs.map(({ clientCert }) => clientCert),
+      ...(files.serverCert === null ? [] : [files.serverCert]),
+    ];
+    const keys = await Promise.all(pairs.map(({ clientKey }) => checkKeyFile(clientKey, name)));
+    return [...keys.flat(), ...(await writableByOthers(certificates, name))];
   });
   return [
     ...(await writableByOthers([settingsFile], null)),

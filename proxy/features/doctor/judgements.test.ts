@@ -63,7 +63,7 @@ describe('certificates', () => {
 
 describe('rights', () => {
   const tried = (writes: string[], refused: string[] = []): PermissionReport => ({
-    reads: ['members', 'warnings'].map((what) => ({
+    reads: ['members', 'instances', 'warnings'].map((what) => ({
       what,
       right: refused.includes(what) ? 'refused' : 'allowed',
     })),
@@ -91,6 +91,23 @@ describe('rights', () => {
       "ok prod: Rollcall's certificate is restricted, with no project, and is read-only",
       'note prod: cannot read: warnings',
     ]);
+  });
+
+  test('allowWriteAccess turns off the warning about write access', () => {
+    const cluster = { key: 'prod', name: 'prod', monitoring: { allowWriteAccess: true as const } };
+    const server = { product: 'lxd', hasIdentities: false } as const;
+    for (const granted of [grant('unrestricted'), grant('identity', [], ['admins'])])
+      expect(evaluatePermissions(cluster, tried(['instances']), granted, server)).toMatchObject([
+        { finding: 'ok' },
+      ]);
+  });
+
+  test.each([
+    ['lxd', 'enroll --metrics --name prod'],
+    ['incus', 'enroll --scriptlet --name prod'],
+  ] as const)('suggests read-only access to instances on %s', (product, command) => {
+    const findings = rightsOf(tried([], ['instances', 'warnings']), grant('restricted'), false, product);
+    expect(findings[1]?.remedy).toContain(command);
   });
 
   test('one that names projects may change what is in them', () => {
@@ -138,10 +155,10 @@ describe('rights', () => {
       "warning prod: Rollcall's certificate is unrestricted: anyone with its key can change instances, storage pools",
     ]);
     expect(all[0]?.remedy).toMatch(
-      /shows neither instances nor warnings: lxc config trust add .*--restricted$/,
+      /restricted certificate: lxc config trust add .*--restricted; .*allowWriteAccess/,
     );
     const [incus] = rightsOf(tried(['instances']), grant('unrestricted'), false, 'incus');
-    expect(incus?.remedy).toMatch(/: incus config trust add rollcall --restricted$/);
+    expect(incus?.remedy).toMatch(/: incus config trust add rollcall --restricted;/);
   });
 });
 

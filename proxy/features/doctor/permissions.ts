@@ -44,7 +44,9 @@ export function evaluatePermissions(
     scriptlet: grant?.scriptlet === true,
     metrics: metrics !== undefined,
   }[readOnlyMethod(server)];
-  const better = isInUse ? null : readOnlyAdvice(server, key);
+  // Only an identity can read warnings without write access.
+  const wouldHelp = hasIdentities || denied !== 'warnings';
+  const better = isInUse || !wouldHelp ? null : readOnlyAdvice(server, key);
   return [
     checkWrites(),
     ...(denied === '' ? [] : [reporter.note('rights', `cannot read: ${denied}`, better)]),

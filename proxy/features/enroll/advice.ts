@@ -33,7 +33,7 @@ export function adviceFor({ name, product, rights, grant, hasIdentities }: Enrol
   return {
     warning: null,
     better: canImprove
-      ? `This certificate sees no instances. On ${name}, ${readOnlyAdvice({ product, hasIdentities }, idFromName(name))}`
+      ? `This certificate cannot see every instance. On ${name}, ${readOnlyAdvice({ product, hasIdentities }, idFromName(name))}`
       : null,
   };
 }

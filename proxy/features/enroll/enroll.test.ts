@@ -38,9 +38,11 @@ describe.each(versionNames)('enrolment at the simulated %s', (version) => {
     expect(describeGrant(named.grant)).toBe('restricted to default');
     const { warning } = adviceFor(named);
     expect(warning).toContain('can change instances, profiles of default,');
-    // The dashboard recommends project access for viewing instances, so the warning must explain the
-    // trade-off.
-    expect(warning).toContain(named.hasIdentities ? 'a read-only group' : 'shows no instances');
+    expect(warning).toContain(
+      named.hasIdentities
+        ? 'a read-only group'
+        : { lxd: 'a metrics certificate', incus: 'the authorization scriptlet' }[named.product],
+    );
     const all = await enrolled(await here.token(null), { name: 'all' });
     expect(all.grant?.kind).toBe('unrestricted');
     expect(listOf(all.rights.writes, 'allowed')).toBe(
@@ -90,7 +92,7 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s',
     here = await scene(version);
     const done = await enrolled(await here.token([]));
     expect(done.hasIdentities).toBe(true);
-    expect(adviceFor(done).better).toContain('An identity in a read-only group would also show');
+    expect(adviceFor(done).better).toContain('lxc auth identity create tls/rollcall --group viewers');
   });
 
   it('is refused its token a second time', async () => {
@@ -103,9 +105,14 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s',
   });
 });
 
-it('does not tell of identities where there are none', async () => {
-  here = await scene('incus-6');
-  expect(adviceFor(await enrolled(await here.token([]))).better).toBe(null);
+it.each([
+  ['incus-6', 'enroll --scriptlet --name prod'],
+  ['lxd-5.0', 'enroll --metrics --name prod'],
+] as const)('suggests the read-only method of %s, which has no identities', async (version, command) => {
+  here = await scene(version);
+  const { better } = adviceFor(await enrolled(await here.token([])));
+  expect(better).toContain(command);
+  expect(better).not.toContain('identity');
 });
 
 it('spends no token before the files could be written', async () => {

@@ -1,29 +1,23 @@
 /** Generates the shell script that installs the authorization scriptlet on an Incus member. */
-import type { TrustedCertificate } from '../../lxd/read/trust-store.ts';
-import { scriptletSource } from './scriptlet-source.ts';
-
-export type InstallerOptions = {
-  /** The fingerprint of Rollcall's certificate. */
-  fingerprint: string;
-  /** Null if the server passes each client's restrictions to the scriptlet. */
-  trustStore: readonly TrustedCertificate[] | null;
-  /** Whether the server selects an authorizer for each class of client. */
-  hasRouting: boolean;
-};
+import { type ScriptletOptions, literal, scriptletSource } from './scriptlet-source.ts';
 
 const ROUTE = 'authorization.client.tls-restricted';
 
 /** The script checks every precondition before it changes anything. */
-export function scriptletInstaller({ fingerprint, trustStore, hasRouting }: InstallerOptions): string {
+export function scriptletInstaller(options: ScriptletOptions): string {
+  const { fingerprint, trustStore, hasRouting } = options;
+  const projects = [
+    ...new Set(trustStore.flatMap((each) => (each.restricted ? each.projects : []))),
+  ].toSorted();
   const undo = [...(hasRouting ? [ROUTE] : []), 'authorization.scriptlet'];
   return `#!/bin/sh
 # Gives Rollcall read access to Incus. Run it as root on one member: sh FILE [--replace]
 # To undo it: ${undo.map((key) => `incus config unset ${key}`).join(' && ')}
-set -eu
+set -euf
 fail() { echo "$1 Nothing was changed." >&2; exit 1; }
 
 scriptlet=$(cat <<'SCRIPTLET'
-${scriptletSource(fingerprint, trustStore)}
+${scriptletSource(options)}
 SCRIPTLET
 )
 
@@ -32,7 +26,10 @@ case "$trusted" in
   *${fingerprint}*) ;;
   *) fail "This server does not trust Rollcall's certificate. Run the script on a member of the enrolled cluster." ;;
 esac
-${trustStore === null ? '' : checkTrustStore(trustStore)}${hasRouting ? CHECK_ROUTE : CHECK_OPENFGA}
+
+# A certificate that is missing from the copy of the trust store would lose its access.
+known="${trustStore.map((each) => each.fingerprint).join('\n')}"
+${CHECK_TRUST_STORE}${hasRouting ? CHECK_ROUTES : CHECK_OPENFGA}${ADD_INHERITED}${projects.map((name) => `add_inherited ${shellWord(name)} ${shellWord(literal(name))}\n`).join('')}
 current=$(incus config get authorization.scriptlet)
 if [ -n "$current" ] && [ "$current" != "$scriptlet" ]; then
   [ "\${1:-}" = --replace ] ||
@@ -47,18 +44,41 @@ ${hasRouting ? `incus config set ${ROUTE}=scriptlet\n` : ''}echo "Installed. Rol
 `;
 }
 
-/** A certificate that is missing from the embedded copy would lose its access. */
-const checkTrustStore = (trustStore: readonly TrustedCertificate[]): string => `
-known="${trustStore.map(({ fingerprint }) => fingerprint).join('\n')}"
-for fingerprint in $(echo "$trusted" | grep -oE '[0-9a-f]{64}'); do
+const shellWord = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+
+const CHECK_TRUST_STORE = `for entry in $trusted; do
+  case "$entry" in */certificates/*) ;; *) continue ;; esac
+  entry=\${entry##*/}
+  entry=\${entry%%[!0-9a-f]*}
   case "$known" in
-    *"$fingerprint"*) ;;
-    *) fail "The certificate $fingerprint is missing from this script. Generate the script again." ;;
+    *"$entry"*) ;;
+    *) fail "The certificate $entry is missing from this script. Generate the script again." ;;
   esac
 done
 `;
 
-const CHECK_ROUTE = `
+const ADD_INHERITED = `
+# Records which kinds of objects a project inherits from the default project. Its clients may view those.
+scriptlet="$scriptlet
+
+INHERITED = {}"
+add_inherited() {
+  kinds=
+  for pair in image:images profile:profiles storage_volume:storage.volumes storage_bucket:storage.buckets network:networks network_zone:networks.zones; do
+    feature=$(incus project get -- "$1" "features.\${pair#*:}")
+    case "$feature" in '' | [Ff]* | [Nn]* | [Oo][Ff]* | 0) kinds="$kinds\\"\${pair%:*}\\", " ;; esac
+  done
+  scriptlet="$scriptlet
+INHERITED[$2] = [$kinds]"
+}
+`;
+
+const CHECK_ROUTES = `
+for class in default unix tls oidc; do
+  route=$(incus config get authorization.client.$class)
+  [ "$route" != scriptlet ] ||
+    fail "authorization.client.$class uses the scriptlet, but this one is for restricted certificates only. Change that route first."
+done
 route=$(incus config get ${ROUTE})
 [ -n "$route" ] || route=$(incus config get authorization.client.default)
 case "$route" in

@@ -22,8 +22,8 @@ export type ScriptletRequest = {
 export type PreparedScriptlet = {
   /** A shell script that contains and installs the scriptlet. */
   installer: string;
-  /** True if the scriptlet contains a copy of the trust store, and so must be regenerated when that changes. */
-  embedsTrustStore: boolean;
+  /** True if the server passes the current restrictions of a directly connected client to the scriptlet. */
+  seesRestrictions: boolean;
   /** True if only restricted certificates are subject to the scriptlet. */
   hasRouting: boolean;
 };
@@ -76,12 +76,10 @@ async function prepare(
         `create a token with "${RESTRICTED_TOKEN.incus}", then run: rollcall enroll --renew ${id} TOKEN`,
       ),
     );
-  const embedsTrustStore = !extensions.has('authorization_scriptlet_cert');
   const hasRouting = extensions.has('authorization_client_routing');
-  const embedded = embedsTrustStore ? trustStore.value.value : null;
   return ok({
-    installer: scriptletInstaller({ fingerprint, trustStore: embedded, hasRouting }),
-    embedsTrustStore,
+    installer: scriptletInstaller({ fingerprint, trustStore: trustStore.value.value, hasRouting }),
+    seesRestrictions: extensions.has('authorization_scriptlet_cert'),
     hasRouting,
   });
 }
