@@ -51,7 +51,7 @@ describe.each(versionNames)('enrolment at the simulated %s', (version) => {
     expect(adviceFor(all).warning).toContain(
       all.hasIdentities
         ? 'enroll as an identity in a read-only group'
-        : 'a restricted certificate with no projects, which shows neither instances nor warnings',
+        : 'a restricted certificate with no projects and add',
     );
   });
 

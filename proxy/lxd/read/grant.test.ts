@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { SCRIPTLET_EXTENSION } from '../../domain/grant.ts';
+import { ok } from '../../result.ts';
+import type { LxdClient } from '../client.ts';
+import { fetchGrant } from './grant.ts';
+
+/** A server on which the restricted certificate sees `projects`, and gets `status` for a missing project. */
+const serverWith = (projects: string[], missingStatus: number): Pick<LxdClient, 'get'> => ({
+  async get(_origin, path) {
+    const metadata =
+      path === '/1.0/projects'
+        ? projects.map((name) => `/1.0/projects/${name}`)
+        : { restricted: true, projects: [] };
+    const status = path.startsWith('/1.0/projects/') ? missingStatus : 200;
+    const body = Buffer.from(JSON.stringify({ type: 'sync', status_code: 200, metadata }));
+    return ok({ status, body, ms: 1, etag: null, headers: {} });
+  },
+});
+
+it.each([
+  ['every project', ['default', 'shop'], 404, true],
+  ['no project', [], 403, undefined],
+  ['only some projects, through another scriptlet', ['shop'], 403, undefined],
+])('detects the scriptlet for a certificate that sees %s', async (_title, projects, status, expected) => {
+  const own = { fingerprint: 'a'.repeat(64), extensions: new Set([SCRIPTLET_EXTENSION]) };
+  const grant = await fetchGrant(serverWith(projects, status), 'https://m:8443', own, { deadlineMs: 1000 });
+  expect(grant.ok ? grant.value.value.scriptlet : grant.error).toBe(expected);
+});
