@@ -37,6 +37,7 @@ ${RULES}`;
 /**
  * Rollcall cannot view volumes or buckets, because `can_view` lets a client download their backups. It cannot
  * read warnings, because Incus requires `can_edit` on the server for them.
+ * `can_view_privileged_events` is left out because it includes the daemon's log.
  *
  * Incus 6.0 never passes the client's certificate, and Incus 7 omits it for a request that another member
  * forwarded. The copy of the trust store covers those cases, and an unknown certificate gets no projects.

@@ -13,7 +13,7 @@ const serverWith = (projects: string[], missingStatus: number): Pick<LxdClient, 
         : { restricted: true, projects: [] };
     const status = path.startsWith('/1.0/projects/') ? missingStatus : 200;
     const body = Buffer.from(JSON.stringify({ type: 'sync', status_code: 200, metadata }));
-    return ok({ status, body, ms: 1, etag: null, headers: {} });
+    return ok({ status, body, ms: 1, etag: null, date: null, contentType: 'application/json' });
   },
 });
 
