@@ -153,6 +153,9 @@ describe('the OpenAPI document', () => {
       '/metrics': [200, 401, 403],
       '/readyz': [200, 503],
       'delete /api/clusters/{cluster}/notes/{id}': [200, 400, 401, 403, 404, 409, 413, 415, 503],
+      'delete /api/clusters/{cluster}/projects/{project}/instances/{instance}/problem': [
+        200, 400, 401, 403, 404, 413, 415, 503,
+      ],
       'delete /api/alerts/silences/{id}': [200, 400, 401, 403, 404],
       'post /api/alerts/silences': [201, 400, 401, 403, 413, 415],
       'post /api/alerts/test': [200, 400, 401, 403],

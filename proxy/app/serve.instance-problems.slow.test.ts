@@ -1,0 +1,108 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { openSqlite } from '../history/sqlite.ts';
+import { type Sim, startSim } from '../sim/sim.ts';
+import { clusterOf, startService } from '../testing/service.ts';
+import { ClusterResponse } from '../wire/api.ts';
+import { AuditResponse } from '../wire/audit.ts';
+import { InstancesResponse } from '../wire/detail.ts';
+import type { Service } from './serve.ts';
+
+const POLL = { timeout: 20_000, interval: 50 };
+const DB = { name: 'ledger' };
+
+let dataDir: string;
+let sim: Sim;
+let service: Service;
+
+const get = async (path: string): Promise<unknown> => (await fetch(`${service.url}/api${path}`)).json();
+const at = (atMs?: number): string => (atMs === undefined ? '' : `?at=${new Date(atMs).toISOString()}`);
+const cluster = async (atMs?: number) => ClusterResponse.parse(await get(`/clusters/prod${at(atMs)}`));
+const problems = async (atMs?: number) => (await cluster(atMs)).snapshot.instanceProblems ?? [];
+const ledger = async (atMs?: number) =>
+  InstancesResponse.parse(await get(`/clusters/prod/instances${at(atMs)}`)).value?.find(
+    ({ name }) => name === DB.name,
+  );
+const dismiss = (): Promise<Response> =>
+  fetch(`${service.url}/api/clusters/prod/projects/default/instances/ledger/problem`, {
+    method: 'DELETE',
+    headers: { 'X-Rollcall': '1' },
+  });
+
+async function start(): Promise<void> {
+  const store = await openSqlite(join(dataDir, 'rollcall.db'));
+  if (!store.ok) throw new Error(store.error.message);
+  const clusters = [clusterOf(sim, 'prod', sim.restrictedWithProjects)];
+  service = await startService(
+    { dataDir, clusters, rollCallIntervalMs: 1000, probeIntervalMs: 1000 },
+    { openStore: async () => store.value },
+  );
+  await expect
+    .poll(async () => {
+      const { events, instances } = (await cluster()).snapshot.rings;
+      return [events.status, instances.status];
+    }, POLL)
+    .toEqual(['ok', 'ok']);
+}
+
+beforeEach(async () => {
+  dataDir = await mkdtemp(join(tmpdir(), 'rollcall-problems-'));
+  sim = await startSim({ members: 3 });
+  await sim.control.createInstance({
+    ...DB,
+    member: 'node-3',
+    status: 'Running',
+    config: { 'boot.autostart': 'true' },
+  });
+  await start();
+}, 30_000);
+afterEach(async () => {
+  await service.close();
+  await sim.close();
+  await rm(dataDir, { recursive: true });
+});
+
+it('records an unexpected stop, keeps it across a restart, and dismisses it for good', async () => {
+  sim.control.exitInstance(DB);
+  await expect.poll(problems, POLL).toMatchObject([{ ...DB, kind: 'stopped', since: { witnessed: true } }]);
+  const { snapshot, verdict } = await cluster();
+  expect(verdict.level).toBe('degraded');
+
+  await service.close();
+  await start();
+  expect(await problems()).toEqual(snapshot.instanceProblems);
+  expect((await dismiss()).status).toBe(200);
+  expect((await dismiss()).status).toBe(404);
+  const { entries } = AuditResponse.parse(await get('/audit'));
+  expect(entries).toMatchObject([{ kind: 'problem-dismissed' }]);
+
+  await service.close();
+  await start();
+  expect(await problems()).toEqual([]);
+  expect(await problems(snapshot.observedAtMs)).toEqual(snapshot.instanceProblems);
+  expect((await cluster()).changes.filter(({ kind }) => kind === 'instance-problem')).toHaveLength(2);
+}, 60_000);
+
+it('detects a stop that happened while it was not running', async () => {
+  await service.close();
+  sim.control.exitInstance(DB);
+  await start();
+  await expect.poll(problems, POLL).toMatchObject([{ ...DB, kind: 'stopped', since: { witnessed: false } }]);
+}, 60_000);
+
+it('shows the instances of a stopped daemon as Unknown: live, after a restart and in history', async () => {
+  const unknown = { status: 'Unknown', lastKnown: { status: 'Running' }, autostart: true };
+  sim.control.kill('node-3');
+  await expect.poll(ledger, POLL).toMatchObject(unknown);
+  const duringMs = Date.now();
+  await service.close();
+  await start();
+  expect(await ledger()).toMatchObject(unknown);
+
+  sim.control.start('node-3');
+  await expect.poll(ledger, POLL).toMatchObject({ status: 'Running' });
+  expect(await ledger(duringMs)).toMatchObject(unknown);
+  expect(await problems()).toEqual([]);
+}, 60_000);

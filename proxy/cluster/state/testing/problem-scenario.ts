@@ -1,0 +1,132 @@
+/** Runs the instance problem tracker against a scripted server, on a simulated clock. */
+import type { WatchPatterns } from '../../../domain/instance-watch.ts';
+import {
+  NOW_MS,
+  answering,
+  instance,
+  ok,
+  silent,
+  snapshotOf,
+  threeHealthy,
+} from '../../../domain/testing/snapshots.ts';
+import { toEvent } from '../../../lxd/read/events.ts';
+import type { InstanceProblem } from '../../../wire/instance-problem.ts';
+import type { Instance } from '../../../wire/instance.ts';
+import type { Operation } from '../../../wire/operation.ts';
+import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
+import { createInstanceProblemTracker } from '../instance-problem-tracker.ts';
+import { createInstances } from '../instances.ts';
+
+const STEP_MS = 100;
+
+export type Requestor = { username: string; protocol: string; address: string } | undefined;
+
+export function createScenario(initial: readonly Instance[], startMs = NOW_MS) {
+  const server = new Map(initial.map((each) => [each.name, each]));
+  const world = {
+    nowMs: startMs,
+    members: threeHealthy(),
+    operations: [] as Operation[],
+    watch: undefined as WatchPatterns | undefined,
+    dismissed: new Set<string>(),
+    oomKillAtMs: null as number | null,
+    problems: [] as InstanceProblem[],
+    /** The kind of every problem that was ever published, as `NAME KIND`. */
+    reported: new Set<string>(),
+    instances: createInstances(),
+  };
+  let watchedSinceMs = startMs;
+  let isListed = false;
+
+  const isUp = ({ location }: Instance): boolean =>
+    world.members.find(({ server_name }) => server_name === location)?.probe.state === 'answering';
+  const snapshot = (): ClusterSnapshot =>
+    snapshotOf({
+      observedAtMs: world.nowMs,
+      watchedSinceMs,
+      members: world.members,
+      operations: world.operations,
+      parts: { members: { ...ok(), observedAtMs: world.nowMs } },
+      ...(world.problems.length > 0 && { instanceProblems: world.problems }),
+    });
+  const read = ({ name, project }: Pick<Instance, 'name' | 'project'>): void => {
+    const found = server.get(name);
+    if (found === undefined) world.instances.remove({ name, project }, world.nowMs);
+    else if (isUp(found)) world.instances.put(found, world.nowMs);
+  };
+  const startTracker = () =>
+    createInstanceProblemTracker({
+      first: snapshot(),
+      instances: world.instances,
+      watch: () => world.watch,
+      dismissed: () => world.dismissed,
+      lastOomKillAtMs: () => world.oomKillAtMs,
+      read: (refs) => refs.forEach(read),
+      publishWithin() {},
+    });
+  let tracker = startTracker();
+
+  const advance = (ms: number): void => {
+    for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
+      world.nowMs += STEP_MS;
+      world.instances.setMembers(world.members);
+      world.problems = tracker.apply(snapshot(), isListed).instanceProblems ?? [];
+      for (const { name, kind } of world.problems) world.reported.add(`${name} ${kind}`);
+    }
+  };
+  const list = (): void => {
+    const listed = [...server.values()].map((each) =>
+      isUp(each) ? each : instance(each.name, each.location, { status: 'Error', createdAtMs: null }),
+    );
+    world.instances.replace(listed, world.nowMs);
+    isListed = true;
+    advance(STEP_MS);
+  };
+  const setMember = (name: string, fields: Partial<Member>): void => {
+    world.members = world.members.map((each) => (each.server_name === name ? { ...each, ...fields } : each));
+  };
+  const since = () => ({ atMs: world.nowMs, witnessed: true });
+  /** Delivers a WebSocket message. Unless `isFollowed` is false, the instance is then fetched. */
+  const receive = (raw: unknown, isFollowed = true): void => {
+    const frame = toEvent(raw, world.nowMs);
+    if (frame?.type !== 'lifecycle') return;
+    tracker.onEvent(frame.event, () => world.operations, world.nowMs);
+    if (isFollowed) read({ name: frame.event.subject, project: 'default' });
+  };
+  list();
+
+  return Object.assign(world, {
+    server,
+    advance,
+    list,
+    receive,
+    setMember,
+    /** Changes an instance on the server, without an event. */
+    set(name: string, status: string, fields: Partial<Instance> = {}): void {
+      const { stoppedWithMember: _reset, ...before } = server.get(name) ?? instance(name, 'node-2');
+      server.set(name, { ...before, status, ...fields });
+    },
+    event(verb: string, name: string, requestor?: Requestor, isFollowed = true): void {
+      const metadata = { action: `instance-${verb}`, source: `/1.0/instances/${name}`, requestor };
+      receive({ type: 'lifecycle', location: server.get(name)?.location, metadata }, isFollowed);
+    },
+    setStatus: (name: string, status: string) => setMember(name, { status, statusSince: since() }),
+    memberDown: (name: string) => setMember(name, { probe: { ...silent(), since: since() } }),
+    memberUp: (name: string) => setMember(name, { probe: { ...answering(), since: since() } }),
+    /** Replaces the tracker after `downMs`, keeping only what history stores. */
+    restart(downMs: number): void {
+      const saved = {
+        list: world.instances.list() ?? [],
+        readAtMs: world.nowMs,
+        pendingStops: world.instances.pendingStops(),
+      };
+      world.nowMs += downMs;
+      [watchedSinceMs, isListed, world.instances] = [world.nowMs, false, createInstances()];
+      world.dismissed.clear();
+      world.instances.restore(saved);
+      tracker = startTracker();
+      advance(STEP_MS);
+      list();
+    },
+  });
+}
