@@ -94,10 +94,10 @@ describe('rights', () => {
   });
 
   test('allowWriteAccess turns off the warning about write access', () => {
-    const cluster = { key: 'prod', name: 'prod', monitoring: { allowWriteAccess: true as const } };
+    const allowing = { key: 'prod', name: 'prod', monitoring: { allowWriteAccess: true as const } };
     const server = { product: 'lxd', hasIdentities: false } as const;
     for (const granted of [grant('unrestricted'), grant('identity', [], ['admins'])])
-      expect(evaluatePermissions(cluster, tried(['instances']), granted, server)).toMatchObject([
+      expect(evaluatePermissions(allowing, tried(['instances']), granted, server)).toMatchObject([
         { finding: 'ok' },
       ]);
   });

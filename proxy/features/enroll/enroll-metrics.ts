@@ -47,7 +47,8 @@ export async function enrollMetrics(
   const polling = loadIdentity(place, cluster.value.files, pin);
   if (!polling.ok) return polling;
   const client = createLxdClient(polling.value, ENROLL_CLIENT_OPTIONS);
-  const responding = await firstResponding(client, cluster.value).finally(() => client.close());
+  const responding = await firstResponding(client, cluster.value);
+  await client.close();
   if (!responding.ok) return responding;
   const { origin, server } = responding.value;
 
