@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
-import { ClusterResponse } from '../../proxy/wire/api.ts';
+import type { ClusterResponse } from '../../proxy/wire/api.ts';
 import { InstancesResponse } from '../../proxy/wire/detail.ts';
 import { StatusHistory } from '../../proxy/wire/series.ts';
 import { IDLE_IMAGE, importIdleImage } from '../clusters/idle-image.ts';
@@ -97,7 +97,9 @@ for (const [label, software] of products) {
         }),
       );
       await eventually(async () => {
-        const report = await fetch(`${proxy.url}/api/clusters/prod/export?format=md`);
+        const report = await fetch(
+          `${proxy.url}/api/clusters/prod/export?format=md&from=${healthy.snapshot.observedAtMs}&to=${Date.now()}`,
+        );
         expect(await report.text()).toContain('daemon was down');
       });
       daemon.start();
