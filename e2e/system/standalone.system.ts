@@ -98,7 +98,7 @@ for (const [label, software] of products) {
       );
       await eventually(async () => {
         const report = await fetch(
-          `${proxy.url}/api/clusters/prod/export?format=md&from=${healthy.snapshot.observedAtMs}&to=${Date.now()}`,
+          `${proxy.url}/api/clusters/prod/export?format=md&from=${new Date(healthy.snapshot.observedAtMs).toISOString()}&to=${new Date().toISOString()}`,
         );
         expect(await report.text()).toContain('daemon was down');
       });
