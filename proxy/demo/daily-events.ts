@@ -5,7 +5,7 @@ import type { Operation } from '../wire/operation.ts';
 import type { NewOccurrence } from '../history/store.ts';
 import { type Random, pick, seededRandom, seededUuid } from '../sim/random.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
-import { ABSENCES } from './story.ts';
+import { ABSENCES, UNEXPECTED_STOP } from './story.ts';
 import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
 const RESTARTS_A_DAY = 5;
@@ -27,12 +27,14 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
   const random = seededRandom(endMs);
   const events: NewOccurrence[] = [];
   const running = now.instances.filter(({ status }) => status === 'Running');
-  /** Picks an instance whose member is reachable at `atMs` and one minute later. */
+  /** Picks an instance that is known to run at `atMs` and one minute later. */
   const pickInstance = (atMs: number): Instance | undefined =>
     pick(
       random,
-      running.filter(
-        ({ location }) => past.answers(location, atMs) && past.answers(location, atMs + MINUTE_MS),
+      running.filter((instance) =>
+        [atMs, atMs + MINUTE_MS].every(
+          (ms) => past.answers(instance.location, ms) && past.instanceAt(instance, ms).status === 'Running',
+        ),
       ),
     );
 
@@ -73,12 +75,24 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
       operationOf(random, { ...work, atMs: backAtMs, description: 'Restoring cluster member' }),
     );
   }
+  const stopped = running.find(({ name }) => name === UNEXPECTED_STOP.name);
+  if (stopped !== undefined) {
+    events.push(
+      eventOf('instance-shutdown', stopped, past.unexpectedStop.fromMs, null),
+      eventOf('instance-started', stopped, past.unexpectedStop.toMs),
+    );
+  }
   const wasRecorded = ({ atMs }: NewOccurrence): boolean =>
     atMs < endMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs);
   return events.filter(wasRecorded).toSorted((a, b) => a.atMs - b.atMs);
 }
 
-function eventOf(action: string, { name, project, location }: Instance, atMs: number): NewOccurrence {
+function eventOf(
+  action: string,
+  { name, project, location }: Instance,
+  atMs: number,
+  requestor: LifecycleEvent['requestor'] = REQUESTOR,
+): NewOccurrence {
   const event: LifecycleEvent = {
     atMs,
     action,
@@ -86,7 +100,7 @@ function eventOf(action: string, { name, project, location }: Instance, atMs: nu
     subject: name,
     project,
     location,
-    requestor: REQUESTOR,
+    requestor,
   };
   return { kind: 'lifecycle', atMs, member: location, event };
 }

@@ -67,6 +67,36 @@ describe('the past of the demo', () => {
     expect(of('verdict').map(({ note }) => note)).toContainEqual(expect.stringMatching(/96\s?% full/));
   });
 
+  test.each([
+    ['instance-problem', 'instance-stopped', /git-4 stopped .*without a request.*out of memory/],
+    ['pool', 'pool-unavailable', /remote is unavailable on cedar\. 4 instances depend on it/],
+  ])('has one change of the kind %s that degrades the cluster', async (kind, code, sentence) => {
+    const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });
+    if (!changes.ok) throw new Error(changes.error.message);
+    const [ended, began, ...others] = changes.value.items.filter((change) => change.kind === kind);
+    expect([ended?.after, others]).toEqual([expect.stringContaining('no longer'), []]);
+    const then = await pastOf().view((began?.atMs ?? 0) + 300_000);
+    if (!then.ok) throw new Error(then.error.message);
+    const { snapshot } = then.value.view;
+    const verdict = assess(snapshot, snapshot.observedAtMs);
+    expect(verdict).toMatchObject({ level: 'degraded', sentence: expect.stringMatching(sentence) });
+    expect(verdict.reasons[0]?.code).toBe(code);
+  });
+
+  test('ends healthy', async () => {
+    const then = await pastOf().view(endMs);
+    if (!then.ok) throw new Error(then.error.message);
+    expect(assess(then.value.view.snapshot, endMs).level).toBe('ok');
+  });
+
+  test.each([0.01, 0.5, 29])('has instance usage %d days ago', async (days) => {
+    const fromMs = Math.round(endMs - days * DAY_MS);
+    const instance = { project: 'default', name: 'git-4' };
+    await expect
+      .poll(() => store.usage({ cluster: 'demo', fromMs, toMs: fromMs + 1, instance }), { timeout: 60_000 })
+      .toMatchObject({ value: { items: [{ member: 'ash', cpuCores: expect.any(Number) }] } });
+  });
+
   test('has LXD say of who was Offline when the last heartbeat came', async () => {
     const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });
     if (!changes.ok) throw new Error(changes.error.message);

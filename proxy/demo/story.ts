@@ -5,6 +5,16 @@ export const STORY_MS = 30 * DAY_MS;
 
 type StoryPeriod = { daysAgo: number; minutes: number };
 
+export type DemoPeriod = { fromMs: number; toMs: number };
+
+/** `endMs` is the end of the generated history. */
+export function periodOf({ daysAgo, minutes }: StoryPeriod, endMs: number): DemoPeriod {
+  const fromMs = Math.round(endMs - daysAgo * DAY_MS);
+  return { fromMs, toMs: fromMs + minutes * MINUTE_MS };
+}
+
+export const isIn = ({ fromMs, toMs }: DemoPeriod, atMs: number): boolean => fromMs <= atMs && atMs < toMs;
+
 /** A `silent` member is unreachable. An `evacuated` member is in maintenance. */
 export type MemberAbsence = StoryPeriod & { member: string; kind: 'silent' | 'evacuated' };
 
@@ -19,12 +29,19 @@ const flapping = (member: string, daysAgo: number, times: number): MemberAbsence
 /** Two of the three voters are unreachable, so the cluster database stops. */
 export const NO_QUORUM: StoryPeriod = { daysAgo: 11.6, minutes: 7 };
 
+/** The member reboots, and comes back without the pool for `minutes`. */
+export const LOST_POOL = { member: 'cedar', pool: 'remote', daysAgo: 10.2, rebootMinutes: 3, minutes: 41 };
+
+/** The instance runs out of memory and stays stopped for `minutes`. It is in the default project. */
+export const UNEXPECTED_STOP = { name: 'git-4', daysAgo: 0.7, minutes: 23 };
+
 export const ABSENCES: readonly MemberAbsence[] = [
   { member: 'birch', kind: 'silent', daysAgo: 25.3, minutes: 9 },
   { member: 'cedar', kind: 'evacuated', daysAgo: 21.6, minutes: 145 },
   ...flapping('rowan', 17.4, 5),
   { member: 'birch', kind: 'silent', ...NO_QUORUM },
   { member: 'cedar', kind: 'silent', ...NO_QUORUM },
+  { member: LOST_POOL.member, kind: 'silent', daysAgo: LOST_POOL.daysAgo, minutes: LOST_POOL.rebootMinutes },
   { member: 'rowan', kind: 'evacuated', daysAgo: 8.9, minutes: 50 },
   { member: 'elm', kind: 'silent', daysAgo: 4.2, minutes: 38 },
   { member: 'elm', kind: 'evacuated', daysAgo: 1.7, minutes: 35 },
@@ -69,6 +86,11 @@ export const NOTES: readonly (StoryPeriod & { text: string })[] = [
       '- Instances kept running, but could not be started, stopped or moved.',
       '- To do: add a second link between the halls, so that two voters never depend on one switch.',
     ].join('\n'),
+  },
+  {
+    daysAgo: LOST_POOL.daysAgo,
+    minutes: LOST_POOL.rebootMinutes + LOST_POOL.minutes,
+    text: 'cedar rebooted without its Ceph keyring, so the pool **remote** did not mount. Restored the keyring.',
   },
   { daysAgo: 6.3, minutes: 4, text: 'Rollcall updated.' },
 ];

@@ -4,7 +4,9 @@ import { countByMember } from '../domain/instance.ts';
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { ClusterSnapshot, Member, PartState, Probe, SlowPollState, Since } from '../wire/snapshot.ts';
-import { ABSENCES, POOL_USAGE, LEADERS, NO_QUORUM, STOPPED, STORY_MS } from './story.ts';
+import { createInstanceStory } from './instance-story.ts';
+import { ABSENCES, POOL_USAGE, LEADERS, NO_QUORUM, STOPPED, STORY_MS, isIn, periodOf } from './story.ts';
+import type { DemoPeriod } from './story.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
 const QUARTER_MS = 15 * MINUTE_MS;
@@ -25,8 +27,6 @@ export type DemoClusterState = {
   instances: readonly Instance[];
 };
 
-export type DemoPeriod = { fromMs: number; toMs: number };
-
 type MemberTransition = {
   atMs: number;
   member: string;
@@ -42,7 +42,9 @@ export type DemoTimeline = {
   noQuorum: DemoPeriod;
   /** The times of all changes, in ascending order. */
   changeTimes: readonly number[];
+  unexpectedStop: DemoPeriod;
   at(atMs: number): DemoClusterState;
+  instanceAt(instance: Instance, atMs: number): Instance;
   /**
    * Returns the used fraction of the pool that fills up in the demo (`STORY_POOL`), or null for any other
    * pool.
@@ -57,10 +59,8 @@ export type DemoTimeline = {
  */
 export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTimeline {
   const firstMs = endMs - STORY_MS;
-  const spanOf = ({ daysAgo, minutes }: { daysAgo: number; minutes: number }): DemoPeriod => {
-    const fromMs = Math.round(endMs - daysAgo * DAY_MS);
-    return { fromMs, toMs: fromMs + minutes * MINUTE_MS };
-  };
+  const spanOf = (period: { daysAgo: number; minutes: number }): DemoPeriod => periodOf(period, endMs);
+  const instanceStory = createInstanceStory(now.instances, endMs);
   const { members } = now.snapshot;
   const noQuorum = spanOf(NO_QUORUM);
   const outages = ABSENCES.filter(({ kind }) => kind === 'silent').map((each) => ({
@@ -133,6 +133,7 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
       status: lastStatus?.status ?? 'Online',
       message: lastStatus?.message ?? 'Fully operational',
       statusSince: since(lastStatus),
+      ...instanceStory.memberFields(name, atMs),
       probe: probeAt(member.probe, lastReachability?.answers ?? true, since(lastReachability), atMs),
       vitals: {
         ...vitals,
@@ -152,7 +153,9 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
     firstMs,
     stopped,
     noQuorum,
-    changeTimes: [...transitions, ...leaders, ...fills]
+    unexpectedStop: instanceStory.unexpectedStop,
+    instanceAt: instanceStory.instanceAt,
+    changeTimes: [...transitions, ...leaders, ...fills, ...instanceStory.changes]
       .map(({ atMs }) => Math.max(atMs, firstMs))
       .toSorted((a, b) => a - b),
     fill,
@@ -162,7 +165,7 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
       const leading = leaders.filter((each) => each.atMs <= atMs);
       const leader = leading.at(-1) ?? { member: now.snapshot.leadership?.member ?? '', atMs: firstMs };
       const pastMembers = members.map((member) => memberAt(member, atMs, leader.member));
-      const instances = now.instances.map((instance) => instanceAt(instance, pastMembers, atMs));
+      const instances = now.instances.map((instance) => instanceStory.instanceAt(instance, atMs));
       const counts = countByMember(instances);
       const { parts, rings } = now.snapshot;
       const list = <T extends PartState>(part: T): T => pastPart(part, listedAtMs, atMs);
@@ -194,6 +197,7 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
           ...member,
           vitals: { ...member.vitals, instances: counts.get(member.server_name) ?? member.vitals.instances },
         })),
+        ...instanceStory.snapshotFields(atMs),
         operations: [],
         warnings: [],
       };
@@ -211,8 +215,6 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
     },
   };
 }
-
-const isIn = ({ fromMs, toMs }: DemoPeriod, atMs: number): boolean => fromMs <= atMs && atMs < toMs;
 
 const isNotLeaderRole = (role: string): boolean => role !== 'database-leader';
 
@@ -248,15 +250,6 @@ const pastPart = <T extends PartState>(part: T, listedAtMs: number, atMs: number
         observedAtMs: listedAtMs,
         failingSinceMs: listedAtMs,
       };
-
-/** An evacuated member's instances are stopped. LXD reports an offline member's instances as Error. */
-function instanceAt(instance: Instance, members: readonly Member[], atMs: number): Instance {
-  const home = members.find(({ server_name }) => server_name === instance.location);
-  const lastUsedAtMs = instance.lastUsedAtMs === null ? null : Math.min(instance.lastUsedAtMs, atMs);
-  if (home?.status === 'Offline') return { ...instance, lastUsedAtMs, status: 'Error' };
-  const isEvacuated = home?.status === 'Evacuated' && instance.status === 'Running';
-  return { ...instance, lastUsedAtMs, status: isEvacuated ? 'Stopped' : instance.status };
-}
 
 function pastDetail(
   now: MemberDetail | undefined,

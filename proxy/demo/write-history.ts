@@ -2,10 +2,11 @@
 import { createClusterViews } from '../cluster/state/cluster-views.ts';
 import { createRecordWriter } from '../history/new-records.ts';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
-import type { Fact, HistoryStore, NewOccurrence, Sample } from '../history/store.ts';
+import type { Fact, HistoryStore, NewOccurrence, Sample, UsageSample } from '../history/store.ts';
 import type { RecordedChange } from '../wire/change.ts';
 import { dailyEvents } from './daily-events.ts';
 import { type DemoClusterState, type DemoTimeline, createDemoTimeline } from './timeline.ts';
+import { usageBatches } from './instance-usage.ts';
 import { DEMO_RETENTION, samplesByDay } from './samples.ts';
 import { NOTES } from './story.ts';
 import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
@@ -35,7 +36,7 @@ export async function writeDemoHistory(
   const upkeep = await store.upkeep({ ...DEFAULT_RETENTION, ...DEMO_RETENTION }, endMs);
   if (!upkeep.ok) return upkeep.error.message;
   let seq = 0;
-  const write = (records: Partial<Records> & { samples?: Sample[] }) => {
+  const write = (records: Partial<Records> & { samples?: Sample[]; usage?: UsageSample[] }) => {
     seq += 1;
     const empty = { facts: [], changes: [], occurrences: [], samples: [] };
     return store.write({ cluster: key, run: RUN_ID, seq, atMs: endMs + UNTIL_LIVE_MS, ...empty, ...records });
@@ -55,7 +56,11 @@ export async function writeDemoHistory(
     if (!noted.ok) return noted.error.message;
   }
   const writeSamples = async (): Promise<void> => {
-    for (const samples of samplesByDay(now, past, endMs)) if (!(await write({ samples })).ok) return;
+    const usageByAge = usageBatches(now, past, endMs);
+    for (const samples of samplesByDay(now, past, endMs)) {
+      if (!(await write({ samples, usage: usageByAge.next().value ?? [] })).ok) return;
+    }
+    for (const usage of usageByAge) if (!(await write({ usage })).ok) return;
   };
   // Samples are written in the background, so that they do not delay the first page load.
   void writeSamples();

@@ -20,7 +20,7 @@ const demoMembers = [
  * This seed generates hardware that matches the demo's member descriptions: two GPUs in the third member and
  * one in the fifth.
  */
-const demoSeed = 788;
+export const demoSeed = 788;
 
 /** Starts the demo cluster and runs its scripted faults and activity until it is closed. */
 export async function startDemo(
@@ -36,6 +36,10 @@ export async function startDemo(
     await control.setFailureDomain(name, failureDomain);
     await control.setDescription(name, description);
     await control.setGroups(name, groups);
+  }
+  for (const { name, project, status } of await control.instances()) {
+    if (status === 'Running' && project !== 'batch')
+      await control.configureInstance({ name, project, config: { 'boot.autostart': 'true' } });
   }
   await control.fillPool('elm', 'local', 0.87);
   await control.clearRequests();
