@@ -33,12 +33,6 @@ describe('pools', () => {
     ]);
   });
 
-  it('ignores the usage of an unavailable pool', () => {
-    const since = { atMs: NOW_MS, witnessed: true };
-    const unavailable = [{ kind: 'pool' as const, name: 'local', since, instances: null }];
-    expect(codesOf(third({ ...withPools({ local: 99 }), unavailable }))).toEqual(['pool-unavailable']);
-  });
-
   it('tracks the start time of each pool', () => {
     const before = snapshotOf(third(withPools({ a: 99, b: 10 })));
     const after = snapshotOf(third(withPools({ a: 99, b: 98 })));

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { assess } from '../../domain/assess.ts';
 import { diff } from '../../domain/diff.ts';
+import { poolSpacesOf } from '../../domain/pools.ts';
 import { type Watching, startCluster } from '../../testing/watch.ts';
 
 const reasonsOf = ({ latest }: Watching, code: string) =>
@@ -30,6 +31,7 @@ describe('unavailable pools and networks', () => {
         },
       ]);
       expect(watching.member('node-2').unavailable).toMatchObject([{ instances: null }]);
+      expect(poolSpacesOf(watching.member('node-2').vitals).map(({ name }) => name)).not.toContain('local');
     },
   );
 

@@ -53,7 +53,7 @@ const markStale = (resource: UnavailableResource): UnavailableResource => ({ ...
 /** `stored` are the members as history last recorded them. */
 export function createMemberConditions(
   stored: readonly Member[],
-  details: Pick<MemberDetails, 'instances' | 'serverOf'>,
+  details: Pick<MemberDetails, 'instances' | 'serverOf' | 'setUnavailablePools'>,
 ): MemberConditions {
   /** Keyed by member URL, which does not change when the member is renamed. */
   const tracked = new Map(stored.map((member) => [member.url, track(member)]));
@@ -134,6 +134,11 @@ export function createMemberConditions(
           return { ...ref, since, instances };
         }),
       ];
+      if (kind === 'pool')
+        details.setUnavailablePools(
+          url,
+          list.filter((each) => each.kind === kind).map(({ name }) => name),
+        );
       return setUnavailable(
         entry,
         list.toSorted((a, b) => resourceKey(a).localeCompare(resourceKey(b))),

@@ -19,6 +19,7 @@ import type { Instance } from '../../wire/instance.ts';
 import { compareInstances } from '../../domain/instance.ts';
 import { poolTotals } from '../../domain/pools.ts';
 import { isSameList } from '../../domain/predecessors.ts';
+import { jsonEqual } from '../../domain/same-listing.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';
@@ -42,6 +43,7 @@ export type MemberDetails = {
   setPools(pools: StoragePool[] | null): void;
   /** Returns the names of the pools reported by any member. */
   poolNames(): string[];
+  setUnavailablePools(url: string, names: readonly string[]): void;
   serverOf(url: string): MemberRecord['server'];
   updateServer(url: string, facts: ServerFacts, nowMs: number): void;
   updateState(url: string, response: PartResult<MemberState>, nowMs: number): void;
@@ -105,7 +107,7 @@ export function createMemberDetails(): MemberDetails {
   /** Memoized, because every published snapshot reads this for up to 1,000 members. */
   const viewOf = ({ url, server_name }: ListedMember): MemberView => {
     const record = recordOf(url);
-    const { state, hardware, poolUsage, server } = record;
+    const { state, hardware, poolUsage, unavailablePools, server } = record;
     const counts = instances.counts(server_name);
     // Compare individual fields, because the record object itself is replaced on every probe.
     const known = views.get(url);
@@ -113,12 +115,13 @@ export function createMemberDetails(): MemberDetails {
       known?.state === state &&
       known.hardware === hardware &&
       known.poolUsage === poolUsage &&
+      known.unavailablePools === unavailablePools &&
       known.server === server.value &&
       known.list === pools &&
       known.counts === counts
     )
       return known;
-    const from = { state, hardware, poolUsage, server: server.value, list: pools, counts };
+    const from = { state, hardware, poolUsage, unavailablePools, server: server.value, list: pools, counts };
     const view = { ...from, vitals: vitalsOf(record, counts), pools: poolsOf(record, pools) };
     views.set(url, view);
     return view;
@@ -150,6 +153,10 @@ export function createMemberDetails(): MemberDetails {
     poolNames: () => [
       ...new Set([...records.values()].flatMap(({ state }) => Object.keys(state.value?.storage_pools ?? {}))),
     ],
+    setUnavailablePools(url, names) {
+      if (!jsonEqual(recordOf(url).unavailablePools ?? [], names))
+        amend(url, () => ({ unavailablePools: names }));
+    },
     serverOf: (url) => recordOf(url).server,
     updateServer(url, value, nowMs) {
       const before = recordOf(url).server.value;
@@ -248,6 +255,7 @@ export function createMemberDetails(): MemberDetails {
 
 /** The values derived from a record, with the inputs used for memoization. */
 type MemberView = Pick<MemberRecord, 'state' | 'hardware' | 'poolUsage'> & {
+  unavailablePools: MemberRecord['unavailablePools'];
   server: ServerFacts | null;
   list: StoragePool[] | null;
   counts: InstanceCounts | null;

@@ -14,6 +14,8 @@ export type MemberRecord = {
   hardware: CachedPart<Hardware>;
   /** Usage by pool name. It is fetched only if the member state endpoint is unavailable. */
   poolUsage: CachedPart<Readonly<Record<string, PoolUsage>>>;
+  /** Their usage is ignored, because the server reports the file system below the mount point. */
+  unavailablePools?: readonly string[];
 };
 
 export const NEW_RECORD: MemberRecord = {
@@ -61,8 +63,9 @@ const arePoolsFromState = ({ state, poolUsage }: MemberRecord): boolean =>
     (state.part.observedAtMs ?? 0) >= (poolUsage.part.observedAtMs ?? 0));
 
 function usages(record: MemberRecord): [name: string, usage: PoolUsage][] {
-  const { state, poolUsage } = record;
-  return Object.entries((arePoolsFromState(record) ? state.value?.storage_pools : poolUsage.value) ?? {});
+  const { state, poolUsage, unavailablePools = [] } = record;
+  const reported = arePoolsFromState(record) ? state.value?.storage_pools : poolUsage.value;
+  return Object.entries(reported ?? {}).filter(([name]) => !unavailablePools.includes(name));
 }
 
 export const poolsPart = (record: MemberRecord): PartState =>

@@ -46,15 +46,10 @@ function perLevel(
 
 type FullPool = { member: Member; pool: PoolSpace };
 
-/** Skips unavailable pools, for which the server reports the file system below the mount point. */
 const freshPools = ({ seen, snapshot, nowMs }: Situation): FullPool[] =>
-  seen.flatMap(({ member }) => {
-    const { vitals, unavailable = [] } = member;
-    if (!isReadingFresh(vitals.poolsAtMs, snapshot.rings.pools, nowMs)) return [];
-    return poolSpacesOf(vitals)
-      .filter((pool) => !unavailable.some(({ kind, name }) => kind === 'pool' && name === pool.name))
-      .map((pool) => ({ member, pool }));
-  });
+  seen
+    .filter(({ member }) => isReadingFresh(member.vitals.poolsAtMs, snapshot.rings.pools, nowMs))
+    .flatMap(({ member }) => poolSpacesOf(member.vitals).map((pool) => ({ member, pool })));
 
 /** Tolerance for comparing usage, because members read a shared pool at slightly different times. */
 const SHARED_POOL_TOLERANCE = 0.001;

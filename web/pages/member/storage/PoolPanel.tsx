@@ -70,11 +70,10 @@ function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: Pool
         <p className="text-sm text-faint">{describePoolScope(shared, total)}</p>
       </div>
       <DatedValue atMs={atMs} ring={view.snapshot.rings.pools} nowMs={nowMs}>
-        {/* For an unavailable pool, the server reports the file system below the mount point. */}
-        <Usage title="Space" limits={limits} usage={unavailable ? null : space} format={formatBytes} />
+        <Usage title="Space" limits={limits} usage={space} format={formatBytes} />
       </DatedValue>
       <DatedValue atMs={atMs} ring={view.snapshot.rings.pools} nowMs={nowMs}>
-        <Usage title="Inodes" limits={limits} usage={unavailable ? null : inodes} format={formatCount} />
+        <Usage title="Inodes" limits={limits} usage={inodes} format={formatCount} />
       </DatedValue>
     </li>
   );
