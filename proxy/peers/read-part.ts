@@ -13,6 +13,7 @@ const MemberRecord = z.object({
   server: MemberDetail.shape.server,
   state: MemberDetail.shape.state,
   hardware: HardwareResponse,
+  unavailablePools: z.exactOptional(z.array(z.string())),
   poolUsage: z.object({
     part: HardwareResponse.shape.part,
     value: z.nullable(MemberState.shape.storage_pools),
