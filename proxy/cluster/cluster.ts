@@ -39,6 +39,7 @@ import { firstSnapshot } from './state/snapshot.ts';
 export type Cluster = Pick<ClusterCalls, 'get'> & {
   key: string;
   labels(): ClusterConfig['labels'];
+  monitoring(): ClusterConfig['monitoring'];
   /** Client for write requests, using the actions certificate. Null if none is configured. */
   actor(): ActionCalls | null;
   /** Publishes these action runs in the cluster's snapshot. */
@@ -260,6 +261,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   return {
     key,
     labels: () => config.labels,
+    monitoring: () => config.monitoring,
     view,
     members,
     history: recording.history,

@@ -34,6 +34,8 @@ export const InstanceHistory = z.object({
   part: PartState,
   /** Null if the instance did not exist at `toMs`, or if the instance list is not available. */
   value: z.nullable(Instance),
+  /** Whether the instance is watched under the current configuration. Omitted if `value` is null. */
+  watched: z.exactOptional(z.boolean()),
   fromMs: z.number(),
   toMs: z.number(),
   /** Oldest first, without holes, from `fromMs` or the start of the history to `toMs`. */

@@ -3,6 +3,7 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
+import { isWatched } from '../../domain/instance-watch.ts';
 import { INSTANCE_RANGES } from '../../history/past-usage.ts';
 import type { StoreResult } from '../../history/store.ts';
 import { apiError, unknownMember } from '../../http/plugins/errors.ts';
@@ -69,6 +70,9 @@ async function ifKnown(
   return hasHistory.ok ? ok(hasHistory.value ? found : undefined) : hasHistory;
 }
 
+const withWatched = (cluster: Cluster, found: InstanceHistory): InstanceHistory =>
+  found.value === null ? found : { ...found, watched: isWatched(found.value, cluster.monitoring()?.watch) };
+
 /** The current state comes from memory, so it is also available while the history is not. */
 async function liveHistory(
   cluster: Cluster,
@@ -93,7 +97,7 @@ async function liveHistory(
   const { everyMs: _interval, ...part } = cluster.view().snapshot.rings.instances;
   const listed = cluster.members.instances.list();
   const value = listed?.find(({ project, name }) => project === ref.project && name === ref.name) ?? null;
-  const found = { ...history, part, value };
+  const found = withWatched(cluster, { ...history, part, value });
   const known = await ifKnown(cluster, found);
   return known.ok ? known.value : found;
 }
@@ -117,7 +121,7 @@ export function registerInstanceDetails(
         live: (cluster, nowMs) => liveHistory(cluster, ref, range, nowMs),
         async past(cluster, atMs) {
           const found = await cluster.history.instance(ref, range, atMs);
-          return found.ok ? ifKnown(cluster, found.value) : found;
+          return found.ok ? ifKnown(cluster, withWatched(cluster, found.value)) : found;
         },
         unknown: ({ key }) => unknownInstance(ref, key),
       });
