@@ -15,7 +15,7 @@ const test = base.extend<{ chat: Receiver }>({
   },
 });
 
-test.use({ plans: { prod: { members: 3, speed: 2, instances: 18 } } });
+test.use({ certificate: 'viewer', plans: { prod: { members: 3, speed: 2, instances: 18 } } });
 
 const EXPORT = '/api/clusters/prod/export';
 
