@@ -39,6 +39,7 @@ describe('the page', () => {
     '/help',
     '/help/wall?link=%2Fwall',
     '/clusters/prod/instances?q=web',
+    '/clusters/prod/instances/shop/db-1',
     '/settings',
     '/wall/b%C3%BCro?theme=light',
   ])('is at %s, asked for anew each time', async (url) => {

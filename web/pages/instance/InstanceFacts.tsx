@@ -7,6 +7,7 @@ import { MemberLink } from '../../components/MemberLink.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useAt } from '../../url/at.tsx';
 
 type InstanceFactsProps = {
   instance: Instance;
@@ -18,6 +19,7 @@ type InstanceFactsProps = {
 
 export function InstanceFacts({ instance, usage, watched, nowMs }: InstanceFactsProps) {
   const { location, evacuatedFrom, addresses, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
+  const live = useAt() === 'live';
   // The server omits the configuration of an instance on an unreachable member.
   const hasConfig = createdAtMs !== null;
   const time = (atMs: number | null) => (atMs === null ? null : <Timestamp atMs={atMs} nowMs={nowMs} />);
@@ -68,7 +70,11 @@ export function InstanceFacts({ instance, usage, watched, nowMs }: InstanceFacts
             <>
               {watched ? 'Yes' : 'No'}
               <span className="block text-sm text-faint">
-                {watched ? 'Its problems affect the cluster status.' : 'Its problems are notices only.'}
+                {!live
+                  ? 'Under the current configuration.'
+                  : watched
+                    ? 'Its problems affect the cluster status.'
+                    : 'Its problems are notices only.'}
               </span>
             </>
           )}
