@@ -1,6 +1,7 @@
 /** Running containers on a real cluster, and a storage pool that a member can lose. */
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
+import { expect } from 'vitest';
 import * as z from 'zod/mini';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { IDLE_IMAGE } from '../../clusters/idle-image.ts';
@@ -49,19 +50,37 @@ export async function createWorkload(cluster: TestCluster) {
     await change(name, 'start');
   }
 
+  const statusOf = async (name: string): Promise<string> =>
+    State.parse(await api.request('GET', `/1.0/instances/${name}/state`)).status;
+  const repairs: (() => Promise<void>)[] = [];
+
   return {
-    api,
     second,
     third,
     change,
     /** Waits until the server itself reports the status. */
-    async reaches(name: string, status: string): Promise<void> {
-      await eventually(async () => {
-        const state = State.parse(await api.request('GET', `/1.0/instances/${name}/state`));
-        if (state.status !== status) throw new Error(`${name} is ${state.status}, not ${status}`);
+    reaches: (name: string, status: string): Promise<void> =>
+      eventually(async () => expect(await statusOf(name)).toBe(status)),
+    async killSecond(): Promise<void> {
+      await cluster.kill(second);
+      repairs.push(() => cluster.start(second));
+    },
+    /** Removes the source of the pool on the third member, which notices at its next start. */
+    async hidePool(): Promise<void> {
+      const source = sourceOf(third);
+      await rename(source, `${source}.away`);
+      repairs.push(async () => {
+        // A running daemon retries the pool only once a minute.
+        await cluster.stop(third);
+        await rename(`${source}.away`, source);
+        await cluster.start(third);
       });
     },
-    hidePool: (member: string) => rename(sourceOf(member), `${sourceOf(member)}.away`),
-    returnPool: (member: string) => rename(`${sourceOf(member)}.away`, sourceOf(member)),
+    /** Undoes the faults, and starts the containers that were killed. */
+    async repair(): Promise<void> {
+      for (const repair of repairs.splice(0)) await repair();
+      for (const name of ['db-1', 'web-1'])
+        if ((await eventually(() => statusOf(name))) === 'Stopped') await change(name, 'start');
+    },
   };
 }

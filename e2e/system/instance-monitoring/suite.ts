@@ -1,17 +1,17 @@
 // Breaks containers, a storage pool and a daemon on real clusters, and reads the result in a browser, in an
 // alert and in the export.
+import type { Browser } from '@playwright/test';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { InstancesResponse } from '../../proxy/wire/detail.ts';
-import type { TestCluster } from '../clusters/cluster.ts';
-import { findIncus } from '../clusters/incus.ts';
-import { findLxd } from '../clusters/lxd.ts';
-import { startReal } from '../clusters/real.ts';
-import { eventually } from '../contract/eventually.ts';
-import { launchChromium } from './chromium.ts';
-import { KEY } from './cluster-fixture.ts';
-import { type Observer, startObserver } from './instance-monitoring/observer.ts';
-import { POOL, type Workload, createWorkload } from './instance-monitoring/workload.ts';
-import { followCluster } from './live-view.ts';
+import { InstancesResponse } from '../../../proxy/wire/detail.ts';
+import type { TestCluster } from '../../clusters/cluster.ts';
+import { startReal } from '../../clusters/real.ts';
+import type { MaybeAvailable, Software } from '../../clusters/software.ts';
+import { eventually } from '../../contract/eventually.ts';
+import { launchChromium } from '../chromium.ts';
+import { KEY } from '../cluster-fixture.ts';
+import { type Observer, startObserver } from './observer.ts';
+import { POOL, type Workload, createWorkload } from './workload.ts';
+import { followCluster } from '../live-view.ts';
 
 const OVERVIEW = `/clusters/${KEY}`;
 const ANY_INSTANCE = /\b(db|web|files|app)-1\b/;
@@ -21,22 +21,21 @@ const TIMEOUT_MS = 90_000;
 const soon = <T>(attempt: () => T | Promise<T>): Promise<T> =>
   eventually(attempt, { withinMs: TIMEOUT_MS, pauseMs: 300 });
 
-/** A certificate that is restricted to a project sees fewer operations and events, so both kinds are used. */
-const SERVERS = [
-  { title: 'LXD', software: await findLxd(), identity: 'restrictedWithProjects' },
-  { title: 'Incus 6', software: await findIncus(6), identity: 'restrictedWithProjects' },
-  { title: 'Incus 7', software: await findIncus(7), identity: 'admin' },
-] as const;
+/** A certificate that is restricted to a project sees fewer operations and events than an admin's. */
+type IdentityName = 'admin' | 'restrictedWithProjects';
 
-const chromium = await launchChromium();
-afterAll(() => ('browser' in chromium ? chromium.browser.close() : undefined));
+export async function describeInstanceMonitoring(
+  server: MaybeAvailable<Software>,
+  identity: IdentityName,
+): Promise<void> {
+  if ('missing' in server) return it.skip(`not here: ${server.missing}`);
+  const chromium = await launchChromium();
+  if ('missing' in chromium) return it.skip(`not here: ${chromium.missing}`);
+  afterAll(() => chromium.browser.close());
+  describe(`instance monitoring on ${server.label}`, () => defineTests(server, identity, chromium.browser));
+}
 
-describe.each(SERVERS)('instance monitoring on $title', ({ software, identity }) => {
-  if ('missing' in software || 'missing' in chromium) {
-    const reasons = [software, chromium].flatMap((each) => ('missing' in each ? each.missing : []));
-    it.skip(`not here: ${reasons.join('; ')}`);
-    return;
-  }
+function defineTests(software: Software, identity: IdentityName, browser: Browser): void {
   let cluster: TestCluster;
   let workload: Workload;
   let rollcall: Observer;
@@ -75,7 +74,7 @@ describe.each(SERVERS)('instance monitoring on $title', ({ software, identity })
   beforeAll(async () => {
     cluster = await startReal(software, { offlineThresholdS: 11 });
     workload = await createWorkload(cluster);
-    rollcall = await startObserver(cluster, cluster[identity], chromium.browser);
+    rollcall = await startObserver(cluster, cluster[identity], browser);
     await allRunning();
   });
   afterAll(async () => {
@@ -86,7 +85,11 @@ describe.each(SERVERS)('instance monitoring on $title', ({ software, identity })
     await rollcall.open(OVERVIEW);
     startMs = Date.now();
   });
-  afterEach(allRunning);
+  // Also repairs the cluster after a failed test, so that the next one starts healthy.
+  afterEach(async () => {
+    await workload.repair();
+    await allRunning();
+  });
 
   it('reports a container whose init was killed', async () => {
     const stopped = /db-1 stopped at .*without a request/;
@@ -133,7 +136,7 @@ describe.each(SERVERS)('instance monitoring on $title', ({ software, identity })
   it('does not claim that instances are down when only their daemon was killed', async () => {
     const { second } = workload;
     const wrong = /went down|instances? (is|are) down|in error|\b0 running/i;
-    await cluster.kill(second);
+    await workload.killSecond();
     await soon(async () => {
       const { members } = (await rollcall.proxy.cluster()).snapshot;
       expect(members.find(({ server_name }) => server_name === second)?.status).toBe('Offline');
@@ -142,16 +145,15 @@ describe.each(SERVERS)('instance monitoring on $title', ({ software, identity })
     expect(await pageShows(/probably still running/)).not.toMatch(wrong);
     await alertShows(/probably still running/);
     expect(rollcall.alerts('began', startMs)).not.toMatch(wrong);
-    expect(await reportShows(/probably still running/)).not.toMatch(wrong);
+    expect(await reportShows(/probably kept running/)).not.toMatch(wrong);
     expect((await rollcall.proxy.cluster()).snapshot.instanceProblems).toBeUndefined();
-    await cluster.start(second);
   });
 
   it('reports a member that came back without its storage pool', async () => {
     const { third } = workload;
     const unavailable = new RegExp(`${POOL}\\b.* unavailable on ${third}`);
     await cluster.shutdown(third);
-    await workload.hidePool(third);
+    await workload.hidePool();
     await cluster.start(third);
     await pageShows(unavailable);
     await pageShows(/files-1/);
@@ -159,11 +161,6 @@ describe.each(SERVERS)('instance monitoring on $title', ({ software, identity })
     expect(await reportShows(unavailable)).not.toContain('No outage was recorded');
     await rollcall.open('/wall');
     await pageShows(new RegExp(POOL));
-
-    // A daemon retries the pool only once a minute.
-    await cluster.stop(third);
-    await workload.returnPool(third);
-    await cluster.start(third);
   });
 
   it('reports a container that stopped while Rollcall was down', async () => {
@@ -176,6 +173,5 @@ describe.each(SERVERS)('instance monitoring on $title', ({ software, identity })
     await pageShows(stopped);
     await alertShows(stopped);
     await reportShows(stopped);
-    await workload.change('web-1', 'start');
   });
-});
+}

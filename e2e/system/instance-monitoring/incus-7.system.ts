@@ -1,0 +1,4 @@
+import { findIncus } from '../../clusters/incus.ts';
+import { describeInstanceMonitoring } from './suite.ts';
+
+await describeInstanceMonitoring(await findIncus(7), 'admin');

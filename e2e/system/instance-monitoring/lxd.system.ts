@@ -1,0 +1,4 @@
+import { findLxd } from '../../clusters/lxd.ts';
+import { describeInstanceMonitoring } from './suite.ts';
+
+await describeInstanceMonitoring(await findLxd(), 'restrictedWithProjects');
