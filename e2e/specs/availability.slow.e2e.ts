@@ -21,7 +21,9 @@ test('is told of each member by both witnesses, and day by day by the keys', asy
   await expect(board.statusCell('node-3')).toContainText('Offline');
   await expect(board.probeCell('node-3')).toContainText('no response');
   await sim.control.thaw('node-3');
-  await expect(board.title).toHaveText('All 3 members are online and reachable.');
+  await expect(board.title).toHaveText(
+    'All 3 members are online and reachable. Instances are not monitored.',
+  );
   await page.goto('/clusters/prod/timeline?range=all');
   const { panel, names, row, head, days, day } = availabilityOf(page);
   await expect(panel).toContainText(/The cluster was available \d+(\.\d\d)?% of the recorded time/);

@@ -8,7 +8,9 @@ test('several clusters have a card each, the worst first', async ({ board, page,
   await expect(board.title).toHaveText('Both clusters are fine.');
   await expect(cards.getByRole('heading')).toHaveText(['lab', 'prod']);
   await expect(cards.first()).toContainText(/Incus 6\.0\.4/);
-  await expect(cards.first()).toContainText('The only member is online and reachable.');
+  await expect(cards.first()).toContainText(
+    'The only member is online and reachable. Instances are not monitored.',
+  );
   await expect(page).toHaveTitle('● OK · Clusters · Rollcall');
 
   await sim.control.kill('node-3');
@@ -55,7 +57,9 @@ test.describe('without its proxy', () => {
 
 test('a cluster that hangs does not disturb the other', async ({ board, page, clusters, sim }) => {
   await board.open('/clusters/prod');
-  await expect(board.title).toHaveText('All 3 members are online and reachable.');
+  await expect(board.title).toHaveText(
+    'All 3 members are online and reachable. Instances are not monitored.',
+  );
   await clusters.get('lab')?.control.freeze('node-1');
 
   await page.getByRole('button', { name: 'Cluster: prod' }).click();

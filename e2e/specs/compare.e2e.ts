@@ -25,7 +25,9 @@ test('two moments are told apart field by field, and what lies between them is s
   sim,
 }) => {
   await board.open();
-  await expect(board.title).toHaveText('All 3 members are online and reachable.');
+  await expect(board.title).toHaveText(
+    'All 3 members are online and reachable. Instances are not monitored.',
+  );
   const before = (await rollcall.cluster('prod')).snapshot.observedAtMs;
   await sim.control.freeze('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
@@ -37,7 +39,9 @@ test('two moments are told apart field by field, and what lies between them is s
     .toBeGreaterThan(seen + 1000);
   const after = (await rollcall.cluster('prod')).snapshot.observedAtMs;
   await sim.control.thaw('node-3');
-  await expect(board.title).toHaveText('All 3 members are online and reachable.');
+  await expect(board.title).toHaveText(
+    'All 3 members are online and reachable. Instances are not monitored.',
+  );
 
   await page.goto(`/clusters/prod/compare?from=${iso(before)}&to=${iso(after)}`);
   const { row, before: first, after: last } = compareOf(page);

@@ -26,7 +26,9 @@ test('an election is called an election, and no outage', { tag: '@slow' }, async
   await expect(newLeader).toContainText(/node-[23]/);
   await expect(board.title).toContainText('node-1 has been offline');
   await sim.control.mend();
-  await expect(board.title).toContainText('All 4 members are online and reachable.');
+  await expect(board.title).toContainText(
+    'All 4 members are online and reachable. Instances are not monitored.',
+  );
 
   // The survivors must never appear offline, even while LXD reported them as Offline.
   for (const record of records) {
@@ -45,7 +47,9 @@ test.describe('quicker', () => {
 
   test('a lost quorum is critical, with our own word of each member', async ({ board, sim }) => {
     await board.open();
-    await expect(board.title).toHaveText('All 4 members are online and reachable.');
+    await expect(board.title).toHaveText(
+      'All 4 members are online and reachable. Instances are not monitored.',
+    );
     const killed = await sim.control.loseQuorum();
     expect(killed).toHaveLength(2);
 
@@ -66,7 +70,9 @@ test.describe('quicker', () => {
     await expectApart(board.tools, 'quorum is lost, on a telephone');
 
     await sim.control.mend();
-    await expect(board.title).toHaveText('All 4 members are online and reachable.');
+    await expect(board.title).toHaveText(
+      'All 4 members are online and reachable. Instances are not monitored.',
+    );
     await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
   });
 });

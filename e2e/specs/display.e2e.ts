@@ -19,7 +19,7 @@ test.use({
   failedRequestsExpected: true,
 });
 
-const HEALTHY = /^(Both|All \d) members are online and reachable\.$/;
+const HEALTHY = /^(Both|All \d) members are online and reachable\. Instances are not monitored\.$/;
 
 const displaysOf = (page: Page) => {
   const section = page.getByRole('region', { name: 'Display links' });

@@ -6,7 +6,9 @@ test.use({ plans: { prod: { members: 6, speed: 10, clock } } });
 
 test('a member that hangs, and comes back, is seen without asking for anything', async ({ board, sim }) => {
   await board.open();
-  await expect(board.title).toHaveText('All 6 members are online and reachable.');
+  await expect(board.title).toHaveText(
+    'All 6 members are online and reachable. Instances are not monitored.',
+  );
   await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
   await awaitKeyboard(board.page);
   await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText('Available');

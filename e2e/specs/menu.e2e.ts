@@ -14,12 +14,12 @@ const PHONE = { width: 390, height: 844 };
 
 /** The links on the help page and the headings of their pages. */
 const HELP_LINKS = {
-  Overview: 'All 3 members are online and reachable.',
+  Overview: 'All 3 members are online and reachable. Instances are not monitored.',
   Instances: 'Instances',
   Timeline: 'Timeline',
-  Wall: 'All 3 members are online and reachable.',
+  Wall: 'All 3 members are online and reachable. Instances are not monitored.',
   Compare: 'Compare two times',
-  Clusters: 'All 3 members are online and reachable.',
+  Clusters: 'All 3 members are online and reachable. Instances are not monitored.',
   'Set up a wall display': 'Set up a wall display',
   'Add cluster': 'Add a cluster',
   Settings: 'Settings',

@@ -2,7 +2,7 @@ import type { Board, Sim } from '../fixtures.ts';
 import { expect, startStrangeCluster, test } from '../fixtures.ts';
 import { wallOf } from '../fixtures/wall.ts';
 
-const WELL = 'All 3 members are online and reachable.';
+const WELL = 'All 3 members are online and reachable. Instances are not monitored.';
 
 /** Checks the overview, a member page, an outage and recovery, the timeline and the wall. */
 async function walk({ page, ...board }: Board, control: Sim['control']): Promise<void> {

@@ -11,7 +11,9 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
 
   await expect(page).toHaveURL(/\/clusters\/prod$/);
   await expect(page).toHaveTitle('● OK · prod · Rollcall');
-  await expect(board.title).toHaveText('All 5 members are online and reachable.');
+  await expect(board.title).toHaveText(
+    'All 5 members are online and reachable. Instances are not monitored.',
+  );
   await expect(board.verdict).toContainText('Quorum holds, 3 of 3 voters');
   await expect(board.verdict).toContainText('3 of 3 voters up: can lose 1');
   await expect(board.header).toContainText(/live · \d s ago/);

@@ -1,6 +1,6 @@
 import { expect, realTest as test, recordText, whyNoLxd } from '../fixtures.ts';
 
-const WELL = 'All 3 members are online and reachable.';
+const WELL = 'All 3 members are online and reachable. Instances are not monitored.';
 
 const missing = await whyNoLxd();
 test.skip(missing !== undefined, `not here: ${missing}`);

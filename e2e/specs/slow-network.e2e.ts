@@ -64,7 +64,9 @@ test('other pages can be read before any script is there, and do not say that th
   await page.goto(timeline, { waitUntil: 'commit' });
   const main = page.getByRole('main');
   await expect(main.getByText(/^At \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC:$/)).toBeVisible();
-  await expect(main.getByRole('listitem')).toHaveText('OK: prod All 3 members are online and reachable.');
+  await expect(main.getByRole('listitem')).toHaveText(
+    'OK: prod All 3 members are online and reachable. Instances are not monitored.',
+  );
   await expect(main.getByRole('listitem')).toBeVisible();
 
   await page.unroute('**/*.js');

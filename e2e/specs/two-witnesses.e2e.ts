@@ -14,7 +14,9 @@ test('a member that LXD blocks asks for attention, and one in maintenance does n
 
   await sim.control.unblock('node-3');
   await sim.control.evacuate('node-3');
-  await expect(board.title).toHaveText('2 of 3 members are online and reachable; node-3 is in maintenance.');
+  await expect(board.title).toHaveText(
+    '2 of 3 members are online and reachable; node-3 is in maintenance. Instances are not monitored.',
+  );
   await expect(board.statusCell('node-3')).toContainText('Evacuated');
   await expect(board.probeCell('node-3')).toContainText(' ms');
   await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
@@ -45,7 +47,9 @@ test(
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
 
     await sim.control.mend();
-    await expect(board.title).toHaveText('All 3 members are online and reachable.');
+    await expect(board.title).toHaveText(
+      'All 3 members are online and reachable. Instances are not monitored.',
+    );
 
     await sim.control.refuseCertificate(true);
     await expect(board.title).toContainText("The cluster does not trust Rollcall's certificate.");
@@ -54,6 +58,8 @@ test(
     await expectAccessible(board.page, 'our certificate is refused');
 
     await sim.control.refuseCertificate(false);
-    await expect(board.title).toHaveText('All 3 members are online and reachable.');
+    await expect(board.title).toHaveText(
+      'All 3 members are online and reachable. Instances are not monitored.',
+    );
   },
 );

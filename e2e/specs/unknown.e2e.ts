@@ -47,7 +47,9 @@ test('a proxy that hangs, and a cluster of which nobody answers, are unknown and
   await expectAccessible(board.page, 'the proxy hangs');
 
   rollcall.thaw();
-  await expect(board.title).toHaveText('All 3 members are online and reachable.');
+  await expect(board.title).toHaveText(
+    'All 3 members are online and reachable. Instances are not monitored.',
+  );
   await expect(board.staleBanner).toBeHidden();
   await expect(board.header).toContainText(/live · \d s ago/);
 
@@ -64,7 +66,9 @@ test('a proxy that hangs, and a cluster of which nobody answers, are unknown and
   await expectAccessible(board.page, 'the cluster hangs');
 
   await sim.control.mend();
-  await expect(board.title).toHaveText('All 3 members are online and reachable.');
+  await expect(board.title).toHaveText(
+    'All 3 members are online and reachable. Instances are not monitored.',
+  );
   await expect(board.staleBanner).toBeHidden();
 });
 
@@ -95,7 +99,9 @@ test(
     await expectAccessible(searching, 'the palette could not be loaded');
 
     await rollcall.start();
-    await expect(board.title).toHaveText('All 3 members are online and reachable.');
+    await expect(board.title).toHaveText(
+      'All 3 members are online and reachable. Instances are not monitored.',
+    );
     await expect(board.staleBanner).toBeHidden();
     await expect(staleWarning).toBeHidden();
     expect(requests.filter((path) => !path.startsWith('/api/stream?cluster=prod'))).toEqual([]);
@@ -121,7 +127,9 @@ test.describe('a cluster that is down from the start', () => {
     await expectAccessible(board.page, 'nothing has been seen yet');
 
     await sim.control.mend();
-    await expect(board.title).toHaveText('All 3 members are online and reachable.');
+    await expect(board.title).toHaveText(
+      'All 3 members are online and reachable. Instances are not monitored.',
+    );
     await expect(board.rows).toHaveCount(3);
   });
 });
@@ -141,7 +149,9 @@ test(
     await waitUntilHealthy(rollcall);
     await page.goto('/clusters/prod', { waitUntil: 'commit' });
     await expect(
-      page.getByRole('heading', { name: 'All 3 members are online and reachable.' }),
+      page.getByRole('heading', {
+        name: 'All 3 members are online and reachable. Instances are not monitored.',
+      }),
     ).toBeVisible();
     // The fallback heading is hidden once the style sheet has loaded.
     await expect(page.getByRole('heading', { name: 'Rollcall has not started' })).toBeHidden();

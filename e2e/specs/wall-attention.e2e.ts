@@ -3,7 +3,7 @@ import { expect, expectAccessible, awaitKeyboard, test } from '../fixtures.ts';
 import { fakeClustersTest, memberRow, offline, online } from '../fixtures/fake-clusters.ts';
 import { awaitSettled, expectReadableLayout, wallOf } from '../fixtures/wall.ts';
 
-const WELL = 'All 3 members are online and reachable.';
+const WELL = 'All 3 members are online and reachable. Instances are not monitored.';
 const tileOf = (page: Page, name: string) => wallOf(page).tiles.filter({ hasText: name });
 
 test('what has changed stands out, and stays marked, after a reload, too', async ({ page, sim }) => {
@@ -76,7 +76,7 @@ fakeClustersTest(
     const { title, changes, tiles } = wallOf(page);
     await page.setViewportSize({ width: 1920, height: 1080 });
     await page.goto(`${boards.url}/wall?shift=off`);
-    await expect(title).toHaveText('All 60 members are online and reachable.');
+    await expect(title).toHaveText('All 60 members are online and reachable. Instances are not monitored.');
     for (let time = 1; time <= 6; time += 1) {
       for (const members of [away, well]) boards.show([{ key: 'prod', members }]);
     }

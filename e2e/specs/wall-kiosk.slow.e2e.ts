@@ -4,7 +4,7 @@ import { fullBrowser } from '../fixtures/full-browser.ts';
 import { type Kiosk, startKiosk } from '../fixtures/kiosk.ts';
 import { wallOf } from '../fixtures/wall.ts';
 
-const WELL = 'All 3 members are online and reachable.';
+const WELL = 'All 3 members are online and reachable. Instances are not monitored.';
 
 type Start = (path: string) => Promise<Kiosk>;
 

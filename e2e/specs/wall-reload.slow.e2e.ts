@@ -72,7 +72,7 @@ test.describe('a newer build', () => {
   });
 });
 
-const ALL_WELL = /^All \d members are online and reachable\.$/;
+const ALL_WELL = /^All \d members are online and reachable\. Instances are not monitored\.$/;
 
 test.describe('a newer build, with several clusters', () => {
   test.use({ plans: THREE_CLUSTERS });

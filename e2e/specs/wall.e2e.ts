@@ -4,7 +4,7 @@ import { wallOf } from '../fixtures/wall.ts';
 test('tells what changed, what may still be lost, the time, and how old it is', async ({ page, sim }) => {
   const { title, tiles, changes, database, clock, age } = wallOf(page);
   await page.goto('/wall/prod');
-  await expect(title).toHaveText('All 3 members are online and reachable.');
+  await expect(title).toHaveText('All 3 members are online and reachable. Instances are not monitored.');
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   await expect(page.getByRole('banner')).toHaveCount(0);
   await expect(page.locator('a, button, input, select, [tabindex]')).toHaveCount(0);

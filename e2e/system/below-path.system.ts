@@ -105,7 +105,9 @@ describe.each(KINDS)('Rollcall below a path of $title', (kind) => {
         const title = () => page.getByRole('heading', { level: 1 }).textContent();
 
         await logIn(page, `${origin}${ROOT}/clusters/lxd`);
-        await expect.poll(title, POLL_OPTIONS).toBe('All 3 members are online and reachable.');
+        await expect
+          .poll(title, POLL_OPTIONS)
+          .toBe('All 3 members are online and reachable. Instances are not monitored.');
         expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
         await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
         expect(await page.context().cookies()).toMatchObject([
@@ -163,7 +165,7 @@ it('leads whoever comes past the reverse proxy below its path, too', async () =>
     await logIn(page, `${rollcall.url}/clusters/lxd`);
     await expect
       .poll(() => page.getByRole('heading', { level: 1 }).textContent(), POLL_OPTIONS)
-      .toBe('All 3 members are online and reachable.');
+      .toBe('All 3 members are online and reachable. Instances are not monitored.');
     expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
   } finally {
     await browser.close();

@@ -71,7 +71,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
       await page.goto(site.origin);
       await expect
         .poll(() => page.getByRole('heading', { level: 1 }).textContent(), POLL_OPTIONS)
-        .toBe('All 3 members are online and reachable.');
+        .toBe('All 3 members are online and reachable. Instances are not monitored.');
       await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
       const done = await page.evaluate(
         async (events) => {
