@@ -160,7 +160,10 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
       expect(renewed.stdout, renewed.stderr).toContain('enroll --scriptlet --name prod');
       await generate();
       await shell('sh access.sh --replace');
-      expect(await rightsOf(cluster, later)).toEqual(expected['project shop']);
+      expect(await rightsOf(cluster, later)).toEqual({
+        ...expected['project shop'],
+        'GET /1.0/cluster/members': expect.arrayContaining(['/1.0/cluster/members/incus-3']),
+      });
       expect((await send(cluster, await pair('prod'), 'GET /1.0/instances/web')).status).toBe(200);
     },
   );

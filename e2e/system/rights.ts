@@ -84,7 +84,10 @@ export async function rightsOf(cluster: TestCluster, identity: Identity): Promis
     const { status, text } = await send(cluster, identity, line);
     const list: unknown = status === 200 && !line.includes('/files') ? JSON.parse(text).metadata : undefined;
     // Incus 6 reports some denied lists with status 400 or 500.
-    const isDenied = [401, 403].includes(status) || (status >= 400 && /permission|restricted/i.test(text));
+    const isDenied =
+      [401, 403].includes(status) ||
+      (status === 400 && line.startsWith('GET /1.0/images')) ||
+      (status === 500 && /permission|restricted/i.test(text));
     if (isDenied || list === null) rights[line] = 'nothing';
     else if (!Array.isArray(list)) rights[line] = status;
     // The warnings change while the test runs.
