@@ -101,6 +101,7 @@ describe('a standalone server', () => {
       expect(watching.register.instances.on('founder')).toHaveLength(12);
     });
     const { snapshots } = watching;
+    expect(snapshots.flatMap(({ instanceProblems }) => instanceProblems ?? [])).toEqual([]);
     const changes = snapshots.flatMap((after, index) =>
       index < from ? [] : diff(snapshots[index - 1] ?? after, after),
     );
