@@ -65,8 +65,10 @@ afterEach(async () => {
 });
 
 it('records an unexpected stop, keeps it across a restart, and dismisses it for good', async () => {
-  sim.control.exitInstance(DB);
-  await expect.poll(problems, POLL).toMatchObject([{ ...DB, kind: 'stopped', since: { witnessed: true } }]);
+  await sim.control.exitInstance(DB);
+  await expect
+    .poll(() => problems(), POLL)
+    .toMatchObject([{ ...DB, kind: 'stopped', since: { witnessed: true } }]);
   const { snapshot, verdict } = await cluster();
   expect(verdict.level).toBe('degraded');
 
@@ -87,22 +89,24 @@ it('records an unexpected stop, keeps it across a restart, and dismisses it for 
 
 it('detects a stop that happened while it was not running', async () => {
   await service.close();
-  sim.control.exitInstance(DB);
+  await sim.control.exitInstance(DB);
   await start();
-  await expect.poll(problems, POLL).toMatchObject([{ ...DB, kind: 'stopped', since: { witnessed: false } }]);
+  await expect
+    .poll(() => problems(), POLL)
+    .toMatchObject([{ ...DB, kind: 'stopped', since: { witnessed: false } }]);
 }, 60_000);
 
 it('shows the instances of a stopped daemon as Unknown: live, after a restart and in history', async () => {
   const unknown = { status: 'Unknown', lastKnown: { status: 'Running' }, autostart: true };
-  sim.control.kill('node-3');
-  await expect.poll(ledger, POLL).toMatchObject(unknown);
+  await sim.control.kill('node-3');
+  await expect.poll(() => ledger(), POLL).toMatchObject(unknown);
   const duringMs = Date.now();
   await service.close();
   await start();
   expect(await ledger()).toMatchObject(unknown);
 
-  sim.control.start('node-3');
-  await expect.poll(ledger, POLL).toMatchObject({ status: 'Running' });
+  await sim.control.start('node-3');
+  await expect.poll(() => ledger(), POLL).toMatchObject({ status: 'Running' });
   expect(await ledger(duringMs)).toMatchObject(unknown);
   expect(await problems()).toEqual([]);
 }, 60_000);

@@ -29,7 +29,7 @@ export function registerDismissRoute(
         description:
           'Returns the dismissed problem. The instance is not changed, and a later problem is reported again. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.',
         querystring: z.object({}),
-        response: { 200: InstanceProblem, 413: ApiError, 415: ApiError, 503: ApiError },
+        response: { 200: InstanceProblem, 404: ApiError, 413: ApiError, 415: ApiError, 503: ApiError },
       },
     },
     async (request, reply) => {
