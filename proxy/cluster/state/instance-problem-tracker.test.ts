@@ -250,12 +250,15 @@ describe('an unreachable member', () => {
     const s = begin();
     s.memberDown('node-2');
     s.advance(SECOND);
-    expect(s.instances.isOutdated()).toBe(false);
+    expect(s.instances.outdatedMembers()).toEqual([]);
     s.memberUp('node-2');
     s.advance(SECOND);
-    expect([s.instances.isOutdated(), s.instances.on('node-2')[0]?.status]).toEqual([true, 'Unknown']);
+    expect([s.instances.outdatedMembers(), s.instances.on('node-2')[0]?.status]).toEqual([
+      ['node-2'],
+      'Unknown',
+    ]);
     s.list();
-    expect([s.instances.isOutdated(), s.instances.on('node-2')[0]?.status]).toEqual([false, 'Running']);
+    expect([s.instances.outdatedMembers(), s.instances.on('node-2')[0]?.status]).toEqual([[], 'Running']);
   });
 
   it('reports an instance that did not survive its power failure', () => {

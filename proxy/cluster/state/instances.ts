@@ -16,8 +16,8 @@ export type Instances = {
   remove(instance: InstanceRef, readAtMs?: number): void;
   /** Marks instances as Unknown if their member became unreachable after they were read. */
   setMembers(members: readonly Member[]): void;
-  /** Whether a reachable member has Unknown instances, so that the list should be fetched again. */
-  isOutdated(): boolean;
+  /** Returns the reachable members that still have Unknown instances. */
+  outdatedMembers(): string[];
   /** When the instance was last read. Without an argument, when the whole list was. */
   readAtMs(instance?: InstanceRef): number;
   /** Returns the instances on one member, sorted by project and name. */
@@ -132,8 +132,10 @@ export function createInstances(): Instances {
       unreachable = next;
       changed();
     },
-    isOutdated: () =>
-      [...counts()].some(([member, { unknown }]) => unknown !== undefined && !unreachable.has(member)),
+    outdatedMembers: () =>
+      [...counts()].flatMap(([member, { unknown }]) =>
+        unknown === undefined || unreachable.has(member) ? [] : member,
+      ),
     readAtMs: (instance) => (instance === undefined ? listReadAtMs : readAtMsOf(instanceId(instance))),
     on: (member) => (all() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
     all,
