@@ -104,7 +104,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         memberData: {
           detail: members.detail,
           hardware: members.hardware,
-          allInstances: members.instances.all,
+          allInstances: members.instances.list,
           pendingStops: members.instances.pendingStops,
         },
         usage: members.usage,

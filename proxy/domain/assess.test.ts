@@ -128,6 +128,11 @@ const withUnavailable = (kind: 'pool' | 'network'): SnapshotOverrides => {
   const since = { atMs: NOW_MS - FOR_MS, witnessed: true };
   return { members: [one, two, { ...three, unavailable: [{ kind, name: 'a', since, instances: null }] }] };
 };
+const withProblem = (kind: 'stopped' | 'not-restarted' | 'error' | 'restart-loop'): SnapshotOverrides => {
+  const since = { atMs: NOW_MS - FOR_MS, witnessed: true };
+  const problem = { project: 'default', name: 'db', member: 'node-3', watched: true, restarts: 3 };
+  return { instanceProblems: [{ ...problem, kind, since }] };
+};
 const offlineFor = offline('node-3', FOR_MS);
 const silentFor = silent({ forMs: FOR_MS });
 const used = (usedBytes: number) => ({ usedBytes, totalBytes: 100 });
@@ -158,6 +163,10 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverri
   'evacuated-at-shutdown': {
     members: [one, two, evacuated('node-3', FOR_MS, { evacuatedAtShutdown: true })],
   },
+  'instance-stopped': withProblem('stopped'),
+  'instance-not-restarted': withProblem('not-restarted'),
+  'instance-error': withProblem('error'),
+  'instance-restart-loop': withProblem('restart-loop'),
   'pool-unavailable': withUnavailable('pool'),
   'network-unavailable': withUnavailable('network'),
   'probe-stale': { members: [one, two, { ...three, probe: answering({ ageMs: FOR_MS }) }] },

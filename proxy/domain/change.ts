@@ -1,4 +1,5 @@
 import { plainMessage } from './plain-message.ts';
+import { INSTANCE_PROBLEM_PHASES } from './problem-changes.ts';
 import { shortFingerprint } from './trust.ts';
 import type { Change } from '../wire/change.ts';
 
@@ -9,7 +10,10 @@ const shortStep = (before: string | null, after: string | null): string =>
   `${shortFingerprint(or(before, '?'))} → ${shortFingerprint(or(after, '?'))}`;
 
 /** Describes a change as a short phrase that follows the member's name, such as `Online → Offline`. */
-export function describeChange({ kind, before, after }: Pick<Change, 'kind' | 'before' | 'after'>): string {
+export function describeChange(
+  change: Pick<Change, 'kind' | 'before' | 'after'> & Partial<Pick<Change, 'sinceMs'>>,
+): string {
+  const { kind, before, after, sinceMs = null } = change;
   const step = `${or(before, 'none')} → ${or(after, 'none')}`;
   switch (kind) {
     case 'member-added':
@@ -47,6 +51,9 @@ export function describeChange({ kind, before, after }: Pick<Change, 'kind' | 'b
     case 'network':
       return `network ${or(before, '?')} is ${or(after, '?')}`;
     case 'instance-problem':
+      // A stop during a data gap may have been requested.
+      if (after === INSTANCE_PROBLEM_PHASES.stopped && sinceMs !== null)
+        return `instance ${or(before, '?')} stopped, and no request was observed`;
       return `instance ${or(before, '?')} ${or(after, '?')}`;
     default:
       return `${kind.replaceAll('-', ' ')} ${step}`;

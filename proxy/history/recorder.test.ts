@@ -44,7 +44,7 @@ function begin(differs: Partial<RecorderDeps> = {}): void {
     store,
     cluster: 'prod',
     run: `run ${Date.now()}`,
-    memberData: { detail, hardware, allInstances: register.instances.all },
+    memberData: { detail, hardware, allInstances: register.instances.list },
     resumeState: null,
     startedAtMs: Date.now(),
     now: Date.now,
@@ -167,7 +167,7 @@ describe('what is found before the first list of a run', () => {
       memberData: {
         detail: register.detail,
         hardware: register.hardware,
-        allInstances: register.instances.all,
+        allInstances: register.instances.list,
       },
       resumeState: await of(readResumeState(store, 'prod')),
       startedAtMs: Date.now(),

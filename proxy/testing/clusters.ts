@@ -51,6 +51,7 @@ export function createTestClusters(
       get: async () => err(NOBODY),
       actor: () => null,
       showActions: () => {},
+      dismissProblems: () => {},
       ...partsOf(key),
     });
   };

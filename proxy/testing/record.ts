@@ -33,7 +33,7 @@ export async function record(...runs: readonly (readonly ClusterSnapshot[])[]): 
       store,
       cluster,
       run,
-      memberData: { detail, hardware, allInstances: instances.all },
+      memberData: { detail, hardware, allInstances: instances.list },
       resumeState: holding.value,
       startedAtMs,
       now,

@@ -23,8 +23,6 @@ export type Instances = {
   /** Returns the instances on one member, sorted by project and name. */
   on(member: string): Instance[];
   /** Returns the same array until an instance changes. Null if the list has not been loaded. */
-  all(): readonly Instance[] | null;
-  /** An alias of `all`. */
   list(): readonly Instance[] | null;
   /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;
@@ -138,7 +136,6 @@ export function createInstances(): Instances {
       ),
     readAtMs: (instance) => (instance === undefined ? listReadAtMs : readAtMsOf(instanceId(instance))),
     on: (member) => (all() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
-    all,
     list: all,
     counts: (member) => (readings === null ? null : (counts().get(member) ?? NO_INSTANCES)),
     pendingStops: () => pendingStops,

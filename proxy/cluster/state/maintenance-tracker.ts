@@ -3,6 +3,7 @@
  * Rollcall show the same state as the live view did.
  */
 import { instanceKey, instanceOf } from '../../domain/instance-events.ts';
+import { UNKNOWN } from '../../domain/instance.ts';
 import { jsonEqual } from '../../domain/same-listing.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
@@ -230,8 +231,9 @@ function countLeftRunning(
   if (!isListed || isUnchecked) return leftRunning;
   const remaining = instances.filter(({ location }) => location === name);
   const running = remaining.filter(isActive).length;
-  // LXD lists all instances of an unreachable member as Error, regardless of their previous status.
-  return running === 0 && remaining.some((each) => each.status === 'Error') ? leftRunning : running;
+  // An instance that is Unknown or in Error may still be running.
+  const isUncertain = remaining.some((each) => each.status === UNKNOWN || each.status === 'Error');
+  return running === 0 && isUncertain ? leftRunning : running;
 }
 
 function isPartOf({ name, record, baseline }: Tracked, event: LifecycleEvent): boolean {

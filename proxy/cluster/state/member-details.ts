@@ -243,7 +243,7 @@ export function createMemberDetails(): MemberDetails {
         return { part: partOf(part), value: known ? instances.on(server_name) : null };
       }),
     allInstances() {
-      const known = instances.all();
+      const known = instances.list();
       return {
         part: partOf(instancesPart ?? NEW_RECORD.state.part),
         value: known === null ? null : [...known].toSorted(compareInstances),

@@ -28,7 +28,7 @@ export function search(clusters: readonly SearchableCluster[], text: string): Se
     for (const { server_name: name } of snapshot.members) {
       consider(name, `${clusterName} members`, (response) => response.members.push({ cluster, name }));
     }
-    for (const { name, project, location } of members.instances.all() ?? []) {
+    for (const { name, project, location } of members.instances.list() ?? []) {
       consider(name, `${location} ${clusterName} ${project} instances`, (response) =>
         response.instances.push({ cluster, name, project, location }),
       );
