@@ -1,0 +1,70 @@
+import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+
+const DB = { project: 'shop', name: 'db-1' };
+
+const instanceTest = test.extend({
+  // Create the instance before the proxy starts, so that the first usage reading includes it.
+  async clusters({ clusters }, use) {
+    for (const { control } of clusters.values()) {
+      await control.createInstance({ ...DB, member: 'node-2', status: 'Running' });
+      await control.configureInstance({
+        ...DB,
+        config: { 'boot.autostart': 'true', 'limits.memory': '4GiB' },
+      });
+      await control.setInstanceUsage({ ...DB, cores: 1.5, memoryBytes: 3 * 2 ** 30 });
+    }
+    await use(clusters);
+  },
+});
+
+instanceTest.use({ certificate: 'admin' });
+
+instanceTest(
+  'the instance page shows an unexpected stop, which an operator can dismiss',
+  async ({ page, rollcall, sim }) => {
+    const state = page.getByRole('region', { name: 'State', exact: true });
+    const problem = state.getByRole('group', { name: 'Open problem' });
+    await page.goto('/clusters/prod/instances?q=shop');
+    await page
+      .getByRole('table', { name: 'Instances' })
+      .getByRole('link', { name: 'db-1', exact: true })
+      .click();
+    await expect(page).toHaveURL('/clusters/prod/instances/shop/db-1');
+    await expect(state).toContainText('Running on node-2');
+    await expect(page.getByRole('region', { name: 'Details' })).toContainText(/Memory limit4GiB.*WatchedYes/);
+    await expect(page.getByRole('region', { name: 'Where it ran' })).toContainText('node-2');
+    const runningAt = new Date((await rollcall.cluster('prod')).snapshot.observedAtMs).toISOString();
+
+    await sim.control.exitInstance(DB);
+    await expect(problem).toContainText('without a request');
+    await expect(state).toContainText('Stopped on node-2');
+    await expectAccessible(page, 'an instance with a problem');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expectNoSidewaysScroll(page, 'an instance on a phone');
+    await problem.getByRole('button', { name: 'Dismiss' }).click();
+    await expect(problem).toBeHidden();
+
+    const response = await page.goto(`/clusters/prod/instances/shop/db-1?at=${runningAt}`);
+    expect(response?.status()).toBe(200);
+    await expect(state).toContainText('Running on node-2');
+
+    await sim.control.deleteInstance(DB);
+    await page.goto('/clusters/prod/instances/shop/db-1');
+    await expect(state).toContainText('deleted or renamed');
+  },
+);
+
+instanceTest(
+  'a status filter keeps the text that was typed while the list reloads',
+  async ({ page, sim }) => {
+    await page.goto('/clusters/prod/instances');
+    const filter = page.getByRole('searchbox', { name: 'Filter instances' });
+    await expect(filter).toBeVisible();
+    // Leave the next list request pending, as on a busy server.
+    await page.route('**/api/clusters/prod/instances', () => {});
+    await Promise.all([page.waitForRequest('**/api/clusters/prod/instances'), sim.control.stopInstance(DB)]);
+    await filter.fill('node-1');
+    await page.getByRole('button', { name: /^Running/ }).dispatchEvent('click');
+    await expect(page).toHaveURL(/\?q=node-1&status=Running$/);
+  },
+);
