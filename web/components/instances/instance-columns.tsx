@@ -16,23 +16,23 @@ import { type InstanceRow, isUp, kindOf } from './instance-rows.ts';
 export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<InstanceRow>>> = {
   name: {
     label: 'Name',
-    track: 'minmax(9rem,1.2fr)',
+    track: 'minmax(8rem,1.4fr)',
     narrow: 'max-md:col-span-4',
     cell: (instance) => <InstanceLink instance={instance} label={instance.name} />,
   },
   member: {
     label: 'Member',
-    track: 'minmax(5.5rem,.8fr)',
+    track: 'minmax(5rem,.8fr)',
     narrow: 'max-md:order-4 max-md:col-span-3',
     cell: ({ location }) => (location === '' ? <Unknown /> : <MemberLink name={location} />),
   },
   project: {
     label: 'Project',
-    track: 'minmax(4.5rem,.6fr)',
+    track: 'minmax(4rem,.6fr)',
     narrow: 'max-md:order-1 max-md:col-span-2 max-md:text-right',
     cell: ({ project }) => textCell(project),
   },
-  type: { label: 'Type', track: '7rem', cell: (instance) => textCell(kindOf(instance)) },
+  type: { label: 'Type', track: '6.5rem', cell: (instance) => textCell(kindOf(instance)) },
   status: {
     label: 'Status',
     track: '6.5rem',
@@ -71,7 +71,7 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
   architecture: { label: 'Architecture', track: '6rem', cell: ({ architecture }) => textCell(architecture) },
   profiles: {
     label: 'Profiles',
-    track: 'minmax(4.5rem,.6fr)',
+    track: 'minmax(4rem,.6fr)',
     cell: ({ profiles }) => textCell(profiles.join(', ')),
   },
   description: {

@@ -55,10 +55,14 @@ export function InstanceFacts({ instance, usage, watched, nowMs }: InstanceFacts
           <TextFact label="Addresses" text={addresses?.join(', ') ?? null} />
         )}
         {usage !== undefined && (
-          <Fact label="Usage">
-            <UsageValue usage={usage} metric="cpu" nowMs={nowMs} /> CPU,{' '}
-            <UsageValue usage={usage} metric="memory" nowMs={nowMs} /> memory
-          </Fact>
+          <>
+            <Fact label="CPU used">
+              <UsageValue usage={usage} metric="cpu" nowMs={nowMs} />
+            </Fact>
+            <Fact label="Memory used">
+              <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
+            </Fact>
+          </>
         )}
         <Fact label="CPU limit">{limit(limits?.cpu)}</Fact>
         <Fact label="Memory limit">{limit(limits?.memory)}</Fact>

@@ -121,10 +121,9 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             unavailable={whyNoUsage(readings, at === 'live')}
             nowMs={nowMs}
           />
-          <div className="grid items-start gap-4 lg:grid-cols-2">
-            <PlacementsPanel history={history} nowMs={nowMs} />
-            <EventsPanel history={history} view={view} nowMs={nowMs} />
-          </div>
+
+          <PlacementsPanel history={history} nowMs={nowMs} />
+          <EventsPanel history={history} view={view} nowMs={nowMs} />
         </div>
       </div>
     </main>
