@@ -43,6 +43,7 @@ export function createTestClusters(
     clusters.set(key, {
       key,
       labels: () => undefined,
+      monitoring: () => undefined,
       view: () => views.view(key),
       members: createMemberDetails(),
       history: NO_PAST,
