@@ -28,6 +28,13 @@ describe('diagnoseUnreachable', () => {
     expect(diagnose([failing('node-2', 'refused')], NOW_MS + 10 * TOO_OLD_MS)[0]?.cause).toBe('undetermined');
   });
 
+  it('does not assume running instances after a shutdown that stopped them', () => {
+    const instances = { ...NO_INSTANCES, unknown: 2, lastKnown: { running: 0, atMs: NOW_MS } };
+    const [diagnosis] = diagnose([{ ...failing('node-2', 'refused'), vitals: vitals({ instances }) }]);
+    expect(diagnosis?.cause).toBe('daemon-down-idle');
+    expect(diagnosis?.finding).not.toContain('probably');
+  });
+
   it('groups members by cause', () => {
     const groups = diagnose([failing('a', 'refused'), failing('b', 'timeout'), failing('c', 'refused')]);
     expect(groups.map(({ finding }) => finding.split(':')[0])).toEqual([

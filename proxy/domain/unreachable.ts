@@ -8,17 +8,25 @@ import { namesOf, singularOrPlural } from './reasons/phrases.ts';
 
 /**
  * - `daemon-down`: the host rejected the connection, so it is up.
+ * - `daemon-down-idle`: the same, but no instance was running at the last observation, as after `lxd shutdown`.
  * - `no-response`: the probe timed out, or the network reported the host as unreachable.
  * - `undetermined`: there is no recent probe result that says anything about the host.
  */
-export type UnreachableCause = 'daemon-down' | 'no-response' | 'undetermined';
+export type UnreachableCause = 'daemon-down' | 'daemon-down-idle' | 'no-response' | 'undetermined';
 
 export type Diagnosis = { cause: UnreachableCause; members: Member[]; finding: string; advice: string };
 
-function causeOf({ probe }: Member, snapshot: ClusterSnapshot, nowMs: number): UnreachableCause {
+/** False if Rollcall cannot see the member's instances or does not know their last state. */
+function wasIdle({ vitals: { instances } }: Member): boolean {
+  if (instances === null) return false;
+  return instances.unknown ? instances.lastKnown?.running === 0 : instances.running + instances.error === 0;
+}
+
+function causeOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): UnreachableCause {
+  const { probe } = member;
   if (probeStatusOf(probe, snapshot, nowMs).state !== 'silent') return 'undetermined';
   const kind = probe.failure?.kind;
-  if (kind === 'refused') return 'daemon-down';
+  if (kind === 'refused') return wasIdle(member) ? 'daemon-down-idle' : 'daemon-down';
   return kind === 'timeout' || kind === 'tls-timeout' || kind === 'unreachable'
     ? 'no-response'
     : 'undetermined';
@@ -29,9 +37,15 @@ function explain(cause: UnreachableCause, members: Member[]): Pick<Diagnosis, 'f
   const form = (one: string, many: string): string => singularOrPlural(members, one, many);
   const [hosts, its] = [form('the host', 'the hosts'), form('its', 'their')];
   const hostsAre = `${hosts} ${form('is', 'are')}`;
+  const refused = `${names} ${form('refuses', 'refuse')} connections: ${hostsAre} up and the daemon is not`;
+  if (cause === 'daemon-down-idle')
+    return {
+      finding: `${refused}. None of ${its} instances was running when last observed.`,
+      advice: 'Start the daemon.',
+    };
   if (cause === 'daemon-down') {
     return {
-      finding: `${names} ${form('refuses', 'refuse')} connections: ${hostsAre} up and the daemon is not, so ${its} instances are probably still running.`,
+      finding: `${refused}, so ${its} instances are probably still running.`,
       advice: `Start the daemon. Rebooting ${hosts} would stop ${its} instances.`,
     };
   }

@@ -6,7 +6,7 @@ import { isUnrecordedGap } from '../../domain/recording-gap.ts';
 import { type TimeInterval, intervalsOf } from '../../domain/intervals.ts';
 import type { RangeHistory } from '../../domain/summary.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import { diagnoseUnreachable, lastKnownRunning } from '../../domain/unreachable.ts';
+import { type UnreachableCause, diagnoseUnreachable, lastKnownRunning } from '../../domain/unreachable.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { type Result, ok } from '../../result.ts';
@@ -84,22 +84,21 @@ async function readImpact(
   affected: readonly string[],
   { fromMs, toMs }: Period,
 ): Promise<Result<Pick<Outage, 'running' | 'isDaemonOnly'>, StoreFailure>> {
-  const impact = { running: 0, isDaemonOnly: affected.length > 0 };
-  for (const share of IMPACT_SAMPLES) {
-    if (!impact.isDaemonOnly) break;
+  let running = 0;
+  const causes = new Set<UnreachableCause>();
+  for (const share of affected.length === 0 ? [] : IMPACT_SAMPLES) {
     const result = await past.view(fromMs + Math.floor((toMs - fromMs) * share));
     if (!result.ok) return result;
     const { snapshot } = result.value.view;
     const members = snapshot.members.filter(({ server_name }) => affected.includes(server_name));
-    if (share === 0)
-      impact.running = members.reduce(
-        (sum, each) => sum + (lastKnownRunning(each, snapshot)?.running ?? 0),
-        0,
-      );
-    const [diagnosis, ...others] = diagnoseUnreachable(members, snapshot, snapshot.observedAtMs);
-    impact.isDaemonOnly = diagnosis?.cause === 'daemon-down' && others.length === 0;
+    // The counts at the start can predate the stops of a clean shutdown, so prefer a later last known state.
+    if (share === 0 || members.some(({ vitals }) => vitals.instances?.lastKnown !== undefined))
+      running = members.reduce((sum, each) => sum + (lastKnownRunning(each, snapshot)?.running ?? 0), 0);
+    for (const { cause } of diagnoseUnreachable(members, snapshot, snapshot.observedAtMs)) causes.add(cause);
   }
-  return ok(impact);
+  // An undetermined sample is no contradiction: a killed daemon often resets the first probe.
+  const isRefused = causes.has('daemon-down') || causes.has('daemon-down-idle');
+  return ok({ running, isDaemonOnly: isRefused && !causes.has('no-response') });
 }
 
 const FAILED = 400;

@@ -84,7 +84,7 @@ export function MemberDownHelp() {
             <div key={status} className="grid gap-x-8 gap-y-2.5 xl:grid-cols-3">
               <CommandLine description={`Check the daemon${suffix}`} command={status} />
               <CommandLine description={`Show the daemon’s log${suffix}`} command={log} />
-              {cause === 'daemon-down' ? (
+              {cause === 'daemon-down' || cause === 'daemon-down-idle' ? (
                 <CommandLine description={`Start the daemon${suffix}`} command={start} />
               ) : (
                 <CommandLine description={`Restart the daemon${suffix}`} command={restart} />
