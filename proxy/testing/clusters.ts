@@ -53,6 +53,7 @@ export function createTestClusters(
       actor: () => null,
       showActions: () => {},
       dismissProblems: () => {},
+      monitoring: () => undefined,
       ...partsOf(key),
     });
   };

@@ -6,7 +6,7 @@ import type { SearchResponse } from '../../wire/search.ts';
 const MAX_RESULTS = 50;
 
 type SearchableCluster = Pick<Cluster, 'view'> & {
-  members: { instances: Pick<Cluster['members']['instances'], 'all'> };
+  members: { instances: Pick<Cluster['members']['instances'], 'list'> };
 };
 
 type AddResult = (response: SearchResponse) => void;
