@@ -53,7 +53,6 @@ export function createTestClusters(
       actor: () => null,
       showActions: () => {},
       dismissProblems: () => {},
-      monitoring: () => undefined,
       ...partsOf(key),
     });
   };
