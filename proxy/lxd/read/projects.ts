@@ -64,7 +64,8 @@ export async function readAllProjects<T>(
   // If the fallback fails too, the server's original error is more useful.
   const failed = (failure: { ok: false; error: Failure }) =>
     !all.ok && all.error.kind === 'lxd-error' ? all : failure;
-  if (!projects.ok) return failed(projects);
+  // A certificate without projects is denied, whichever status the server used for the list.
+  if (!projects.ok) return projects.error === NO_PROJECTS ? projects : failed(projects);
   if (empty) return all;
   const items: T[] = [];
   let { ms, leftOut } = projects.value;
