@@ -14,7 +14,7 @@ import { unreachableSinceMs } from './unknown-instances.ts';
  * A host shutdown sends the same event as a stop from inside. It differs only in `volatile.last_state.power`,
  * which the server sets shortly after the event.
  */
-export const CONFIRM_STOP_MS = 1500;
+const CONFIRM_STOP_MS = 1500;
 /** A list can show a stop before its event arrives. */
 const LATE_EVENT_MS = 5000;
 /** An instance can be in Error briefly while it starts or stops. */
@@ -51,7 +51,7 @@ export const hasRequestor = ({ requestor }: LifecycleEvent): boolean =>
 const STOPPING_OPERATION =
   /^(?:Stopping|Restarting|Deleting|Rebuilding|Moving|(?:Live[- ]m|M)igrating) (?:instance|container)$|^Restoring (?:instance )?snapshot$/;
 
-export function stopsInstance(operation: Operation, { project, name }: InstanceRef): boolean {
+function stopsInstance(operation: Operation, { project, name }: InstanceRef): boolean {
   if (!STOPPING_OPERATION.test(operation.description)) return false;
   // The operation list of LXD 5.0 omits the project.
   if (operation.project !== undefined && operation.project !== project) return false;

@@ -122,6 +122,7 @@ function defineTests(software: Software, identity: IdentityName, browser: Browse
     await allRunning();
     await cluster.shutdown(third);
     await alertShows(new RegExp(third));
+    expect(rollcall.alerts('began', startMs)).not.toContain('probably still running');
     await cluster.start(third);
     await workload.reaches('files-1', 'Running');
     await allRunning();

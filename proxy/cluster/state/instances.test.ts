@@ -1,8 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { instance } from '../../domain/testing/snapshots.ts';
+import { MINUTE, NOW_MS, instance, offline } from '../../domain/testing/snapshots.ts';
 import { createInstances } from './instances.ts';
 
 describe('instances', () => {
+  it('uses a stop event as the last known state on a member that then became unreachable', () => {
+    const instances = createInstances();
+    const [readAtMs, noticedAtMs] = [NOW_MS - 10 * MINUTE, NOW_MS - 9 * MINUTE];
+    instances.replace([instance('db', 'node-1'), instance('web', 'node-1')], readAtMs);
+    instances.setMembers([offline('node-1')]);
+    expect(instances.counts('node-1')?.lastKnown?.running).toBe(2);
+    const stop = { project: 'default', member: 'node-1', noticedAtMs, lastRunningAtMs: noticedAtMs };
+    instances.setPendingStops([
+      { ...stop, name: 'db', cause: 'server' },
+      { ...stop, name: 'web', cause: 'unobserved' },
+    ]);
+    expect(instances.on('node-1').map(({ lastKnown }) => lastKnown)).toEqual([
+      { status: 'Stopped', atMs: noticedAtMs },
+      { status: 'Running', atMs: readAtMs },
+    ]);
+  });
+
   it('are unknown until there is a list, which is not the same as none', () => {
     const instances = createInstances();
     instances.put(instance('web', 'node-1'));

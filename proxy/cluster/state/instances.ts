@@ -1,6 +1,6 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
 import type { PendingStop } from '../../domain/instance-stops.ts';
-import { NO_INSTANCES, compareInstances, countByMember, instanceId } from '../../domain/instance.ts';
+import { NO_INSTANCES, UNKNOWN, compareInstances, countByMember, instanceId } from '../../domain/instance.ts';
 import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/unknown-instances.ts';
 import type { SavedInstances } from '../../history/saved-instances.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
@@ -43,6 +43,8 @@ export function createInstances(): Instances {
   const singleReadAtMs = new Map<string, number>();
   let saved: SavedInstances | null = null;
   let pendingStops: readonly PendingStop[] = [];
+  /** The times of the pending stops that an event reported, by instance. */
+  let stopEvents = new Map<string, number>();
   /** When each unreachable member became unreachable. */
   let unreachable = new Map<string, number>();
   /**
@@ -63,7 +65,13 @@ export function createInstances(): Instances {
   const readAtMsOf = (id: string): number => singleReadAtMs.get(id) ?? listReadAtMs;
   const shown = (id: string, instance: Instance): Instance => {
     const sinceMs = unreachable.get(instance.location);
-    return sinceMs === undefined || readAtMsOf(id) > sinceMs ? instance : asUnknown(instance, readAtMsOf(id));
+    const isCurrent = sinceMs === undefined || readAtMsOf(id) > sinceMs;
+    const current = isCurrent ? instance : asUnknown(instance, readAtMsOf(id));
+    const stoppedAtMs = current.status === UNKNOWN ? stopEvents.get(id) : undefined;
+    // During a clean shutdown, the stop event is the last observation: the daemon exits before the next read.
+    return stoppedAtMs === undefined
+      ? current
+      : { ...current, lastKnown: { status: 'Stopped', atMs: stoppedAtMs } };
   };
   const all = (): readonly Instance[] | null =>
     (listed ??= readings && Array.from(readings, ([id, instance]) => shown(id, instance)));
@@ -141,6 +149,10 @@ export function createInstances(): Instances {
     pendingStops: () => pendingStops,
     setPendingStops(stops) {
       pendingStops = stops;
+      const reported = stops.filter(({ cause }) => cause !== 'unobserved');
+      const isSame = reported.every((stop) => stopEvents.get(instanceId(stop)) === stop.noticedAtMs);
+      stopEvents = new Map(reported.map((stop) => [instanceId(stop), stop.noticedAtMs]));
+      if (!isSame && unreachable.size > 0) changed();
     },
     restore(state) {
       saved = state;

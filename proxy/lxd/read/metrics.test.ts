@@ -9,7 +9,7 @@ function fetchBody(body: string, status = 200): ReturnType<typeof fetchInstanceC
   const get: LxdClient['get'] = async (_origin, _path, { shortener }) => {
     const [shorten, bytes] = [shortener?.(), Buffer.from(body)];
     for (let from = 0; from < bytes.length; from += 7) shorten?.(bytes.subarray(from, from + 7));
-    return ok({ status, contentType: null, etag: null, date: null, body: Buffer.alloc(0), ms: 1 });
+    return ok({ status, contentType: 'text/plain', etag: null, date: null, body: Buffer.alloc(0), ms: 1 });
   };
   return fetchInstanceCounters({ get }, 'https://node-1.test', { deadlineMs: 1000 });
 }
