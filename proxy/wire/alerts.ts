@@ -1,5 +1,7 @@
 /** Schemas for `/api/alerts` and for webhook payloads. */
 import * as z from 'zod/mini';
+import { IncidentSummary } from './incident.ts';
+import { InstanceRef } from './instance-problem.ts';
 import { Level } from './verdict.ts';
 
 /** An alert for one outage. Its text can contain untrusted names and messages from the cluster. */
@@ -26,12 +28,14 @@ export type Alert = z.infer<typeof Alert>;
  */
 export const AlertMessage = z.object({
   id: z.string(),
-  kind: z.enum(['began', 'ended', 'undelivered', 'test']),
+  kind: z.enum(['began', 'ended', 'undelivered', 'test', 'updated', 'flapping', 'acknowledged', 'reminder']),
   atMs: z.number(),
   title: z.string(),
   text: z.string(),
   link: z.nullable(z.string()),
   alert: z.nullable(Alert),
+  /** The incident after the change. Omitted for `undelivered` and `test`, and in messages of older versions. */
+  incident: z.exactOptional(IncidentSummary),
 });
 export type AlertMessage = z.infer<typeof AlertMessage>;
 
@@ -40,6 +44,8 @@ export const Silence = z.object({
   id: z.string(),
   cluster: z.nullable(z.string()),
   member: z.nullable(z.string()),
+  /** Limits the silence to one instance, on whichever member it runs. `member` is then null. */
+  instance: z.exactOptional(InstanceRef),
   fromMs: z.number(),
   toMs: z.number(),
   why: z.string(),
@@ -52,6 +58,7 @@ export type Silence = z.infer<typeof Silence>;
 export const SilenceDraft = z.object({
   cluster: Silence.shape.cluster,
   member: Silence.shape.member,
+  instance: Silence.shape.instance,
   fromMs: z.number(),
   toMs: z.number(),
   why: z.string().check(z.maxLength(200)),
@@ -64,6 +71,11 @@ export const ChannelState = z.object({
   type: z.string(),
   waiting: z.number(),
   problem: z.nullable(z.string()),
+  /** Where messages go, without secrets, such as a host name or the recipients. */
+  destination: z.exactOptional(z.string()),
+  lastDeliveredAtMs: z.exactOptional(z.number()),
+  /** Unlike `problem`, this remains after the queue has drained. */
+  lastError: z.exactOptional(z.object({ atMs: z.number(), message: z.string() })),
 });
 export type ChannelState = z.infer<typeof ChannelState>;
 

@@ -13,6 +13,7 @@ import { Trust } from './trust.ts';
 import { MemberMetrics } from './member-metrics.ts';
 import { Warning } from './warning.ts';
 import { InstanceProblem } from './instance-problem.ts';
+import { IncidentSummary } from './incident.ts';
 import { Since } from './since.ts';
 import { Thresholds } from './thresholds.ts';
 import { UnavailableResource } from './unavailable.ts';
@@ -244,6 +245,8 @@ export const SnapshotFrame = z.object({
   began: ProblemStartTimes,
   /** Omitted if the defaults apply. */
   thresholds: z.exactOptional(Thresholds),
+  /** The open incident. It is set only in live snapshots. */
+  incident: z.exactOptional(IncidentSummary),
   /** Running and recently finished actions, newest first. */
   actions: z.exactOptional(z.array(UnvalidatedActionRun)),
 });

@@ -1,0 +1,98 @@
+/** Schemas for `/api/incidents`. Texts can contain untrusted names and messages from the cluster. */
+import * as z from 'zod/mini';
+
+export const Severity = z.enum(['degraded', 'critical', 'unknown']);
+export type Severity = z.infer<typeof Severity>;
+
+/**
+ * What a problem is about. `name` is null for the cluster. `member` is the member itself or the one that hosts
+ * the subject, and is null for the cluster and for a shared pool.
+ */
+export const ProblemSubject = z.object({
+  kind: z.enum(['cluster', 'member', 'pool', 'network', 'instance']),
+  name: z.nullable(z.string()),
+  project: z.exactOptional(z.string()),
+  member: z.nullable(z.string()),
+});
+export type ProblemSubject = z.infer<typeof ProblemSubject>;
+
+/** One subject with one cause. If it recurs after it ended, that is a new problem with the same `key`. */
+export const Problem = z.object({
+  key: z.string(),
+  subject: ProblemSubject,
+  /** For example `member-down`, `quorum-lost` or `pool-full`. New values can appear. */
+  cause: z.string(),
+  /** The highest severity that the problem reached. */
+  severity: Severity,
+  /** The state without any time or final period, such as `lxd-2 is offline`. */
+  text: z.string(),
+  /** The first evidence from any source. If `witnessed` is false, the problem may be older. */
+  startedAtMs: z.number(),
+  witnessed: z.boolean(),
+  endedAtMs: z.nullable(z.number()),
+  /** How often the problem recurred. Set once it is reported as flapping. */
+  flaps: z.exactOptional(z.number()),
+});
+export type Problem = z.infer<typeof Problem>;
+
+/** `by` is null for an anonymous user. */
+export const Acknowledgment = z.object({ atMs: z.number(), by: z.nullable(z.string()), comment: z.string() });
+export type Acknowledgment = z.infer<typeof Acknowledgment>;
+
+/** Body of `POST /api/incidents/:id/acknowledge`. */
+export const AcknowledgmentDraft = z.object({ comment: z.optional(z.string().check(z.maxLength(500))) });
+export type AcknowledgmentDraft = z.infer<typeof AcknowledgmentDraft>;
+
+/** The overlapping problems of one cluster. Its page is `/incidents/ID`. */
+export const IncidentSummary = z.object({
+  id: z.string(),
+  cluster: z.string(),
+  /** Names the worst problem, without the cluster's name. */
+  title: z.string(),
+  /** The highest severity that the incident reached. */
+  severity: Severity,
+  /** The severity of the open problems. Null once the incident is resolved. */
+  currentSeverity: z.nullable(Severity),
+  startedAtMs: z.number(),
+  endedAtMs: z.nullable(z.number()),
+  acknowledgment: z.nullable(Acknowledgment),
+});
+export type IncidentSummary = z.infer<typeof IncidentSummary>;
+
+export const IncidentEntry = z.object({
+  atMs: z.number(),
+  kind: z.enum(['opened', 'updated', 'flapping', 'acknowledged', 'resolved']),
+  text: z.string(),
+});
+export type IncidentEntry = z.infer<typeof IncidentEntry>;
+
+export const Incident = z.extend(IncidentSummary, {
+  /** Both lists are sorted oldest first. */
+  problems: z.array(Problem),
+  history: z.array(IncidentEntry),
+});
+export type Incident = z.infer<typeof Incident>;
+
+/** One notification to one channel. `channel` and `error` are null for users who cannot see the channel. */
+export const Delivery = z.object({
+  messageId: z.string(),
+  channel: z.nullable(z.string()),
+  atMs: z.number(),
+  title: z.string(),
+  text: z.string(),
+  state: z.enum(['queued', 'delivered', 'failed']),
+  finishedAtMs: z.nullable(z.number()),
+  error: z.nullable(z.string()),
+});
+export type Delivery = z.infer<typeof Delivery>;
+
+/** Response to `GET /api/incidents/:id`. */
+export const IncidentResponse = z.extend(Incident, { deliveries: z.array(Delivery) });
+export type IncidentResponse = z.infer<typeof IncidentResponse>;
+
+/**
+ * Response to `GET /api/incidents`: open incidents first, then newest first. `next` is the cursor of the next
+ * page.
+ */
+export const IncidentsResponse = z.object({ items: z.array(IncidentSummary), next: z.nullable(z.string()) });
+export type IncidentsResponse = z.infer<typeof IncidentsResponse>;
