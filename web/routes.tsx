@@ -171,6 +171,12 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                 page('timeline', async () => [
                   (await import('./pages/fleet/FleetTimelinePage.tsx')).FleetTimelinePage,
                 ]),
+                page('incidents', async () => [
+                  (await import('./pages/incidents/IncidentsPage.tsx')).IncidentsPage,
+                ]),
+                page('incidents/:id', async () => [
+                  (await import('./pages/incident/IncidentPage.tsx')).IncidentPage,
+                ]),
                 page('help', async () => [(await import('./pages/help/HelpPage.tsx')).HelpPage]),
                 page('help/wall', async () => [
                   (await import('./pages/wall/help/WallHelpPage.tsx')).WallHelpPage,

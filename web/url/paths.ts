@@ -47,6 +47,8 @@ export type PagePaths = {
   wall(cluster?: string): string;
   /** The wall display setup page. */
   wallHelp: string;
+  incidents: string;
+  incident(id: string): string;
   enrol: string;
   settings: string;
   audit: string;
@@ -73,6 +75,8 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
       `/clusters/${segment(cluster)}/instances/${segment(project)}/${segment(name)}${suffix}`,
     wall: (cluster) => `/wall${cluster === undefined ? '' : `/${segment(cluster)}`}${wallSuffix}`,
     wallHelp: `/help/wall${wallSuffix}`,
+    incidents: '/incidents',
+    incident: (id) => `/incidents/${segment(id)}`,
     enrol: '/enrol',
     settings: '/settings',
     audit: '/settings/audit',

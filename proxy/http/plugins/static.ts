@@ -22,6 +22,7 @@ const PAGE_PATHS = [
   /^\/clusters\/[^/]+(?:\/(?:instances|timeline|compare))?$/,
   /^\/clusters\/[^/]+\/instances\/[^/]+\/[^/]+$/,
   /^\/timeline$/,
+  /^\/incidents(?:\/[^/]+)?$/,
   /^\/wall(?:\/[^/]+)?$/,
   /^\/help(?:\/wall)?$/,
   /^\/enrol$/,

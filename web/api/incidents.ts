@@ -1,0 +1,58 @@
+import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
+import { IncidentResponse, IncidentsResponse, type Severity } from '~wire/incident.ts';
+import { formatRfc3339 } from '../lib/rfc3339.ts';
+import { withBasePath } from '../url/base-path.ts';
+import { suffixOf } from '../url/paths.ts';
+import { send } from './actions.ts';
+import { get } from './client.ts';
+
+const PAGE_SIZE = 50;
+
+/** The stream does not carry these responses, so they are polled and never reused by a later visit. */
+const POLLED = { refetchInterval: 5000, staleTime: 0, gcTime: 0, structuralSharing: true } as const;
+
+export const INCIDENTS_KEY = ['incidents'];
+
+const pathOf = (id: string): string => withBasePath(`/api/incidents/${encodeURIComponent(id)}`);
+
+/** A null field matches all incidents. */
+export type IncidentSelection = {
+  state: 'open' | 'resolved';
+  cluster: string | null;
+  severity: Severity | null;
+  fromMs: number | null;
+  toMs: number | null;
+};
+
+function listPath({ state, cluster, severity, fromMs, toMs }: IncidentSelection, cursor: string | null) {
+  const params = new URLSearchParams({ state, limit: String(PAGE_SIZE) });
+  if (cluster !== null) params.set('cluster', cluster);
+  if (severity !== null) params.set('severity', severity);
+  if (fromMs !== null) params.set('from', formatRfc3339(fromMs));
+  if (toMs !== null) params.set('to', formatRfc3339(toMs));
+  if (cursor !== null) params.set('cursor', cursor);
+  return withBasePath(`/api/incidents${suffixOf(params)}`);
+}
+
+export const incidentsQuery = (selection: IncidentSelection) =>
+  infiniteQueryOptions({
+    queryKey: [...INCIDENTS_KEY, 'list', selection],
+    queryFn: ({ pageParam, signal }) => get(IncidentsResponse, listPath(selection, pageParam), signal),
+    initialPageParam: null as string | null,
+    getNextPageParam: ({ next }) => next,
+    ...POLLED,
+  });
+
+export const incidentQuery = (id: string) =>
+  queryOptions({
+    queryKey: [...INCIDENTS_KEY, 'one', id],
+    queryFn: ({ signal }) => get(IncidentResponse, pathOf(id), signal),
+    ...POLLED,
+  });
+
+export const acknowledgeIncident = (id: string) =>
+  mutationOptions({
+    mutationFn: (comment: string) => send(IncidentResponse, 'POST', `${pathOf(id)}/acknowledge`, { comment }),
+    onSettled: (_incident, _error, _variables, _result, { client }) =>
+      client.invalidateQueries({ queryKey: INCIDENTS_KEY }),
+  });
