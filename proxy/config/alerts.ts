@@ -1,6 +1,6 @@
 import { HOUR_MS, SECOND_MS } from '../domain/time.ts';
 import { Level } from '../wire/verdict.ts';
-import { type AlertSettings, CHANNEL_TYPES, type AlertChannel } from './config.ts';
+import { type AlertSettings, CHANNEL_TYPES, EXTRA_KINDS, type AlertChannel } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
@@ -8,7 +8,12 @@ import { oneOf, parseDuration, type Parsed, invalid } from './values.ts';
 
 type AlertsSection = NonNullable<Settings['alerts']>;
 
-export const DEFAULT_ALERTS: AlertSettings = { channels: [], afterMs: 15 * SECOND_MS, aliveUrl: null };
+export const DEFAULT_ALERTS: AlertSettings = {
+  channels: [],
+  afterMs: 15 * SECOND_MS,
+  remindMs: 4 * HOUR_MS,
+  aliveUrl: null,
+};
 const LEVELS = Level.options.filter((level) => level !== 'ok');
 
 /** Reads the `alerts` section. `clusters` lists the keys of all configured clusters. */
@@ -29,6 +34,11 @@ export function readAlerts(alerts: Section<AlertsSection>, clusters: readonly st
     channels,
     afterMs:
       alerts.read('after', (text) => parseDuration(text, SECOND_MS, HOUR_MS)) ?? DEFAULT_ALERTS.afterMs,
+    remindMs:
+      alerts.text('remind') === 'off'
+        ? null
+        : (alerts.read('remind', (text) => parseDuration(text, SECOND_MS, 168 * HOUR_MS)) ??
+          DEFAULT_ALERTS.remindMs),
     aliveUrl: alerts.read('alive', parseUrl(['https:', 'http:'])) ?? null,
   };
 }
@@ -54,8 +64,12 @@ function readChannel(
     name: channel.text('name') ?? type,
     type,
     url,
-    to: to ?? '',
-    from: from ?? to ?? '',
+    login: null,
+    token: null,
+    caPem: null,
+    to: to === undefined ? [] : [to],
+    from: to === undefined ? null : { name: '', address: from ?? to },
+    extraKinds: channel.list('extraKinds', oneOf(EXTRA_KINDS, 'not an optional kind of message')),
     secret: channel.text('secret') ?? null,
     levels: channel.has('levels') ? levels : null,
     clusters: channel.has('clusters') ? allowedClusters : null,

@@ -112,21 +112,37 @@ export const CHANNEL_TYPES = [
   'slack',
   'mattermost',
   'discord',
+  'teams',
+  'telegram',
   'ntfy',
+  'pagerduty',
   'alertmanager',
   'webhook',
 ] as const;
 
+/** The kinds of message that a webhook receives only if it lists them in `extraKinds`. */
+export const EXTRA_KINDS = ['updated', 'flapping', 'acknowledged', 'reminder'] as const;
+
+/** Contains secrets. Never log this object. */
 export type AlertChannel = {
   name: string;
   type: (typeof CHANNEL_TYPES)[number];
-  /** Never log this URL. It can contain a password or be a secret itself. */
+  /** Has no user or password, but its path and query can be secrets. */
   url: string;
-  /** `to` and `from` apply only to email. */
-  to: string;
-  from: string;
+  /** For SMTP or HTTP basic authentication. */
+  login: { user: string; password: string } | null;
+  /** PagerDuty's integration key, Telegram's bot token, or a bearer token. */
+  token: string | null;
+  /** The CA certificates to trust instead of the default ones. */
+  caPem: string | null;
+  /** Email addresses, or one Telegram chat. Empty for other types. */
+  to: readonly string[];
+  /** Null unless the type is email. */
+  from: { name: string; address: string } | null;
   /** The key used to sign webhook requests. If null, requests are not signed. */
   secret: string | null;
+  /** Empty unless the type is webhook. */
+  extraKinds: readonly (typeof EXTRA_KINDS)[number][];
   /** `levels`, `clusters` and `members` filter the alerts. A null filter matches all alerts. */
   levels: readonly Level[] | null;
   clusters: readonly string[] | null;
@@ -137,6 +153,8 @@ export type AlertSettings = {
   channels: readonly AlertChannel[];
   /** How long a problem must last before its alert fires, and how long it must be absent before the alert resolves. */
   afterMs: number;
+  /** The interval between reminders of an unacknowledged incident. Null disables reminders. */
+  remindMs: number | null;
   /** A heartbeat URL, requested once a minute while all channels are working. Null disables the heartbeat. */
   aliveUrl: string | null;
 };

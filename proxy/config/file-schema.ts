@@ -93,6 +93,7 @@ const ChannelSettings = z.strictObject({
   to: text.optional(),
   from: text.optional(),
   secret: text.optional(),
+  extraKinds: texts.optional(),
   levels: texts.optional(),
   clusters: texts.optional(),
   members: texts.optional(),
@@ -101,6 +102,7 @@ const ChannelSettings = z.strictObject({
 const AlertSettings = z.strictObject({
   channels: z.array(ChannelSettings).min(1),
   after: text.optional(),
+  remind: text.optional(),
   alive: text.optional(),
 });
 

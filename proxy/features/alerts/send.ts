@@ -7,9 +7,9 @@ import { plainText, buildChannelRequest } from './channels.ts';
 
 /**
  * `reason` never contains the URL, which may be a secret. `waitMs` comes from the Retry-After header, and is
- * null without one.
+ * null without one. `permanent` means that the message must not be sent again.
  */
-export type DeliveryError = { reason: string; waitMs: number | null };
+export type DeliveryError = { reason: string; waitMs: number | null; permanent: boolean };
 export type Send = (
   channel: AlertChannel,
   message: AlertMessage,
@@ -49,11 +49,15 @@ export const send = async (
       });
       await body.dump({ limit: 65_536, signal });
       if (statusCode < 200 || statusCode > 299)
-        return err({ reason: `HTTP status ${statusCode}`, waitMs: parseRetryAfter(headers['retry-after']) });
+        return err({
+          reason: `HTTP status ${statusCode}`,
+          waitMs: parseRetryAfter(headers['retry-after']),
+          permanent: [400, 413, 422].includes(statusCode),
+        });
     }
     return ok(undefined);
   } catch (error) {
-    return err({ reason: reasonOf(error), waitMs: null });
+    return err({ reason: reasonOf(error), waitMs: null, permanent: false });
   }
 };
 
@@ -72,7 +76,13 @@ async function sendMail(
   const transport = createTransport({ url, ...timeouts, disableFileAccess: true, disableUrlAccess: true });
   try {
     const messageId = `<${message.id}@rollcall>`;
-    await transport.sendMail({ to, from, subject: message.title, text: plainText(message), messageId });
+    await transport.sendMail({
+      to: [...to],
+      from: from ?? '',
+      subject: message.title,
+      text: plainText(message),
+      messageId,
+    });
   } finally {
     transport.close();
   }
@@ -92,4 +102,23 @@ function reasonOf(error: unknown): string {
   const smtpCode =
     'responseCode' in error && typeof error.responseCode === 'number' ? ` ${error.responseCode}` : '';
   return `connection failed: ${code}${smtpCode}`;
+}
+
+/** How often `resendOpenAlerts` must be called. */
+export const RESEND_INTERVAL_MS = 60_000;
+
+/** Whether the receiver drops open alerts unless they are sent again. */
+export const needsResend = ({ type }: AlertChannel): boolean => type === 'alertmanager';
+
+/** Renews open alerts. `messages` has the channel's latest message of each open incident. */
+export async function resendOpenAlerts(
+  channel: AlertChannel,
+  messages: readonly AlertMessage[],
+  stopSignal: AbortSignal,
+): ReturnType<Send> {
+  for (const message of messages) {
+    const sent = await send(channel, message, stopSignal);
+    if (!sent.ok) return sent;
+  }
+  return ok(undefined);
 }

@@ -1,0 +1,23 @@
+import type { AlertChannel } from '../config/config.ts';
+
+/** Returns a channel without credentials or filters, named after its type. */
+export const testChannel = (
+  type: AlertChannel['type'],
+  url: string,
+  overrides: Partial<AlertChannel> = {},
+): AlertChannel => ({
+  name: type,
+  type,
+  url,
+  login: null,
+  token: null,
+  caPem: null,
+  to: type === 'email' ? ['ops@example.org'] : [],
+  from: type === 'email' ? { name: 'Rollcall', address: 'rollcall@example.org' } : null,
+  secret: null,
+  extraKinds: [],
+  levels: null,
+  clusters: null,
+  members: null,
+  ...overrides,
+});
