@@ -27,6 +27,7 @@ const LISTED_FIELDS: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ 
   evacuatedAtShutdown: (member) => member.evacuatedAtShutdown,
   host: (member) => member.host,
   unavailable: (member) => member.unavailable,
+  awaitsCheck: (member) => member.awaitsCheck,
 } satisfies Record<Exclude<keyof Member, 'probe' | 'vitals'>, (member: Member) => unknown>);
 const withoutProbeAndMetrics = (member: Member) => ({ ...member, probe: null, vitals: null });
 

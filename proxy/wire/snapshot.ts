@@ -137,6 +137,8 @@ export const Member = z.extend(LxdMember, {
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),
   /** The pools and networks that were unavailable when the member was last checked. Omitted if none were. */
   unavailable: z.exactOptional(z.array(UnavailableResource)),
+  /** Set from the member's return until its pools and networks have been checked. */
+  awaitsCheck: z.exactOptional(z.literal(true)),
 });
 export type Member = z.infer<typeof Member>;
 

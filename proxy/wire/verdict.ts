@@ -48,6 +48,8 @@ export const ReasonCode = z.enum([
   'instance-restart-loop',
   'evacuated-too-long',
   'evacuated-at-shutdown',
+  'quorum-recovering',
+  'checking-resources',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

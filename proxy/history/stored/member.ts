@@ -46,6 +46,7 @@ export const MemberFact = z.object({
     }),
   ),
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),
+  awaitsCheck: z.exactOptional(z.literal(true)),
   unavailable: z.exactOptional(
     z.array(
       z.object({
