@@ -100,6 +100,8 @@ it('shows the instances of a stopped daemon as Unknown: live, after a restart an
   const unknown = { status: 'Unknown', lastKnown: { status: 'Running' }, autostart: true };
   await sim.control.kill('node-3');
   await expect.poll(() => ledger(), POLL).toMatchObject(unknown);
+  // The list is recorded with the next snapshot, which can be most of a second later.
+  await expect.poll(() => ledger(Date.now()), POLL).toMatchObject(unknown);
   const duringMs = Date.now();
   await service.close();
   await start();
