@@ -118,8 +118,8 @@ const CHANGE_SEARCH_TEXT = sql`shown || '\n' || words_of_change(kind, member, be
  * Builds the SQL filters for the `changes` or `occurrences` table. `searchText` is the expression that a text
  * query is matched against.
  */
-function conditions(
-  query: ListQuery & { kinds?: readonly string[] | undefined },
+export function conditions(
+  query: Omit<ListQuery, 'limit'> & { kinds?: readonly string[] | undefined },
   searchText = sql`shown`,
 ): RawBuilder<SqlBool>[] {
   const { cluster, fromMs, toMs, member, kinds, text, cursor } = query;

@@ -1,0 +1,27 @@
+/** The categories in which a summary counts events. `history/sql/counts.ts` has the same rules in SQL. */
+import type { Occurrence } from '../../wire/occurrence.ts';
+import { MIGRATED } from '../instance-events.ts';
+
+export type EventCategory =
+  | 'action'
+  | 'move'
+  | 'lifecycle'
+  | 'operation-failed'
+  | 'operation-canceled'
+  | 'operation-ended'
+  | 'warning-began'
+  | 'warning-ended';
+
+export type EventCount = { category: EventCategory; count: number };
+
+const FAILURE = 400;
+const CANCELLED = 401;
+
+export function categoryOf(occurrence: Occurrence): EventCategory {
+  if (occurrence.kind === 'action') return 'action';
+  if (occurrence.kind === 'warning') return `warning-${occurrence.phase}`;
+  if (occurrence.kind === 'lifecycle') return occurrence.event.action === MIGRATED ? 'move' : 'lifecycle';
+  const code = occurrence.operation.status_code;
+  if (code === CANCELLED) return 'operation-canceled';
+  return code >= FAILURE ? 'operation-failed' : 'operation-ended';
+}
