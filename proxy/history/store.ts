@@ -10,6 +10,7 @@ import type { Role } from '../wire/session.ts';
 import type { Note } from '../wire/history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { Metric } from '../domain/metrics.ts';
+import type { EventCount } from '../domain/summary/event-counts.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { StoredChange } from './stored/change.ts';
 import type { StoredOccurrence } from './stored/occurrence.ts';
@@ -225,6 +226,8 @@ export type HistoryStore = {
   occurrences(
     query: ListQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): StoreResult<Page<Occurrence> & ParsedRows<Occurrence>>;
+  /** Counts the events that `occurrences` would list on all pages from `cursor` on. */
+  countOccurrences(query: Omit<ListQuery, 'limit'>): StoreResult<EventCount[]>;
   /** Returns the operations that had started by `atMs` and ended within the following day. */
   operationsUnderWay(cluster: string, atMs: number): StoreResult<ParsedRows<Occurrence>>;
   /**

@@ -44,6 +44,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   over: (store) => store.over('prod', ['member'], DAY_0, DAY_0 + 1),
   changes: (store) => store.changes(DURING),
   occurrences: (store) => store.occurrences(DURING),
+  countOccurrences: (store) => store.countOccurrences({ cluster: 'prod', fromMs: 0, toMs: 2 * DAY_0 }),
   operationsUnderWay: (store) => store.operationsUnderWay('prod', DAY_0 + 1),
   samples: (store) => store.samples({ ...DURING, stepMs: HOUR }),
   samplesAt: (store) => store.samplesAt('prod', DAY_0, HOUR, 'node-2'),

@@ -71,6 +71,7 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
     over: (cluster, kinds, fromMs, toMs, name) => call('over', cluster, kinds, fromMs, toMs, name),
     changes: (query) => call('changes', query),
     occurrences: (query) => call('occurrences', query),
+    countOccurrences: (query) => call('countOccurrences', query),
     operationsUnderWay: (cluster, atMs) => call('operationsUnderWay', cluster, atMs),
     samples: (query) => call('samples', query),
     samplesAt: (cluster, atMs, withinMs, member) => call('samplesAt', cluster, atMs, withinMs, member),

@@ -7,6 +7,7 @@ import { err } from '../../result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
 import { listTokens, putToken } from './tokens.ts';
+import { countOccurrences } from './counts.ts';
 import { factsAt, factsOver } from './facts.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
@@ -68,6 +69,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): HistoryStore {
       reading((snapshot) => factsOver(snapshot, cluster, kinds, fromMs, toMs, name)),
     changes: (query) => run(() => listChanges(db, query)),
     occurrences: (query) => run(() => listOccurrences(db, query)),
+    countOccurrences: (query) => run(() => countOccurrences(db, query)),
     operationsUnderWay: (cluster, atMs) => run(() => operationsUnderWay(db, cluster, atMs)),
     samples: (query) => reading((snapshot) => readSamples(snapshot, query)),
     samplesAt: (cluster, atMs, withinMs, member) =>

@@ -1,4 +1,5 @@
 /** A minimal in-memory store, for tests of code that uses a store. */
+import { categoryOf } from '../../domain/summary/event-counts.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
@@ -122,6 +123,11 @@ export function openMemory(): MemoryStore {
           query,
         ),
       ),
+    countOccurrences(query) {
+      const { items } = page(of(query.cluster).occurrences, { ...query, limit: Infinity });
+      const groups = [...Map.groupBy(items, categoryOf)];
+      return stored(groups.map(([category, { length }]) => ({ category, count: length })));
+    },
     operationsUnderWay: (cluster, atMs) =>
       stored({
         items: of(cluster).occurrences.filter(

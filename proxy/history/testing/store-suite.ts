@@ -279,6 +279,15 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(await kinds({ kinds: ['warning', 'lifecycle'] })).toEqual(['warning', 'lifecycle']);
     });
 
+    test('counts the events of a range that follow a cursor', async () => {
+      const ended = [1, 2, 3, 4].map((ms) => operationEnded(DAY_0 + ms, DAY_0, `op-${ms}`));
+      await write(1, DAY_0 + 10, { occurrences: ended });
+      const range = { cluster: 'prod', fromMs: DAY_0 + 2, toMs: DAY_0 + 10 };
+      const { next } = valueOf(await store.occurrences({ ...range, limit: 1 }));
+      const counts = valueOf(await store.countOccurrences({ ...range, cursor: next ?? undefined }));
+      expect(counts).toEqual([{ category: 'operation-ended', count: 2 }]);
+    });
+
     test('operations under way at a moment are those that had begun and ended later', async () => {
       const ended = [
         operationEnded(DAY_0 + 10, DAY_0, 'long'),

@@ -12,6 +12,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     over: refuse,
     changes: refuse,
     occurrences: refuse,
+    countOccurrences: refuse,
     operationsUnderWay: refuse,
     samples: refuse,
     samplesAt: refuse,
