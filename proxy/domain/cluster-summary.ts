@@ -12,7 +12,7 @@ export function summaryOf(
   nowMs: number,
   verdict: Verdict = assess(snapshot, nowMs),
 ): ClusterSummary {
-  const { cluster, members, parts, rollCallIntervalMs } = snapshot;
+  const { cluster, members, parts, rollCallIntervalMs, incident } = snapshot;
   const { level, sentence, quorum } = verdict;
   const statuses: Record<string, number> = {};
   for (const member of members) {
@@ -32,6 +32,7 @@ export function summaryOf(
     statuses,
     observedAtMs: parts.members.observedAtMs,
     rollCallIntervalMs,
+    ...(incident !== undefined && { incident }),
   };
 }
 

@@ -2,6 +2,7 @@
 import * as z from 'zod/mini';
 import { ClusterView, Delta } from './delta.ts';
 import { HistoryPoint } from './history-point.ts';
+import { IncidentSummary } from './incident.ts';
 import { SessionViewer } from './session.ts';
 import { Level, Verdict } from './verdict.ts';
 
@@ -27,6 +28,8 @@ export const ClusterSummary = z.object({
    * changes or the data is historical.
    */
   lastChangeId: z.optional(z.number()),
+  /** The open incident. Omitted if there is none or the data is historical. */
+  incident: z.exactOptional(IncidentSummary),
 });
 export type ClusterSummary = z.infer<typeof ClusterSummary>;
 

@@ -1,0 +1,37 @@
+import { Suspense, lazy, useState } from 'react';
+import type { IncidentSummary } from '~wire/incident.ts';
+import { GatedButton } from '../../ui/GatedButton.tsx';
+import { Loading } from '../Toast.tsx';
+import { useIsOperator } from './useIsOperator.ts';
+
+const AcknowledgeDialog = lazy(async () => ({
+  default: (await import('./AcknowledgeDialog.tsx')).AcknowledgeDialog,
+}));
+
+type AcknowledgeButtonProps = { incident: IncidentSummary; look?: 'plain' | 'tool' };
+
+/** Shows no button for an incident that is resolved or already acknowledged. */
+export function AcknowledgeButton({ incident, look = 'plain' }: AcknowledgeButtonProps) {
+  const isOperator = useIsOperator();
+  // Store a copy, so that an update cannot switch the open dialog to another incident or discard the comment.
+  const [opened, setOpened] = useState<IncidentSummary | null>(null);
+  return (
+    <>
+      {incident.endedAtMs === null && incident.acknowledgment === null && (
+        <GatedButton
+          look={look}
+          disabledReason={isOperator ? null : 'Only operators can acknowledge incidents.'}
+          onClick={() => setOpened(incident)}
+          className="shrink-0 bg-surface"
+        >
+          Acknowledge
+        </GatedButton>
+      )}
+      {opened !== null && (
+        <Suspense fallback={<Loading />}>
+          <AcknowledgeDialog incident={opened} onClose={() => setOpened(null)} />
+        </Suspense>
+      )}
+    </>
+  );
+}
