@@ -6,6 +6,7 @@ import { withStartTime } from './reasons/start-times.ts';
 import { findReasons } from './reasons/rules.ts';
 import { type Situation, membersWhere } from './reasons/situation.ts';
 import { otherProblemsSuffix, namesWithBe, namesWithHave } from './reasons/phrases.ts';
+import { awaitingVote } from './reasons/voters.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
 import { isReadingFresh } from './freshness.ts';
@@ -77,6 +78,8 @@ function healthySentence(situation: Situation): string {
     ? ['The server is online and reachable']
     : [onlineClause(count, count - evacuated.length, pending.length > 0)];
   if (evacuated.length > 0) clauses.push(`${namesWithBe(evacuated)} in maintenance`);
+  const returning = awaitingVote(situation);
+  if (returning.length > 0) clauses.push(`${namesWithBe(returning)} waiting for a database vote`);
   if (unprobed.length > 0) clauses.push(`${namesWithHave(unprobed)} not been probed yet`);
   return `${clauses.join('; ')}.${cannotSeeInstances(situation) ? ' Instances are not monitored.' : ''}`;
 }

@@ -1,7 +1,7 @@
 /** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
 import { isProbeFresh } from './freshness.ts';
 import { isVoter, quorumOf } from './roles.ts';
-import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
+import type { ClusterSnapshot, Member, Since } from '../wire/snapshot.ts';
 import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
 import { isStandalone } from './standalone.ts';
 import { upgradeOf } from './upgrade.ts';
@@ -20,13 +20,45 @@ export function listFailingMs(snapshot: ClusterSnapshot, nowMs: number): number 
  * Returns how long a leader election may have been running. This is the time for which member list requests
  * have failed while a majority of voters responded, so it restarts from 0 when quorum is regained.
  */
-export function electingMs(snapshot: ClusterSnapshot, nowMs: number): number {
-  const voters = snapshot.members.filter(({ roles }) => isVoter(roles));
-  const respondingSince = voters
-    .flatMap(({ probe }) => (probe.state === 'answering' ? [probe.since.atMs] : []))
-    .toSorted((a, b) => a - b);
-  const majoritySinceMs = respondingSince[quorumOf(voters.length) - 1] ?? 0;
-  return Math.min(listFailingMs(snapshot, nowMs), nowMs - majoritySinceMs);
+export const electingMs = (snapshot: ClusterSnapshot, nowMs: number): number =>
+  Math.min(listFailingMs(snapshot, nowMs), nowMs - (majoritySince(votersOf(snapshot))?.atMs ?? 0));
+
+const votersOf = ({ members }: ClusterSnapshot): Member[] => members.filter(({ roles }) => isVoter(roles));
+
+/** Returns when each of the members with this probe result got it, oldest first. */
+const probeStarts = (members: readonly Member[], isResponding: boolean): Since[] =>
+  members
+    .filter(({ probe }) => probe.state !== 'pending' && (probe.state === 'answering') === isResponding)
+    .map(({ probe }) => probe.since)
+    .toSorted((a, b) => a.atMs - b.atMs);
+
+/** Returns since when the responding voters have formed a majority, or undefined if they do not. */
+const majoritySince = (voters: readonly Member[]): Since | undefined =>
+  probeStarts(voters, true)[quorumOf(voters.length) - 1];
+
+/** Whether the database is failing only because it has not yet recovered from the loss of its majority. */
+export function isRegainingQuorum(snapshot: ClusterSnapshot, nowMs: number): boolean {
+  const { failingSinceMs, failure } = snapshot.parts.members;
+  const voters = votersOf(snapshot);
+  const regained = majoritySince(voters);
+  if (failingSinceMs === null || regained?.witnessed !== true) return false;
+  if (nowMs - regained.atMs > ELECTION_LIMIT_MS) return false;
+  // A voter that failed later is the cause of a new election.
+  if (probeStarts(voters, false).some(({ atMs }) => atMs > regained.atMs)) return false;
+  // LXD 5.21 returns a few valid member lists after the election, and then stale ones.
+  return regained.atMs > failingSinceMs || failure?.kind === 'stale-view';
+}
+
+/**
+ * Returns the time of the first evidence of lost quorum. Probes fail at once, while a member list request
+ * counts as failed only after it has stalled. The last successful request proves that quorum still held.
+ */
+export function quorumLostSince(snapshot: ClusterSnapshot): number | null {
+  const { failingSinceMs, observedAtMs } = snapshot.parts.members;
+  const voters = votersOf(snapshot);
+  const decisive = probeStarts(voters, false)[voters.length - quorumOf(voters.length)];
+  if (failingSinceMs === null || decisive?.witnessed !== true) return failingSinceMs;
+  return Math.min(failingSinceMs, Math.max(decisive.atMs, observedAtMs ?? 0));
 }
 
 type Presence = 'present' | 'doubtful' | 'gone';
@@ -73,9 +105,10 @@ function presencesOf(snapshot: ClusterSnapshot, nowMs: number): { member: Member
     isMemberListCurrent(snapshot, nowMs) &&
     !isDatabaseFailing(snapshot, nowMs) &&
     !allReportedOffline(snapshot.members);
-  return snapshot.members
-    .filter((member) => isVoter(member.roles))
-    .map((member) => ({ member, presence: presenceOf(member, snapshot, nowMs, statusIsReliable) }));
+  return votersOf(snapshot).map((member) => ({
+    member,
+    presence: presenceOf(member, snapshot, nowMs, statusIsReliable),
+  }));
 }
 
 /** Returns the voters that are known to be up. */

@@ -29,6 +29,12 @@ export function rolesWithoutLeader(roles: Roles): Roles {
   return isVoter(others) ? others : ['database-voter', ...others];
 }
 
+/** If at least three members have the `control-plane` role, only those members can vote. */
+export function mayVote<M extends { roles: Roles }>(members: readonly M[]): readonly M[] {
+  const controlPlane = members.filter(({ roles }) => roles.includes('control-plane'));
+  return controlPlane.length < 3 ? members : controlPlane;
+}
+
 /** A stand-by replicates the database without voting, and can be promoted. */
 export const isStandby = (roles: Roles): boolean => !isVoter(roles) && roles.includes('database-standby');
 

@@ -104,7 +104,7 @@ it('a follower of LXD 6 that was stopped has no vote, and is Online with its fir
   });
 });
 
-it('an evacuated member of LXD 6 has no vote until it is restored', () => {
+it('an evacuated member of LXD 6 has no vote until shortly after it is restored', () => {
   atAnyTime((stage) => {
     const { world, clock } = stage;
     const [one, two] = observed.evacuated;
@@ -115,7 +115,8 @@ it('an evacuated member of LXD 6 has no vote until it is restored', () => {
     expect(listOf(stage)).toEqual(two);
     clock.advance(5000);
     for (const name of ['node-2', 'node-3']) maintain('restore', named(world, name), stage);
-    clock.advance(5000);
+    // The votes return with the first heartbeat round after the restore.
+    clock.advance(15_000);
     expect(listOf(stage)).toEqual(observed.healthy);
   });
 });

@@ -140,5 +140,6 @@ function fail(job: Job): void {
 function settle({ action, run: { context, member } }: Job, state: Evacuation): void {
   if (rulesOf(context).hasTransitionalStates || member.evacuation === phases[action].during)
     member.evacuation = state;
-  context.world.reviewVotes();
+  // A restored member gets its vote back only with the next heartbeat round.
+  if (action === 'evacuate') context.world.reviewVotes();
 }

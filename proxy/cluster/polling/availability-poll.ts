@@ -18,6 +18,8 @@ const DEADLINE_MS = 10_000;
 const RECHECK = { everyMs: 15_000, costShare: 0.02 } as const;
 /** `costShare` is the fraction of one server core for the whole cluster. */
 const ROUTINE = { everyMs: 600_000, costShare: 0.0005 } as const;
+/** A member that returned is marked for at most this long, and failed checks are retried sooner meanwhile. */
+const AFTER_RETURN = { limitMs: 30_000, retryMs: 2000 } as const;
 /** After a check that is not urgent, the poll pauses for this multiple of its duration. */
 const PAUSE_FACTOR = 4;
 
@@ -33,12 +35,15 @@ export type AvailabilityPollDeps = {
   details: Pick<MemberDetails, 'instances' | 'poolNames' | 'serverOf'>;
   /** The names from the cluster's pool list. */
   poolNames(): readonly string[];
-  onResult(url: string, result: AvailabilityResult): void;
+  /** `endsWait` is true if the member's `awaitsCheck` may change as a result. */
+  onResult(url: string, result: AvailabilityResult, endsWait: boolean): void;
   clock: Clock;
   signal: AbortSignal;
 };
 
 export type AvailabilityPoll = {
+  /** Sets `awaitsCheck` on the members that returned and were not checked yet. Call it before publishing. */
+  markUnchecked(snapshot: ClusterSnapshot): ClusterSnapshot;
   /** Starts the checks that are due. Call it with every published snapshot. */
   onPublish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
 };
@@ -52,6 +57,8 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
   const now = clock.nowMs;
   const options = { deadlineMs: DEADLINE_MS, signal };
   const lastChecks = { pool: new Map<string, LastCheck>(), network: new Map<string, LastCheck>() };
+  /** The kinds of resource that were not checked since the member at this URL was last down. */
+  const awaited = new Map<string, Set<Kind>>();
   let latest: ClusterSnapshot;
   let isRunning = false;
   let poolNames: string[] = [];
@@ -66,6 +73,19 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     if (member.probe.state !== 'answering' || details.serverOf(member.url).value === null) return false;
     if (member.unavailable?.some((resource) => resource.kind === kind) === true) return true;
     return kind === 'pool' ? poolNames.length > 0 : latest.rings.instances.status === 'ok';
+  };
+
+  const awaitsCheck = (member: Member): boolean => {
+    const { url, probe } = member;
+    if (probe.state === 'silent' || probe.state === 'wrong') awaited.set(url, new Set(KINDS));
+    const kinds = awaited.get(url);
+    if (kinds === undefined || probe.state !== 'answering') return false;
+    const isWaiting =
+      now() - probe.since.atMs <= AFTER_RETURN.limitMs &&
+      endpoints.originFor(member) !== null &&
+      [...kinds].some((kind) => isCheckable(member, kind));
+    if (!isWaiting) awaited.delete(url);
+    return isWaiting;
   };
 
   /** Returns a check for a member that has just returned, or else the one that has been due the longest. */
@@ -159,7 +179,10 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
       : intervalMs(ROUTINE, costMs * latest.members.length);
     last.dueAtMs =
       now() + (last.failures === 0 ? usualMs : Math.min(usualMs, RECHECK.everyMs * 2 ** failures));
-    deps.onResult(member.url, { kind, unavailable, unchecked });
+    const kinds = isAnswering(member) ? awaited.get(member.url) : undefined;
+    if (kinds?.has(kind) === true && last.failures > 0) last.dueAtMs = now() + AFTER_RETURN.retryMs;
+    const endsWait = last.failures === 0 && kinds?.delete(kind) === true;
+    deps.onResult(member.url, { kind, unavailable, unchecked }, endsWait);
     return costMs;
   };
 
@@ -183,6 +206,15 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
   };
 
   return {
+    markUnchecked(snapshot) {
+      latest = snapshot;
+      const marked = new Set(snapshot.members.filter(awaitsCheck));
+      if (marked.size === 0) return snapshot;
+      const members = snapshot.members.map((member): Member =>
+        marked.has(member) ? { ...member, awaitsCheck: true } : member,
+      );
+      return { ...snapshot, members };
+    },
     onPublish(snapshot, events) {
       latest = snapshot;
       poolNames = [...new Set(findPoolNames())].toSorted();
@@ -191,7 +223,7 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
         defaultNetworks = null;
         versions.network = String(now());
       }
-      for (const checks of Object.values(lastChecks)) {
+      for (const checks of [...Object.values(lastChecks), awaited]) {
         if (checks.size <= snapshot.members.length) continue;
         const urls = new Set(snapshot.members.map(({ url }) => url));
         for (const url of checks.keys()) if (!urls.has(url)) checks.delete(url);

@@ -136,8 +136,7 @@ it.each([
       await during(Promise.all(names.map((name) => control.start(name))));
       await pass(15);
     });
-    const recovering =
-      "The cluster database is electing a leader; until then only Rollcall's probes are live.";
+    const recovering = 'The cluster database is recovering: 3 of 3 voters reachable again, 2 needed.';
     const away = names.join(' and ');
     const firstWord = `${LOST} ${away} unreachable; LXD reports Online.`;
     expect(sentences).toEqual([WELL, firstWord, `${LOST} ${away} unreachable.`, recovering, WELL]);
@@ -172,7 +171,9 @@ it('members of LXD 6 that are evacuated do not vote, and what that means is told
     WELL,
     'node-2 is evacuated and does not vote: losing one more voter stops the cluster database.',
     'node-2 and node-3 are evacuated and do not vote: losing the only voter stops the cluster database.',
+    'node-3 is evacuated and does not vote: losing the only voter stops the cluster database.',
     'node-3 is evacuated and does not vote: losing one more voter stops the cluster database.',
+    'All 3 members are online and reachable; node-3 is waiting for a database vote.',
     WELL,
   ]);
 });

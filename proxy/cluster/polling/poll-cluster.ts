@@ -122,8 +122,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const availabilityPoll = createAvailabilityPoll({
     ...shared,
     poolNames: () => clusterPolls.poolNames(),
-    onResult(url, result) {
-      if (conditions.update(url, result, now())) publisher.publishWithin(PUBLISH_DELAY_MS.urgent);
+    onResult(url, result, endsWait) {
+      if (conditions.update(url, result, now()) || endsWait) publisher.publishWithin(PUBLISH_DELAY_MS.urgent);
     },
   });
 
@@ -138,7 +138,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     runs: () => deps.runs?.() ?? [],
     instancesRequestedAtMs: () => clusterPolls.instancesRequestedAtMs(),
     onPublish(polled, received) {
-      const published = instanceMonitor.apply(conditions.apply(polled, received));
+      const published = availabilityPoll.markUnchecked(
+        instanceMonitor.apply(conditions.apply(polled, received)),
+      );
       deps.publish(published, received);
       availabilityPoll.onPublish(published, received);
       checkAccess(published);

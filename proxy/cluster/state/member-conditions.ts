@@ -97,6 +97,7 @@ export function createMemberConditions(
     // Only a member that was restored from history already has these fields.
     if (output.unavailable !== undefined) delete output.unavailable;
     if (output.evacuatedAtShutdown !== undefined) delete output.evacuatedAtShutdown;
+    if (output.awaitsCheck !== undefined) delete output.awaitsCheck;
     if (host !== undefined) output.host = host;
     if (unavailable !== undefined) output.unavailable = unavailable;
     if (evacuatedAtShutdown !== undefined) output.evacuatedAtShutdown = evacuatedAtShutdown;

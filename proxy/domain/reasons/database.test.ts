@@ -114,7 +114,7 @@ testReasons(
         'of three members',
         { members: [one, two, spare('node-3')] },
         'degraded',
-        'Only 2 voters: losing either stops the cluster database.',
+        'Only 2 voters: losing either stops the cluster database. node-3 is available but does not vote.',
       ],
       [
         'of which none may be lost while one is evacuated',

@@ -4,19 +4,16 @@ import {
   ELECTION_LIMIT_MS,
   electingMs,
   allReportedOffline,
+  isRegainingQuorum,
   listFailingMs,
+  quorumLostSince,
   votersReachable,
 } from '../quorum.ts';
-import { isLeader, isVoter } from '../roles.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { isLeader } from '../roles.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../reachability.ts';
-import { isStandalone } from '../standalone.ts';
-import type { Quorum } from '../../wire/verdict.ts';
 import { failureDomains, isSinglePointOfFailure } from '../voter-spread.ts';
-import { shapeOf } from '../member-status.ts';
 import { describeElection } from './election.ts';
-import { createReason, reasonPerGroup, type VerdictRule } from './situation.ts';
-import { singularOrPlural, namesWithBe } from './phrases.ts';
+import { createReason, type VerdictRule } from './situation.ts';
 
 const LEADER_NOTICE_MS = 5 * 60_000;
 
@@ -35,7 +32,11 @@ export const databaseDown: VerdictRule = (situation) => {
   if (electing && quorum.voters === 0) return [];
   if (quorum.state === 'lost') {
     const text = `Quorum is lost: ${votersReachable(quorum)}, ${quorum.needed} needed.`;
-    return [createReason('quorum-lost', 'critical', [], text, failingSinceMs)];
+    return [createReason('quorum-lost', 'critical', [], text, quorumLostSince(snapshot))];
+  }
+  if (electing && isRegainingQuorum(snapshot, nowMs)) {
+    const text = `The cluster database is recovering: ${votersReachable(quorum)} again, ${quorum.needed} needed.`;
+    return [createReason('quorum-recovering', 'degraded', [], text, failingSinceMs)];
   }
   if (electing) {
     const { text, members } = describeElection(situation);
@@ -64,56 +65,6 @@ export const noLeader: VerdictRule = ({ snapshot, quorum, product }) => {
   if (quorum.state !== 'holds' || snapshot.members.some((member) => isLeader(member.roles))) return [];
   const text = `${product} lists no leader of the cluster database.`;
   return [createReason('no-leader', 'degraded', [], text)];
-};
-
-function absenceOf({ status, probe }: Member): 'evacuated' | 'offline' | 'unreachable' | null {
-  const shape = shapeOf(status);
-  if (shape === 'evacuated' || shape === 'offline') return shape;
-  return probe.state === 'silent' ? 'unreachable' : null;
-}
-
-/**
- * Returns the members that would be voters if they were available. LXD 6 demotes evacuated and offline
- * voters, and a small cluster has no replacement to promote. An even number of voters always means that one
- * is missing.
- */
-function missingVoters({ members }: ClusterSnapshot, { voters }: Quorum): Member[] {
-  if (members.length < 3 || voters === 0 || (voters >= 3 && voters % 2 === 1)) return [];
-  const rest = members.filter(({ roles }) => !isVoter(roles));
-  return rest.every((member) => absenceOf(member) !== null) ? rest : [];
-}
-
-export const fewVoters: VerdictRule = ({ snapshot, quorum, nowMs, product }) => {
-  const { members } = snapshot;
-  if (!isMemberListCurrent(snapshot, nowMs) || members.length === 0 || isStandalone(snapshot)) return [];
-  const missed = missingVoters(snapshot, quorum);
-  if (missed.length > 0) {
-    const { headroom, voters } = quorum;
-    const outcome =
-      headroom === 0
-        ? `losing ${voters === 1 ? 'the only voter' : 'one more voter'} stops the cluster database`
-        : `the cluster database can lose ${headroom} more ${headroom === 1 ? 'voter' : 'voters'}`;
-    return reasonPerGroup(
-      missed,
-      (member) => absenceOf(member) ?? '',
-      (group, absence) => {
-        const text = `${namesWithBe(group)} ${absence} and ${singularOrPlural(group, 'does', 'do')} not vote: ${outcome}.`;
-        // Offline and unreachable members are already reported as problems, so the lost vote is only a
-        // notice.
-        const level = headroom === 0 && absence === 'evacuated' ? 'degraded' : 'notice';
-        return createReason('few-voters', level, group, text);
-      },
-    );
-  }
-  if (quorum.voters >= 3) return [];
-  if (quorum.voters === 0) {
-    const text = `${product} lists no voter of the cluster database.`;
-    return [createReason('few-voters', 'degraded', [], text)];
-  }
-  // A cluster of one or two members cannot have three voters, so this is not a fault.
-  const level = members.length < 3 ? 'notice' : 'degraded';
-  const only = quorum.voters === 1 ? 'Only 1 voter: losing it' : 'Only 2 voters: losing either';
-  return [createReason('few-voters', level, [], `${only} stops the cluster database.`)];
 };
 
 /** Reports a failure domain whose loss would break quorum. Applies only if there are several domains. */

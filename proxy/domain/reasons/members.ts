@@ -3,6 +3,7 @@
  */
 import { isProbeFresh } from '../freshness.ts';
 import { isDownForMaintenance, isEvacuationIncomplete, runningMaintenance } from '../maintenance.ts';
+import { statusStart } from '../outage-start.ts';
 import { allReportedOffline } from '../quorum.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 import { anyServerResponds } from '../reachability.ts';
@@ -16,7 +17,7 @@ import {
   hasNoRoute,
   probeStatusOf,
 } from '../member-status.ts';
-import { isCoveredByElection } from './election.ts';
+import { coveredByElection } from './election.ts';
 import {
   type VerdictRule,
   type Situation,
@@ -55,7 +56,12 @@ export const offline: VerdictRule = (situation) => {
     (lxd, probeStatus) => lxd.shape === 'offline' && probeStatus.state !== 'answering',
   ).filter((member) => !waiting.includes(member));
   return reasonForAll(down, (members) => {
-    const text = `${namesWithHave(members)} been offline${durationSuffix(members, statusSince, situation.nowMs)}.`;
+    const duration = durationSuffix(
+      members,
+      (member) => statusStart(member, situation.snapshot),
+      situation.nowMs,
+    );
+    const text = `${namesWithHave(members)} been offline${duration}.`;
     return createReason('offline', 'degraded', members, text, earliestSince(members, downSince));
   });
 };
@@ -103,10 +109,13 @@ export const offlineButResponding: VerdictRule = (situation) => {
  */
 function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => boolean): Member[] {
   if (isStandalone(situation.snapshot)) return [];
-  if (!anyServerResponds(situation.snapshot, situation.nowMs) || isCoveredByElection(situation)) return [];
+  if (!anyServerResponds(situation.snapshot, situation.nowMs)) return [];
+  const covered = new Set(coveredByElection(situation));
   const upgrade = upgradeOf(situation.snapshot);
   return membersWhere(situation, (lxd, probeStatus) => probeStatus.state === 'silent' && test(lxd)).filter(
-    (member) => upgrade === null || !(member.status === 'Blocked' || upgrade.waiting.includes(member)),
+    (member) =>
+      !covered.has(member) &&
+      (upgrade === null || !(member.status === 'Blocked' || upgrade.waiting.includes(member))),
   );
 }
 

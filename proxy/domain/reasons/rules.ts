@@ -1,5 +1,5 @@
 import { certificates, certificateChanged, groupsFailing, clusterUnreadable } from './cluster.ts';
-import { allOffline, databaseDown, failureDomain, fewVoters, leaderChanged, noLeader } from './database.ts';
+import { allOffline, databaseDown, failureDomain, leaderChanged, noLeader } from './database.ts';
 import {
   downForMaintenance,
   evacuatedAtShutdown,
@@ -27,8 +27,9 @@ import type { Reason } from '../../wire/verdict.ts';
 import { fullMemory, fullPools } from './capacity.ts';
 import { instanceProblems } from './instances.ts';
 import { type FormatTime, type VerdictRule, type Situation, situationOf } from './situation.ts';
-import { unavailableResources } from './unavailable.ts';
+import { checkingResources, unavailableResources } from './unavailable.ts';
 import { upgrading } from './upgrade.ts';
+import { fewVoters } from './voters.ts';
 
 /** The order matters: problems of the same severity are listed in the order of these rules. */
 export const RULES: readonly VerdictRule[] = [
@@ -48,6 +49,7 @@ export const RULES: readonly VerdictRule[] = [
   unprobed,
   unusualStatus,
   unavailableResources,
+  checkingResources,
   evacuationIncomplete,
   evacuatedAtShutdown,
   evacuatedTooLong,

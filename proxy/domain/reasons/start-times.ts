@@ -5,6 +5,7 @@
 import { isFresh, isReadingFresh } from '../freshness.ts';
 import type { ProblemStartTimes, ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
 import type { Reason, ReasonCode } from '../../wire/verdict.ts';
+import { MEMBER_DOWN_CODES } from '../outage-start.ts';
 import { findReasons } from './rules.ts';
 import { startFields } from './situation.ts';
 import { downSince, earliest } from './phrases.ts';
@@ -28,17 +29,7 @@ export function withStartTime(reason: Reason, { began }: Pick<ClusterSnapshot, '
   return first === undefined ? reason : { ...reason, ...startFields(first) };
 }
 
-/**
- * Reason codes that can replace each other during a single outage. The codes in each list share one start
- * time.
- */
-const MEMBER_DOWN_CODES: readonly ReasonCode[] = [
-  'silent',
-  'evacuated-silent',
-  'wrong-answer',
-  'offline',
-  'offline-yet-answering',
-];
+/** Reason codes that replace each other while the cluster is unreadable, and so share one start time. */
 const CLUSTER_UNREADABLE_CODES: readonly ReasonCode[] = ['list-failing', 'unreachable'];
 
 /**
@@ -65,11 +56,12 @@ export function trackStartTimes(
     for (const key of keysOf(reason)) {
       const name = nameIn(key);
       if (MEMBER_DOWN_CODES.includes(code)) {
-        // Store the start time only if it is earlier than the one in the current snapshot, which happens if
-        // the member responded briefly during the outage.
-        const first = trackedStart(MEMBER_DOWN_CODES, name) ?? downSince(then.get(name));
+        // Store the start time only if a snapshot cannot supply it: the member has responded since, or it may
+        // return while the member list is unavailable.
         const own = downSince(now.get(name));
-        if (first !== undefined && own !== undefined && first.atMs < own.atMs) began[key] = first;
+        const first = trackedStart(MEMBER_DOWN_CODES, name) ?? downSince(then.get(name));
+        if (first !== undefined && first.atMs < (own?.atMs ?? Infinity)) began[key] = first;
+        else if (own !== undefined && !isObservable(key, snapshot, now)) began[key] = own;
       } else if (sinceMs === null || CLUSTER_UNREADABLE_CODES.includes(code)) {
         const witnessed = sinceMs !== null || isObservable(key, before, then);
         const tracked = CLUSTER_UNREADABLE_CODES.includes(code)

@@ -1,8 +1,8 @@
-/** The rule for storage pools and networks that a member failed to bring up. */
+/** Rules for storage pools and networks that a member failed to bring up. */
 import { qualifiedName } from '../instance-name.ts';
 import { RESOURCE_LABELS, currentUnavailable, describeDependents, resourceKey } from '../unavailable.ts';
-import { earliest, namesOf } from './phrases.ts';
-import { type VerdictRule, createReason } from './situation.ts';
+import { earliest, namesOf, namesWithBe, singularOrPlural } from './phrases.ts';
+import { type VerdictRule, createReason, membersWhere, reasonForAll } from './situation.ts';
 
 /** Returns one reason per pool or network. */
 export const unavailableResources: VerdictRule = ({ seen, snapshot, nowMs }) => {
@@ -31,4 +31,19 @@ export const unavailableResources: VerdictRule = ({ seen, snapshot, nowMs }) => 
       })),
     };
   });
+};
+
+/**
+ * A member is not healthy again until its pools and networks were found available. While the cluster still
+ * lists it as Offline, another rule reports it.
+ */
+export const checkingResources: VerdictRule = (situation) => {
+  const back = membersWhere(situation, (lxd, { state }) => lxd.shape === 'online' && state === 'answering');
+  return reasonForAll(
+    back.filter(({ awaitsCheck }) => awaitsCheck),
+    (members) => {
+      const text = `${namesWithBe(members)} back; checking ${singularOrPlural(members, 'its', 'their')} storage pools and networks.`;
+      return createReason('checking-resources', 'degraded', members, text);
+    },
+  );
 };

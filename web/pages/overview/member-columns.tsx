@@ -114,11 +114,11 @@ function textCell(items: readonly string[]): ReactNode {
   return text === '' ? <span className="text-faint">–</span> : <UntrustedText text={text} />;
 }
 
-function statusCell({ member, lxd }: MemberRow, nowMs: number): ReactNode {
+function statusCell({ statusSince, lxd }: MemberRow, nowMs: number): ReactNode {
   const { shape, word } = lxd;
   return (
     <StatusLabel shape={shape} word={word} strong={shape !== 'online' && !lxd.stale}>
-      {!lxd.stale && <ElapsedTime since={member.statusSince} nowMs={nowMs} />}
+      {!lxd.stale && <ElapsedTime since={statusSince} nowMs={nowMs} />}
     </StatusLabel>
   );
 }

@@ -1,6 +1,6 @@
 /** Filters and sorts members, and builds the rows of the members table. */
 import { databaseRole } from '~domain/roles.ts';
-import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '~wire/snapshot.ts';
+import type { ClusterSnapshot, Member, Since, SlowPolls, SnapshotFrame } from '~wire/snapshot.ts';
 import { memoryShare, share } from '~domain/usage.ts';
 import {
   describeStatusConflict,
@@ -8,6 +8,7 @@ import {
   probeStatusOf,
   memberSeverity,
 } from '~domain/member-status.ts';
+import { statusStart } from '~domain/outage-start.ts';
 import { plainMessage } from '~domain/plain-message.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
@@ -16,6 +17,8 @@ import type { Column } from '../../url/overview.ts';
 export type MemberRow = {
   member: Member;
   lxd: ReturnType<typeof reportedStatusOf>;
+  /** For an Offline member, the start of its outage. */
+  statusSince: Since;
   probeStatus: ReturnType<typeof probeStatusOf>;
   databaseRole: ReturnType<typeof databaseRole>;
   /** Explains a disagreement between the reported status and the probe. Null if they agree. */
@@ -31,6 +34,7 @@ export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, chang
   return {
     member,
     lxd: reportedStatusOf(member, frame, nowMs),
+    statusSince: statusStart(member, frame),
     probeStatus: probeStatusOf(member.probe, frame, nowMs),
     databaseRole: databaseRole(member.roles),
     contradiction: describeStatusConflict(member, frame, nowMs),
