@@ -2,6 +2,7 @@
 import { formatDuration } from '~domain/duration.ts';
 import { flapCount } from '~domain/flapping.ts';
 import { isDownForMaintenance, isEvacuationIncomplete } from '~domain/maintenance.ts';
+import { statusStart } from '~domain/outage-start.ts';
 import { isLeader } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member, Probe } from '~wire/snapshot.ts';
 import {
@@ -128,7 +129,7 @@ function toWallMember(
     name: member.server_name,
     lxd: toMemberShape(shape, lxd.stale),
     worse: toMemberShape(worse, past),
-    status: lxd.stale ? `was ${member.status}` : formatStatus(member, lxd.word, mark, nowMs),
+    status: lxd.stale ? `was ${member.status}` : formatStatus(member, lxd.word, mark, snapshot, nowMs),
     shortStatus: lxd.stale ? `was ${member.status}` : lxd.word,
     probeLabel,
     probeDetail:
@@ -165,14 +166,16 @@ function worseOf(shape: StatusShapeKind, probeProblem: ProbeProblem, hasWarning:
 }
 
 function formatStatus(
-  { status, statusSince }: Member,
+  member: Member,
   word: string,
   mark: ChangeMark | null,
+  snapshot: ClusterSnapshot,
   nowMs: number,
 ): string {
   const flapping = mark?.flapping ?? null;
   if (flapping !== null) return `${word}, flapped ${flapping.times}x`;
-  return shapeOf(status) === 'online' ? word : `${word} ${formatDuration(nowMs - statusSince.atMs)}`;
+  if (shapeOf(member.status) === 'online') return word;
+  return `${word} ${formatDuration(nowMs - statusStart(member, snapshot).atMs)}`;
 }
 
 function formatProbe({ probe }: Member, state: ProbeStatus['state'], probeProblem: ProbeProblem): string {
