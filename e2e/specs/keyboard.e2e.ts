@@ -57,7 +57,7 @@ test.describe('with a certificate that is told of operations', () => {
       /System theme/,
       /Light theme/,
       /Dark theme/,
-      ...['Overview', 'Instances', 'Timeline', 'Wall', 'Add cluster', 'Settings', 'Help'],
+      ...['Overview', 'Instances', 'Timeline', 'Wall', /^Incidents/, 'Add cluster', 'Settings', 'Help'],
     ];
     const voters = [/Online: node-1 leader/, /Evacuated: node-2/, /Offline: node-3/];
     const totals = [/Rollcall’s certificate: /];

@@ -5,6 +5,7 @@ import { type Board, expect, expectApart, test } from '../fixtures.ts';
 const NAV_ITEMS = [
   ['Instances', 'Instances'],
   ['Timeline', 'Timeline'],
+  ['Incidents', 'Incidents'],
   ['Add cluster', 'Add a cluster'],
   ['Settings', 'Settings'],
   ['Help', 'Help'],
@@ -21,6 +22,7 @@ const HELP_LINKS = {
   Compare: 'Compare two times',
   Clusters: 'All 3 members are online and reachable. Instances are not monitored.',
   'Set up a wall display': 'Set up a wall display',
+  Incidents: 'Incidents',
   'Add cluster': 'Add a cluster',
   Settings: 'Settings',
   Help: 'Help',
@@ -46,7 +48,9 @@ test('every page is one press away from every other, in every width, and from th
 
   for (const size of [{ width: 1440, height: 900 }, PHONE]) {
     await page.setViewportSize(size);
-    for (const [word, title] of NAV_ITEMS) {
+    await expect(menu.getByRole('link')).toHaveCount(size === PHONE ? 7 : 8);
+    // The phone's bottom bar omits "Add cluster", which is also in the cluster menu.
+    for (const [word, title] of NAV_ITEMS.filter(([label]) => size !== PHONE || label !== 'Add cluster')) {
       await menu.getByRole('link', { name: word }).click();
       await expect(board.title).toHaveText(title);
       await expect(menu.getByRole('link', { name: word })).toHaveAttribute('aria-current', 'page');
@@ -96,12 +100,21 @@ const NAV_HREFS = {
   Instances: '/clusters/prod/instances',
   Timeline: '/clusters/prod/timeline',
   Wall: '/wall/prod',
+  Incidents: '/incidents',
   'Add cluster': '/enrol',
   Settings: '/settings',
   Help: '/help',
 };
 
-const GLOBAL_PATHS = ['/settings', '/help', '/help/wall', '/enrol', '/nowhere', '/clusters/nosuch'];
+const GLOBAL_PATHS = [
+  '/incidents',
+  '/settings',
+  '/help',
+  '/help/wall',
+  '/enrol',
+  '/nowhere',
+  '/clusters/nosuch',
+];
 const CLUSTER_PATHS = [
   '/clusters/prod',
   '/clusters/prod/members/node-2',
@@ -121,9 +134,10 @@ test.describe('opened directly', () => {
     await page.goto(path);
     await expect(title, path).toBeVisible();
     const menu = menuOf(page);
-    await expect(menu.getByRole('link'), path).toHaveText(Object.keys(ends));
+    const labelOf = (word: string): RegExp => new RegExp(`^${word}( ?, \\d+ open)?$`);
+    await expect(menu.getByRole('link'), path).toHaveText(Object.keys(ends).map(labelOf));
     for (const [word, end] of Object.entries(ends)) {
-      const link = menu.getByRole('link', { name: word, exact: true });
+      const link = menu.getByRole('link', { name: labelOf(word) });
       await expect(link, `${word} from ${path}`).toHaveAttribute('href', end);
     }
     await header.getByRole('button', { name: 'Cluster: prod' }).click();

@@ -17,10 +17,10 @@ test('a browser takes notifications as they are made', async ({ context, page, r
       }
     };
   `);
-  await page.goto('/settings');
+  await page.goto('/incidents');
   await page.getByLabel('Notify me in this browser').click();
   await expect
     .poll(() => page.evaluate('told'))
-    .toEqual(['Notifications are on: Alerts will appear like this.']);
+    .toEqual(['Notifications are on: Incidents will appear like this.']);
   await expect(page.getByLabel('Notify me in this browser')).toBeChecked();
 });

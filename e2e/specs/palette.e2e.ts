@@ -60,6 +60,7 @@ test('it leads to the parts of a member', async ({ board, page }) => {
     'Timelineprod',
     'Compare two timesprod',
     'Wallprod',
+    'Incidentssilences, channels',
     'Set up a wall displaysettings, QR code',
     'Add cluster',
     'Settingsclusters, access, history',

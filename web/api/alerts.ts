@@ -14,6 +14,7 @@ export const alertsQuery = () =>
     queryKey: KEY,
     queryFn: ({ signal }) => get(AlertsResponse, PATH, signal),
     refetchInterval: 5000,
+    refetchOnWindowFocus: true,
     staleTime: 0,
     gcTime: 0,
     structuralSharing: true,
@@ -25,8 +26,14 @@ export const clusterAlertsQuery = (cluster: string) =>
     select: ({ alerts }) => alerts.filter((alert) => alert.cluster === cluster),
   });
 
-export const testAlerts = () =>
-  mutationOptions({ mutationFn: () => send(AlertTestResponse, 'POST', `${PATH}/test`) });
+/** Longer than the proxy waits for a receiver, so that the user sees the proxy's explanation. */
+const TEST_TIMEOUT_MS = 60_000;
+
+export const testChannel = (channel: string) =>
+  mutationOptions({
+    mutationFn: () => send(AlertTestResponse, 'POST', `${PATH}/test`, { channel }, TEST_TIMEOUT_MS),
+    onSettled: (_results, _error, _variables, _result, { client }) => invalidate(client),
+  });
 
 export const addSilence = () =>
   mutationOptions({

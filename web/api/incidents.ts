@@ -1,4 +1,5 @@
 import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
+import { AlertsResponse } from '~wire/alerts.ts';
 import { IncidentResponse, IncidentsResponse, type Severity } from '~wire/incident.ts';
 import { formatRfc3339 } from '../lib/rfc3339.ts';
 import { withBasePath } from '../url/base-path.ts';
@@ -6,10 +7,17 @@ import { suffixOf } from '../url/paths.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
 
-const PAGE_SIZE = 50;
+const PAGE_SIZE = 25;
+const MAX_FOLLOWED = 100;
 
 /** The stream does not carry these responses, so they are polled and never reused by a later visit. */
-const POLLED = { refetchInterval: 5000, staleTime: 0, gcTime: 0, structuralSharing: true } as const;
+const POLLED = {
+  refetchInterval: 5000,
+  refetchOnWindowFocus: true,
+  staleTime: 0,
+  gcTime: 0,
+  structuralSharing: true,
+} as const;
 
 export const INCIDENTS_KEY = ['incidents'];
 
@@ -47,6 +55,35 @@ export const incidentQuery = (id: string) =>
   queryOptions({
     queryKey: [...INCIDENTS_KEY, 'one', id],
     queryFn: ({ signal }) => get(IncidentResponse, pathOf(id), signal),
+    ...POLLED,
+  });
+
+/**
+ * The recent incidents that raised an alert, with the details of the open ones. An incident whose problems
+ * are all silenced raises none.
+ */
+export const announcedIncidentsQuery = () =>
+  queryOptions({
+    queryKey: [...INCIDENTS_KEY, 'announced'],
+    async queryFn({ signal }) {
+      const [{ items }, { alerts }] = await Promise.all([
+        get(IncidentsResponse, withBasePath(`/api/incidents?limit=${MAX_FOLLOWED}`), signal),
+        get(AlertsResponse, withBasePath('/api/alerts'), signal),
+      ]);
+      const announced = items.filter(({ cluster, startedAtMs, endedAtMs }) =>
+        alerts.some(
+          (alert) =>
+            alert.cluster === cluster &&
+            alert.beganAtMs < (endedAtMs ?? Infinity) &&
+            (alert.endedAtMs ?? Infinity) > startedAtMs,
+        ),
+      );
+      return Promise.all(
+        announced.map(async (incident) =>
+          incident.endedAtMs === null ? get(IncidentResponse, pathOf(incident.id), signal) : incident,
+        ),
+      );
+    },
     ...POLLED,
   });
 

@@ -4,7 +4,15 @@ import type { IconName } from '../ui/Icon.tsx';
 import { usePaths } from '../url/paths.ts';
 import { useCluster } from './useCluster.tsx';
 
-export type NavItemName = 'overview' | 'instances' | 'timeline' | 'wall' | 'add' | 'settings' | 'help';
+export type NavItemName =
+  | 'overview'
+  | 'instances'
+  | 'timeline'
+  | 'wall'
+  | 'incidents'
+  | 'add'
+  | 'settings'
+  | 'help';
 
 export type NavItem = { name: NavItemName; label: string; icon: IconName; to: string };
 
@@ -32,6 +40,7 @@ export function useNavItems(): { clusterItems: NavItem[]; globalItems: NavItem[]
       navItem('wall', 'Wall', 'system', paths.wall(isAllClustersPage ? undefined : key)),
     ],
     globalItems: [
+      navItem('incidents', 'Incidents', 'incidents', paths.incidents),
       ...(viewer?.role === 'viewer'
         ? []
         : [

@@ -1,15 +1,19 @@
-/** Shows alerts as browser notifications while a Rollcall tab is open. */
+/** Shows changes of incidents as browser notifications while a Rollcall tab is open. */
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useSyncExternalStore } from 'react';
-import { formatDuration } from '~domain/duration.ts';
-import type { Alert } from '~wire/alerts.ts';
-import { alertsQuery } from '../api/alerts.ts';
 import { ProxyFailure } from '../api/client.ts';
+import { announcedIncidentsQuery } from '../api/incidents.ts';
+import { useReadClock } from '../api/live-context.tsx';
 import { clustersQuery } from '../api/queries.ts';
-import { LEVEL_STYLES } from '../lib/levels.ts';
 import { pagePaths } from '../url/paths.ts';
 import { useDisplay } from '../url/display.tsx';
 import { withBasePath } from '../url/base-path.ts';
+import {
+  type FollowedIncident,
+  changedIncidents,
+  describeIncident,
+  revisionOf,
+} from './incidents/incident-notices.ts';
 
 const STORAGE_KEY = 'rollcall notifications';
 const CHANGED = 'rollcall-notifications';
@@ -27,6 +31,9 @@ export type NotificationState = 'on' | 'off' | 'blocked' | 'impossible';
  * Set when the `Notification` constructor throws, which is the only way to detect missing support on Android.
  */
 let isUnsupported = false;
+
+/** The latest notification for each open incident. */
+const shown = new Map<string, Notification>();
 
 function readState(): NotificationState {
   if (isUnsupported || !('Notification' in window && isSecureContext)) return 'impossible';
@@ -53,45 +60,45 @@ export const useNotificationState = (): NotificationState => useSyncExternalStor
 /** Must be called from a user gesture, because it requests the notification permission. */
 export async function setNotificationsEnabled(on: boolean): Promise<void> {
   if (on && (await Notification.requestPermission()) === 'granted')
-    notify('Notifications are on', 'Alerts will appear like this.', 'on', withBasePath('/settings'));
+    notify('Notifications are on', 'Incidents will appear like this.', 'on', withBasePath('/incidents'));
   localStorage[STORAGE_KEY] = on ? 'on' : 'off';
   window.dispatchEvent(new Event(CHANGED));
 }
 
-/** Returns the alerts that started or resolved since `before`. */
-export function changedAlerts(before: readonly Alert[], alerts: readonly Alert[]): Alert[] {
-  const known = new Map(before.map((alert) => [alert.id, alert.endedAtMs]));
-  return alerts.filter(({ id, endedAtMs }) => known.get(id) !== endedAtMs);
-}
-
-/** Notifies when an alert starts or resolves. Alerts that were already active on page load are skipped. */
+/** Notifies when an incident opens, changes or is resolved. The state on page load is not reported. */
 export function useNotifications(): void {
   const queryClient = useQueryClient();
   const display = useDisplay();
-  const seen = useRef<readonly Alert[] | null>(null);
+  const readClock = useReadClock();
+  const seen = useRef<readonly FollowedIncident[] | null>(null);
   const isOn = useNotificationState() === 'on';
   const { data, error, dataUpdatedAt, errorUpdatedAt } = useQuery({
-    ...alertsQuery(),
+    ...announcedIncidentsQuery(),
     enabled: isOn,
     refetchInterval: POLL_INTERVAL_MS,
     refetchIntervalInBackground: true,
   });
   useEffect(() => {
     if (data === undefined) return;
-    const { alerts } = data;
-    const changed = changedAlerts(seen.current ?? alerts, alerts);
-    seen.current = alerts;
+    const changed = changedIncidents(seen.current ?? data, data);
+    seen.current = data;
     if (changed.length === 0) return;
     const notifyAll = async (): Promise<void> => {
       const { clusters } = await queryClient.ensureQueryData(clustersQuery());
-      for (const alert of changed) {
-        const name = clusters.find(({ key }) => key === alert.cluster)?.name ?? alert.cluster;
-        const link = withBasePath(pagePaths(display, alert.beganAtMs).cluster(alert.cluster));
-        notify(`${name}: ${stateOf(alert)}`, alert.text, alert.id, link);
+      for (const incident of changed) {
+        const { id, cluster } = incident;
+        const name = clusters.find(({ key }) => key === cluster)?.name ?? cluster;
+        const { title, body } = describeIncident(incident, name, display.zone, readClock());
+        // Reusing the tag would replace the outdated notification too, but without alerting the user.
+        shown.get(id)?.close();
+        const link = withBasePath(pagePaths(display).incident(id));
+        const notification = notify(title, body, `${id} ${revisionOf(incident)}`, link);
+        if (notification === null || incident.endedAtMs !== null) shown.delete(id);
+        else shown.set(id, notification);
       }
     };
     notifyAll().catch(console.warn);
-  }, [data, display, queryClient]);
+  }, [data, display, queryClient, readClock]);
 
   const isUnreachable = error instanceof ProxyFailure && error.kind === 'unreachable';
   const isSilent =
@@ -107,18 +114,18 @@ export function useNotifications(): void {
   }, [isSilent]);
 }
 
-const stateOf = ({ level, beganAtMs, endedAtMs }: Alert): string =>
-  endedAtMs === null ? LEVEL_STYLES[level].label : `resolved after ${formatDuration(endedAtMs - beganAtMs)}`;
-
 /** Notifications with the same `tag` replace each other, so multiple tabs do not create duplicates. */
-function notify(title: string, body: string, tag: string, link: string): void {
+function notify(title: string, body: string, tag: string, link: string): Notification | null {
   try {
-    new Notification(title, { body, tag }).addEventListener('click', () => {
+    const notification = new Notification(title, { body, tag });
+    notification.addEventListener('click', () => {
       window.focus();
       location.assign(link);
     });
+    return notification;
   } catch {
     isUnsupported = true;
     window.dispatchEvent(new Event(CHANGED));
+    return null;
   }
 }

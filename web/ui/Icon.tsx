@@ -18,6 +18,7 @@ const PATHS = {
   overview: 'M2.5 3h11v10h-11zM2.5 6.5h11M6.5 6.5V13',
   instances: 'M2.5 2.5H7V7H2.5zM9 2.5h4.5V7H9zM2.5 9H7v4.5H2.5zM9 9h4.5v4.5H9z',
   timeline: 'M2 4h7M5 8h9M3.5 12h5',
+  incidents: 'M2.5 11.5h11L12 9.5v-3a4 4 0 0 0-8 0v3ZM6.7 14h2.6',
   add: 'M8 3v10M3 8h10',
   settings: 'M2.5 5h5M11 5h2.5M9.2 3.2v3.6M2.5 11H5M8.5 11h5M6.8 9.2v3.6',
   help: 'M5.7 6A2.3 2.3 0 1 1 9 8c-.7.4-1 .8-1 1.7M8 12.4h.1',

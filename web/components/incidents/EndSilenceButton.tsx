@@ -16,7 +16,7 @@ export function EndSilenceButton({ silence }: { silence: Silence }) {
         disabledReason={isOperator ? null : 'Only operators can end silences.'}
         disabled={request.isPending}
         onClick={() => request.mutate(silence)}
-        className="shrink-0"
+        className="shrink-0 bg-surface"
       >
         End silence
       </GatedButton>

@@ -17,7 +17,7 @@ export function SilenceButton({ look = 'plain', label = 'Silence', ...scope }: S
         look={look}
         disabledReason={isOperator ? null : 'Only operators can silence notifications.'}
         onClick={() => setOpened(scope)}
-        className="shrink-0"
+        className="shrink-0 bg-surface"
       >
         {label}
       </GatedButton>

@@ -112,13 +112,14 @@ function pageEntries({ clusters, here: { cluster, member }, paths }: PaletteSour
     );
   }
   pages.push(
+    page('Incidents', 'silences, channels', paths.incidents, 'alerts notifications acknowledge outages'),
     page('Set up a wall display', 'settings, QR code', paths.wallHelp, 'tv kiosk screen alert sound'),
     page('Add cluster', '', paths.enrol, 'token enrol enroll new connect'),
     page(
       'Settings',
       'clusters, access, history',
       paths.settings,
-      'log in login users accounts certificates record alerts tokens',
+      'log in login users accounts certificates record tokens',
     ),
     page('Audit log', 'user activity', paths.audit),
     page('Help', '', paths.help, 'docs manual'),

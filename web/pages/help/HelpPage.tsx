@@ -14,6 +14,7 @@ const PAGE_DESCRIPTIONS: Readonly<Record<NavItemName, string>> = {
   timeline:
     'Outages, changes, events and notes over time, with a summary, availability and incident report export.',
   wall: 'Full-screen cluster status for a wall display.',
+  incidents: 'Open and past incidents of all clusters, silences, alert channels and browser notifications.',
   add: 'Connect Rollcall to another cluster.',
   settings: 'Cluster, access and history configuration, detected problems, and the audit log.',
   help: 'This page.',

@@ -7,6 +7,8 @@ import { useViewer } from '../../api/live-context.tsx';
 import { ActionsMenu } from '../../components/actions/ActionsMenu.tsx';
 import { instanceOffers } from '../../components/actions/offers.ts';
 import { useCanAct } from '../../components/actions/useCanAct.ts';
+import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
+import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { TONES } from '../../components/StatusShape.tsx';
@@ -76,6 +78,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
         </h1>
         <div className="flex gap-2">
           <CopyButton text={name} label="Copy name" caption="Name" />
+          <SilenceButton cluster={cluster.key} instance={{ project, name }} look="small" />
           {canAct && value !== null && (
             <ActionsMenu about={name} getOffers={(context) => instanceOffers([value], context)} />
           )}
@@ -94,6 +97,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
           nowMs={nowMs}
         />
       )}
+      <SilenceNote cluster={cluster.key} member={value?.location ?? null} instance={{ project, name }} />
     </section>
   );
 }

@@ -3,6 +3,8 @@ import { assessMember } from '~domain/member-verdict.ts';
 import { reportedStatusOf } from '~domain/member-status.ts';
 import { isStandalone } from '~domain/standalone.ts';
 import { MemberActions } from '../../components/actions/MemberActions.tsx';
+import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
+import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { Reasons } from '../../components/Reasons.tsx';
 import { Sentence } from '../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
@@ -45,9 +47,10 @@ export function MemberHeader() {
           <StatusShape shape={lxd.shape} className="size-6" />
           <UntrustedText text={member.server_name} className="line-clamp-3 min-w-0" />
         </h1>
-        <div className="flex gap-2">
+        <div className="flex flex-wrap gap-2">
           <CopyButton text={member.server_name} label="Copy name" caption="Name" />
           <CopyButton text={member.url} label="Copy URL" caption="URL" />
+          <SilenceButton cluster={cluster} member={member.server_name} look="small" />
           <MemberActions member={member.server_name} />
         </div>
       </div>
@@ -55,6 +58,7 @@ export function MemberHeader() {
         <Sentence text={sentence} members={[member.server_name]} unlinked />
       </p>
       <Reasons reasons={otherReasons} nowMs={nowMs} ofMember className="gap-1" />
+      <SilenceNote cluster={cluster} member={member.server_name} />
     </section>
   );
 }

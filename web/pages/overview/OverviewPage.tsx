@@ -23,6 +23,7 @@ const Unrecorded = lazy(async () => ({
 const ChangedCertificate = lazy(async () => ({
   default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,
 }));
+const OpenIncident = lazy(async () => ({ default: (await import('./OpenIncident.tsx')).OpenIncident }));
 const RecoverySteps = lazy(async () => ({ default: (await import('./RecoverySteps.tsx')).RecoverySteps }));
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const OperationsAndWarnings = lazy(async () => ({
@@ -35,7 +36,7 @@ const MIN_SERVICES_VERSION = 6;
 /** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
   const { cluster = '' } = useParams();
-  const { view, verdict, nowMs } = useDashboard(cluster);
+  const { view, verdict, nowMs, proxyLost } = useDashboard(cluster);
   const { snapshot, changes, moment } = view;
   useLevelTitle(verdict.level, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
@@ -51,7 +52,13 @@ export function OverviewPage() {
   }
   return (
     <main className="board flex min-h-0 flex-1 flex-col gap-4">
-      <VerdictBand verdict={verdict} nowMs={nowMs} />
+      <VerdictBand verdict={verdict} nowMs={nowMs}>
+        {snapshot.incident !== undefined && (
+          <Suspense>
+            <OpenIncident incident={snapshot.incident} stale={proxyLost} nowMs={nowMs} />
+          </Suspense>
+        )}
+      </VerdictBand>
       {verdict.level !== 'ok' && moment === undefined && (
         <Suspense>
           <RecoverySteps snapshot={snapshot} verdict={verdict} nowMs={nowMs} />

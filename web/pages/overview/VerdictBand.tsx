@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { levelSince } from '~domain/assess.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { SinceWhen } from '../../components/Timestamp.tsx';
@@ -14,8 +15,10 @@ const TINTS = {
   unknown: '[--tint:6%] hatched',
 } as const;
 
-/** Shows the cluster verdict as the page headline. */
-export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: number }) {
+type VerdictBandProps = { verdict: Verdict; nowMs: number; children?: ReactNode };
+
+/** Shows the cluster verdict as the page headline, with `children` below it. */
+export function VerdictBand({ verdict, nowMs, children }: VerdictBandProps) {
   const levelStyle = LEVEL_STYLES[verdict.level];
   const leading = verdict.reasons.find(({ text }) => verdict.sentence.startsWith(text));
   const reasons = verdict.reasons.filter((reason) => reason !== leading);
@@ -45,6 +48,7 @@ export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: numbe
           />
         </h1>
         <p className="mt-0.5 text-lg text-soft">{quorumDetail(verdict)}</p>
+        {children}
       </div>
       <Reasons
         reasons={reasons}

@@ -8,9 +8,8 @@ import { shellQuote } from '../../lib/cli.ts';
 import { Prose } from '../../ui/Prose.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { AccessPanel } from './AccessPanel.tsx';
-import { AlertsPanel } from './AlertsPanel.tsx';
+import { AlertsHint, AlertsPanel } from './AlertsPanel.tsx';
 import { ClustersPanel } from './ClustersPanel.tsx';
-import { NotifySwitch } from './NotifySwitch.tsx';
 import { ProgramPanel } from './ProgramPanel.tsx';
 import { HistoryPanel } from './HistoryPanel.tsx';
 import { TokensPanel } from './TokensPanel.tsx';
@@ -28,7 +27,7 @@ export const loadSettings =
     return null;
   };
 
-/** Shows the configuration and its problems, and manages silences and API tokens. */
+/** Shows the configuration and its problems, and manages API tokens. */
 export function SettingsPage() {
   usePageTitle('Settings');
   const nowMs = useNow('live');
@@ -72,7 +71,7 @@ export function SettingsPage() {
         </section>
       </header>
       <ClustersPanel clusters={data.clusters} configOption={configOption} nowMs={nowMs} />
-      <AlertsPanel clusters={data.clusters} nowMs={nowMs} />
+      <AlertsPanel />
       {data.access.logIn !== null && <TokensPanel clusters={data.clusters} nowMs={nowMs} />}
       <div className="grid items-start gap-5 xl:grid-cols-2">
         <AccessPanel access={data.access} nowMs={nowMs} />
@@ -93,7 +92,9 @@ function OperatorRequired() {
         To get access, ask an operator to change your role under <code>access</code> in{' '}
         <code>rollcall.yaml</code>.
       </p>
-      <NotifySwitch />
+      <p>
+        <AlertsHint />
+      </p>
     </Prose>
   );
 }

@@ -2,12 +2,14 @@ import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
+import { responderText } from './responder.ts';
 import { useWallDisplay } from './wall-display.ts';
 import { type WallSummary, levelAppearance } from './wall-summary.ts';
 
 /** A compact cluster card with the name, status icon, status label (if it fits) and verdict sentence. */
 export function WallCluster({ summary }: { summary: WallSummary }) {
   const look = levelAppearance(summary);
+  const responder = responderText(summary.incident);
   const { unitPx, unit = `${unitPx}px` } = useWallDisplay();
   return (
     <section
@@ -29,6 +31,7 @@ export function WallCluster({ summary }: { summary: WallSummary }) {
       <p className="leading-[1.15] text-pretty">
         <WallSentence text={keepUnits(summary.sentence)} />
       </p>
+      {responder !== null && <FittingText texts={[responder]} className="leading-[1.3] font-semibold" />}
     </section>
   );
 }

@@ -5,6 +5,7 @@ import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { WallFooter } from './WallFooter.tsx';
 import { WallMembers } from './WallMembers.tsx';
+import { WallResponder } from './WallResponder.tsx';
 import { WallVerdict } from './WallVerdict.tsx';
 import { useWatchdog } from './useWatchdog.ts';
 import { progressPieces, runPieces } from '../../lib/action-run.ts';
@@ -33,6 +34,7 @@ export function WallDashboard({ cluster }: { cluster: string }) {
           {`Cluster ${name}: ${LEVEL_STYLES[verdict.level].label}`}
         </p>
         <WallVerdict board={board} />
+        <WallResponder incident={view.snapshot.incident} nowMs={board.nowMs} />
         <WallActions runs={wallRuns(view.snapshot.actions ?? [], board.nowMs)} />
         <WallMembers board={board} />
         <WallFooter board={board} />

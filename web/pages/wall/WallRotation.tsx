@@ -3,6 +3,7 @@ import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { FittingList } from './FittingList.tsx';
 import { FittingText } from './FittingText.tsx';
 import { LiveCluster, PreloadCluster } from './LiveCluster.tsx';
+import { responderText } from './responder.ts';
 import { type WallSummary, levelAppearance } from './wall-summary.ts';
 import {
   type Interruption,
@@ -51,6 +52,7 @@ export function WallRotation({ clusters, periodMs, nowMs }: WallRotationProps) {
  */
 function Entry({ cluster, progress }: { cluster: WallSummary; progress: number | null }) {
   const { shape, past, word } = levelAppearance(cluster);
+  const responder = responderText(cluster.incident);
   return (
     <li
       aria-current={progress !== null || undefined}
@@ -59,6 +61,7 @@ function Entry({ cluster, progress }: { cluster: WallSummary; progress: number |
       <StatusShape shape={shape} past={past} className="size-[0.8em]" />
       <FittingText texts={[cluster.name]} className="max-w-[14em]" />
       {cluster.level !== 'ok' && <span className="whitespace-nowrap text-tone">{word}</span>}
+      {responder !== null && <FittingText texts={[responder]} className="max-w-[10em] font-normal" />}
       {progress !== null && (
         <span aria-hidden="true" className="absolute inset-x-0 bottom-0 h-[0.16em] bg-line">
           <span style={{ width: `${progress * 100}%` }} className="absolute inset-y-0 left-0 bg-accent" />

@@ -6,7 +6,7 @@ const UNAVAILABLE_MESSAGES = {
 };
 
 /**
- * Toggles browser notifications for alerts. Available to all users, regardless of the configured channels.
+ * Toggles browser notifications for incidents. Available to all users, regardless of the configured channels.
  */
 export function NotifySwitch() {
   const notifying = useNotificationState();

@@ -1,0 +1,55 @@
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { type IncidentSelection, incidentsQuery } from '../../api/incidents.ts';
+import { useNow } from '../../api/live-context.tsx';
+import { formatCount } from '../../lib/units.ts';
+import { Button } from '../../ui/Button.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
+import { Panel } from '../../ui/Panel.tsx';
+import { IncidentRow } from './IncidentRow.tsx';
+import { useStaleness } from './useStaleness.tsx';
+
+const TEXTS = {
+  open: {
+    title: 'Open',
+    empty: 'No open incidents',
+    hint: 'An incident opens when a problem lasts longer than the alert delay.',
+  },
+  resolved: {
+    title: 'History',
+    empty: 'No resolved incidents',
+    hint: 'An incident moves here when all of its problems have ended.',
+  },
+} as const;
+
+export function IncidentList({ selection, filtered }: { selection: IncidentSelection; filtered: boolean }) {
+  const nowMs = useNow('live');
+  const query = useInfiniteQuery(incidentsQuery(selection));
+  const { stale, asOfMs, note } = useStaleness(query);
+  const { title, empty, hint } = TEXTS[selection.state];
+  const incidents = query.data?.pages.flatMap(({ items }) => items) ?? [];
+  const count = `${formatCount(incidents.length)}${query.hasNextPage ? '+' : ''}`;
+  return (
+    <Panel title={title} {...(incidents.length > 0 && { count })}>
+      {note}
+      {query.data !== undefined && incidents.length === 0 && (
+        <EmptyState title={`${empty}${filtered ? ' match the filters' : ''}${stale ? ' at that time' : ''}`}>
+          {filtered ? undefined : hint}
+        </EmptyState>
+      )}
+      {incidents.length > 0 && (
+        <ul className="divide-y divide-line">
+          {incidents.map((incident) => (
+            <IncidentRow key={incident.id} incident={incident} stale={stale} asOfMs={asOfMs} nowMs={nowMs} />
+          ))}
+        </ul>
+      )}
+      {query.hasNextPage && (
+        <div className="border-t border-line px-5 py-2">
+          <Button look="tool" onClick={() => void query.fetchNextPage()} aria-busy={query.isFetchingNextPage}>
+            Show older incidents
+          </Button>
+        </div>
+      )}
+    </Panel>
+  );
+}

@@ -1,0 +1,53 @@
+import { Link } from 'react-router';
+import { formatDuration } from '~domain/duration.ts';
+import type { IncidentSummary } from '~wire/incident.ts';
+import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.tsx';
+import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';
+import { SeverityBadge } from '../../components/incidents/SeverityBadge.tsx';
+import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
+import { useClusterName } from '../../components/incidents/useClusterName.ts';
+import { Timestamp } from '../../components/Timestamp.tsx';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { usePaths } from '../../url/paths.ts';
+
+type IncidentRowProps = { incident: IncidentSummary; stale: boolean; asOfMs: number; nowMs: number };
+
+export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps) {
+  const paths = usePaths();
+  const nameOf = useClusterName();
+  const { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
+  const isOpen = endedAtMs === null;
+  const state = isOpen ? (stale ? 'open for at least' : 'open for') : 'resolved after';
+  return (
+    <li className="grid items-start gap-x-4 gap-y-1.5 px-5 py-2.5 sm:grid-cols-[6rem_minmax(0,1fr)_auto]">
+      <SeverityBadge severity={currentSeverity ?? severity} past={stale || !isOpen} />
+      <div className="flex min-w-0 flex-col gap-0.5">
+        <Link
+          to={paths.incident(id)}
+          className="w-fit font-medium wrap-anywhere underline-offset-3 hover:text-accent hover:underline"
+        >
+          <UntrustedText text={nameOf(cluster)} />: <UntrustedText text={title} />
+        </Link>
+        <p className="text-sm text-soft">
+          Started <Timestamp atMs={startedAtMs} nowMs={nowMs} />, {state}{' '}
+          {formatDuration((endedAtMs ?? asOfMs) - startedAtMs)}
+          {currentSeverity !== null &&
+            currentSeverity !== severity &&
+            `, was ${LEVEL_STYLES[severity].label}`}
+        </p>
+        {acknowledgment !== null && (
+          <p className="text-sm text-soft">
+            <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
+          </p>
+        )}
+      </div>
+      {isOpen && (
+        <div className="flex gap-2">
+          <AcknowledgeButton incident={incident} look="tool" />
+          <SilenceButton cluster={cluster} look="tool" />
+        </div>
+      )}
+    </li>
+  );
+}
