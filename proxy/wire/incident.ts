@@ -70,6 +70,8 @@ export const Incident = z.extend(IncidentSummary, {
   /** Both lists are sorted oldest first. */
   problems: z.array(Problem),
   history: z.array(IncidentEntry),
+  /** The number of problems that are missing from `problems`, because its size is limited. */
+  omittedProblems: z.exactOptional(z.number()),
 });
 export type Incident = z.infer<typeof Incident>;
 

@@ -1,0 +1,328 @@
+import { describe, expect, it } from 'vitest';
+import { DAY, NOW_MS, failed, ok, pendingPart, silent } from '../../../domain/testing/snapshots.ts';
+import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import type { Alert, AlertMessage } from '../../../wire/alerts.ts';
+import { adoptAlerts, closeIncident, step } from './engine.ts';
+
+const kinds = (messages: AlertMessage[]): string[] => messages.map(({ kind }) => kind);
+const titles = (messages: AlertMessage[]): string[] => messages.map(({ title }) => title);
+const ALL = ['node-1', 'node-2', 'node-3', 'node-4', 'node-5'];
+const since = { atMs: NOW_MS, witnessed: true };
+const stopped = (name: string, watched = true) =>
+  ({ project: 'default', name, kind: 'stopped', member: 'node-2', since, watched }) as const;
+
+describe('problems', () => {
+  it('reports a member outage once, from its first evidence to its real end', () => {
+    const cluster = new Scenario().stop('node-2');
+    expect(cluster.run(15)).toEqual([]);
+    const [began, ...more] = cluster.run(27);
+    expect(more).toEqual([]);
+    expect(began).toMatchObject({
+      id: `${began?.incident?.id}-began`,
+      title: 'prod is degraded: node-2 is unreachable',
+      link: `https://rollcall.example.org/incidents/${began?.incident?.id}`,
+    });
+    expect(began?.text).toMatch(/^node-2 is unreachable since 03:12:07 UTC\. Quorum holds.*host may be down/);
+    expect(cluster.start('node-2').run(30)).toMatchObject([
+      { kind: 'ended', text: 'Resolved after 42 s: node-2 is back after 42 s.' },
+    ]);
+    expect([...cluster.incidents.values()]).toMatchObject([
+      { title: 'node-2 is offline', startedAtMs: NOW_MS, endedAtMs: NOW_MS + 42_000, problems: [{}] },
+    ]);
+  });
+
+  it('ignores a short fault and a short recovery', () => {
+    const cluster = new Scenario();
+    expect([...cluster.stop('node-2').run(10), ...cluster.start('node-2').run(60)]).toEqual([]);
+    expect(cluster.incidents.size).toBe(0);
+    cluster.stop('node-2').run(30);
+    expect([...cluster.start('node-2').run(10), ...cluster.stop('node-2').run(60)]).toEqual([]);
+  });
+
+  it('states what is still wrong when quorum is restored', () => {
+    const cluster = new Scenario();
+    expect(titles(cluster.stop('node-2', 'node-3').run(46))).toEqual(['prod is critical: quorum is lost']);
+    const messages = cluster.start('node-3').run(60);
+    expect(messages).toMatchObject([{ kind: 'updated', title: 'prod: quorum restored; still degraded' }]);
+    expect(messages[0]?.text).toContain(
+      'Quorum restored after 46 s. node-3 is back after 46 s. Still degraded: node-2 is offline since 03:12:07 UTC.',
+    );
+    expect(titles(cluster.stop('node-4').run(30))).toEqual(['prod is degraded: node-4 is unreachable']);
+  });
+
+  it('treats the election after a quorum loss as part of that problem', () => {
+    const cluster = new Scenario();
+    cluster.stop('node-2', 'node-3').run(60);
+    const members = { ...failed('blocked', 0), observedAtMs: NOW_MS, failingSinceMs: NOW_MS };
+    cluster.overrides = { parts: { ...cluster.snapshot().parts, members } };
+    expect(cluster.start('node-3').run(30)).toEqual([]);
+    cluster.overrides = {};
+    expect(cluster.run(30)[0]?.text).toContain('Quorum restored after 1 min 30 s.');
+    expect(cluster.state.incident?.problems).toHaveLength(3);
+  });
+
+  it('reports a member that fails while quorum is lost', () => {
+    const cluster = new Scenario();
+    cluster.stop('node-2', 'node-3').run(60);
+    expect(titles(cluster.stop('node-5').run(30))).toEqual(['prod is critical: node-5 is unreachable']);
+  });
+
+  it('reports each full pool after its minimum duration', () => {
+    const cluster = new Scenario();
+    cluster.fullPools.add('data/node-1');
+    expect(cluster.run(60)).toEqual([]);
+    expect(cluster.run(5)[0]?.text).toContain('98% full');
+    cluster.fullPools.add('fast/node-1');
+    expect(titles(cluster.run(70))).toEqual(['prod is degraded: storage pool fast on node-1 is almost full']);
+  });
+
+  it('ends nothing that it cannot observe', () => {
+    const cluster = new Scenario();
+    cluster.fullPools.add('data/node-4');
+    cluster.run(70);
+    cluster.stop('node-4').run(100);
+    cluster.stop(...ALL).run(100);
+    const parts = { server: pendingPart, cluster: ok(), members: pendingPart, groups: ok() };
+    cluster.overrides = { members: [], parts };
+    cluster.restart().run(100);
+    expect(cluster.state.incident?.problems.map(({ cause, endedAtMs }) => [cause, endedAtMs])).toEqual([
+      ['pool-full', null],
+      ['member-down', null],
+      ['cluster-unreachable', null],
+    ]);
+  });
+
+  it('ignores a member that an operator evacuated, but not one that the cluster evacuated', () => {
+    const cluster = new Scenario();
+    cluster.memberOverrides['node-4'] = { status: 'Evacuated', statusSince: since };
+    expect(cluster.stop('node-4').run(100)).toEqual([]);
+    cluster.memberOverrides['node-4'] = { status: 'Evacuated', statusSince: since, evacuatedBy: 'cluster' };
+    expect(kinds(cluster.run(30))).toEqual(['began']);
+  });
+
+  it('does not call a member back when it is evacuated during its outage', () => {
+    const cluster = new Scenario();
+    cluster.stop('node-4').run(30);
+    cluster.memberOverrides['node-4'] = { status: 'Evacuated', statusSince: since };
+    expect(cluster.run(30)[0]?.text).toContain('node-4 is now down for maintenance');
+  });
+
+  it('reports a member that stays evacuated for too long', () => {
+    const cluster = new Scenario();
+    cluster.memberOverrides['node-4'] = {
+      status: 'Evacuated',
+      statusSince: { ...since, atMs: NOW_MS - 2 * DAY },
+    };
+    expect(titles(cluster.run(20))).toEqual(['prod is degraded: node-4 is overdue for a restore']);
+  });
+
+  it('says that instances are probably running if the member refuses connections', () => {
+    const cluster = new Scenario();
+    cluster.memberOverrides['node-4'] = {
+      probe: { ...silent({}, 'refused'), observedAtMs: NOW_MS + 15_000 },
+    };
+    expect(cluster.run(16)[0]?.text).toMatch(/probably still running.*Start the daemon/);
+  });
+
+  it('keeps an unavailable pool open while its member is down', () => {
+    const cluster = new Scenario({ channels: [channel('webhook')] });
+    cluster.memberOverrides['node-4'] = {
+      unavailable: [{ kind: 'pool', name: 'data', since, instances: null }],
+    };
+    expect(titles(cluster.run(20))).toEqual(['prod is degraded: storage pool data on node-4 is unavailable']);
+    expect(kinds(cluster.stop('node-4').run(100))).toEqual(['began']);
+  });
+
+  it('reports each watched instance, and no unwatched one', () => {
+    const cluster = new Scenario();
+    cluster.overrides = { instanceProblems: [stopped('scratch', false), stopped('db-1')] };
+    expect(titles(cluster.run(20))).toEqual(['prod is degraded: instance db-1 is stopped']);
+    cluster.overrides = { instanceProblems: [stopped('db-1'), stopped('db-2')] };
+    expect(titles(cluster.run(20))).toEqual(['prod is degraded: instance db-2 is stopped']);
+  });
+
+  it('reports a recording failure', () => {
+    const cluster = new Scenario();
+    cluster.overrides = {
+      recording: { state: 'failing', reason: 'disk full', sinceMs: NOW_MS, firstMs: null },
+    };
+    expect(cluster.run(61)[0]?.text).toContain('Rollcall cannot record history: disk full.');
+  });
+
+  it('is not delayed by a clock that is set backwards', () => {
+    const cluster = new Scenario();
+    cluster.nowMs += DAY;
+    cluster.stop('node-4').run(1);
+    cluster.nowMs -= DAY;
+    expect(cluster.run(16)).toMatchObject([{ alert: { beganAtMs: NOW_MS + 1000 } }]);
+    expect(kinds(cluster.start('node-4').run(16))).toEqual(['ended']);
+  });
+});
+
+describe('notifications', () => {
+  it('sends one message when 200 members fail or return over a few seconds', () => {
+    const cluster = new Scenario({}, 203);
+    const wave = (isDown: boolean): AlertMessage[] => [
+      ...Array.from({ length: 200 }).flatMap((_, index) =>
+        cluster.set(isDown, `node-${index + 4}`).run(index % 40 === 0 ? 1 : 0),
+      ),
+      ...cluster.run(25),
+    ];
+    const began = wave(true);
+    expect(titles(began)).toEqual(['prod is degraded: node-4, node-5 and 198 others are unreachable']);
+    expect(began[0]?.text.length).toBeLessThan(500);
+    expect(kinds(wave(false))).toEqual(['ended']);
+  });
+
+  it('bounds the record and the text for thousands of problems', () => {
+    const cluster = new Scenario({ afterMs: 1000 });
+    cluster.overrides = { instanceProblems: Array.from({ length: 2000 }, (_, n) => stopped(`web-${n}`)) };
+    expect(cluster.run(2)[0]?.text.length).toBeLessThan(500);
+    cluster.overrides = {};
+    cluster.run(2);
+    expect([...cluster.incidents.values()]).toMatchObject([{ currentSeverity: null, omittedProblems: 1500 }]);
+  });
+
+  it.each(['slack', 'webhook'] as const)('damps flapping for %s and reports the final state', (type) => {
+    const cluster = new Scenario({ channels: [channel(type)] });
+    const flap = (cycles: number): AlertMessage[] =>
+      Array.from({ length: cycles }).flatMap(() => [
+        ...cluster.stop('node-4').run(30),
+        ...cluster.start('node-4').run(30),
+      ]);
+    expect(kinds(flap(2))).toEqual(['began', 'ended', 'began', 'ended']);
+    expect(titles(flap(20))).toEqual(['prod is degraded: node-4 is flapping']);
+    expect(cluster.state.incident).toMatchObject({ problems: [{ flaps: 21 }], history: [{}] });
+    expect(cluster.run(600)).toMatchObject([
+      { kind: 'ended', text: expect.stringContaining('stable again') },
+    ]);
+    flap(4);
+    expect(titles(cluster.stop('node-4').run(700))).toEqual(['prod is degraded: node-4 is offline']);
+  });
+
+  it('sends a total outage to channels that filter on a member or on critical', () => {
+    const cluster = new Scenario({
+      channels: [
+        channel('slack', { members: ['node-2'] }),
+        channel('webhook', { levels: ['critical'] }),
+        channel('ntfy', { clusters: ['other'] }),
+      ],
+    });
+    expect(
+      cluster
+        .stop(...ALL)
+        .run(60)
+        .map((each) => each.channel),
+    ).toEqual(['webhook', 'slack']);
+  });
+
+  it('ends the incident for a filtered channel without calling it resolved', () => {
+    const cluster = new Scenario({ channels: [channel('pagerduty', { levels: ['critical'] })] });
+    expect(cluster.stop('node-2').run(30)).toEqual([]);
+    expect(kinds(cluster.stop('node-3').run(30))).toEqual(['began']);
+    expect(cluster.silence(100).start('node-3').run(30)).toMatchObject([
+      { kind: 'ended', title: 'prod: quorum restored; still degraded', incident: { endedAtMs: null } },
+    ]);
+  });
+
+  it('pairs began and ended for webhooks, and sends other kinds only on request', () => {
+    const extra = channel('webhook', { name: 'extra', extraKinds: ['updated', 'acknowledged'] });
+    const cluster = new Scenario({ channels: [channel('webhook'), extra] });
+    const messages = [
+      ...cluster.stop('node-4', 'node-5').run(30),
+      ...cluster.acknowledge(),
+      ...cluster.start('node-4').run(30),
+      ...cluster.stop('node-4').run(30),
+      ...cluster.start('node-4', 'node-5').run(30),
+    ];
+    const plain = messages.filter((each) => each.channel === 'webhook');
+    const [first, second] = cluster.alerts.keys();
+    expect(plain.map(({ id }) => id)).toEqual([
+      `${first}-began`,
+      `${second}-began`,
+      `${first}-ended`,
+      `${second}-ended`,
+    ]);
+    expect(kinds(messages.filter((each) => each.channel === 'extra')).join(' ')).toBe(
+      'began acknowledged updated began ended ended',
+    );
+  });
+
+  it('records an incident during a silence and reports what outlasts it', () => {
+    const cluster = new Scenario().silence(100, { member: 'node-4' });
+    cluster.silence(1000, { instance: { project: 'default', name: 'db-1' } });
+    cluster.overrides = { instanceProblems: [stopped('db-1')] };
+    expect(cluster.stop('node-4').run(100)).toEqual([]);
+    expect(cluster.state.incident?.problems).toHaveLength(2);
+    expect(cluster.run(1)).toMatchObject([{ kind: 'began', title: 'prod is degraded: node-4 is offline' }]);
+  });
+
+  it('sends reminders until acknowledged, and clears the acknowledgment for a new problem', () => {
+    const cluster = new Scenario({ remindMs: 60_000 });
+    expect(kinds(cluster.stop('node-4').run(140))).toEqual(['began', 'reminder', 'reminder']);
+    expect(cluster.acknowledge('On it')[0]?.text).toMatch(/^Acknowledged by ops: On it\. Still degraded/);
+    expect(cluster.run(200)).toEqual([]);
+    expect(cluster.stop('node-5').run(80)).toMatchObject([
+      { kind: 'updated', incident: { acknowledgment: null } },
+      { kind: 'reminder' },
+    ]);
+  });
+
+  it('repeats the same message ID when a step is repeated after a crash', () => {
+    const cluster = new Scenario();
+    cluster.stop('node-4').run(15);
+    const lost = step(cluster.state, cluster.snapshot(), cluster.context).messages[0]?.message.id;
+    cluster.nowMs += 7000;
+    expect(cluster.restart().run(1)).toMatchObject([{ id: lost }]);
+  });
+
+  it('closes the incident of a removed cluster without claiming a recovery', () => {
+    const cluster = new Scenario();
+    cluster.stop('node-4').run(30);
+    expect(cluster.apply(closeIncident(cluster.state, cluster.context))).toMatchObject([
+      { kind: 'ended', title: 'prod: no longer monitored' },
+    ]);
+    expect(cluster.state).toMatchObject({ incident: null, alerts: [], problems: [] });
+  });
+});
+
+describe('alerts of an older version', () => {
+  const alert: Alert = {
+    id: 'old',
+    cluster: 'prod',
+    level: 'degraded',
+    members: ['node-4'],
+    text: 'node-4 has a problem.',
+    beganAtMs: NOW_MS - 60_000,
+    endedAtMs: null,
+  };
+  const adopt = (...keys: string[]): Scenario => {
+    const cluster = new Scenario({ channels: [channel('webhook'), channel('slack')] });
+    cluster.state = adoptAlerts('prod', [{ ...alert, keys }], NOW_MS);
+    return cluster;
+  };
+
+  it('continues them without sending them again', () => {
+    const cluster = adopt('outage/member/node-4', 'outage/cluster/blind true', 'pool-full/member/node-1');
+    cluster.fullPools.add('data/node-1');
+    expect(cluster.stop('node-2', 'node-4', 'node-3').run(14)).toEqual([]);
+    expect(cluster.state.incident?.problems.map(({ cause }) => cause).toSorted()).toEqual([
+      'member-down',
+      'pool-full',
+      'quorum-lost',
+    ]);
+  });
+
+  it('ends them with their original ID', () => {
+    const cluster = adopt('outage/member/node-4');
+    expect(cluster.stop('node-4').run(60)).toEqual([]);
+    expect(cluster.start('node-4').run(20)).toMatchObject([
+      { id: 'old-ended', alert: { ...alert, endedAtMs: NOW_MS + 60_000 } },
+      { channel: 'slack', kind: 'ended', incident: { id: 'old' } },
+    ]);
+  });
+
+  it('ends those whose problem disappeared during the upgrade', () => {
+    expect(kinds(adopt('outage/member/node-4', 'recording').run(20))).toEqual(['ended', 'ended']);
+  });
+});

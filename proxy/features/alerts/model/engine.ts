@@ -1,0 +1,184 @@
+/** The incident state machine of one cluster. Its functions perform no I/O and do not modify their arguments. */
+import { isDeepStrictEqual } from 'node:util';
+import type { IncidentState } from '../../../history/stored/incident-state.ts';
+import type { Alert, Silence } from '../../../wire/alerts.ts';
+import type { Acknowledgment, Incident } from '../../../wire/incident.ts';
+import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
+import { type LegacyAlert, assignChannels, placeholdersOf, replacePlaceholders } from './adoption.ts';
+import { type Addressed, type Dispatch, notifyChanges, notifyStatus } from './notifications.ts';
+import { type Observation, observe } from './observation.ts';
+import { updateRecord, withEntry } from './record.ts';
+import { type Recipient, silenceTest } from './routing.ts';
+import { type Changes, track } from './tracking.ts';
+import { describeAcknowledgment, wordAcknowledgment, wordReminder } from './wording.ts';
+
+export { summaryOf } from './record.ts';
+
+export type Context = {
+  nowMs: number;
+  silences: readonly Silence[];
+  settings: { afterMs: number; remindMs: number | null; channels: readonly Recipient[] };
+  /** The base URL for links. If null, messages have no link. */
+  publicUrl: string | null;
+};
+
+/** `incidents` and `alerts` list only those that changed. `changed` is true if the state must be stored. */
+export type Outcome = {
+  state: IncidentState;
+  changed: boolean;
+  incidents: Incident[];
+  alerts: Alert[];
+  messages: Addressed[];
+};
+
+export const initialState = (cluster: string): IncidentState => ({
+  cluster,
+  name: cluster,
+  incident: null,
+  problems: [],
+  recent: [],
+  alerts: [],
+  introducedTo: [],
+  droppedProblems: 0,
+  remindFromMs: 0,
+});
+
+function outcomeOf(before: IncidentState, state: IncidentState, results: Partial<Outcome> = {}): Outcome {
+  // A cluster without problems needs no stored state, so its name alone is not a change.
+  const changed = !isDeepStrictEqual({ ...before, name: state.name }, state);
+  return { state, changed, incidents: [], alerts: [], messages: [], ...results };
+}
+
+function dispatchOf(
+  state: IncidentState,
+  incident: Incident,
+  observation: Observation | null,
+  context: Context,
+): Dispatch {
+  const { nowMs, silences, settings, publicUrl } = context;
+  return {
+    name: state.name,
+    incident,
+    open: state.problems.filter(({ isOpen }) => isOpen),
+    observation,
+    nowMs,
+    introducedTo: state.introducedTo,
+    channels: settings.channels,
+    publicUrl,
+    isSilenced: silenceTest(silences, state.cluster, nowMs),
+  };
+}
+
+/** An acknowledgment covers only the problems that were open, and as severe, when it was given. */
+function checkAcknowledgment({ incident, open, isSilenced, nowMs }: Dispatch): Incident {
+  if (incident.acknowledgment === null || open.every((each) => each.isAcknowledged || isSilenced(each)))
+    return incident;
+  const text = 'The acknowledgment was cleared because of a new or worse problem.';
+  return withEntry({ ...incident, acknowledgment: null }, { atMs: nowMs, kind: 'updated', text });
+}
+
+/** Records and notifies the changes. `state` already contains the updated problems. */
+function apply(
+  before: IncidentState,
+  state: IncidentState,
+  changes: Changes,
+  observation: Observation | null,
+  context: Context,
+): Outcome {
+  const { nowMs, settings } = context;
+  const record = updateRecord(
+    state,
+    state.problems.filter(({ isOpen }) => isOpen),
+    changes,
+    nowMs,
+  );
+  if (record === null) return outcomeOf(before, state);
+  const incident = checkAcknowledgment(dispatchOf(state, record.incident, observation, context));
+  const dispatch = dispatchOf(state, incident, observation, context);
+  const { problems, openAlerts, changedAlerts, messages, hasNewAlert } = notifyChanges(
+    state.alerts,
+    changes.ended,
+    dispatch,
+  );
+
+  let remindFromMs = hasNewAlert ? nowMs : Math.min(state.remindFromMs, nowMs);
+  const isDue = nowMs - remindFromMs >= (settings.remindMs ?? Infinity);
+  if (isDue && incident.acknowledgment === null && messages.length === 0) {
+    messages.push(...notifyStatus('reminder', remindFromMs, wordReminder(dispatch), dispatch));
+    if (messages.length > 0) remindFromMs = nowMs;
+  }
+
+  const isOpen = incident.endedAtMs === null;
+  const introduced = messages.filter(({ message }) => message.kind === 'began').map(({ channel }) => channel);
+  const next: IncidentState = {
+    ...state,
+    incident: isOpen ? incident : null,
+    problems: [...problems, ...state.problems.filter((problem) => !problem.isOpen)],
+    alerts: openAlerts,
+    introducedTo: isOpen ? [...new Set([...state.introducedTo, ...introduced])] : [],
+    droppedProblems: isOpen ? record.droppedProblems : 0,
+    remindFromMs,
+  };
+  const incidents = isDeepStrictEqual(incident, before.incident) ? [] : [incident];
+  return outcomeOf(before, next, { incidents, alerts: changedAlerts, messages });
+}
+
+/** Advances the state with the cluster's latest snapshot. Call it about once a second. */
+export function step(before: IncidentState, snapshot: ClusterSnapshot, context: Context): Outcome {
+  const { nowMs, settings } = context;
+  const observation = observe(before, snapshot, nowMs);
+  const state = replacePlaceholders(assignChannels(before, settings.channels), observation.findings);
+  const { problems, recent, ...changes } = track(state, observation, settings.afterMs, nowMs);
+  return apply(
+    before,
+    { ...state, name: snapshot.cluster.name, problems, recent },
+    changes,
+    observation,
+    context,
+  );
+}
+
+export function acknowledge(
+  before: IncidentState,
+  { by, comment }: Pick<Acknowledgment, 'by' | 'comment'>,
+  context: Context,
+): Outcome {
+  if (before.incident === null) return outcomeOf(before, before);
+  const { nowMs: atMs, settings } = context;
+  const acknowledgment = { atMs, by, comment };
+  const entry = { atMs, kind: 'acknowledged', text: describeAcknowledgment(acknowledgment) } as const;
+  const incident = withEntry({ ...before.incident, acknowledgment }, entry);
+  const assigned = assignChannels(before, settings.channels);
+  const problems = assigned.problems.map((problem) => ({ ...problem, isAcknowledged: problem.isOpen }));
+  const state = { ...assigned, incident, problems };
+  const dispatch = dispatchOf(state, incident, null, context);
+  const messages = notifyStatus('acknowledged', atMs, wordAcknowledgment(acknowledgment, dispatch), dispatch);
+  return outcomeOf(before, state, { incidents: [incident], messages });
+}
+
+/** Closes the incident of a cluster that was removed from the configuration, since it can never resolve. */
+export function closeIncident(before: IncidentState, context: Context): Outcome {
+  const state = assignChannels(before, context.settings.channels);
+  const ended = state.problems
+    .filter(({ isOpen }) => isOpen)
+    .map((problem) => ({
+      ...problem,
+      outcome: 'unmonitored' as const,
+      endedAtMs: Math.max(problem.startedAtMs, context.nowMs),
+    }));
+  return apply(before, { ...state, problems: [], recent: [] }, { changed: [], ended }, null, context);
+}
+
+/** Converts the open alerts of an older version, so that they end normally and are not sent again. */
+export function adoptAlerts(cluster: string, alerts: readonly LegacyAlert[], nowMs: number): IncidentState {
+  const state = { ...initialState(cluster), ...placeholdersOf(alerts, nowMs), remindFromMs: nowMs };
+  const incident = updateRecord(state, state.problems, { changed: [], ended: [] }, nowMs)?.incident;
+  if (incident === undefined) return initialState(cluster);
+  const entries = alerts.toSorted((a, b) => a.beganAtMs - b.beganAtMs);
+  const history = entries.map(({ beganAtMs, text }, index): Incident['history'][number] => ({
+    atMs: beganAtMs,
+    kind: index === 0 ? 'opened' : 'updated',
+    text,
+  }));
+  return { ...state, incident: { ...incident, id: entries[0]?.id ?? incident.id, history } };
+}

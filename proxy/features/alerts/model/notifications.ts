@@ -1,0 +1,214 @@
+/** Turns the changes of an incident into alerts and into messages for each channel. */
+import type { OpenAlert, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { Alert, AlertMessage } from '../../../wire/alerts.ts';
+import { worstSeverity } from './causes.ts';
+import { idOf, revisionsOf } from './ids.ts';
+import { summaryOf } from './record.ts';
+import { type Recipient, accepts, concerns } from './routing.ts';
+import type { Changes, EndedProblem } from './tracking.ts';
+import { type Report, type Wording, describeAlert, wordChanges } from './wording.ts';
+
+export type Addressed = { channel: string; message: AlertMessage };
+
+export type Dispatch = Report & {
+  channels: readonly Recipient[];
+  introducedTo: readonly string[];
+  publicUrl: string | null;
+  isSilenced(problem: TrackedProblem): boolean;
+};
+
+const membersOf = (problems: readonly TrackedProblem[]): string[] => [
+  ...new Set(problems.flatMap(({ subject }) => subject.member ?? [])),
+];
+
+const toAlert = ({ keys: _keys, channels: _channels, lastEndMs: _lastEndMs, ...alert }: OpenAlert): Alert =>
+  alert;
+
+function createMessage(
+  id: string,
+  kind: AlertMessage['kind'],
+  wording: Wording,
+  alert: Alert,
+  dispatch: Dispatch,
+): AlertMessage {
+  const { incident, publicUrl, nowMs } = dispatch;
+  const link = publicUrl === null ? null : `${publicUrl}/incidents/${incident.id}`;
+  return { id: `${id}-${kind}`, kind, atMs: nowMs, ...wording, link, alert, incident: summaryOf(incident) };
+}
+
+/** Describes the incident as one alert, limited to the problems that a channel knows of. */
+function incidentAlert(problems: readonly TrackedProblem[], text: string, { incident }: Dispatch): Alert {
+  const { id, cluster, startedAtMs: beganAtMs } = incident;
+  return {
+    id,
+    cluster,
+    level: worstSeverity(problems),
+    members: membersOf(problems),
+    text,
+    beganAtMs,
+    endedAtMs: null,
+  };
+}
+
+const notifiedRevision = ({ notified }: TrackedProblem, { name }: Recipient): number =>
+  notified.find(({ channel }) => channel === name)?.revision ?? 0;
+
+const knownTo = <T extends TrackedProblem>(channel: Recipient, problems: readonly T[]): T[] =>
+  problems.filter((problem) => notifiedRevision(problem, channel) > 0);
+
+/** A problem that is no longer observed when its silence ends is reported only if it reappears. */
+const isReportable = (problem: TrackedProblem, dispatch: Dispatch): boolean =>
+  problem.status === 'present' && !dispatch.isSilenced(problem);
+
+const latestEnd = (ended: readonly EndedProblem[], fromMs: number): number =>
+  ended.reduce((latest, { endedAtMs }) => Math.max(latest, endedAtMs), fromMs);
+
+/** Problems of pools, networks and instances end independently of members, so they get their own alert. */
+const isHosted = ({ subject }: TrackedProblem): boolean =>
+  subject.kind !== 'cluster' && subject.kind !== 'member';
+
+function endAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem[], dispatch: Dispatch) {
+  const byKey = new Map(ended.map((problem) => [problem.key, problem]));
+  const [open, changed, messages]: [OpenAlert[], Alert[], Addressed[]] = [[], [], []];
+  for (const alert of alerts) {
+    const own = alert.keys.flatMap((key) => byKey.get(key) ?? []);
+    const keys = alert.keys.filter((key) => !byKey.has(key));
+    const lastEndMs = latestEnd(own, alert.lastEndMs);
+    if (keys.length > 0) {
+      open.push({ ...alert, keys, lastEndMs });
+      continue;
+    }
+    const closed = { ...toAlert(alert), endedAtMs: Math.max(alert.beganAtMs, lastEndMs) };
+    const message = createMessage(
+      alert.id,
+      'ended',
+      wordChanges({ changed: [], ended: own }, dispatch),
+      closed,
+      dispatch,
+    );
+    // Alertmanager knows an alert of an older version by the alert's own ID, not by that of the incident.
+    const { incident: _incident, ...withoutIncident } = message;
+    changed.push(closed);
+    for (const { name, type } of dispatch.channels)
+      if (alert.channels?.includes(name))
+        messages.push({ channel: name, message: type === 'webhook' ? message : withoutIncident });
+  }
+  return { open, changed, messages };
+}
+
+/** Raises one alert for each group of newly reported problems, and ends alerts. Only webhooks receive these. */
+function updateAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem[], dispatch: Dispatch) {
+  const { cluster } = dispatch.incident;
+  const { open, changed, messages } = endAlerts(alerts, ended, dispatch);
+  const fresh = dispatch.open.filter(
+    (each) => each.revision > each.alertedRevision && isReportable(each, dispatch),
+  );
+  for (const group of Map.groupBy(fresh, isHosted).values()) {
+    const alert: Alert = {
+      id: idOf(cluster, revisionsOf(group)),
+      cluster,
+      level: worstSeverity(group),
+      members: membersOf(group),
+      text: describeAlert(group, dispatch),
+      beganAtMs: group.reduce((first, { startedAtMs }) => Math.min(first, startedAtMs), dispatch.nowMs),
+      endedAtMs: null,
+    };
+    const channels = dispatch.channels
+      .filter(
+        (channel) => channel.type === 'webhook' && group.some((each) => concerns(channel, cluster, each)),
+      )
+      .map(({ name }) => name);
+    const message = createMessage(
+      alert.id,
+      'began',
+      wordChanges({ changed: group, ended: [] }, dispatch),
+      alert,
+      dispatch,
+    );
+    open.push({ ...alert, keys: group.map(({ key }) => key), channels, lastEndMs: 0 });
+    changed.push(alert);
+    messages.push(...channels.map((channel) => ({ channel, message })));
+  }
+  return { open, changed, messages, fresh: new Set(fresh) };
+}
+
+function changeMessage(channel: Recipient, changes: Changes, dispatch: Dispatch): AlertMessage {
+  const { changed, ended } = changes;
+  const known = knownTo(channel, dispatch.open);
+  const remaining = [...new Set([...known, ...changed])];
+  const wording = wordChanges(changes, dispatch);
+  const id = idOf(dispatch.incident.id, revisionsOf(changed), revisionsOf(ended));
+  const isWebhook = channel.type === 'webhook';
+  if (remaining.length === 0 && !isWebhook) {
+    const alert = {
+      ...incidentAlert(ended, wording.text, dispatch),
+      endedAtMs: dispatch.incident.endedAtMs ?? latestEnd(ended, 0),
+    };
+    return createMessage(id, 'ended', wording, alert, dispatch);
+  }
+  const isFirst = known.length + ended.length === 0 && !isWebhook;
+  const later = changed.some(({ change }) => change === 'flapping') ? 'flapping' : 'updated';
+  const alert = incidentAlert(remaining, wording.text, dispatch);
+  // Later emails reply to the first one, so its ID must follow from the incident.
+  if (isFirst && !dispatch.introducedTo.includes(channel.name))
+    return createMessage(dispatch.incident.id, 'began', wording, alert, dispatch);
+  return createMessage(id, isFirst ? 'began' : later, wording, alert, dispatch);
+}
+
+/** Returns the messages, the changed alerts, and the open alerts and problems with what was sent. */
+export function notifyChanges(
+  alerts: readonly OpenAlert[],
+  ended: readonly EndedProblem[],
+  dispatch: Dispatch,
+) {
+  const { open, changed: changedAlerts, messages, fresh } = updateAlerts(alerts, ended, dispatch);
+  const alerted = new Set(messages.map(({ channel }) => channel));
+  const sentTo = new Map<TrackedProblem, string[]>();
+  for (const channel of dispatch.channels) {
+    const changed = dispatch.open.filter((problem) => {
+      const revision = notifiedRevision(problem, channel);
+      const isRelevant = revision > 0 || concerns(channel, dispatch.incident.cluster, problem);
+      return problem.revision > revision && isRelevant && isReportable(problem, dispatch);
+    });
+    const changes = { changed, ended: knownTo(channel, ended) };
+    if (changed.length + changes.ended.length === 0) continue;
+    for (const problem of changed) sentTo.set(problem, [...(sentTo.get(problem) ?? []), channel.name]);
+    const message = changeMessage(channel, changes, dispatch);
+    const isRedundant = channel.type === 'webhook' && message.kind === 'updated' && alerted.has(channel.name);
+    if (accepts(channel, message.kind) && !isRedundant) messages.push({ channel: channel.name, message });
+  }
+  const problems = dispatch.open.map((problem): TrackedProblem => {
+    const { revision, notified, alertedRevision } = problem;
+    const names = sentTo.get(problem) ?? [];
+    return {
+      ...problem,
+      alertedRevision: fresh.has(problem) ? revision : alertedRevision,
+      notified: [
+        ...notified.filter(({ channel }) => !names.includes(channel)),
+        ...names.map((channel) => ({ channel, revision })),
+      ],
+    };
+  });
+  return { problems, openAlerts: open, changedAlerts, messages, hasNewAlert: fresh.size > 0 };
+}
+
+/** Sends a message to the channels that know of an open problem. A silence suppresses only reminders. */
+export function notifyStatus(
+  kind: 'acknowledged' | 'reminder',
+  atMs: number,
+  wording: Wording,
+  dispatch: Dispatch,
+): Addressed[] {
+  return dispatch.channels.flatMap((channel) => {
+    const known = knownTo(channel, dispatch.open);
+    const isDue = known.some(
+      (each) => kind === 'acknowledged' || (each.status !== 'clear' && !dispatch.isSilenced(each)),
+    );
+    if (!isDue || !accepts(channel, kind)) return [];
+    const alert = incidentAlert(known, wording.text, dispatch);
+    return {
+      channel: channel.name,
+      message: createMessage(idOf(alert.id, atMs), kind, wording, alert, dispatch),
+    };
+  });
+}

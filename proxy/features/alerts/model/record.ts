@@ -1,0 +1,105 @@
+/** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
+import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { Incident, IncidentEntry, IncidentSummary, Problem } from '../../../wire/incident.ts';
+import { compareSeriousness, worstSeverity } from './causes.ts';
+import { idOf, revisionsOf } from './ids.ts';
+import type { Changes } from './tracking.ts';
+import { describeChanges, describeResolution, textOf, titleOf } from './wording.ts';
+
+/** Applies separately to open and to ended problems. */
+const MAX_PROBLEMS = 500;
+const MAX_ENTRIES = 200;
+
+export function summaryOf(incident: Incident): IncidentSummary {
+  const { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
+  return { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment };
+}
+
+/** Drops entries from the middle, because a review needs the beginning and the end. */
+export function withEntry(incident: Incident, entry: IncidentEntry): Incident {
+  const history = [...incident.history, entry];
+  return {
+    ...incident,
+    history: history.toSpliced(MAX_ENTRIES / 2, Math.max(0, history.length - MAX_ENTRIES)),
+  };
+}
+
+function toProblem(problem: TrackedProblem, endedAtMs: number | null): Problem {
+  const { key, subject, cause, severity, startedAtMs, witnessed, isFlapping, change, recurrences } = problem;
+  const flaps = isFlapping || change === 'settled' ? { flaps: recurrences } : {};
+  return {
+    key,
+    subject,
+    cause,
+    severity,
+    text: textOf(problem),
+    startedAtMs,
+    witnessed,
+    endedAtMs,
+    ...flaps,
+  };
+}
+
+const byStart = (a: Problem, b: Problem): number => a.startedAtMs - b.startedAtMs;
+
+/** Keeps the first and the last problem, which bound the incident, and then the most serious ones. */
+function limit(problems: readonly Problem[]): readonly Problem[] {
+  if (problems.length <= MAX_PROBLEMS) return problems;
+  const first = problems.reduce((a, b) => (byStart(a, b) <= 0 ? a : b));
+  const last = problems.reduce((a, b) => ((a.endedAtMs ?? 0) > (b.endedAtMs ?? 0) ? a : b));
+  return [...new Set([first, last, ...problems.toSorted(compareSeriousness)])].slice(0, MAX_PROBLEMS);
+}
+
+function entryOf(incident: Incident, changes: Changes, nowMs: number): IncidentEntry {
+  if (incident.endedAtMs !== null)
+    return { atMs: nowMs, kind: 'resolved', text: describeResolution(incident, changes.ended) };
+  const text = describeChanges(changes, nowMs);
+  if (incident.history.length === 0) return { atMs: nowMs, kind: 'opened', text };
+  const isFlapping = changes.changed.some(({ change }) => change === 'flapping');
+  return { atMs: nowMs, kind: isFlapping ? 'flapping' : 'updated', text };
+}
+
+/** A resolved incident is named after its most serious problem, which may have ended long before. */
+function finalTitle(problems: readonly Problem[], { ended }: Changes): string {
+  const [worst] = problems.toSorted(compareSeriousness);
+  const isLast = worst === undefined || ended.some((each) => compareSeriousness(each, worst) <= 0);
+  return isLast ? titleOf(ended) : worst.text;
+}
+
+/** Returns the incident after the changes, or null if there is none. `open` lists the open problems. */
+export function updateRecord(
+  state: IncidentState,
+  open: readonly TrackedProblem[],
+  changes: Changes,
+  nowMs: number,
+): { incident: Incident; droppedProblems: number } | null {
+  const { cluster, incident: before } = state;
+  if (open.length === 0 && changes.ended.length === 0) return null;
+  const allEnded = [
+    ...(before?.problems.filter(({ endedAtMs }) => endedAtMs !== null) ?? []),
+    ...changes.ended.map((problem) => toProblem(problem, problem.endedAtMs)),
+  ];
+  const ended = limit(allEnded);
+  const droppedProblems = state.droppedProblems + allEnded.length - ended.length;
+  const omittedProblems = droppedProblems + Math.max(0, open.length - MAX_PROBLEMS);
+  const problems = [...ended, ...limit(open.map((problem) => toProblem(problem, null)))].toSorted(byStart);
+  const isResolved = open.length === 0;
+  const incident: Incident = {
+    id: before?.id ?? idOf(cluster, revisionsOf(open)[0]),
+    cluster,
+    title: isResolved ? finalTitle(problems, changes) : titleOf(open),
+    severity: worstSeverity(problems),
+    currentSeverity: isResolved ? null : worstSeverity(open),
+    startedAtMs: problems[0]?.startedAtMs ?? nowMs,
+    endedAtMs: isResolved ? Math.max(...ended.map(({ endedAtMs }) => endedAtMs ?? nowMs)) : null,
+    acknowledgment: before?.acknowledgment ?? null,
+    problems,
+    ...(omittedProblems > 0 && { omittedProblems }),
+    history: before?.history ?? [],
+  };
+  const hasChanges = changes.changed.length + changes.ended.length > 0;
+  return {
+    incident: hasChanges ? withEntry(incident, entryOf(incident, changes, nowMs)) : incident,
+    droppedProblems,
+  };
+}

@@ -1,0 +1,47 @@
+/** Decides which problems concern a channel, and which are silenced. */
+import type { AlertChannel } from '../../../config/config.ts';
+import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { AlertMessage, Silence } from '../../../wire/alerts.ts';
+import { isTotalOutage } from './causes.ts';
+
+export type Recipient = Pick<
+  AlertChannel,
+  'name' | 'type' | 'levels' | 'clusters' | 'members' | 'extraKinds'
+>;
+
+export const accepts = ({ type, extraKinds }: Recipient, kind: AlertMessage['kind']): boolean =>
+  type !== 'webhook' || extraKinds.some((extra) => extra === kind);
+
+/** A problem without a member concerns every member. */
+export function concerns(
+  { levels, clusters, members }: Recipient,
+  cluster: string,
+  problem: TrackedProblem,
+): boolean {
+  const { member } = problem.subject;
+  return (
+    (clusters === null || clusters.includes(cluster)) &&
+    (members === null || member === null || members.includes(member)) &&
+    (levels === null ||
+      levels.includes(problem.severity) ||
+      (levels.includes('critical') && isTotalOutage(problem)))
+  );
+}
+
+export function silenceTest(
+  silences: readonly Silence[],
+  cluster: string,
+  nowMs: number,
+): (problem: TrackedProblem) => boolean {
+  const active = silences.filter(
+    (each) => each.fromMs <= nowMs && nowMs < each.toMs && (each.cluster ?? cluster) === cluster,
+  );
+  return ({ subject }) =>
+    active.some(({ member, instance }) =>
+      instance === undefined
+        ? member === null || member === subject.member
+        : subject.kind === 'instance' &&
+          subject.name === instance.name &&
+          subject.project === instance.project,
+    );
+}
