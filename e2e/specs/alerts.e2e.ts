@@ -1,6 +1,14 @@
-/** Alerts in the UI: test messages, silences, the timeline and browser notifications. */
+/** Incidents in the UI: the list, acknowledgment, silences, channels and browser notifications. */
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, expectNoSidewaysScroll, test as base } from '../fixtures.ts';
+import {
+  accessSettings,
+  expect,
+  expectAccessible,
+  expectNoSidewaysScroll,
+  openAs,
+  test as base,
+} from '../fixtures.ts';
+import type { IncidentsResponse } from '../../proxy/wire/incident.ts';
 import { waitForAlert } from '../fixtures/alerts.ts';
 import { type Receiver, startChat } from '../fixtures/receivers.ts';
 
@@ -16,7 +24,7 @@ const test = base.extend<{ chat: Receiver }>({
   },
 });
 
-/** The longest interval at which the page polls for alerts. */
+/** The longest interval at which the page polls for incidents. */
 const POLL_INTERVAL_MS = 10_000;
 
 /**
@@ -36,38 +44,134 @@ const stubNotifications = (page: Page, onCreate: string): Promise<unknown> =>
     };
   `);
 
-test('an operator sends a test, reads what was told, and has nobody told for a while', async ({
+const panelOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+
+test('an operator tests a channel, acknowledges an incident and sees it resolved', async ({
   page,
-  rollcall,
   sim,
   chat,
 }) => {
-  await page.clock.install();
   await stubNotifications(page, `throw new TypeError('Illegal constructor')`);
   await page.goto('/settings');
-  const panel = page.getByRole('region', { name: 'Alerts' });
+  await panelOf(page, 'Alerts').getByRole('link', { name: 'Incidents' }).click();
+  const channels = panelOf(page, 'Channels');
   await page.getByLabel('Notify me in this browser').click();
-  await expect(panel, 'a browser that notifies of no page says so').toContainText('not supported on Android');
-  await panel.getByRole('button', { name: 'Test all channels' }).click();
-  await expect(panel.getByRole('status')).toHaveText('test sent');
-  expect(chat.messages.join()).toContain('Rollcall alerts will be sent to this channel');
+  await expect(channels).toContainText('not supported on Android');
+  await channels.getByRole('button', { name: 'Test slack' }).click();
+  await expect(channels.getByRole('status')).toHaveText('Test sent.');
+  await expect(channels).toContainText('Working');
+  await expect(channels).not.toContainText('/hook');
+  expect(chat.messages).toHaveLength(1);
 
-  await sim.control.freeze('node-2');
-  await waitForAlert(rollcall, 'ongoing');
-  await page.clock.fastForward(POLL_INTERVAL_MS);
-  const alert = panel.getByRole('list', { name: 'Alerts', exact: true }).getByRole('listitem');
-  await expect(alert.first()).toContainText(/prod: .*node-2.*ongoing/);
-  await expect.poll(() => chat.messages.join()).toContain('prod is degraded');
+  await sim.control.kill('node-2');
+  const open = panelOf(page, 'Open');
+  await expect(open.getByRole('listitem')).toContainText(/prod: .*node-2/);
+  await expect(page.getByRole('link', { name: /^Incidents ?, 1 open/ })).toBeVisible();
+  await open.getByRole('button', { name: 'Acknowledge' }).click();
+  await page.getByLabel('Comment').fill('replacing the disk');
+  await expectAccessible(page, 'acknowledging');
+  await page.keyboard.press('Enter');
+  await expect(open).toContainText(/Acknowledged at .*: replacing the disk/);
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expectAccessible(page, 'an open incident');
+  await expectNoSidewaysScroll(page, 'an open incident');
 
-  const silences = panel.getByRole('region', { name: 'Silences' });
-  await silences.getByLabel('Member').fill('node-3');
-  await silences.getByLabel('Reason').fill('new disk');
-  await silences.getByRole('button', { name: 'Silence' }).click();
-  await expect(silences.getByRole('listitem')).toContainText('node-3: new disk');
-  await expectAccessible(page, 'alerts');
-  await expectNoSidewaysScroll(page, 'alerts');
-  await silences.getByRole('button', { name: 'End silence' }).click();
-  await expect(silences.getByRole('listitem')).toHaveCount(0);
+  await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Wall' }).click();
+  await expect(panelOf(page, 'Acknowledgment')).toContainText('replacing the disk');
+  await page.goBack();
+  await sim.control.start('node-2');
+  await expect(panelOf(page, 'History').getByRole('listitem')).toContainText(/node-2.*resolved after/);
+  await expect(open).toContainText('No open incidents');
+});
+
+test.describe('with failing requests', () => {
+  test.use({ failedRequestsExpected: true });
+
+  test('a silence uses the selected time zone and needs a known member', async ({ page }) => {
+    await page.goto('/incidents?zone=Asia/Tokyo');
+    const silences = panelOf(page, 'Silences');
+    await silences.getByRole('button', { name: 'Add silence' }).click();
+    const dialog = page.getByRole('dialog');
+    const submit = dialog.getByRole('button', { name: 'Silence' });
+    await dialog.getByLabel('Member').fill('node-33');
+    await dialog.getByLabel('Reason').fill('new disk');
+    await dialog.getByLabel('Duration').selectOption('Until a set time');
+    const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+    await dialog.getByLabel('End time (Tokyo)').fill(`${day}T18:00`);
+    await submit.click();
+    await expect(dialog.getByRole('alert')).toContainText('node-33');
+    await expectAccessible(page, 'a rejected silence');
+
+    await dialog.getByLabel('Member').fill('node-3');
+    const request = page.waitForRequest('**/api/alerts/silences');
+    await submit.click();
+    expect((await request).postDataJSON()).toMatchObject({ toMs: Date.parse(`${day}T09:00Z`) });
+    await expect(silences.getByRole('listitem')).toContainText(/node-3 in prod: new disk.*18:00:00/);
+
+    await page.goto('/clusters/prod/members/node-3');
+    const note = page.getByRole('list', { name: 'Silences' });
+    await expect(note).toContainText(/Silenced.*new disk/);
+    await note.getByRole('button', { name: 'End silence' }).click();
+    await expect(note).toBeHidden();
+    await page.getByRole('button', { name: 'Silence', exact: true }).click();
+    await submit.click();
+    await expect(note).toContainText('No notifications about node-3 in prod');
+  });
+
+  test('the history has pages, stores its filters in the URL and is marked when stale', async ({ page }) => {
+    let isDown = false;
+    await page.route('**/api/incidents?state=resolved*', (route) => {
+      if (isDown) return route.abort();
+      const query = new URL(route.request().url()).searchParams;
+      const id = query.get('cursor') ?? 'first';
+      const title = `${id} page, ${query.get('severity')}, ${query.get('from')}`;
+      const times = { startedAtMs: 0, endedAtMs: 1000, currentSeverity: null, acknowledgment: null };
+      const json: IncidentsResponse = {
+        items: [{ id, cluster: 'prod', title, severity: 'critical', ...times }],
+        next: id === 'first' ? 'second' : null,
+      };
+      return route.fulfill({ json });
+    });
+    await page.goto('/incidents?zone=Asia/Tokyo');
+    const history = panelOf(page, 'History');
+    await history.getByRole('button', { name: 'Show older incidents' }).click();
+    await expect(history.getByRole('link')).toHaveText([/first page/, /second page/]);
+
+    await page.getByLabel('Severity').selectOption('Critical');
+    await page.getByLabel('Time range').selectOption('Custom');
+    await page.getByLabel('From (Tokyo)').fill('2026-01-02T09:00');
+    await expect(page).toHaveURL(/severity=critical&from=2026-01-02T00/);
+    await page.reload();
+    await expect(history.getByRole('link')).toHaveText(['prod: first page, critical, 2026-01-02T00:00:00Z']);
+
+    isDown = true;
+    await expect(history.getByRole('status')).toContainText('Stale data');
+  });
+});
+
+test.describe('with login', () => {
+  test.use({ settings: { ...accessSettings, alerts: { after: '1s' } }, failedRequestsExpected: true });
+
+  test('only operators acknowledge from the overview', { tag: '@slow' }, async ({ page, context, sim }) => {
+    await openAs(page, 'ben');
+    await sim.control.kill('node-2');
+    const incident = page.getByRole('group', { name: 'Incident' });
+    const button = incident.getByRole('button', { name: 'Acknowledge' });
+    await expect(button).toBeDisabled();
+    await button.focus();
+    await expect(page.locator('.hint')).toHaveText('Only operators can acknowledge incidents.');
+    await expectAccessible(page, 'a viewer');
+
+    await context.clearCookies();
+    await openAs(page, 'ana');
+    await button.click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Acknowledge' }).click();
+    await expect(incident).toContainText('Acknowledged by ana');
+    await incident.getByRole('link', { name: 'View incident' }).click();
+    await expect(page).toHaveURL(/\/incidents\/./);
+    await page.goto('/wall');
+    await expect(panelOf(page, 'Acknowledgment')).toContainText('ana is on it');
+  });
 });
 
 test(
@@ -77,13 +181,13 @@ test(
     await page.clock.install();
     await stubNotifications(page, `told.push(title + ': ' + body)`);
     const notifications = () => page.evaluate<string[]>('told');
-    await page.goto('/settings');
+    await page.goto('/incidents');
     // The checkbox is checked only after the browser grants permission.
     await page.getByLabel('Notify me in this browser').click();
     await expect(page.getByLabel('Notify me in this browser')).toBeChecked();
 
-    // Only alerts that start after the first response trigger a notification.
-    const firstResponse = page.waitForResponse('**/api/alerts');
+    // Only incidents that open after the first response trigger a notification.
+    const firstResponse = page.waitForResponse('**/api/incidents?*');
     await page.goto('/clusters/prod/timeline?as=table');
     await expect(page.getByRole('table', { name: 'Timeline' })).toBeVisible();
     await firstResponse;
@@ -96,7 +200,7 @@ test(
     await page.clock.fastForward(POLL_INTERVAL_MS);
     await expect
       .poll(notifications)
-      .toEqual([expect.any(String), expect.stringMatching(/^prod: resolved after .*node-2/)]);
+      .toEqual([expect.any(String), expect.stringMatching(/^prod: Resolved after .*node-2/)]);
     await page.goto('/clusters/prod/timeline?as=table&kind=alerts');
     const row = page.getByRole('table', { name: 'Timeline' }).getByRole('row').nth(1);
     await expect(row).toContainText(/node-2/);

@@ -101,6 +101,7 @@ test('the page of a member can be walked through', { tag: '@slow' }, async ({ bo
     /Next member: node-3/,
     /Copy name/,
     /Copy URL/,
+    'Silence',
   ];
   const tabs = [/Overview/, /Hardware/, /Instances/, /Storage/, /Events/, /Raw/];
   const past = [/Show as table: status over time/, /Status over time/];

@@ -162,7 +162,8 @@ describe('the palette', () => {
   it.each([
     ['add', 'Add cluster'],
     ['token', 'Add cluster'],
-    ['alert', 'Set up a wall display'],
+    ['alert', 'Incidents'],
+    ['silence', 'Incidents'],
     ['log in', 'Settings'],
     ['login', 'Settings'],
     ['export', 'Timeline'],

@@ -1,0 +1,171 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { MemoryRouter } from 'react-router';
+import { describe, expect, it, vi } from 'vitest';
+import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
+import type { AlertsResponse, ChannelState, Silence } from '~wire/alerts.ts';
+import type { IncidentSummary } from '~wire/incident.ts';
+import { alertsQuery } from '../../api/alerts.ts';
+import { incidentsQuery } from '../../api/incidents.ts';
+import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
+import { WallResponder } from '../wall/WallResponder.tsx';
+import { IncidentsPage } from './IncidentsPage.tsx';
+
+const session = vi.hoisted(() => ({ role: 'operator', connection: 'live' }));
+
+vi.mock('../../api/live-context.tsx', () => ({
+  useNow: () => NOW_MS,
+  useReadClock: () => () => NOW_MS,
+  useViewer: () => ({ name: 'ana', role: session.role, by: 'account' }),
+  useConnection: () => ({ state: session.connection }),
+}));
+
+const OPEN: IncidentSummary = {
+  id: 'a1',
+  cluster: 'prod',
+  title: 'Quorum is lost',
+  severity: 'critical',
+  currentSeverity: 'degraded',
+  startedAtMs: NOW_MS - 5 * MINUTE,
+  endedAtMs: null,
+  acknowledgment: null,
+};
+const ACKNOWLEDGED = {
+  ...OPEN,
+  acknowledgment: { atMs: NOW_MS - MINUTE, by: 'ana', comment: 'new <b>disk' },
+};
+const SILENCE: Silence = {
+  id: 's1',
+  cluster: 'prod',
+  member: 'node-2',
+  fromMs: NOW_MS - MINUTE,
+  toMs: NOW_MS + MINUTE,
+  why: 'new disk',
+  by: 'ana',
+};
+const CHANNEL: ChannelState = { name: 'ops', type: 'slack', waiting: 0, problem: null };
+
+type Scene = Partial<AlertsResponse & typeof session> & { open?: IncidentSummary[]; next?: string };
+
+function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
+  const {
+    role = 'operator',
+    connection = 'live',
+    open = [],
+    next = null,
+    channels = [],
+    silences = [],
+  } = scene;
+  Object.assign(session, { role, connection });
+  const client = new QueryClient();
+  client.setQueryData(alertsQuery().queryKey, { alerts: [], channels, silences });
+  const all = { cluster: null, severity: null, fromMs: null, toMs: null };
+  client.setQueryData(incidentsQuery({ ...all, state: 'open' }).queryKey, {
+    pages: [{ items: open, next }],
+    pageParams: [null],
+  });
+  return renderToStaticMarkup(
+    <QueryClientProvider client={client}>
+      <MemoryRouter>{node}</MemoryRouter>
+    </QueryClientProvider>,
+  );
+}
+
+const textOf = (scene: Scene, node?: ReactNode): string => render(scene, node).replaceAll(/<[^>]+>/g, '');
+
+describe('the incident list', () => {
+  it('shows the current severity and mentions the highest', () => {
+    expect(textOf({ open: [OPEN] })).toContain(
+      'Degradedprod: Quorum is lostStarted 03:07:07 UTC, open for 5 min, was CriticalAcknowledge',
+    );
+  });
+
+  it('replaces the button with the acknowledgment, whose comment stays text', () => {
+    expect(textOf({ open: [ACKNOWLEDGED] })).toContain(
+      'Acknowledged by ana at 03:11:07 UTC: new &lt;b&gt;diskSilence',
+    );
+  });
+
+  it('does not call a list empty before it has loaded', () => {
+    expect(textOf({})).toMatch(/No open incidents.*HistoryLoading…/);
+  });
+
+  it('offers the next page only if there is one', () => {
+    expect(textOf({ open: [OPEN], next: 'cursor' })).toMatch(/Open 1\+.*Show older incidents/);
+    expect(textOf({ open: [OPEN] })).not.toContain('Show older incidents');
+  });
+
+  it('marks the list as stale when Rollcall is unreachable', () => {
+    expect(textOf({ connection: 'lost' })).toMatch(/OpenStale data.*No open incidents at that time/);
+    expect(render({ open: [OPEN], connection: 'lost' })).not.toContain('tone-attention');
+  });
+
+  it('tells a viewer why controls and panels are unavailable', () => {
+    const scene = { open: [OPEN], role: 'viewer' };
+    expect(render(scene).match(/aria-disabled="true"/g)).toHaveLength(3);
+    expect(textOf(scene)).toMatch(/Only operators can acknowledge.*Only operators can see silences/);
+  });
+});
+
+describe('channels', () => {
+  const lastError = { atMs: NOW_MS - MINUTE, message: 'connection refused' };
+
+  it.each<[string, Partial<ChannelState>]>([
+    ['Untested', {}],
+    ['Working', { lastDeliveredAtMs: NOW_MS, lastError }],
+    ['Failing', { lastDeliveredAtMs: NOW_MS - 2 * MINUTE, lastError }],
+    ['Failing', { problem: 'connection refused', waiting: 2 }],
+  ])('reads %s for %j', (label, state) => {
+    expect(textOf({ channels: [{ ...CHANNEL, ...state }] })).toContain(`ops slack${label}`);
+  });
+
+  it('shows the destination, the queue and the last error', () => {
+    expect(
+      textOf({ channels: [{ ...CHANNEL, destination: 'chat.example', waiting: 2, lastError }] }),
+    ).toContain(
+      'Destinationchat.exampleLast deliveryNoneQueue2 messagesLast error03:11:07 UTC: connection refused',
+    );
+  });
+});
+
+describe('silences', () => {
+  const db = { project: 'default', name: 'db-1' };
+  const memberNote = <SilenceNote cluster="prod" member="node-2" />;
+  const instanceNote = <SilenceNote cluster="prod" member="node-2" instance={db} />;
+
+  it.each<[Partial<Silence>, string]>([
+    [{}, 'until 03:13:07 UTC'],
+    [{ fromMs: NOW_MS + 1000 }, 'from 03:12:08 UTC until 03:13:07 UTC'],
+    [{ fromMs: -1e300, toMs: 1e300 }, 'indefinitely'],
+    [{ fromMs: 1e17, toMs: 1e18 }, 'after the year 9999'],
+  ])('shows the period of %j', (times, text) => {
+    const silences = [{ ...SILENCE, ...times }];
+    expect(textOf({ silences })).toContain(text);
+    expect(textOf({ silences }, memberNote)).toContain(text);
+  });
+
+  it.each<[Partial<Silence>, boolean, boolean]>([
+    [{}, true, true],
+    [{ cluster: null, member: null }, true, true],
+    [{ member: null, instance: db }, false, true],
+    [{ member: null, instance: { ...db, project: 'other' } }, false, false],
+    [{ member: 'node-3' }, false, false],
+    [{ cluster: 'lab' }, false, false],
+    [{ toMs: NOW_MS }, false, false],
+  ])('%j applies to the member: %s, and to its instance: %s', (fields, ...expected) => {
+    const silences = [{ ...SILENCE, ...fields }];
+    const shown = [memberNote, instanceNote].map((note) => textOf({ silences }, note).includes('Silenced'));
+    expect(shown).toEqual(expected);
+  });
+});
+
+it('shows on the wall who is on an incident', () => {
+  const wallOf = (incident: IncidentSummary) =>
+    textOf({}, <WallResponder incident={incident} nowMs={NOW_MS} />);
+  expect(wallOf(OPEN)).toBe('');
+  expect(wallOf(ACKNOWLEDGED)).toBe('ana is on it since 03:11:07 UTC: new &lt;b&gt;disk');
+  expect(wallOf({ ...OPEN, acknowledgment: { atMs: NOW_MS, by: null, comment: '' } })).toBe(
+    'Acknowledged since 03:12:07 UTC',
+  );
+});
