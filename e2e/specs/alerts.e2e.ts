@@ -8,7 +8,6 @@ import {
   openAs,
   test as base,
 } from '../fixtures.ts';
-import type { IncidentsResponse } from '../../proxy/wire/incident.ts';
 import { waitForAlert } from '../fixtures/alerts.ts';
 import { type Receiver, startChat } from '../fixtures/receivers.ts';
 
@@ -126,7 +125,7 @@ test.describe('with failing requests', () => {
       const id = query.get('cursor') ?? 'first';
       const title = `${id} page, ${query.get('severity')}, ${query.get('from')}`;
       const times = { startedAtMs: 0, endedAtMs: 1000, currentSeverity: null, acknowledgment: null };
-      const json: IncidentsResponse = {
+      const json = {
         items: [{ id, cluster: 'prod', title, severity: 'critical', ...times }],
         next: id === 'first' ? 'second' : null,
       };

@@ -55,7 +55,8 @@ function subscribe(onChange: () => void): () => void {
   };
 }
 
-export const useNotificationState = (): NotificationState => useSyncExternalStore(subscribe, readState);
+export const useNotificationState = (): NotificationState =>
+  useSyncExternalStore(subscribe, readState, () => 'off');
 
 /** Must be called from a user gesture, because it requests the notification permission. */
 export async function setNotificationsEnabled(on: boolean): Promise<void> {
