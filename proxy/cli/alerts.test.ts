@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { fileWith, parse } from '../config/testing/settings.ts';
+import { startReceiver } from '../testing/http-receiver.ts';
 import { testAlerts } from './alerts.ts';
 
 const CHANNELS = `alerts:
@@ -18,7 +19,9 @@ test('says of each channel what became of a test, and fails where one did not ta
   const { exitCode, stdout } = await run(CHANNELS);
   expect([exitCode, stdout]).toEqual([
     1,
-    'slack: connection failed: ECONNREFUSED\nemail: connection failed: ESOCKET\n',
+    expect.stringMatching(
+      /^slack: 127.0.0.1:1 refused the connection.*\nemail: 127.0.0.1:1 refused the connection.*\n$/,
+    ),
   ]);
   expect((await run(CHANNELS, 'slack')).stdout).not.toContain('email');
 });
@@ -32,4 +35,21 @@ test('says which channels there are', async () => {
     exitCode: 2,
     stderr: expect.stringContaining('no alert channels are configured'),
   });
+});
+
+test('sends a test to PagerDuty, Teams and Telegram', async () => {
+  const { url, requests } = await startReceiver();
+  const { exitCode, stdout } = await run(`alerts:
+  channels:
+    - { type: pagerduty, url: '${url}', token: KEY }
+    - { type: teams, url: '${url}/flow' }
+    - { type: telegram, url: '${url}', token: '1:a', chat: 7 }
+`);
+  expect([exitCode, stdout]).toEqual([0, 'pagerduty: sent\nteams: sent\ntelegram: sent\n']);
+  expect(requests.map(({ path }) => path).toSorted()).toEqual([
+    '/bot1:a/sendMessage',
+    '/flow',
+    '/v2/enqueue',
+    '/v2/enqueue',
+  ]);
 });

@@ -7,6 +7,7 @@ import { expiresSoon } from '../config/tls.ts';
 import { formatDuration, formatListen, formatSize } from '../config/values.ts';
 import { type PostgresLocation, formatLocation } from '../history/location.ts';
 import { escapeControlCharacters } from '../escape-control-characters.ts';
+import { describeAlerts } from './check-alerts.ts';
 import { EXIT, type Output, successOutput } from './output.ts';
 
 /** Runs `rollcall check`, which prints the effective configuration or its errors. */
@@ -42,6 +43,7 @@ function describeConfig(config: Config, nowMs: number): string {
     ...(config.store === null ? [] : [`store      ${describeStore(config.store)}`]),
     `intervals  member list ${formatDuration(config.rollCallIntervalMs)}, probe ${formatDuration(config.probeIntervalMs)}`,
     `history    ${describeRetention(config)}`,
+    ...describeAlerts(config.alerts),
     ...(config.clusters.length === 0
       ? ['clusters   none: rollcall start shows a simulated cluster (DEMO)']
       : []),

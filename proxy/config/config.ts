@@ -120,6 +120,9 @@ export const CHANNEL_TYPES = [
   'webhook',
 ] as const;
 
+/** The types that send `token` as a bearer token. */
+export const BEARER_TYPES: readonly AlertChannel['type'][] = ['ntfy', 'alertmanager', 'webhook'];
+
 /** The kinds of message that a webhook receives only if it lists them in `extraKinds`. */
 export const EXTRA_KINDS = ['updated', 'flapping', 'acknowledged', 'reminder'] as const;
 

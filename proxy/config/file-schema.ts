@@ -88,11 +88,21 @@ const AccessSettings = z.strictObject({
 
 const ChannelSettings = z.strictObject({
   type: text,
-  url: text,
   name: text.optional(),
-  to: text.optional(),
-  from: text.optional(),
+  url: text.optional(),
+  urlFile: text.optional(),
+  user: text.optional(),
+  userFile: text.optional(),
+  password: text.optional(),
+  passwordFile: text.optional(),
+  token: text.optional(),
+  tokenFile: text.optional(),
   secret: text.optional(),
+  secretFile: text.optional(),
+  ca: text.optional(),
+  to: z.preprocess((value) => (typeof value === 'string' ? [value] : value), texts).optional(),
+  from: text.optional(),
+  chat: text.optional(),
   extraKinds: texts.optional(),
   levels: texts.optional(),
   clusters: texts.optional(),
@@ -104,6 +114,7 @@ const AlertSettings = z.strictObject({
   after: text.optional(),
   remind: text.optional(),
   alive: text.optional(),
+  aliveFile: text.optional(),
 });
 
 const Settings = z.strictObject({
@@ -158,7 +169,7 @@ function reportIssue(issue: z.core.$ZodIssue, file: ConfigFile, findings: Config
   const value = file.value(issue.path);
   const expected = issue.code === 'invalid_type' ? (TYPE_LABELS.get(issue.expected) ?? A_MAP) : A_MAP;
   if (value === undefined) findings.problem(spot, 'is missing', `add ${expected}`);
-  else findings.problem(spot, `is ${describe(value)}`, `use ${expected}`);
+  else findings.problem(spot, `is ${describe(value, issue.path)}`, `use ${expected}`);
 }
 
 const NO_CLUSTER = 'add a cluster, or remove the line to run the demo';
@@ -166,6 +177,8 @@ const NO_ENDPOINT = 'list at least one member, such as https://10.0.0.1:8443';
 const EMPTY_LISTS = new Map([
   ['clusters', NO_CLUSTER],
   ['channels', 'list at least one, with a type and a url'],
+  ['to', 'list an email address'],
+  ['extraKinds', 'list updated, flapping, acknowledged or reminder, or remove the line'],
   ['levels', 'list degraded, critical or unknown, or remove the line'],
   ['hosts', 'list a name, such as rollcall.example.org, or remove the line'],
   ['accounts', 'list at least one, with a name, a password and a role'],
@@ -186,7 +199,10 @@ const TYPE_LABELS = new Map<string, string>([
   ['array', 'a list (lines that start with "- ")'],
 ]);
 
-function describe(value: unknown): string {
+function describe(value: unknown, path: SettingPath): string {
+  // A single value in place of a channel is probably its URL, which is a secret.
+  const mayBeSecret = path[0] === 'alerts' && path.length <= 3;
+  if (typeof value === 'string' && value !== '' && mayBeSecret) return 'a single value';
   if (typeof value === 'string') return value === '' ? 'empty' : `the single value ${quote(value)}`;
   return Array.isArray(value) ? 'a list' : 'a map';
 }

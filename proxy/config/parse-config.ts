@@ -114,7 +114,7 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
     publicUrl,
     trustedProxies: file.list('trustedProxies', parseCidr),
     access,
-    alerts: alerts === undefined ? DEFAULT_ALERTS : readAlerts(alerts, keys),
+    alerts: alerts === undefined ? DEFAULT_ALERTS : readAlerts(alerts, keys, files),
     insecureListen: flags.insecureListen ?? false,
     dataDir,
     store: readStore(new Section(inEnvironment, findings, ['store']), file.section('store'), files),

@@ -1,107 +1,70 @@
-/** Delivers one message to one channel. Only the configured URL is contacted. */
-import type * as undici from 'undici';
-import type { AlertChannel } from '../../config/config.ts';
-import { type Result, err, ok } from '../../result.ts';
+/** Delivers one message to one channel. Only the configured URL, or the forward proxy for it, is contacted. */
+import { loginOf } from '../../config/channel-secrets.ts';
+import { type AlertChannel, BEARER_TYPES } from '../../config/config.ts';
+import { ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import { plainText, buildChannelRequest } from './channels.ts';
+import type { DeliveryResult } from './delivery/errors.ts';
+import { basicAuthorization, sendRequest } from './delivery/http.ts';
+import { sendMail } from './delivery/smtp.ts';
+import { alertmanager, renewAlerts } from './formats/alertmanager.ts';
+import { discord } from './formats/discord.ts';
+import { toMail } from './formats/email.ts';
+import type { Format, HttpClient } from './formats/format.ts';
+import { mattermost } from './formats/mattermost.ts';
+import { ntfy } from './formats/ntfy.ts';
+import { pagerduty } from './formats/pagerduty.ts';
+import { slack } from './formats/slack.ts';
+import { teams } from './formats/teams.ts';
+import { telegram } from './formats/telegram.ts';
+import { webhook } from './formats/webhook.ts';
 
-/**
- * `reason` never contains the URL, which may be a secret. `waitMs` comes from the Retry-After header, and is
- * null without one. `permanent` means that the message must not be sent again.
- */
-export type DeliveryError = { reason: string; waitMs: number | null; permanent: boolean };
+export type { DeliveryError } from './delivery/errors.ts';
 export type Send = (
   channel: AlertChannel,
   message: AlertMessage,
   stopSignal: AbortSignal,
-) => Promise<Result<void, DeliveryError>>;
+) => Promise<DeliveryResult>;
 
 const TIMEOUT_MS = 10_000;
 
-/** undici is loaded on demand because it uses 16 MB of memory and only alert delivery needs it. */
-const loadUndici = (): Promise<typeof undici> => import('undici');
+const FORMATS: Record<Exclude<AlertChannel['type'], 'email'>, Format> = {
+  alertmanager,
+  discord,
+  mattermost,
+  ntfy,
+  pagerduty,
+  slack,
+  teams,
+  telegram,
+  webhook,
+};
 
-/** Sends a GET request and discards the response. Rejects if the URL is unreachable. */
-export async function pingUrl(url: string): Promise<void> {
-  const { request } = await loadUndici();
-  const { body } = await request(url, { reset: true, signal: AbortSignal.timeout(TIMEOUT_MS) });
-  await body.dump();
-}
-
-export const send = async (
+export async function send(
   channel: AlertChannel,
   message: AlertMessage,
   stopSignal: AbortSignal,
   timeoutMs = TIMEOUT_MS,
-): ReturnType<Send> => {
-  try {
-    if (channel.type === 'email') await sendMail(channel, message, timeoutMs);
-    else {
-      const { request } = await loadUndici();
-      const { url, ...options } = buildChannelRequest(channel, message);
-      const signal = AbortSignal.any([stopSignal, AbortSignal.timeout(timeoutMs)]);
-      // Redirects are not followed.
-      const { statusCode, headers, body } = await request(url, {
-        method: 'POST',
-        reset: true,
-        ...options,
-        signal,
-      });
-      await body.dump({ limit: 65_536, signal });
-      if (statusCode < 200 || statusCode > 299)
-        return err({
-          reason: `HTTP status ${statusCode}`,
-          waitMs: parseRetryAfter(headers['retry-after']),
-          permanent: [400, 413, 422].includes(statusCode),
-        });
-    }
-    return ok(undefined);
-  } catch (error) {
-    return err({ reason: reasonOf(error), waitMs: null, permanent: false });
-  }
-};
+): Promise<DeliveryResult> {
+  if (channel.type === 'email') return sendMail(channel, toMail(message), timeoutMs);
+  const sent = await FORMATS[channel.type](channel, message, clientOf(channel, stopSignal, timeoutMs));
+  return sent.ok ? ok(undefined) : sent;
+}
 
-async function sendMail(
-  { url, to, from }: AlertChannel,
-  message: AlertMessage,
+function clientOf(
+  { type, login, token, caPem }: AlertChannel,
+  stopSignal: AbortSignal,
   timeoutMs: number,
-): Promise<void> {
-  const timeouts = {
-    connectionTimeout: timeoutMs,
-    greetingTimeout: timeoutMs,
-    socketTimeout: timeoutMs,
-  };
-  // Load nodemailer on demand, because only email channels need it.
-  const { createTransport } = await import('nodemailer');
-  const transport = createTransport({ url, ...timeouts, disableFileAccess: true, disableUrlAccess: true });
-  try {
-    const messageId = `<${message.id}@rollcall>`;
-    await transport.sendMail({
-      to: [...to],
-      from: from ?? '',
-      subject: message.title,
-      text: plainText(message),
-      messageId,
-    });
-  } finally {
-    transport.close();
-  }
+): HttpClient {
+  const authorization =
+    token !== null && BEARER_TYPES.includes(type) ? `Bearer ${token}` : basicAuthorization(login);
+  return (request) => sendRequest(request, { authorization, caPem, timeoutMs, stopSignal });
 }
 
-/** Parses Retry-After into milliseconds, capped at one hour because the value is untrusted. */
-function parseRetryAfter(header: string | string[] | undefined): number | null {
-  const seconds = Number(header);
-  return Number.isFinite(seconds) && seconds > 0 ? Math.min(seconds, 3600) * 1000 : null;
-}
-
-/** Describes an error by its code only, because error messages may contain the secret URL. */
-function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return 'unknown error';
-  if (error.name === 'TimeoutError') return 'the request timed out';
-  const code = 'code' in error && typeof error.code === 'string' ? error.code : error.name;
-  const smtpCode =
-    'responseCode' in error && typeof error.responseCode === 'number' ? ` ${error.responseCode}` : '';
-  return `connection failed: ${code}${smtpCode}`;
+/** Sends a GET request. Rejects unless the status is 2xx, with a message that contains no secret. */
+export async function pingUrl(url: string): Promise<void> {
+  const authorization = basicAuthorization(loginOf(new URL(url)));
+  const sent = await sendRequest({ url }, { authorization, caPem: null, timeoutMs: TIMEOUT_MS });
+  if (!sent.ok) throw new Error(sent.error.reason);
 }
 
 /** How often `resendOpenAlerts` must be called. */
@@ -115,10 +78,8 @@ export async function resendOpenAlerts(
   channel: AlertChannel,
   messages: readonly AlertMessage[],
   stopSignal: AbortSignal,
-): ReturnType<Send> {
-  for (const message of messages) {
-    const sent = await send(channel, message, stopSignal);
-    if (!sent.ok) return sent;
-  }
-  return ok(undefined);
+): Promise<DeliveryResult> {
+  if (messages.length === 0) return ok(undefined);
+  const sent = await renewAlerts(channel, messages, clientOf(channel, stopSignal, TIMEOUT_MS));
+  return sent.ok ? ok(undefined) : sent;
 }

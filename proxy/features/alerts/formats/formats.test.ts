@@ -1,0 +1,173 @@
+import { createHmac } from 'node:crypto';
+import { describe, expect, it } from 'vitest';
+import * as z from 'zod/mini';
+import type { AlertChannel } from '../../../config/config.ts';
+import { testChannel } from '../../../testing/alert-channel.ts';
+import { type Reply, startReceiver } from '../../../testing/http-receiver.ts';
+import type { AlertMessage } from '../../../wire/alerts.ts';
+import { deliver, messageOf } from '../testing/delivery.ts';
+import { truncate } from './text.ts';
+
+const MARKUP = '<!channel> @everyone **x** [here](https://evil.example) `y` {{DATE(x)}}';
+const withMarkup = messageOf('began', { title: MARKUP, text: MARKUP });
+const huge = messageOf('began', { title: '_😀'.repeat(2000), text: '*😀\u0001'.repeat(50_000) });
+
+async function capture(type: AlertChannel['type'], message: AlertMessage, path = '/hook', reply: Reply = {}) {
+  const { url, requests } = await startReceiver(() => reply);
+  const options = { telegram: { token: '12:SECRET', to: ['-100'] }, pagerduty: { token: 'KEY' } };
+  const overrides = type === 'telegram' || type === 'pagerduty' ? options[type] : {};
+  const error = await deliver(testChannel(type, url + path, overrides), message);
+  const bodies = requests.map(({ body }): unknown => JSON.parse(body));
+  return { error, requests, bodies, body: bodies[0] };
+}
+const field = (body: unknown, name: string): string => z.string().parse(z.looseObject({}).parse(body)[name]);
+
+it('truncates without splitting a character', () => {
+  expect(truncate('a😀😀', 4)).toBe('a😀…');
+  expect(truncate('a😀😀', 3)).toBe('a…');
+  expect(truncate('a😀😀', 5)).toBe('a😀😀');
+});
+
+describe('markup from a cluster', () => {
+  it('stays text in Slack', async () => {
+    expect((await capture('slack', withMarkup)).body).toMatchObject({
+      text: expect.stringMatching(/^&lt;!channel&gt; [^<>]*$/),
+      mrkdwn: false,
+    });
+  });
+
+  it.each(['mattermost', 'discord'] as const)('stays text in %s', async (type) => {
+    const sent = (await capture(type, withMarkup)).requests[0]?.body;
+    expect(sent).not.toMatch(/@everyone|[^\\]\[here|https:\/\/evil/);
+    expect(sent).toContain('<https://rollcall.example.org/');
+  });
+
+  it('stays text in Teams', async () => {
+    const { body, requests } = await capture('teams', withMarkup, '/invoke?sp=%2Frun&sig=abc');
+    const inlines = [{ type: 'TextRun', text: MARKUP.replace('{{', '{ {') }];
+    const content = {
+      type: 'AdaptiveCard',
+      body: [{ inlines }, { inlines }],
+      actions: [{ type: 'Action.OpenUrl', url: withMarkup.link }],
+    };
+    expect(body).toMatchObject({
+      type: 'message',
+      attachments: [{ contentType: 'application/vnd.microsoft.card.adaptive', content }],
+    });
+    expect(requests[0]?.path).toBe('/invoke?sp=%2Frun&sig=abc');
+  });
+
+  it('stays text in Telegram', async () => {
+    const { body, requests } = await capture('telegram', withMarkup, '');
+    expect(requests[0]?.path).toBe('/bot12:SECRET/sendMessage');
+    expect(body).toEqual({
+      chat_id: '-100',
+      text: `${MARKUP}\n${MARKUP}\n${withMarkup.link}`,
+      entities: [{ type: 'code', offset: 0, length: 2 * MARKUP.length + 1 }],
+      link_preview_options: { is_disabled: true },
+    });
+  });
+});
+
+describe('size limits', () => {
+  it.each([
+    ['discord', 'content', 2000],
+    ['telegram', 'text', 4096],
+    ['slack', 'text', 4000],
+    ['mattermost', 'text', 16_383],
+  ] as const)('%s gets at most its limit after escaping, including the link', async (type, name, limit) => {
+    const text = field((await capture(type, huge)).body, name);
+    expect(text.length).toBeLessThanOrEqual(limit);
+    expect(text.length).toBeGreaterThan(limit - 10);
+    expect(text).toContain(huge.link);
+  });
+
+  it('counts bytes for ntfy, Teams and PagerDuty', async () => {
+    expect(Buffer.byteLength(field((await capture('ntfy', huge)).body, 'message'))).toBeLessThan(4096);
+    const card = await capture('teams', { ...huge, text: '\u0001'.repeat(50_000) });
+    expect(Buffer.byteLength(JSON.stringify(card.body))).toBeLessThan(28_000);
+    const { payload } = z.object({ payload: z.unknown() }).parse((await capture('pagerduty', huge)).body);
+    expect(Buffer.byteLength(field(payload, 'summary'))).toBeLessThanOrEqual(1024);
+  });
+});
+
+it('waits until Discord has saved the message, without mentions', async () => {
+  const { requests, body } = await capture('discord', withMarkup, '/hook?thread_id=7');
+  expect(requests[0]?.path).toBe('/hook?thread_id=7&wait=true');
+  expect(body).toMatchObject({ allowed_mentions: { parse: [] } });
+});
+
+it.each([
+  ['/ops?auth=a/b', '/?auth=a/b'],
+  ['/ntfy/ops/', '/ntfy'],
+])('separates the topic from the ntfy URL %s', async (path, root) => {
+  const { requests, body } = await capture('ntfy', withMarkup, path);
+  expect(requests[0]?.path).toBe(root);
+  expect(body).toMatchObject({ topic: 'ops', priority: 5, click: withMarkup.link });
+});
+
+it('sends a webhook the whole message with its signature', async () => {
+  const { url, requests } = await startReceiver();
+  await deliver(testChannel('webhook', url, { secret: 'shared' }), withMarkup);
+  const body = JSON.stringify(withMarkup);
+  const signature = `sha256=${createHmac('sha256', 'shared').update(body).digest('hex')}`;
+  expect(requests).toMatchObject([{ body, headers: { 'x-rollcall-signature': signature } }]);
+});
+
+it.each([
+  [429, { parameters: { retry_after: 17 } }, { waitMs: 17_000, permanent: false }, /rate limit/],
+  [400, { parameters: { migrate_to_chat_id: -1007 } }, { permanent: false }, /set chat to -1007/],
+  [400, { description: 'Bad Request: chat not found' }, { permanent: false }, /check chat/],
+  [401, { description: 'Unauthorized' }, { permanent: false }, /bot token/],
+  [400, { description: 'Bad Request: message is too long' }, { permanent: true }, /rejected the message/],
+])('explains the Telegram response %i %j', async (status, json, expected, reason) => {
+  const { error } = await capture('telegram', withMarkup, '', { status, json });
+  expect(error).toMatchObject({ ...expected, reason: expect.stringMatching(reason) });
+  expect(error?.reason).not.toContain('SECRET');
+});
+
+describe('PagerDuty', () => {
+  it.each(['', '/v2/enqueue'])(
+    'triggers an alert with the ID of the incident at the URL path "%s"',
+    async (path) => {
+      const { requests, body } = await capture('pagerduty', messageOf('began'), path);
+      expect(requests[0]?.path).toBe('/v2/enqueue');
+      expect(requests[0]?.headers.authorization).toBeUndefined();
+      expect(body).toMatchObject({
+        routing_key: 'KEY',
+        dedup_key: 'one',
+        payload: { summary: 'prod: node-2 is offline', source: 'prod', severity: 'critical' },
+      });
+    },
+  );
+
+  it.each([
+    ['began', false, ['trigger']],
+    ['updated', false, ['trigger']],
+    ['acknowledged', true, ['acknowledge']],
+    ['updated', true, ['trigger', 'acknowledge']],
+    ['ended', true, ['resolve']],
+    ['test', false, ['trigger', 'resolve']],
+  ] as const)('sends the events for %s (acknowledged: %s)', async (kind, isAcknowledged, actions) => {
+    const message = messageOf(kind);
+    if (isAcknowledged && message.incident)
+      message.incident.acknowledgment = { atMs: 1, by: null, comment: '' };
+    const { bodies } = await capture('pagerduty', message);
+    expect(bodies).toMatchObject(actions.map((action) => ({ event_action: action, dedup_key: 'one' })));
+  });
+});
+
+it('posts a new alert to Alertmanager with the released labels and a short lifetime', async () => {
+  const { requests, body } = await capture('alertmanager', messageOf('began'), '/prefix/');
+  expect(requests[0]?.path).toBe('/prefix/api/v2/alerts');
+  const [alert] = z.array(z.object({ labels: z.unknown(), endsAt: z.string() })).parse(body);
+  expect(alert?.labels).toEqual({ alertname: 'Rollcall', cluster: 'prod', severity: 'critical', id: 'one' });
+  expect(Date.parse(alert?.endsAt ?? '')).toBeGreaterThan(Date.now());
+  expect(Date.parse(alert?.endsAt ?? '')).toBeLessThanOrEqual(Date.now() + 300_000);
+});
+
+it('resolves an alert even if Alertmanager denies queries', async () => {
+  const { url, requests } = await startReceiver(({ method }) => ({ status: method === 'GET' ? 403 : 200 }));
+  expect(await deliver(testChannel('alertmanager', url), messageOf('ended'))).toBeNull();
+  expect(JSON.parse(requests.at(-1)?.body ?? '')).toMatchObject([{ endsAt: '1970-01-01T00:01:01.000Z' }]);
+});

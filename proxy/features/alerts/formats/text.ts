@@ -1,0 +1,42 @@
+import type { AlertMessage } from '../../../wire/alerts.ts';
+
+export const MAX_TITLE_LENGTH = 250;
+
+/** Shortens text until `sizeOf` returns at most `limit`, which lets a caller count bytes or escapes. */
+export function truncate(
+  text: string,
+  limit: number,
+  sizeOf: (text: string) => number = ({ length }) => length,
+): string {
+  const whole = text.toWellFormed();
+  if (sizeOf(whole) <= limit) return whole;
+  const cut = (length: number): string => `${whole.slice(0, length).replace(/\p{Surrogate}$/u, '')}…`;
+  let [fits, tooLong] = [0, Math.min(whole.length, limit)];
+  while (tooLong - fits > 1) {
+    const middle = Math.floor((fits + tooLong) / 2);
+    if (sizeOf(cut(middle)) <= limit) fits = middle;
+    else tooLong = middle;
+  }
+  return cut(fits);
+}
+
+/** Joins the title, text and link in at most `limit` characters. The link is never shortened. */
+export function plainText({ title, text, link }: AlertMessage, limit: number): string {
+  const head = `${truncate(title, MAX_TITLE_LENGTH)}\n`;
+  const tail = link === null ? '' : `\n${link}`;
+  return head + truncate(text, limit - head.length - tail.length) + tail;
+}
+
+/** Escapes all characters that could form Markdown, a link or a mention. */
+const escapeMarkdown = (text: string): string =>
+  text.replaceAll(/^-|[!-+./:-@[-`{-~]/gm, '\\$&').replaceAll('@', '@\u200b');
+
+const fitMarkdown = (text: string, limit: number): string =>
+  escapeMarkdown(truncate(text, limit, (part) => escapeMarkdown(part).length));
+
+/** Like `plainText`, with a bold title. Escapes count toward the limit. */
+export function markdown({ title, text, link }: AlertMessage, limit: number): string {
+  const head = `**${fitMarkdown(title, MAX_TITLE_LENGTH)}**\n`;
+  const tail = link === null ? '' : `\n<${link}>`;
+  return head + fitMarkdown(text, limit - head.length - tail.length) + tail;
+}
