@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import type { AlertChannel } from '../config/config.ts';
-import { buildChannelRequest } from '../features/alerts/channels.ts';
 import { buildAlertMessage } from '../features/alerts/messages.ts';
+import { deliver } from '../features/alerts/testing/delivery.ts';
 import { startSim } from '../sim/sim.ts';
+import { testChannel } from '../testing/alert-channel.ts';
+import { startReceiver } from '../testing/http-receiver.ts';
 import { readReleased, readReleasedJson } from '../testing/released.ts';
 import { clusterOf, startService } from '../testing/service.ts';
 import { Alert, type AlertMessage } from '../wire/alerts.ts';
@@ -37,26 +38,22 @@ it('exposes every metric of 7a671a7c with the same type and labels', async () =>
   await expect.poll(missing, { timeout: 30_000 }).toEqual([]);
 }, 60_000);
 
-const WEBHOOK: AlertChannel = {
-  name: 'hook',
-  type: 'webhook',
-  url: 'http://127.0.0.1/hook',
-  to: '',
-  from: '',
-  secret: 'throw-away-secret',
-  levels: null,
-  clusters: null,
-  members: null,
-};
+/** Returns the request that a webhook receives for a message. */
+async function receive(message: AlertMessage): Promise<{ headers: unknown; body: string }> {
+  const { url, requests } = await startReceiver();
+  await deliver(testChannel('webhook', url, { secret: 'throw-away-secret' }), message);
+  return requests[0] ?? expect.unreachable('the webhook received no request');
+}
+
 const REQUESTS = z
   .array(z.object({ headers: z.record(z.string(), z.string()), body: z.custom<AlertMessage>() }))
   .parse(readReleasedJson('webhook-example.json', '7a671a7c'));
 
-it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.kind', ({ body }) => {
+it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.kind', async ({ body }) => {
   // Parsing drops the undocumented field `keys`.
   const alert = Alert.parse(body.alert);
   const context = { name: 'lxd', risk: null, publicUrl: 'http://127.0.0.1:24001' };
-  const request = buildChannelRequest(WEBHOOK, buildAlertMessage(alert, context, body.atMs));
+  const request = await receive(buildAlertMessage(alert, context, body.atMs));
   const { keys: _keys, ...releasedAlert } = z.record(z.string(), z.unknown()).parse(body.alert);
   expect(JSON.parse(request.body)).toMatchObject({
     ...body,
@@ -66,6 +63,6 @@ it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.
   });
 });
 
-it.each(REQUESTS)('signs a webhook like 7a671a7c for an alert that $body.kind', ({ headers, body }) => {
-  expect(buildChannelRequest(WEBHOOK, body).headers).toMatchObject(headers);
+it.each(REQUESTS)('signs a webhook like 7a671a7c for an alert that $body.kind', async ({ headers, body }) => {
+  expect((await receive(body)).headers).toMatchObject(headers);
 });

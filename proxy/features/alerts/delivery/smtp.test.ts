@@ -1,4 +1,5 @@
 import { text } from 'node:stream/consumers';
+import { createServer } from 'node:tls';
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
 import { expect, it } from 'vitest';
 import { testChannel } from '../../../testing/alert-channel.ts';
@@ -100,11 +101,12 @@ it('accepts ignoreTLS in the URL', async () => {
 });
 
 it('names the wrong TLS mode', async () => {
-  const [plain, secure] = [await startServer(PLAIN), await startServer({ secure: true })];
+  const plain = await startServer(PLAIN);
+  const tlsPort = await listen(createServer({ cert, key }));
   expect((await deliver(testChannel('email', `smtps://${plain.host}`)))?.reason).toContain('with smtp://');
   expect((await deliver(testChannel('email', `smtp://${plain.host}?requireTLS=true`)))?.reason).toContain(
     'STARTTLS',
   );
-  const silent = await deliver(testChannel('email', `smtp://${secure.host}`), undefined, 1000);
+  const silent = await deliver(testChannel('email', `smtp://127.0.0.1:${tlsPort}`), undefined, 1000);
   expect(silent?.reason).toContain('with smtps://');
 });

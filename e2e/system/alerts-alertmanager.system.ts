@@ -1,0 +1,58 @@
+// Sends the messages of an incident to a real Alertmanager.
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { deliver, messageOf } from '../../proxy/features/alerts/testing/delivery.ts';
+import { testChannel } from '../../proxy/testing/alert-channel.ts';
+import type { AlertMessage } from '../../proxy/wire/alerts.ts';
+import { type Alertmanager, startAlertmanager } from '../fixtures/alertmanager.ts';
+
+const labels = (severity: string, id = 'one'): object => ({
+  alertname: 'Rollcall',
+  cluster: 'prod',
+  severity,
+  id,
+});
+
+describe.skipIf(process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined)('a real Alertmanager', () => {
+  let alertmanager: Alertmanager;
+  beforeEach(async () => {
+    alertmanager = await startAlertmanager();
+  });
+  afterEach(() => alertmanager.close());
+
+  const firingAfter = async (message: AlertMessage): Promise<unknown[]> => {
+    expect(await deliver(testChannel('alertmanager', alertmanager.url), message)).toBeNull();
+    return alertmanager.firing();
+  };
+
+  it('has one alert while the severity rises and falls, and none at the end', async () => {
+    expect(await firingAfter(messageOf('began', {}, 'degraded'))).toEqual([labels('degraded')]);
+    expect(await firingAfter(messageOf('updated', {}, 'critical'))).toEqual([labels('critical')]);
+    expect(await firingAfter(messageOf('updated', {}, 'degraded'))).toEqual([labels('degraded')]);
+    expect(await firingAfter(messageOf('ended', {}, 'critical'))).toEqual([]);
+  });
+
+  it('fires again when a message is sent again after a restart', async () => {
+    await firingAfter(messageOf('began'));
+    await alertmanager.restart();
+    expect(await alertmanager.firing()).toEqual([]);
+    expect(await firingAfter(messageOf('began'))).toEqual([labels('critical')]);
+    expect(await firingAfter(messageOf('ended'))).toEqual([]);
+  });
+
+  it('ends the year-long alerts of version 0.1, but not those of another incident', async () => {
+    const nowMs = Date.now() - 1000;
+    const alertOf = (id: string, lifetimeMs: number): object => ({
+      labels: labels('degraded', id),
+      annotations: { summary: 'prod is degraded' },
+      startsAt: new Date(nowMs).toISOString(),
+      endsAt: new Date(nowMs + lifetimeMs).toISOString(),
+    });
+    await fetch(`${alertmanager.url}/api/v2/alerts`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify([alertOf('old', 365 * 86_400_000), alertOf('other', 3_600_000)]),
+    });
+    expect(await alertmanager.firing()).toHaveLength(2);
+    expect(await firingAfter(messageOf('ended'))).toEqual([labels('degraded', 'other')]);
+  });
+});
