@@ -34,7 +34,7 @@ export async function sendMail(
       disableFileAccess: true,
       disableUrlAccess: true,
     });
-    const { rejected = [] } = await transport
+    const { rejected } = await transport
       .sendMail({ ...mail, to: [...to], from: from ?? '' })
       .finally(() => transport.close());
     if (rejected.length === 0) return ok(undefined);
