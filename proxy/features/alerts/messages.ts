@@ -59,6 +59,17 @@ export const buildUndeliveredMessage = (
   alert: null,
 });
 
+/** Reports a message that will not be retried. It names no cluster, because every other channel gets it. */
+export const buildDiscardedMessage = (
+  discarded: AlertMessage,
+  channel: string,
+  reason: string,
+  atMs: number,
+): AlertMessage => ({
+  ...buildUndeliveredMessage(discarded, channel, reason, atMs),
+  text: `A notification was discarded: ${reason}.`,
+});
+
 /** Sends a test message to each channel and returns the results. */
 export async function testChannels(
   channels: readonly AlertChannel[],
