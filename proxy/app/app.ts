@@ -18,7 +18,7 @@ import { createQuota } from '../http/quota.ts';
 import type { TlsServer } from '../http/tls/server.ts';
 import { FEATURES } from './features.ts';
 
-export type AppDeps = Omit<FeatureDeps, 'audit' | 'acceptUpgrades'>;
+export type AppDeps = Omit<FeatureDeps, 'audit' | 'gauges' | 'acceptUpgrades'>;
 
 type UpgradeMatcher = (request: IncomingMessage) => boolean;
 
@@ -53,6 +53,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
         log.error({ kind, reason: message }, 'the audit log could not be written'),
       now,
     }),
+    gauges: [],
     acceptUpgrades: (matches) => void upgradeMatchers.push(matches),
   };
   const lifecycles: FeatureLifecycle[] = [];

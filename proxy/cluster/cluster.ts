@@ -1,4 +1,5 @@
 /** The runtime object for one cluster: its current state, history, API client and polling. */
+import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import { systemClock } from '../clock.ts';
 import type { ClusterConfig } from '../config/config.ts';
@@ -21,6 +22,7 @@ import type { ClusterView } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { ActionRun } from '../wire/action.ts';
+import type { IncidentSummary } from '../wire/incident.ts';
 import { type ActionCalls, type ClusterCalls, createActionClient, createClusterCalls } from './calls.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
 import { type EventFrames, type RecentFrames, createEventFrames } from './event-frames.ts';
@@ -44,6 +46,8 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   actor(): ActionCalls | null;
   /** Publishes these action runs in the cluster's snapshot. */
   showActions(runs: readonly ActionRun[]): void;
+  /** Publishes the open incident in the cluster's snapshot. Null removes it. */
+  showIncident(incident: IncidentSummary | null): void;
   /** Ends the instance problems with these `problemId` values. */
   dismissProblems(ids: readonly string[]): void;
   view(): ClusterView;
@@ -139,6 +143,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const actor = createActionClient(configured, routing);
   const metrics = createMetricsClient(configured);
   let actions: ActionRun[] = [];
+  let incident: IncidentSummary | null = null;
   views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
   const recording = recordCluster({
     store,
@@ -181,15 +186,23 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     // A configuration that was reloaded in the meantime takes precedence.
     if (config === before) use(next);
   };
-  const withActions = ({ actions: _before, ...rest }: ClusterSnapshot): ClusterSnapshot =>
-    actions.length === 0 ? rest : { ...rest, actions };
+  /** Adds the parts of a snapshot that come from features instead of polling. */
+  const annotate = ({
+    actions: _actions,
+    incident: _incident,
+    ...rest
+  }: ClusterSnapshot): ClusterSnapshot => ({
+    ...rest,
+    ...(actions.length > 0 && { actions }),
+    ...(incident !== null && { incident }),
+  });
   const publish = (snapshot: ClusterSnapshot, newEvents: readonly LifecycleEvent[] = []): void => {
-    const { view: next, delta } = views.publish(withActions(snapshot), newEvents);
+    const { view: next, delta } = views.publish(annotate(snapshot), newEvents);
     hasUnsavedChanges ||= delta.changes.length > 0 || delta.events.length > 0;
     recording.add(next, delta);
   };
   const show = (next: ClusterView): void =>
-    views.show({ ...next, snapshot: withActions(withoutDismissed(next.snapshot, dismissed)) });
+    views.show({ ...next, snapshot: annotate(withoutDismissed(next.snapshot, dismissed)) });
   const stopPolling = (): void => {
     polling?.stop();
     polling = undefined;
@@ -272,6 +285,14 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       actions = [...runs];
       if (isFollower) show(view());
       else publish(view().snapshot);
+    },
+    showIncident(next) {
+      if (isDeepStrictEqual(incident, next)) return;
+      incident = next;
+      if (isFollower) show(view());
+      // Otherwise the first snapshot from polling includes the incident.
+      else if (polling !== undefined && view().snapshot.parts.members.status !== 'pending')
+        publish(view().snapshot);
     },
     dismissProblems(ids) {
       for (const id of ids) dismissed.add(id);

@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { listResolvedIncidents } from '../history/incidents.ts';
+import { createRecordParser } from '../history/record-parser.ts';
 import { createHistoryReader } from '../history/reader.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore } from '../history/store.ts';
@@ -54,6 +56,23 @@ describe('the past of the demo', () => {
     expect(assess(snapshot, snapshot.observedAtMs).sentence).toMatch(/^Quorum is lost: 1 of 3 voters/);
     const notes = await store.notes('demo', atMs, atMs + 1, false);
     expect(notes).toMatchObject({ ok: true, value: [{ text: expect.stringContaining('Quorum lost') }] });
+  });
+
+  test('has a resolved incident for each outage', async () => {
+    const incidents = await listResolvedIncidents(
+      store,
+      { clusters: ['demo'], severities: [], fromMs: undefined, toMs: undefined },
+      { afterId: undefined, limit: 100 },
+      createRecordParser({ error: (details) => expect.fail(JSON.stringify(details)) }),
+    );
+    if (!incidents.ok) throw new Error(incidents.error.message);
+    const minutesOf = (title: RegExp): number[] =>
+      incidents.value
+        .filter((incident) => title.test(incident.title))
+        .map(({ startedAtMs, endedAtMs }) => Math.round(((endedAtMs ?? 0) - startedAtMs) / 60_000));
+    expect(minutesOf(/quorum/i)).toEqual([7]);
+    expect(minutesOf(/^elm is offline/)).toEqual([38]);
+    expect(minutesOf(/git-4/)).toEqual([23]);
   });
 
   test('has outages, evacuations, a full pool and changes of the leader', async () => {

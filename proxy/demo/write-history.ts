@@ -3,9 +3,11 @@ import { createClusterViews } from '../cluster/state/cluster-views.ts';
 import { createRecordWriter } from '../history/new-records.ts';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
 import type { Fact, HistoryStore, NewOccurrence, Sample, UsageSample } from '../history/store.ts';
+import { incidentRecords } from '../history/stored/incident-records.ts';
 import type { RecordedChange } from '../wire/change.ts';
 import { dailyEvents } from './daily-events.ts';
 import { type DemoClusterState, type DemoTimeline, createDemoTimeline } from './timeline.ts';
+import { pastIncidents } from './incidents.ts';
 import { usageBatches } from './instance-usage.ts';
 import { DEMO_RETENTION, samplesByDay } from './samples.ts';
 import { NOTES } from './story.ts';
@@ -48,6 +50,8 @@ export async function writeDemoHistory(
     occurrences: [...occurrences, ...dailyEvents(now, past, endMs)].toSorted((a, b) => a.atMs - b.atMs),
   });
   if (!written.ok) return written.error.message;
+  const incidents = await store.putRecords(pastIncidents(past, endMs).flatMap(incidentRecords), endMs);
+  if (!incidents.ok) return incidents.error.message;
   for (const { daysAgo, minutes, text } of NOTES) {
     const fromMs = Math.round(endMs - daysAgo * DAY_MS);
     const toMs = fromMs + minutes * MINUTE_MS;

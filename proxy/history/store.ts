@@ -159,10 +159,20 @@ export type SessionRevocation = {
 export type StoredToken = Display & { role: Role | null; expiresAtMs: number | null; tokenSha256: string };
 
 /**
- * State that must survive a restart but is not history, such as an active alert. The record is deleted at
+ * State that must survive a restart, such as an active alert, or a past incident. The record is deleted at
  * `untilMs`, unless that is null.
  */
 export type StoredRecord = { kind: string; id: string; atMs: number; untilMs: number | null; body: Json };
+
+export type RecordsQuery = {
+  kinds: readonly string[];
+  id?: string | undefined;
+  beforeId?: string | undefined;
+  /** The earliest `atMs`. */
+  fromMs?: number | undefined;
+  /** With a limit, records are sorted by descending ID. Without one, they are sorted by `atMs`. */
+  limit?: number | undefined;
+};
 
 /** The aggregated samples of one time step, in the integer units of `METRICS`. */
 export type SampleRow = Sample;
@@ -264,9 +274,8 @@ export type HistoryStore = {
    * expired before `forgetBeforeMs`.
    */
   putToken(token: StoredToken, forgetBeforeMs: number): StoreResult<void>;
-  /** Returns the records, sorted by `atMs`. */
-  records(): StoreResult<StoredRecord[]>;
-  /** Atomically inserts or updates the records by kind and ID, and deletes expired records. */
+  records(query: RecordsQuery): StoreResult<ParsedRows<StoredRecord>>;
+  /** Atomically inserts or updates the records by kind and ID, and deletes expired records of those kinds. */
   putRecords(records: readonly StoredRecord[], nowMs: number): StoreResult<void>;
   /** Does a bounded amount of rollup and deletion. Returns true if more work remains. */
   upkeep(retention: Retention, nowMs: number): StoreResult<boolean>;

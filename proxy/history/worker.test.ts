@@ -62,7 +62,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   tokens: (store) => store.tokens(),
   putRecords: (store) =>
     store.putRecords([{ kind: 'alert', id: 'a', atMs: DAY_0, untilMs: null, body: { keys: [] } }], DAY_0),
-  records: (store) => store.records(),
+  records: (store) => store.records({ kinds: ['alert'] }),
   upkeep: (store) => store.upkeep(DEFAULT_RETENTION, DAY_0 + HOUR),
   size: (store) => store.size(),
   // Failures are returned across the thread boundary too.

@@ -4,6 +4,7 @@ import type { Authenticator } from '../auth/authenticator.ts';
 import type { Oidc } from '../auth/oidc/login.ts';
 import type { Passwords } from '../auth/password-login.ts';
 import type { Tokens } from '../auth/tokens.ts';
+import type { Viewer } from '../auth/viewer.ts';
 import type { Clusters } from '../cluster/clusters.ts';
 import type { ClusterConfig, Config } from '../config/config.ts';
 import type { StoreLocation } from '../history/location.ts';
@@ -26,6 +27,15 @@ export type FeatureLifecycle = {
   stop?(): void;
 };
 
+/** A Prometheus gauge that a feature contributes to `/metrics`. */
+export type FeatureGauge = {
+  name: string;
+  help: string;
+  labels: readonly string[];
+  /** Returns the samples that this user may see. */
+  collect(viewer: Viewer): { labels: Record<string, string>; value: number }[];
+};
+
 export type FeatureDeps = {
   config: Config;
   clusters: Clusters;
@@ -45,6 +55,8 @@ export type FeatureDeps = {
   oidc: Oidc | null;
   tokens: Tokens | null;
   audit: Audit;
+  /** Features add their gauges to this list when they are registered. */
+  gauges: FeatureGauge[];
   /** Null disables enrollment from the browser. */
   enroller: Enroller | null;
   /** Null when serving plain HTTP. */

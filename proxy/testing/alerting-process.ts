@@ -1,13 +1,15 @@
 /**
- * A child process for crash tests. It stores alerts in `argv[2]` and sends them to `argv[3]`. One member
- * repeatedly goes offline and recovers, unless the next argument is `well`.
+ * A child process for crash tests. It stores alerts in `argv[2]` and sends them to `argv[3]`. Members
+ * repeatedly go offline and disappear, unless the next argument is `well`.
  */
 import { flushCompileCache } from 'node:module';
 import { offline, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
-import { startAlerts } from '../features/alerts/alerts.ts';
-import { send } from '../features/alerts/send.ts';
+import { DEFAULT_ALERTS } from '../config/alerts.ts';
+import { startAlerting } from '../features/alerts/alerting.ts';
+import { resendOpenAlerts, send } from '../features/alerts/send.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import { testChannel } from './alert-channel.ts';
 
 const TURN_MS = 40;
 
@@ -19,12 +21,11 @@ const store = await openSqlite(file);
 if (!store.ok) throw new Error(store.error.message);
 
 function snapshot(): ClusterSnapshot {
-  const isDown = state !== 'well' && Math.floor(Date.now() / TURN_MS) % 2 === 0;
-  const members = threeHealthy().map((member) =>
-    isDown && member.server_name === 'node-2'
-      ? offline('node-2', 0, { roles: member.roles, probe: silent() })
-      : member,
-  );
+  const turn = Math.floor(Date.now() / TURN_MS);
+  const isDown = state !== 'well' && turn % 2 === 0;
+  // A different member fails each time, because repeated failures of one member are damped.
+  const failing = isDown ? [offline(`spare-${turn}`, 0, { roles: [], probe: silent() })] : [];
+  const members = [...threeHealthy(), ...failing];
   return snapshotOf({
     members,
     observedAtMs: Date.now(),
@@ -33,19 +34,16 @@ function snapshot(): ClusterSnapshot {
   });
 }
 
-const channel = { name: 'hook', type: 'webhook', url, to: '', from: '', secret: null } as const;
-await startAlerts({
-  settings: {
-    channels: [{ ...channel, levels: null, clusters: null, members: null }],
-    afterMs: 5,
-    aliveUrl: null,
-  },
-  clusters: { all: () => [{ key: 'prod', view: () => ({ snapshot: snapshot() }) }] },
+const alerting = await startAlerting({
+  settings: { ...DEFAULT_ALERTS, channels: [testChannel('webhook', url)], afterMs: 5 },
+  clusters: { all: () => [{ key: 'prod', view: () => ({ snapshot: snapshot() }), showIncident: () => {} }] },
   store: store.value,
   publicUrl: null,
   send,
+  resend: resendOpenAlerts,
   log: { error: console.error, warn: console.error },
   now: Date.now,
   checkIntervalMs: 2,
   retryDelayMs: 2,
 });
+await alerting.setActive(true);

@@ -52,6 +52,7 @@ export function createTestClusters(
       get: async () => err(NOBODY),
       actor: () => null,
       showActions: () => {},
+      showIncident: () => {},
       dismissProblems: () => {},
       ...partsOf(key),
     });

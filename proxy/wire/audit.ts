@@ -18,6 +18,9 @@ export const AuditKind = z.enum([
   'action-begun',
   'action-ended',
   'problem-dismissed',
+  'incident-acknowledged',
+  'silence-created',
+  'silence-ended',
 ]);
 export type AuditKind = z.infer<typeof AuditKind>;
 

@@ -151,6 +151,7 @@ export function createActions(deps: ActionsDeps): Actions {
       peers?.listen('records', ownership.syncRuns);
       timer = setInterval(() => {
         publish();
+        void ownership.retryFailed();
         if (ownership.hasForeignRuns()) void ownership.syncRuns();
       }, POLL_INTERVAL_MS);
     },

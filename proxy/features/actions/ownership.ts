@@ -39,6 +39,8 @@ export type Ownership = {
    * Whether another process owns an unfinished run. If that process crashes, this one may have to take over.
    */
   hasForeignRuns(): boolean;
+  /** Repeats the load and the writes that failed while the store was unavailable. */
+  retryFailed(): Promise<void>;
 };
 
 export type OwnershipDeps = {
@@ -51,6 +53,9 @@ export type OwnershipDeps = {
 
 export function createOwnership({ runs, peers, log, onSynced, resumeRun }: OwnershipDeps): Ownership {
   const executing = new Set<string>();
+  const unsaved = new Map<string, StoredRun>();
+  let hasFailedLoad = false;
+  let isRetrying = false;
   const claim = async (id: string): Promise<boolean> => (await peers?.claims.claim(id)) ?? true;
   const owns = ({ run }: StoredRun): boolean => peers?.claims.has(run.id) ?? true;
   const release = (id: string): void => {
@@ -73,7 +78,9 @@ export function createOwnership({ runs, peers, log, onSynced, resumeRun }: Owner
   };
   const syncRuns = async (): Promise<void> => {
     const loaded = await runs.loadRuns();
-    if (!loaded.ok && peers === null) log.error({ reason: loaded.error }, 'stored actions could not be read');
+    if (!loaded.ok && peers === null && !hasFailedLoad)
+      log.error({ reason: loaded.error }, 'stored actions could not be read');
+    hasFailedLoad = !loaded.ok;
     for (const stored of loaded.ok ? loaded.value : []) await syncRun(stored);
     onSynced();
   };
@@ -96,6 +103,14 @@ export function createOwnership({ runs, peers, log, onSynced, resumeRun }: Owner
     }
   };
 
+  const saveRun = async (stored: StoredRun): Promise<void> => {
+    const { id, endedAtMs } = stored.run;
+    unsaved.delete(id);
+    if (!owns(stored)) return;
+    if (!(await runs.saveRun(stored))) unsaved.set(id, stored);
+    else if (endedAtMs !== null) release(id);
+  };
+
   return {
     owns,
     syncRuns,
@@ -107,9 +122,13 @@ export function createOwnership({ runs, peers, log, onSynced, resumeRun }: Owner
       else release(id);
       return rejection;
     },
-    async saveRun(stored) {
-      const { id, endedAtMs } = stored.run;
-      if (owns(stored) && (await runs.saveRun(stored)) && endedAtMs !== null) release(id);
+    saveRun,
+    async retryFailed() {
+      if (isRetrying) return;
+      isRetrying = true;
+      for (const stored of [...unsaved.values()]) await saveRun(stored);
+      if (hasFailedLoad) await syncRuns();
+      isRetrying = false;
     },
     hasForeignRuns: () => runs.list().some(({ run }) => run.endedAtMs === null && !executing.has(run.id)),
   };

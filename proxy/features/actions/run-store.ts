@@ -1,6 +1,8 @@
 /** Stores the action runs of all clusters, both in memory and in the history store. */
 import type { FastifyBaseLogger } from 'fastify';
+import { createRecordParser } from '../../history/record-parser.ts';
 import type { HistoryStore } from '../../history/store.ts';
+import { StoredActionRun } from '../../history/stored/action-run.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { RECORD_KIND, RETENTION_MS, type StoredRun, fromRecord, toRecord } from './stored-run.ts';
 
@@ -24,7 +26,9 @@ export type RunStoreDeps = {
 
 export function createRunStore({ store, log, now }: RunStoreDeps): RunStore {
   const byId = new Map<string, StoredRun>();
-  const unreadable = new Set<string>();
+  const parse = createRecordParser(log);
+  /** Keeps retries from logging the same failure every second. */
+  const failedIds = new Set<string>();
   let lastWrite: Promise<unknown> = Promise.resolve();
   return {
     get: (id) => byId.get(id),
@@ -41,26 +45,20 @@ export function createRunStore({ store, log, now }: RunStoreDeps): RunStore {
       const write = lastWrite.then(() => store.putRecords([record], now()));
       lastWrite = write;
       const written = await write;
-      if (!written.ok)
+      if (!written.ok && !failedIds.has(record.id))
         log.error(
           { cluster: stored.cluster, reason: written.error.message },
           'an action could not be recorded',
         );
+      if (written.ok) failedIds.clear();
+      else failedIds.add(record.id);
       return written.ok;
     },
     async loadRuns() {
-      const records = await store.records();
-      if (!records.ok) return err(records.error.message);
-      const runs: StoredRun[] = [];
-      for (const record of records.value.filter(({ kind }) => kind === RECORD_KIND)) {
-        const stored = fromRecord(record);
-        if (stored !== null) runs.push(stored);
-        else if (!unreadable.has(record.id)) {
-          unreadable.add(record.id);
-          log.error({ id: record.id, count: unreadable.size }, 'a stored action is unreadable');
-        }
-      }
-      return ok(runs);
+      const records = await store.records({ kinds: [RECORD_KIND] });
+      return records.ok
+        ? ok(parse(StoredActionRun, records.value).map(fromRecord))
+        : err(records.error.message);
     },
   };
 }

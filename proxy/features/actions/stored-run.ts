@@ -1,10 +1,8 @@
 /** Converts action runs to and from history records of kind `action`. */
-import * as z from 'zod/mini';
 import { DAY_MS } from '../../domain/time.ts';
 import type { StoredRecord } from '../../history/store.ts';
-import { ActionRun } from '../../wire/action.ts';
-import { INSTANCE_OUTCOMES } from '../../wire/instance-plan.ts';
-import { AuthMethod } from '../../wire/session.ts';
+import type { StoredActionRun } from '../../history/stored/action-run.ts';
+import type { ActionRun } from '../../wire/action.ts';
 import { hasStepPerInstance } from './steps.ts';
 import type { TrackedInstance } from './tracked-instances.ts';
 
@@ -12,8 +10,7 @@ export const RECORD_KIND = 'action';
 /** How long a run is stored and listed after it has ended. */
 export const RETENTION_MS = DAY_MS;
 
-export type Requester = z.infer<typeof Requester>;
-const Requester = z.object({ name: z.nullable(z.string()), by: AuthMethod, address: z.string() });
+export type Requester = StoredActionRun['asker'];
 
 export type StoredRun = {
   cluster: string;
@@ -30,41 +27,15 @@ export type StoredRun = {
   memberStatus: string | null;
 };
 
-const InstanceState = z.object({
-  project: z.string(),
-  name: z.string(),
-  location: z.string(),
-  status: z.string(),
-});
-
-const RecordBody = z.object({
-  cluster: z.string(),
-  run: ActionRun,
-  asker: Requester,
-  plan: z.optional(
-    z.array(z.extend(InstanceState, { outcome: z.enum(INSTANCE_OUTCOMES), moves: z.boolean() })),
-  ),
-  /** Earlier Rollcall versions stored this field instead of `plan`. */
-  fated: z._default(
-    z.array(z.object({ fate: z.enum(['moves', 'restarts', 'stops', 'starts']), instance: InstanceState })),
-    [],
-  ),
-  stepsLeft: z.optional(z.number()),
-  memberStatus: z._default(z.nullable(z.string()), null),
-});
-type RecordBody = z.infer<typeof RecordBody>;
-
 export function toRecord({ requester, ...stored }: StoredRun): StoredRecord {
   const { id, startedAtMs, endedAtMs } = stored.run;
   const untilMs = endedAtMs === null ? null : endedAtMs + RETENTION_MS;
-  return { kind: RECORD_KIND, id, atMs: startedAtMs, untilMs, body: { ...stored, asker: requester } };
+  const body = { ...stored, asker: requester } satisfies Omit<StoredActionRun, 'fated'>;
+  return { kind: RECORD_KIND, id, atMs: startedAtMs, untilMs, body };
 }
 
-/** Returns null if the record's body cannot be parsed. */
-export function fromRecord({ body }: StoredRecord): StoredRun | null {
-  const parsed = RecordBody.safeParse(body);
-  if (!parsed.success) return null;
-  const { cluster, run, asker, plan, fated, stepsLeft, memberStatus } = parsed.data;
+export function fromRecord(body: StoredActionRun): StoredRun {
+  const { cluster, run, asker, plan, fated, stepsLeft, memberStatus } = body;
   return {
     cluster,
     run,
@@ -75,7 +46,7 @@ export function fromRecord({ body }: StoredRecord): StoredRun | null {
   };
 }
 
-function fromLegacyPlan({ fate, instance }: RecordBody['fated'][number]): TrackedInstance {
+function fromLegacyPlan({ fate, instance }: StoredActionRun['fated'][number]): TrackedInstance {
   if (fate !== 'moves') return { ...instance, outcome: fate, moves: fate === 'restarts' };
   return {
     ...instance,

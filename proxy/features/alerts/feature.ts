@@ -1,12 +1,19 @@
 import type { Feature } from '../../http/feature.ts';
-import { startAlerts } from './alerts.ts';
+import { startAlerting } from './alerting.ts';
+import { channelGauges } from './gauges.ts';
+import { registerIncidents } from './incident-routes.ts';
 import { registerAlerts } from './routes.ts';
-import { send } from './send.ts';
-import { startSharedAlerts } from './shared-alerts.ts';
+import { resendOpenAlerts, send } from './send.ts';
 
-export const alertsFeature: Feature = async (app, { config, clusters, store, peers, log, now }) => {
-  const deps = { settings: config.alerts, publicUrl: config.publicUrl, clusters, store, send, log, now };
-  const alerts = await (peers === null ? startAlerts(deps) : startSharedAlerts(deps, peers));
-  registerAlerts(app, { alerts, clusters: clusters.keys, now });
-  return { stop: alerts.stop };
+export const alertsFeature: Feature = async (app, deps) => {
+  const { config, peers, gauges } = deps;
+  const { alerts: settings, publicUrl } = config;
+  const { channels } = settings;
+  const alerting = await startAlerting({ ...deps, settings, publicUrl, send, resend: resendOpenAlerts });
+  peers?.listen('records', alerting.refresh);
+  peers?.onRoleChange((isActive) => void alerting.setActive(isActive));
+  registerAlerts(app, { ...deps, alerting, channels });
+  registerIncidents(app, { ...deps, alerting, channels });
+  gauges.push(...channelGauges(alerting, channels));
+  return { ...(peers === null && { start: () => alerting.setActive(true) }), stop: alerting.stop };
 };

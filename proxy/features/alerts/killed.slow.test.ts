@@ -52,7 +52,7 @@ test(
     }
     const last = start('well');
     const store = valueOf(await openSqlite(file));
-    const kept = async (kind: string) => valueOf(await store.records()).filter((each) => each.kind === kind);
+    const kept = async (kind: string) => valueOf(await store.records({ kinds: [kind] })).items;
     const isOver = async () =>
       (await kept('alert')).every(({ body }) => Alert.parse(body).endedAtMs !== null) &&
       (await kept('message')).length === 0;

@@ -2,20 +2,10 @@ import { expect, it } from 'vitest';
 import { DAY_MS } from '../../domain/time.ts';
 import { err, ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import type { AlertChannel } from '../../config/config.ts';
+import { testChannel } from '../../testing/alert-channel.ts';
 import { createOutbox } from './outbox.ts';
 
-const CHANNEL: AlertChannel = {
-  name: 'hook',
-  type: 'webhook',
-  url: 'http://127.0.0.1:1/',
-  to: '',
-  from: '',
-  secret: null,
-  levels: null,
-  clusters: null,
-  members: null,
-};
+const CHANNEL = testChannel('webhook', 'http://127.0.0.1:1/');
 
 it('gives up no alert on the word of a clock that has just leapt', async ({ onTestFinished }) => {
   let nowMs = 100 * DAY_MS;
@@ -23,14 +13,13 @@ it('gives up no alert on the word of a clock that has just leapt', async ({ onTe
   let isAway = true;
   const sent: string[] = [];
   const outbox = createOutbox({
-    channels: [CHANNEL],
     async send(_channel, { id }) {
       tries += 1;
-      if (isAway) return err({ reason: 'it is away', waitMs: 1 });
+      if (isAway) return err({ reason: 'it is away', waitMs: 1, permanent: false });
       sent.push(id);
       return ok(undefined);
     },
-    onDone: () => {},
+    onAttempt: () => {},
     onStuck: () => {},
     now: () => nowMs,
     retryDelayMs: 1,
@@ -45,7 +34,7 @@ it('gives up no alert on the word of a clock that has just leapt', async ({ onTe
     link: null,
     alert: null,
   };
-  outbox.add('hook', message);
+  outbox.add(CHANNEL, message);
   nowMs += 30 * DAY_MS;
   await expect.poll(() => tries).toBeGreaterThan(3);
   isAway = false;

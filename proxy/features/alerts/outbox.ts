@@ -1,77 +1,89 @@
 /** One in-memory queue per channel. Messages are delivered in order and retried with exponential backoff. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { AlertMessage } from '../../wire/alerts.ts';
 import type { AlertChannel } from '../../config/config.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
+import type { AlertMessage } from '../../wire/alerts.ts';
 import type { Send } from './send.ts';
 
 export type Outbox = {
-  add(channel: string, message: AlertMessage): void;
-  /** `problem` is the last delivery error, or null if the queue is empty or no attempt has failed. */
-  stateOf(channel: string): { waiting: number; problem: string | null };
+  /** Delivery starts when `stored` resolves. */
+  add(channel: AlertChannel, message: AlertMessage, stored?: Promise<unknown>): void;
+  /** Runs `work` in place of a delivery. Returns false, without running it, if the channel is busy. */
+  runIfIdle(channel: AlertChannel, work: (signal: AbortSignal) => Promise<void>): boolean;
   /** A message in flight may still arrive, and is sent again after a restart. */
   stop(): void;
 };
 
+/** After `retry`, the message stays in the queue. After `failed`, it was rejected for good or has expired. */
+export type Attempt = { state: 'delivered' } | { state: 'retry' | 'failed'; reason: string };
+
 export type OutboxDeps = {
-  channels: readonly AlertChannel[];
   send: Send;
-  /** Called when a message was delivered or has expired. */
-  onDone(channel: string, message: AlertMessage): void;
-  /** Called once when a message is still undelivered after an hour. */
-  onStuck(channel: string, message: AlertMessage, reason: string): void;
+  onAttempt(channel: AlertChannel, message: AlertMessage, attempt: Attempt): void;
+  /** Called once between two deliveries, when a message has failed or is still undelivered after an hour. */
+  onStuck(channel: AlertChannel, message: AlertMessage, attempt: Attempt & { reason: string }): void;
   now(): number;
   /** The delay before the first retry. */
   retryDelayMs: number;
 };
 
-const MAX_RETRY_DELAY_MS = 5 * 60_000;
-const STUCK_MS = 60 * 60_000;
-const MAX_MESSAGE_AGE_MS = 7 * 86_400_000;
+const MAX_RETRY_DELAY_MS = 5 * MINUTE_MS;
+const STUCK_MS = HOUR_MS;
+const MAX_MESSAGE_AGE_MS = 7 * DAY_MS;
 /**
  * Retry for at least this long before discarding a message as expired. A clock jump can make every message
  * look expired, and the clock is usually corrected within this time.
  */
-const MIN_RETRY_PERIOD_MS = 60 * 60_000;
+const MIN_RETRY_PERIOD_MS = HOUR_MS;
 
-type Queue = { waiting: AlertMessage[]; problem: string | null; isBusy: boolean };
+type Queue = {
+  waiting: { message: AlertMessage; stored: Promise<unknown> | undefined }[];
+  isBusy: boolean;
+  isReported: boolean;
+};
 
-export function createOutbox({ channels, send, onDone, onStuck, now, retryDelayMs }: OutboxDeps): Outbox {
-  const queues = new Map(
-    channels.map(({ name }): [string, Queue] => [name, { waiting: [], problem: null, isBusy: false }]),
-  );
+export function createOutbox({ send, onAttempt, onStuck, now, retryDelayMs }: OutboxDeps): Outbox {
+  const queues = new Map<string, Queue>();
   const stopping = new AbortController();
   const { signal } = stopping;
 
+  const queueOf = ({ name }: AlertChannel): Queue => {
+    const queue = queues.get(name) ?? { waiting: [], isBusy: false, isReported: false };
+    queues.set(name, queue);
+    return queue;
+  };
   const drain = async (channel: AlertChannel, queue: Queue): Promise<void> => {
     let failures = 0;
     /** Use the monotonic clock, so that system clock changes do not affect the retry period. */
     let failingSinceMs = performance.now();
-    let isReported = false;
     for (;;) {
-      const [message] = queue.waiting;
-      queue.isBusy = message !== undefined && !signal.aborted;
-      if (message === undefined || signal.aborted) return;
+      const [next] = queue.waiting;
+      queue.isBusy = next !== undefined;
+      if (next === undefined) return;
+      const { message } = next;
+      await next.stored;
+      if (signal.aborted) return;
       const sent = await send(channel, message, signal);
-      const isExpired =
-        now() - message.atMs > MAX_MESSAGE_AGE_MS &&
-        performance.now() - failingSinceMs >= MIN_RETRY_PERIOD_MS;
-      if (sent.ok || isExpired) {
-        queue.waiting.shift();
-        onDone(channel.name, message);
-      }
       if (sent.ok) {
-        queue.problem = null;
-        failures = 0;
-        failingSinceMs = performance.now();
-        isReported = false;
+        queue.waiting.shift();
+        queue.isReported = false;
+        [failures, failingSinceMs] = [0, performance.now()];
+        onAttempt(channel, message, { state: 'delivered' });
         continue;
       }
-      const { reason, waitMs } = sent.error;
-      queue.problem = reason;
-      if (!isReported && now() - message.atMs >= STUCK_MS) {
-        isReported = true;
-        onStuck(channel.name, message, reason);
+      if (signal.aborted) return;
+      const { reason, waitMs, permanent } = sent.error;
+      const ageMs = now() - message.atMs;
+      const isExpired =
+        ageMs > MAX_MESSAGE_AGE_MS && performance.now() - failingSinceMs >= MIN_RETRY_PERIOD_MS;
+      const attempt = { state: permanent || isExpired ? 'failed' : 'retry', reason } as const;
+      if (attempt.state === 'failed') queue.waiting.shift();
+      onAttempt(channel, message, attempt);
+      if (!queue.isReported && (attempt.state === 'failed' || ageMs >= STUCK_MS)) {
+        queue.isReported = true;
+        onStuck(channel, message, attempt);
       }
+      if (permanent) continue;
       const nextMs = waitMs ?? Math.min(retryDelayMs * 2 ** failures, MAX_RETRY_DELAY_MS);
       // `stop()` aborts this delay, and the loop then exits on its next iteration.
       await pause(nextMs, undefined, { signal }).catch(() => {});
@@ -80,16 +92,17 @@ export function createOutbox({ channels, send, onDone, onStuck, now, retryDelayM
   };
 
   return {
-    add(name, message) {
-      const queue = queues.get(name);
-      const channel = channels.find((each) => each.name === name);
-      if (queue === undefined || channel === undefined) return;
-      queue.waiting.push(message);
+    add(channel, message, stored) {
+      const queue = queueOf(channel);
+      queue.waiting.push({ message, stored });
       if (!queue.isBusy) void drain(channel, queue);
     },
-    stateOf(name) {
-      const { waiting = [], problem = null } = queues.get(name) ?? {};
-      return { waiting: waiting.length, problem };
+    runIfIdle(channel, work) {
+      const queue = queueOf(channel);
+      if (queue.isBusy) return false;
+      queue.isBusy = true;
+      void work(signal).then(() => drain(channel, queue));
+      return true;
     },
     stop: () => stopping.abort(),
   };

@@ -1,23 +1,37 @@
 /** `/api/alerts`: alerts, channels and silences. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
+import { type VisibleClusters, canSeeCluster, listVisibleClusters } from '../../auth/viewer.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
+import type { AlertChannel } from '../../config/config.ts';
+import { instanceLabel } from '../../domain/instance.ts';
+import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
-import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
-import { ApiError } from '../../wire/api.ts';
+import { quoted } from '../../http/request/query.ts';
 import { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../wire/alerts.ts';
-import type { Alerts } from './alerts.ts';
+import { ApiError } from '../../wire/api.ts';
+import type { Alerting } from './alerting.ts';
+import { visibleChannels } from './channel-access.ts';
+import { validateSilence } from './silence-draft.ts';
+import { CSRF_NOTE, saveFailed } from './write-errors.ts';
 
-export type AlertRoutesDeps = { alerts: Alerts; clusters(): readonly string[]; now(): number };
+export type AlertRoutesDeps = {
+  alerting: Alerting;
+  channels: readonly AlertChannel[];
+  clusters: Clusters;
+  audit: Audit;
+  now(): number;
+};
 
 const Params = z.object({ id: z.string() });
-const CSRF_NOTE = ' Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
+const TestBody = z.nullish(z.object({ channel: z.optional(z.string()) }));
+/** Large enough for the longest reason and names in multibyte characters. */
+const BODY_LIMIT = 4096;
 
-export function registerAlerts(
-  app: FastifyInstance,
-  { alerts, clusters: allKeys, now }: AlertRoutesDeps,
-): void {
+export function registerAlerts(app: FastifyInstance, deps: AlertRoutesDeps): void {
+  const { alerting, channels, clusters, audit, now } = deps;
   app.get(
     '/api/alerts',
     {
@@ -26,18 +40,19 @@ export function registerAlerts(
         tags: ['alerts'],
         summary: 'List alerts, channels and silences',
         description:
-          'Returns the alerts of the last 30 days, newest first. The `channels` and `silences` fields are empty for viewers.',
+          'Returns the alerts of the last 30 days, newest first. The `channels` and `silences` fields are empty for viewers. An operator who is limited to some clusters sees only the channels that serve no other cluster.',
         response: { 200: AlertsResponse },
       },
     },
     (request, reply) => {
-      const { clusters, role } = viewerOf(request);
-      const state = alerts.state();
-      const isOperator = role === 'operator';
+      const viewer = viewerOf(request);
+      const state = alerting.state();
+      const names = visibleChannels(channels, viewer).map(({ name }) => name);
       const response: AlertsResponse = {
-        channels: isOperator ? state.channels : [],
-        alerts: state.alerts.filter(({ cluster }) => canSeeCluster(clusters, cluster)),
-        silences: isOperator ? state.silences.filter((silence) => canManage(clusters, silence)) : [],
+        channels: state.channels.filter(({ name }) => names.includes(name)),
+        alerts: state.alerts.filter(({ cluster }) => canSeeCluster(viewer.clusters, cluster)),
+        silences:
+          viewer.role === 'operator' ? state.silences.filter((each) => canManage(viewer.clusters, each)) : [],
       };
       // Browsers with notifications enabled poll this route, so support conditional requests.
       return sendWithEtag(request, reply, jsonBody(response));
@@ -50,20 +65,27 @@ export function registerAlerts(
       config: { access: 'operator' },
       schema: {
         tags: ['alerts'],
-        summary: 'Silence alerts for a cluster or member',
-        description: `For operators. Set \`cluster\` to null to silence all clusters, or \`member\` to null to silence the whole cluster. When the silence expires, any remaining problem raises an alert.${CSRF_NOTE}`,
+        summary: 'Silence alerts for a cluster, member or instance',
+        description: `For operators. Set \`cluster\` to null to silence all clusters, or \`member\` to null to silence the whole cluster or the \`instance\`. Unknown names are rejected. When the silence expires, any remaining problem raises an alert.${CSRF_NOTE}`,
         body: SilenceDraft,
-        response: { 201: Silence, 400: ApiError },
+        response: { 201: Silence, 400: ApiError, 503: ApiError },
       },
+      bodyLimit: BODY_LIMIT,
     },
-    (request, reply) => {
-      const { clusters, name } = viewerOf(request);
-      const draft = SilenceDraft.parse(request.body);
-      const visibleKeys = allKeys().filter((key) => canSeeCluster(clusters, key));
-      if (draft.cluster === null ? clusters !== 'all' : !visibleKeys.includes(draft.cluster))
-        return reply.code(400).send(unknownCluster(draft.cluster ?? 'all', visibleKeys));
-      if (!(draft.fromMs < draft.toMs && draft.toMs > now())) return reply.code(400).send(BAD_TIME);
-      return reply.code(201).send(alerts.silence(draft, name));
+    async (request, reply) => {
+      const viewer = viewerOf(request);
+      const body = SilenceDraft.parse(request.body);
+      const visible = listVisibleClusters(clusters, viewer.clusters);
+      const keys = visible.map(({ key }) => key);
+      if (body.cluster === null ? viewer.clusters !== 'all' : !keys.includes(body.cluster))
+        return reply.code(400).send(unknownCluster(body.cluster ?? 'all', keys));
+      const affected = visible.filter(({ key }) => body.cluster === null || key === body.cluster);
+      const draft = validateSilence(body, affected, now());
+      if (!draft.ok) return reply.code(400).send(draft.error);
+      const silence = await alerting.silence(draft.value, viewer.name);
+      if (!silence.ok) return reply.code(503).send(saveFailed('The silence', silence.error));
+      audit.add('silence-created', viewer, request.raw, describeSilence(silence.value));
+      return reply.code(201).send(silence.value);
     },
   );
 
@@ -75,16 +97,23 @@ export function registerAlerts(
         tags: ['alerts'],
         summary: 'End a silence',
         description: `For operators.${CSRF_NOTE}`,
-        response: { 200: Silence, 404: ApiError },
+        response: { 200: Silence, 404: ApiError, 503: ApiError },
       },
     },
-    (request, reply) => {
+    async (request, reply) => {
       const { id } = Params.parse(request.params);
-      const { clusters } = viewerOf(request);
-      const silence = alerts.state().silences.find((each) => each.id === id && canManage(clusters, each));
+      const viewer = viewerOf(request);
+      // Another proxy may have just created the silence.
+      const loaded = await alerting.refresh();
+      if (!loaded.ok) return reply.code(503).send(saveFailed('The end of the silence', loaded.error));
+      const silence = alerting
+        .state()
+        .silences.find((each) => each.id === id && canManage(viewer.clusters, each));
       if (silence === undefined)
         return reply.code(404).send(apiError('unknown-silence', 'There is no such silence.'));
-      alerts.unsilence(silence);
+      const ended = await alerting.unsilence(silence);
+      if (!ended.ok) return reply.code(503).send(saveFailed('The end of the silence', ended.error));
+      audit.add('silence-ended', viewer, request.raw, describeSilence(silence));
       return reply.send(silence);
     },
   );
@@ -95,12 +124,24 @@ export function registerAlerts(
       config: { access: 'operator' },
       schema: {
         tags: ['alerts'],
-        summary: 'Send a test alert to every channel and return the results',
-        description: `For operators.${CSRF_NOTE}`,
-        response: { 200: AlertTestResponse },
+        summary: 'Send a test alert and return the result for each channel',
+        description: `For operators. Tests every channel that \`GET /api/alerts\` lists for the caller, or only the one named by \`channel\` in the optional body.${CSRF_NOTE}`,
+        body: TestBody,
+        response: { 200: AlertTestResponse, 400: ApiError },
       },
     },
-    async (_request, reply) => reply.send(await alerts.test(null)),
+    async (request, reply) => {
+      const channel = TestBody.parse(request.body)?.channel;
+      const visible = visibleChannels(channels, viewerOf(request));
+      const selected = visible.filter(({ name }) => channel === undefined || name === channel);
+      if (channel !== undefined && selected.length === 0) {
+        const remedy = visible.length === 0 ? null : `Use ${visible.map(({ name }) => name).join(', ')}.`;
+        return reply
+          .code(400)
+          .send(apiError('unknown-channel', `There is no channel ${quoted(channel)}.`, remedy));
+      }
+      return reply.send(await alerting.test(selected));
+    },
   );
 }
 
@@ -108,4 +149,8 @@ export function registerAlerts(
 const canManage = (visible: VisibleClusters, { cluster }: Silence): boolean =>
   visible === 'all' || (cluster !== null && canSeeCluster(visible, cluster));
 
-const BAD_TIME = apiError('bad-time', 'The end of a silence must be after its start and in the future.');
+function describeSilence({ cluster, member, instance, why }: Silence): string {
+  const subject = instance === undefined ? member : instanceLabel(instance);
+  const scope = `${subject === null ? '' : `${subject} of `}${cluster ?? 'all clusters'}`;
+  return why === '' ? scope : `${scope}: ${why}`;
+}

@@ -7,6 +7,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { problemId } from '../../domain/instance-problems.ts';
 import { DAY_MS } from '../../domain/time.ts';
+import { createRecordParser } from '../../history/record-parser.ts';
 import type { HistoryStore, StoreResult } from '../../history/store.ts';
 import { StoredDismissal } from '../../history/stored/instance-problem.ts';
 import type { InstanceProblem } from '../../wire/instance-problem.ts';
@@ -14,11 +15,13 @@ import type { InstanceProblem } from '../../wire/instance-problem.ts';
 const RECORD_KIND = 'instance-dismissal';
 /** The record is needed only until a proxy has recorded the end of the problem. */
 const RETENTION_MS = 30 * DAY_MS;
+const RETRY_DELAY_MS = 2000;
 
 export type Dismissals = {
   add(cluster: Cluster, problem: InstanceProblem): StoreResult<void>;
-  /** Applies the stored dismissals to the clusters. */
+  /** Applies the stored dismissals to the clusters. Retries until the store is readable. */
   load(): Promise<void>;
+  stop(): void;
 };
 
 export type DismissalsDeps = {
@@ -29,6 +32,9 @@ export type DismissalsDeps = {
 };
 
 export function createDismissals({ clusters, store, log, now }: DismissalsDeps): Dismissals {
+  const parse = createRecordParser(log);
+  let retryTimer: NodeJS.Timeout | undefined;
+  let hasStopped = false;
   return {
     async add(cluster, problem) {
       const body = { cluster: cluster.key, problem: problemId(problem) };
@@ -41,16 +47,19 @@ export function createDismissals({ clusters, store, log, now }: DismissalsDeps):
       if (written.ok) cluster.dismissProblems([body.problem]);
       return written;
     },
-    async load() {
-      const records = await store.records();
-      // The store reports its own failures, and history already lacks most dismissed problems.
-      if (!records.ok) return;
-      const dismissals = records.value.flatMap(({ kind, id, body }) => {
-        if (kind !== RECORD_KIND) return [];
-        const { data } = StoredDismissal.safeParse(body);
-        if (data === undefined) log.warn({ id }, 'cannot read a stored dismissal of an instance problem');
-        return data ?? [];
-      });
+    stop() {
+      hasStopped = true;
+      clearTimeout(retryTimer);
+    },
+    load: async function load() {
+      const records = await store.records({ kinds: [RECORD_KIND] });
+      clearTimeout(retryTimer);
+      if (!records.ok) {
+        // The store reports its own failures.
+        if (!hasStopped) retryTimer = setTimeout(() => void load(), RETRY_DELAY_MS).unref();
+        return;
+      }
+      const dismissals = parse(StoredDismissal, records.value);
       for (const cluster of clusters.all())
         cluster.dismissProblems(
           dismissals.filter((each) => each.cluster === cluster.key).map(({ problem }) => problem),

@@ -6,5 +6,5 @@ export const instanceProblemsFeature: Feature = (app, deps) => {
   const dismissals = createDismissals(deps);
   registerDismissRoute(app, { ...deps, dismissals });
   deps.peers?.listen('records', dismissals.load);
-  return { start: dismissals.load };
+  return { start: dismissals.load, stop: dismissals.stop };
 };

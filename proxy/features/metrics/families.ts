@@ -293,4 +293,20 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
             .map(({ member, project, name, kind }) => ({ labels: { member, project, name, kind }, value: 1 }))
         : [],
   },
+  {
+    name: 'rollcall_incident_open',
+    help: 'The open incident of the cluster, with its current severity. Always 1.',
+    labels: ['severity', 'acknowledged'],
+    of: ({ snapshot: { incident } }) =>
+      optionalSample(incident && 1, {
+        severity: incident?.currentSeverity ?? '',
+        acknowledged: String(Boolean(incident?.acknowledgment)),
+      }),
+  },
+  {
+    name: 'rollcall_incident_start_time_seconds',
+    help: 'Start of the open incident as a Unix timestamp.',
+    labels: [],
+    of: ({ snapshot: { incident } }) => optionalSample(incident && incident.startedAtMs / 1000),
+  },
 ];

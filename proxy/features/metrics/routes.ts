@@ -1,7 +1,7 @@
 /** `/metrics`: the metrics of all clusters in the Prometheus text format. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Clusters } from '../../cluster/clusters.ts';
+import type { FeatureDeps } from '../../http/feature.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { listVisibleClusters } from '../../auth/viewer.ts';
 import { writeMetrics } from './write.ts';
@@ -13,7 +13,7 @@ const TEXT = {
 
 export function registerMetrics(
   app: FastifyInstance,
-  { clusters, version, now }: { clusters: Clusters; version: string; now(): number },
+  { clusters, gauges, version, now }: Pick<FeatureDeps, 'clusters' | 'gauges' | 'version' | 'now'>,
 ): void {
   app.get(
     '/metrics',
@@ -28,7 +28,9 @@ export function registerMetrics(
       },
     },
     async (request, reply) => {
-      const { type, text } = await writeMetrics(listVisibleClusters(clusters, viewerOf(request).clusters), {
+      const viewer = viewerOf(request);
+      const { type, text } = await writeMetrics(listVisibleClusters(clusters, viewer.clusters), {
+        gauges: gauges.map((gauge) => ({ ...gauge, samples: gauge.collect(viewer) })),
         version,
         nowMs: now(),
         isOpenMetrics: request.headers.accept?.includes('application/openmetrics-text') === true,

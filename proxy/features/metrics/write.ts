@@ -2,6 +2,7 @@
 import type * as Prometheus from 'prom-client';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { assess } from '../../domain/assess.ts';
+import type { FeatureGauge } from '../../http/feature.ts';
 import { METRIC_FAMILIES, type MetricsContext } from './families.ts';
 
 type Format = Prometheus.PrometheusContentType | Prometheus.OpenMetricsContentType;
@@ -12,9 +13,16 @@ type Library = typeof Prometheus;
 
 export type MetricsOutput = { type: Format; text: string };
 
+type MetricsOptions = {
+  gauges?: (FeatureGauge & { samples: ReturnType<FeatureGauge['collect']> })[];
+  version: string;
+  nowMs: number;
+  isOpenMetrics: boolean;
+};
+
 export async function writeMetrics(
   clusters: readonly Cluster[],
-  { version, nowMs, isOpenMetrics }: { version: string; nowMs: number; isOpenMetrics: boolean },
+  { gauges = [], version, nowMs, isOpenMetrics }: MetricsOptions,
 ): Promise<MetricsOutput> {
   const library = await import('prom-client');
   const { Registry } = library;
@@ -22,6 +30,10 @@ export async function writeMetrics(
   const registry = new Registry<Format>();
   registry.setContentType(type);
   addClusterMetrics(library, registry, clusters, nowMs);
+  for (const { name, help, labels: labelNames, samples } of gauges) {
+    const gauge = new library.Gauge({ name, help, labelNames, registers: [registry] });
+    for (const { labels, value } of samples) gauge.set(labels, value);
+  }
   addProcessMetrics(library, registry, version);
   return { type, text: await registry.metrics() };
 }

@@ -14,6 +14,7 @@ import { historyUnavailable } from '../../http/request/at.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
 import { type ApiResult, SingleParam, quoted } from '../../http/request/query.ts';
 import { parseRangeParams } from '../../http/request/range.ts';
+import { isTimestamp } from '../../http/request/timestamp.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
@@ -239,10 +240,6 @@ function parseRevision(revision: string | undefined): ApiResult<number> {
     revision === undefined ? 'The revision is missing.' : `${quoted(revision)} is not a valid revision.`;
   return err(apiError('bad-revision', given, 'Specify the latest revision, such as ?revision=1.'));
 }
-
-/** The last millisecond of the year 9999. */
-const MAX_MS = 253_402_300_799_999;
-const isTimestamp = (ms: number): boolean => Number.isInteger(ms) && ms >= 0 && ms <= MAX_MS;
 
 function validateDraft({ fromMs, toMs, text }: NoteDraft): ApiResult<NoteDraft> {
   if (!isTimestamp(fromMs) || (toMs !== null && !isTimestamp(toMs))) {

@@ -3,6 +3,7 @@
  * later ones. Entities that were deleted before the cutoff are removed entirely.
  */
 import { sql } from 'kysely';
+import { expireRecords } from './records.ts';
 import type { Sql } from './tables.ts';
 
 const BATCH_SIZE = 300;
@@ -27,6 +28,7 @@ export function createPruner(db: Sql): (fromMs: number, nowMs: number) => Promis
     if (last === undefined) {
       [doneAtMs, after] = [nowMs, 0];
       await finish(db, fromMs);
+      await expireRecords(db, fromMs, nowMs);
       return false;
     }
     after = last.id;

@@ -85,7 +85,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): HistoryStore {
     endings: () => run(() => listEndings(db)),
     tokens: () => run(() => listTokens(db)),
     putToken: (display, forgetBeforeMs) => run(() => putToken(db, display, forgetBeforeMs)),
-    records: () => run(() => listRecords(db)),
+    records: (query) => run(() => listRecords(db, query)),
     putRecords: (records, nowMs) => run(() => putRecords(db, records, nowMs)),
     upkeep: (retention, nowMs) => run(() => upkeep(retention, nowMs)),
     size: () => reading(async (snapshot) => sizeOf(snapshot, await backend.bytes())),

@@ -16,6 +16,9 @@ export const StoredAuditKind = z.enum([
   'action-begun',
   'action-ended',
   'problem-dismissed',
+  'incident-acknowledged',
+  'silence-created',
+  'silence-ended',
 ]);
 export type StoredAuditKind = z.infer<typeof StoredAuditKind>;
 

@@ -13,7 +13,9 @@ import type {
   ParsedRows,
   Sample,
   StoreFailure,
+  StoredRecord,
 } from '../store.ts';
+import { recordKey, selectRecords } from '../select-records.ts';
 
 export type MemoryStore = HistoryStore & {
   /** Makes all writes fail with this failure. Null restores normal operation. */
@@ -35,6 +37,7 @@ type ClusterData = {
 
 export function openMemory(): MemoryStore {
   const clusters = new Map<string, ClusterData>();
+  const records = new Map<string, StoredRecord>();
   let failure: StoreFailure | null = null;
   let occurrenceId = 0;
   const of = (cluster: string): ClusterData => {
@@ -87,6 +90,7 @@ export function openMemory(): MemoryStore {
   return {
     forget() {
       clusters.clear();
+      records.clear();
     },
     fail(next) {
       failure = next;
@@ -172,8 +176,16 @@ export function openMemory(): MemoryStore {
     endings: () => stored([]),
     tokens: () => stored([]),
     putToken: missing,
-    records: () => stored([]),
-    putRecords: missing,
+    records: (query) =>
+      stored({ items: structuredClone(selectRecords(records.values(), query)), unreadable: [] }),
+    async putRecords(written, nowMs) {
+      if (failure !== null) return err(failure);
+      for (const record of written) records.set(recordKey(record), structuredClone(record));
+      const kinds = new Set(written.map(({ kind }) => kind));
+      for (const [key, { kind, untilMs }] of records)
+        if (kinds.has(kind) && untilMs !== null && untilMs <= nowMs) records.delete(key);
+      return ok(undefined);
+    },
     upkeep: () => stored(false),
     size: () => stored({ bytes: 0, rows: {}, clusters: [] }),
     backup: missing,

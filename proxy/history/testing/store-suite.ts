@@ -140,17 +140,36 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       valueOf(
         await store.putRecords([record('a', null, { level: 'critical' }), record('b', DAY_0 + 1)], DAY_0 + 1),
       );
-      expect(valueOf(await store.records())).toEqual([
+      expect(valueOf(await store.records({ kinds: ['alert'] })).items).toEqual([
         record('a', null, { level: 'critical' }),
         record('c', DAY_0 + 2),
       ]);
+    });
+
+    test('selects records by kind, ID and time, and pages by descending ID', async () => {
+      const records = ['a', 'b', 'c', 'd'].map((id, index) => ({
+        kind: id === 'd' ? 'other' : 'wanted',
+        id,
+        atMs: DAY_0 - index,
+        untilMs: null,
+        body: {},
+      }));
+      valueOf(await store.putRecords(records, DAY_0));
+      const idsOf = async (query: object) =>
+        valueOf(await store.records({ kinds: ['wanted'], ...query })).items.map(({ id }) => id);
+      expect(await idsOf({})).toEqual(['c', 'b', 'a']);
+      expect(await idsOf({ kinds: [] })).toEqual([]);
+      expect(await idsOf({ id: 'b' })).toEqual(['b']);
+      expect(await idsOf({ fromMs: DAY_0 - 1 })).toEqual(['b', 'a']);
+      expect(await idsOf({ limit: 2 })).toEqual(['c', 'b']);
+      expect(await idsOf({ limit: 2, beforeId: 'b' })).toEqual(['a']);
     });
 
     test('of a new store there is nothing', async () => {
       expect(await auditOf()).toEqual({ items: [], next: null });
       expect(valueOf(await store.endings())).toEqual([]);
       expect(valueOf(await store.tokens())).toEqual([]);
-      expect(valueOf(await store.records())).toEqual([]);
+      expect(valueOf(await store.records({ kinds: ['alert'] }))).toEqual({ items: [], unreadable: [] });
       expect(valueOf(await store.last('prod'))).toBeNull();
       expect(valueOf(await store.lastChangeId())).toBe(0);
       expect(valueOf(await store.at('prod', ['member'], DAY_0))).toEqual([]);

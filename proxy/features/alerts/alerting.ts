@@ -1,0 +1,206 @@
+/**
+ * Connects the parts of alerting to the clock and the store. Of the proxies that share a database, one
+ * evaluates and sends, and the others serve the stored state.
+ */
+import { randomUUID } from 'node:crypto';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { FastifyBaseLogger } from 'fastify';
+import type { AlertChannel, AlertSettings } from '../../config/config.ts';
+import { createRecordParser } from '../../history/record-parser.ts';
+import type { HistoryStore, StoreResult } from '../../history/store.ts';
+import { ok } from '../../result.ts';
+import type { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../wire/alerts.ts';
+import type { Acknowledgment, Incident, IncidentSummary } from '../../wire/incident.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { createAcknowledgments } from './acknowledgments.ts';
+import { createAlivePing } from './alive-ping.ts';
+import { createChannelStatuses } from './channel-status.ts';
+import { createDeliveryLog } from './delivery-log.ts';
+import { createDispatcher } from './dispatcher.ts';
+import { type IncidentQueries, createIncidentQueries } from './incident-queries.ts';
+import { testChannels } from './messages.ts';
+import { summaryOf } from './model/engine.ts';
+import { createRecordBuffer } from './record-buffer.ts';
+import { deleted, loadRecords, silenceRecord } from './records.ts';
+import { type ResenderDeps, createResender } from './resender.ts';
+import type { Send } from './send.ts';
+import { createTracker } from './tracker.ts';
+
+/** A method that returns a `StoreResult` has no effect unless its change was stored. */
+export type Alerting = {
+  state(): AlertsResponse;
+  incidents: IncidentQueries;
+  silence(draft: SilenceDraft, by: string | null): StoreResult<Silence>;
+  unsilence(silence: Silence): StoreResult<void>;
+  acknowledge(incident: string, acknowledgment: Acknowledgment): StoreResult<void>;
+  test(channels: readonly AlertChannel[]): Promise<AlertTestResponse>;
+  /** Reloads the stored state, which other proxies may have changed. */
+  refresh(): StoreResult<void>;
+  /** Starts or stops evaluating and sending. */
+  setActive(isActive: boolean): Promise<void>;
+  stop(): void;
+};
+
+type WatchedCluster = {
+  key: string;
+  view(): { snapshot: ClusterSnapshot };
+  showIncident(incident: IncidentSummary | null): void;
+};
+
+export type AlertingDeps = {
+  settings: AlertSettings;
+  clusters: { all(): readonly WatchedCluster[] };
+  store: Pick<HistoryStore, 'records' | 'putRecords'>;
+  /** The base URL for links in messages. If null, messages have no link. */
+  publicUrl: string | null;
+  send: Send;
+  resend: ResenderDeps['resend'];
+  log: Pick<FastifyBaseLogger, 'error' | 'warn'>;
+  now(): number;
+  checkIntervalMs?: number;
+  /** The delay before the first retry of a failed delivery. */
+  retryDelayMs?: number;
+};
+
+/** Messages are stored before they are sent, but a store that hangs delays alerting only by this long. */
+const STORE_WAIT_MS = 2000;
+const withTimeout = (work: Promise<unknown>): Promise<unknown> =>
+  Promise.race([work, pause(STORE_WAIT_MS, undefined, { ref: false })]);
+
+/** Loads the stored state. Nothing is evaluated or sent until `setActive(true)`. */
+export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
+  const { settings, clusters, store, send, log, now, checkIntervalMs = 1000, retryDelayMs = 1000 } = deps;
+  const { channels } = settings;
+  let silences: Silence[] = [];
+  let [isActive, wantsActive, hasStopped] = [false, false, false];
+  let [hasLoaded, isStale] = [false, false];
+  let lastLoad: Promise<unknown> = Promise.resolve();
+  let nextLoad: StoreResult<void> | null = null;
+
+  const parse = createRecordParser(log);
+  const buffer = createRecordBuffer(deps);
+  // A write before the first load would overwrite the stored state instead of merging with it.
+  const flush = async (): Promise<void> => (hasLoaded ? buffer.flush() : undefined);
+  const statuses = createChannelStatuses(buffer, now);
+  const deliveries = createDeliveryLog(buffer, now);
+  const acknowledgments = createAcknowledgments(buffer, parse);
+  const tracker = createTracker({
+    ...deps,
+    buffer,
+    notify: (channel, message) => dispatcher.notify(channel, message),
+    onDuplicate: deliveries.redirect,
+  });
+  const parts = { ...deps, channels, buffer, statuses };
+  const resender = createResender({ ...parts, isOpen: tracker.isOpen });
+  const save = (): Promise<unknown> => withTimeout(flush());
+  const dispatcher = createDispatcher({ ...parts, deliveries, resender, save, retryDelayMs });
+  const pingAlive = createAlivePing(settings.aliveUrl, log, now);
+
+  const openIncidents = (): Incident[] => tracker.openIncidents().map(acknowledgments.overlay);
+  const publish = (): void => {
+    // A proxy that neither evaluates nor reads the store cannot know whether an incident is still open.
+    const open = isStale && !isActive ? [] : openIncidents();
+    const byCluster = new Map(open.map((incident) => [incident.cluster, summaryOf(incident)]));
+    for (const cluster of clusters.all()) cluster.showIncident(byCluster.get(cluster.key) ?? null);
+  };
+  const applyAcknowledgments = (): void => {
+    if (isActive) acknowledgments.apply((each) => tracker.acknowledge(each, silences));
+  };
+  const load = async (): StoreResult<void> => {
+    nextLoad = null;
+    const loaded = await loadRecords(store, buffer, parse);
+    if (hasStopped) return ok(undefined);
+    if (!loaded.ok && !isStale)
+      log.error(
+        { reason: loaded.error.message },
+        'failed to load stored alerts: retrying until they are readable',
+      );
+    isStale = !loaded.ok;
+    if (!loaded.ok) return loaded;
+    hasLoaded = true;
+    silences = loaded.value.silences;
+    tracker.load(loaded.value);
+    acknowledgments.load(loaded.value.acknowledgments);
+    statuses.load(loaded.value.statuses);
+    resender.load(loaded.value.firing);
+    dispatcher.load(loaded.value.messages);
+    publish();
+    return ok(undefined);
+  };
+  /** Loads run one at a time, so that an older result cannot replace a newer one. */
+  const refresh = (): StoreResult<void> => {
+    nextLoad ??= lastLoad.then(load);
+    lastLoad = nextLoad;
+    return nextLoad;
+  };
+  const ensureLoaded = async (): StoreResult<void> => (hasLoaded ? ok(undefined) : refresh());
+  const check = (): void => {
+    if (isStale) void refresh();
+    applyAcknowledgments();
+    if (isActive) {
+      tracker.evaluate(new Map(clusters.all().map(({ key, view }) => [key, view().snapshot])), silences);
+      dispatcher.resendOpenAlerts();
+      if (channels.every((channel) => dispatcher.stateOf(channel).problem === null)) pingAlive();
+    }
+    publish();
+    void flush();
+  };
+
+  await refresh();
+  const timer = setInterval(check, checkIntervalMs);
+
+  return {
+    state: () => ({
+      channels: channels.map(dispatcher.stateOf),
+      alerts: tracker.alerts(),
+      silences: silences.filter(({ toMs }) => toMs > now()),
+    }),
+    incidents: createIncidentQueries({ buffer, parse, openIncidents }),
+    async silence(draft, by) {
+      const silence = { ...draft, id: randomUUID(), by };
+      const loaded = await ensureLoaded();
+      const written = loaded.ok ? await buffer.commit([silenceRecord(silence)]) : loaded;
+      if (!written.ok) return written;
+      silences = [...silences.filter(({ id, toMs }) => id !== silence.id && toMs > now()), silence];
+      return ok(silence);
+    },
+    async unsilence(silence) {
+      const written = await buffer.commit([deleted(silenceRecord(silence))]);
+      if (written.ok) silences = silences.filter(({ id }) => id !== silence.id);
+      return written;
+    },
+    async acknowledge(incident, acknowledgment) {
+      const loaded = await ensureLoaded();
+      const written = loaded.ok ? await acknowledgments.add(incident, acknowledgment) : loaded;
+      if (!written.ok) return written;
+      applyAcknowledgments();
+      publish();
+      void flush();
+      return written;
+    },
+    async test(selected) {
+      const results = await testChannels(selected, send, now());
+      for (const { name, problem } of results.channels)
+        statuses.record(
+          name,
+          problem === null ? { state: 'delivered' } : { state: 'retry', reason: problem },
+        );
+      return results;
+    },
+    refresh,
+    async setActive(next) {
+      wantsActive = next;
+      if (!next) dispatcher.setSending((isActive = false));
+      // Continue from the previous proxy's last write. Without the database, the last load applies.
+      await withTimeout(refresh());
+      isActive = wantsActive && !hasStopped;
+      dispatcher.setSending(isActive);
+    },
+    stop() {
+      hasStopped = true;
+      clearInterval(timer);
+      dispatcher.setSending((isActive = false));
+      void flush();
+    },
+  };
+}

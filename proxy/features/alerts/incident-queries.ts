@@ -1,0 +1,70 @@
+/** Reads open incidents from memory and resolved ones from the store. */
+import { type IncidentFilter, listResolvedIncidents, readIncident } from '../../history/incidents.ts';
+import type { RecordParser } from '../../history/record-parser.ts';
+import type { StoreResult } from '../../history/store.ts';
+import { StoredDelivery, deliveryKind, summaryId } from '../../history/stored/incident-records.ts';
+import { err, ok } from '../../result.ts';
+import type { Incident, IncidentResponse, IncidentsResponse, IncidentSummary } from '../../wire/incident.ts';
+import { summaryOf } from './model/engine.ts';
+import type { RecordBuffer } from './record-buffer.ts';
+
+export type IncidentsQuery = IncidentFilter & {
+  state: 'open' | 'resolved' | undefined;
+  limit: number;
+  cursor: string | undefined;
+};
+
+export type IncidentQueries = {
+  /** Fails with `not-found` if the cursor is invalid. */
+  list(query: IncidentsQuery): StoreResult<IncidentsResponse>;
+  get(id: string): StoreResult<IncidentResponse | null>;
+};
+
+type Deps = { buffer: RecordBuffer; parse: RecordParser; openIncidents(): Incident[] };
+
+const formatCursor = (last: IncidentSummary): string =>
+  Buffer.from(`${last.endedAtMs === null ? 'open' : 'resolved'} ${summaryId(last)}`).toString('base64url');
+
+const CURSOR = /^(open|resolved) (\d{15} \P{Cc}+)$/u;
+
+const matches = (incident: Incident, { clusters, severities, toMs }: IncidentFilter): boolean =>
+  clusters.includes(incident.cluster) &&
+  (severities.length === 0 || severities.includes(incident.severity)) &&
+  (toMs === undefined || incident.startedAtMs < toMs);
+
+export function createIncidentQueries({ buffer, parse, openIncidents }: Deps): IncidentQueries {
+  return {
+    async list(query) {
+      const { state, limit, cursor } = query;
+      const [, section, afterId] = CURSOR.exec(Buffer.from(cursor ?? '', 'base64url').toString()) ?? [];
+      if (cursor !== undefined && afterId === undefined)
+        return err({ kind: 'not-found', message: 'invalid cursor' });
+      const open = openIncidents();
+      const items = (state === 'resolved' || section === 'resolved' ? [] : open)
+        .filter((each) => matches(each, query) && (afterId === undefined || summaryId(each) < afterId))
+        .map(summaryOf)
+        .toSorted((a, b) => (summaryId(a) < summaryId(b) ? 1 : -1));
+      if (state !== 'open' && items.length <= limit) {
+        const page = {
+          afterId: section === 'resolved' ? afterId : undefined,
+          limit: limit + 1 + open.length,
+        };
+        const resolved = await listResolvedIncidents(buffer, query, page, parse);
+        if (!resolved.ok) return resolved;
+        // An incident can be resolved during the read.
+        items.push(...resolved.value.filter(({ id }) => open.every((each) => each.id !== id)));
+      }
+      const last = items.length > limit ? items[limit - 1] : undefined;
+      return ok({ items: items.slice(0, limit), next: last === undefined ? null : formatCursor(last) });
+    },
+    async get(id) {
+      const open = openIncidents().find((each) => each.id === id);
+      if (open === undefined) return readIncident(buffer, id, parse);
+      // An open incident stays readable while the store is unavailable.
+      const query = { kinds: [deliveryKind(id)] };
+      const rows = await buffer.records(query);
+      const known = rows.ok ? rows.value : { items: buffer.buffered(query), unreadable: [] };
+      return ok({ ...open, deliveries: parse(StoredDelivery, known) });
+    },
+  };
+}

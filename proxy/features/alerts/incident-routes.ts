@@ -1,0 +1,163 @@
+/** `/api/incidents`: lists, reads and acknowledges incidents. */
+import type { FastifyInstance } from 'fastify';
+import * as z from 'zod/mini';
+import { type Viewer, canSeeCluster } from '../../auth/viewer.ts';
+import type { StoreResult } from '../../history/store.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
+import { historyUnavailable } from '../../http/request/at.ts';
+import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
+import { parseLimit, sendReadError } from '../../http/request/list.ts';
+import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../http/request/query.ts';
+import { parseRfc3339 } from '../../http/request/rfc3339.ts';
+import { err, ok } from '../../result.ts';
+import { ApiError } from '../../wire/api.ts';
+import { AcknowledgmentDraft, IncidentResponse, IncidentsResponse, Severity } from '../../wire/incident.ts';
+import { visibleChannels } from './channel-access.ts';
+import type { IncidentsQuery } from './incident-queries.ts';
+import type { AlertRoutesDeps } from './routes.ts';
+import { CSRF_NOTE, saveFailed } from './write-errors.ts';
+
+const Params = z.object({ id: z.string() });
+const ListQuery = z.object({
+  cluster: MultiParam,
+  severity: MultiParam,
+  state: z.optional(z.enum(['open', 'resolved'])),
+  from: SingleParam,
+  to: SingleParam,
+  limit: SingleParam,
+  cursor: SingleParam,
+});
+/** Large enough for the longest comment in multibyte characters. */
+const BODY_LIMIT = 4096;
+
+export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): void {
+  const { alerting, channels, clusters, audit } = deps;
+
+  /** Returns null if the incident does not exist or the user cannot see its cluster. */
+  const readVisible = async (id: string, viewer: Viewer): StoreResult<IncidentResponse | null> => {
+    // PostgreSQL rejects a NUL character in a query.
+    const found = /\p{Cc}/u.test(id) ? ok(null) : await alerting.incidents.get(id);
+    if (!found.ok || found.value === null) return found;
+    if (!canSeeCluster(viewer.clusters, found.value.cluster)) return ok(null);
+    const seesAll = viewer.role === 'operator' && viewer.clusters === 'all';
+    const names = new Set<string | null>(visibleChannels(channels, viewer).map(({ name }) => name));
+    const deliveries = found.value.deliveries.map((delivery) =>
+      seesAll || names.has(delivery.channel) ? delivery : { ...delivery, channel: null, error: null },
+    );
+    return ok({ ...found.value, deliveries });
+  };
+
+  app.get(
+    '/api/incidents',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['alerts'],
+        summary: 'List incidents: open ones first, then newest first',
+        description:
+          'The `from` and `to` parameters (RFC 3339) select the incidents that overlap the range. `severity` is the highest severity that an incident reached. Pass `next` as `cursor` to get the next page.',
+        querystring: ListQuery,
+        response: { 200: IncidentsResponse, 304: z.null(), 400: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const visible = clusters.keys().filter((key) => canSeeCluster(viewerOf(request).clusters, key));
+      const query = parseListQuery(ListQuery.parse(request.query), visible);
+      if (!query.ok) return reply.code(400).send(query.error);
+      const page = await alerting.incidents.list(query.value);
+      return page.ok ? sendWithEtag(request, reply, jsonBody(page.value)) : sendReadError(reply, page.error);
+    },
+  );
+
+  app.get(
+    '/api/incidents/:id',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['alerts'],
+        summary: 'Get an incident with its problems, history and notifications',
+        description:
+          'The `channel` and `error` of a delivery are null unless the caller can see that channel.',
+        response: { 200: IncidentResponse, 304: z.null(), 404: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const found = await readVisible(Params.parse(request.params).id, viewerOf(request));
+      if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
+      if (found.value === null) return reply.code(404).send(UNKNOWN_INCIDENT);
+      return sendWithEtag(request, reply, jsonBody(found.value));
+    },
+  );
+
+  app.post(
+    '/api/incidents/:id/acknowledge',
+    {
+      config: { access: 'operator' },
+      schema: {
+        tags: ['alerts'],
+        summary: 'Acknowledge an open incident',
+        description: `For operators. Stops the reminders and shows who is working on the incident. Returns 409 if it is resolved.${CSRF_NOTE}`,
+        body: AcknowledgmentDraft,
+        response: { 200: IncidentResponse, 400: ApiError, 404: ApiError, 409: ApiError, 503: ApiError },
+      },
+      bodyLimit: BODY_LIMIT,
+    },
+    async (request, reply) => {
+      const viewer = viewerOf(request);
+      const comment = (AcknowledgmentDraft.parse(request.body).comment ?? '').trim().toWellFormed();
+      const loaded = await alerting.refresh();
+      const found = loaded.ok ? await readVisible(Params.parse(request.params).id, viewer) : loaded;
+      if (!found.ok) return reply.code(503).send(saveFailed('The acknowledgment', found.error));
+      if (found.value === null) return reply.code(404).send(UNKNOWN_INCIDENT);
+      const { id, cluster, endedAtMs } = found.value;
+      if (endedAtMs !== null) return reply.code(409).send(RESOLVED);
+      const acknowledgment = { atMs: deps.now(), by: viewer.name, comment };
+      const written = await alerting.acknowledge(id, acknowledgment);
+      if (!written.ok) return reply.code(503).send(saveFailed('The acknowledgment', written.error));
+      const detail = `incident ${id} of ${cluster}${comment === '' ? '' : `: ${comment}`}`;
+      audit.add('incident-acknowledged', viewer, request.raw, detail);
+      const updated = await readVisible(id, viewer);
+      return reply.send((updated.ok ? updated.value : null) ?? { ...found.value, acknowledgment });
+    },
+  );
+}
+
+function parseListQuery(query: z.infer<typeof ListQuery>, visible: string[]): ApiResult<IncidentsQuery> {
+  const clusters = valuesOf(query.cluster);
+  const unknown = clusters.find((key) => !visible.includes(key));
+  if (unknown !== undefined) return err(unknownCluster(unknown, visible));
+  const severities = z.array(Severity).safeParse(valuesOf(query.severity));
+  if (!severities.success)
+    return err(apiError('bad-severity', 'The severity is not valid.', `Use ${Severity.options.join(', ')}.`));
+  const [from, to, limit] = [
+    parseTime('from', query.from),
+    parseTime('to', query.to),
+    parseLimit(query.limit),
+  ];
+  if (!from.ok) return from;
+  if (!to.ok) return to;
+  if (!limit.ok) return limit;
+  if ((from.value ?? -Infinity) >= (to.value ?? Infinity))
+    return err(apiError('bad-range', 'The range ends before it begins.', '"from" must be before "to".'));
+  return ok({
+    clusters: clusters.length === 0 ? visible : clusters,
+    severities: severities.data,
+    fromMs: from.value,
+    toMs: to.value,
+    state: query.state,
+    limit: limit.value,
+    cursor: query.cursor,
+  });
+}
+
+function parseTime(name: string, text: string | undefined): ApiResult<number | undefined> {
+  if (text === undefined) return ok(undefined);
+  const atMs = parseRfc3339(text);
+  if (atMs !== null) return ok(atMs);
+  const remedy = 'Use RFC 3339 with a time zone, such as 2026-11-20T03:12:07Z.';
+  return err(apiError('bad-range', `${name} is ${quoted(text)}, which is not a valid time.`, remedy));
+}
+
+const UNKNOWN_INCIDENT = apiError('unknown-incident', 'There is no such incident.');
+const RESOLVED = apiError('incident-resolved', 'The incident is already resolved.');

@@ -1,0 +1,109 @@
+/** Converts the state of alerting to stored records and back. */
+import { DAY_MS } from '../../domain/time.ts';
+import type { RecordParser } from '../../history/record-parser.ts';
+import type { HistoryStore, ParsedRows, StoredRecord, StoreResult } from '../../history/store.ts';
+import {
+  STATE_KIND,
+  StoredAcknowledgment,
+  StoredAlert,
+  StoredChannelStatus,
+  StoredClusterState,
+  StoredMessage,
+  StoredSilence,
+} from '../../history/stored/alert-records.ts';
+import { ALIAS_KIND, type StoredDelivery, deliveryKind } from '../../history/stored/incident-records.ts';
+import { MAX_TIMESTAMP_MS } from '../../http/request/timestamp.ts';
+import { ok } from '../../result.ts';
+import type { Alert, Silence } from '../../wire/alerts.ts';
+import { DELETED } from './record-buffer.ts';
+
+export const ALERT_RETENTION_MS = 30 * DAY_MS;
+
+export const deleted = (record: StoredRecord): StoredRecord => ({ ...record, untilMs: DELETED });
+
+/** The time columns are integers. */
+const record = (
+  kind: string,
+  id: string,
+  atMs: number,
+  untilMs: number | null,
+  body: StoredRecord['body'],
+): StoredRecord => ({ kind, id, atMs: Math.round(atMs), untilMs: untilMs && Math.round(untilMs), body });
+
+export const stateRecord = (body: StoredClusterState, nowMs: number): StoredRecord =>
+  record(STATE_KIND, body.cluster, nowMs, null, body);
+
+export const alertRecord = (body: Alert): StoredRecord =>
+  record('alert', body.id, body.beganAtMs, body.endedAtMs && body.endedAtMs + ALERT_RETENTION_MS, body);
+
+export const silenceRecord = (body: Silence): StoredRecord =>
+  record('silence', body.id, body.fromMs, body.toMs, body);
+
+export const acknowledgmentRecord = (body: StoredAcknowledgment): StoredRecord =>
+  record('acknowledgment', body.id, body.atMs, body.atMs + ALERT_RETENTION_MS, body);
+
+export const messageKey = ({ message, channel }: StoredMessage): string => `${message.id} ${channel}`;
+
+export const messageRecord = (body: StoredMessage): StoredRecord =>
+  record('message', messageKey(body), body.message.atMs, null, body);
+
+export const firingRecord = (body: StoredMessage): StoredRecord => {
+  const { incident, alert, atMs } = body.message;
+  return record('firing', `${incident?.id ?? alert?.id} ${body.channel}`, atMs, null, body);
+};
+
+export const statusRecord = (body: StoredChannelStatus, nowMs: number): StoredRecord =>
+  record('channel-status', body.name, nowMs, null, body);
+
+export const deliveryRecord = (incident: string, body: StoredDelivery): StoredRecord =>
+  record(deliveryKind(incident), `${body.messageId} ${body.channel}`, body.atMs, null, body);
+
+export const aliasRecord = (duplicate: string, incident: string, nowMs: number): StoredRecord =>
+  record(ALIAS_KIND, duplicate, nowMs, null, { incident });
+
+/** Everything that alerting holds in memory. Past incidents are not included. */
+export type CurrentRecords = {
+  states: StoredClusterState[];
+  alerts: StoredAlert[];
+  silences: Silence[];
+  acknowledgments: StoredAcknowledgment[];
+  messages: StoredMessage[];
+  firing: StoredMessage[];
+  statuses: StoredChannelStatus[];
+};
+
+type Records = Pick<HistoryStore, 'records'>;
+
+const clampTime = (ms: number): number => Math.min(Math.max(ms, 0), MAX_TIMESTAMP_MS);
+
+const KINDS = ['alert', 'silence', 'acknowledgment', 'message', 'firing', 'channel-status'];
+
+/** Cluster states bypass the buffer, because they are merged with the states in memory. */
+export async function loadRecords(
+  store: Records,
+  buffer: Records,
+  parse: RecordParser,
+): StoreResult<CurrentRecords> {
+  const states = await store.records({ kinds: [STATE_KIND] });
+  if (!states.ok) return states;
+  const rows = await buffer.records({ kinds: KINDS });
+  if (!rows.ok) return rows;
+  const of = (wanted: string): ParsedRows<StoredRecord> => ({
+    items: rows.value.items.filter(({ kind }) => kind === wanted),
+    unreadable: rows.value.unreadable.filter(({ kind }) => kind === wanted),
+  });
+  return ok({
+    states: parse(StoredClusterState, states.value),
+    alerts: parse(StoredAlert, of('alert')),
+    // Earlier versions accepted times that a Date cannot represent.
+    silences: parse(StoredSilence, of('silence')).map((silence) => ({
+      ...silence,
+      fromMs: clampTime(silence.fromMs),
+      toMs: clampTime(silence.toMs),
+    })),
+    acknowledgments: parse(StoredAcknowledgment, of('acknowledgment')),
+    messages: parse(StoredMessage, of('message')),
+    firing: parse(StoredMessage, of('firing')),
+    statuses: parse(StoredChannelStatus, of('channel-status')),
+  });
+}

@@ -1,0 +1,210 @@
+/** Runs the incident engine for every cluster and buffers its results for the store. */
+import { randomUUID } from 'node:crypto';
+import type { AlertSettings } from '../../config/config.ts';
+import {
+  STATE_KIND,
+  type StoredAcknowledgment,
+  type StoredAlert,
+  type StoredClusterState,
+} from '../../history/stored/alert-records.ts';
+import { incidentRecords } from '../../history/stored/incident-records.ts';
+import type { IncidentState } from '../../history/stored/incident-state.ts';
+import type { Alert, AlertMessage, Silence } from '../../wire/alerts.ts';
+import type { Incident } from '../../wire/incident.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { mergeStates } from './merge-states.ts';
+import {
+  type Context,
+  type Outcome,
+  acknowledge,
+  adoptAlerts,
+  closeIncident,
+  initialState,
+  step,
+} from './model/engine.ts';
+import type { RecordBuffer } from './record-buffer.ts';
+import { ALERT_RETENTION_MS, type CurrentRecords, alertRecord, stateRecord } from './records.ts';
+
+export type Tracker = {
+  /** Merges the stored state into the state in memory. */
+  load(stored: Pick<CurrentRecords, 'states' | 'alerts'>): void;
+  /** Takes the snapshots of all configured clusters by key, and closes the incidents of other clusters. */
+  evaluate(snapshots: ReadonlyMap<string, ClusterSnapshot>, silences: readonly Silence[]): void;
+  /** Returns false if the incident is not open. */
+  acknowledge(acknowledgment: StoredAcknowledgment, silences: readonly Silence[]): boolean;
+  openIncidents(): Incident[];
+  /** Whether receivers still await the end of this incident or alert. */
+  isOpen(id: string): boolean;
+  /** Newest first. */
+  alerts(): Alert[];
+};
+
+export type TrackerDeps = {
+  settings: AlertSettings;
+  publicUrl: string | null;
+  buffer: RecordBuffer;
+  notify(channel: string, message: AlertMessage): void;
+  onDuplicate(duplicateId: string, keptId: string): void;
+  now(): number;
+};
+
+const MAX_RESOLVED_ALERTS = 200;
+/** These receivers track each alert or incident by its ID, so they need the end of a duplicate too. */
+const STATEFUL_TYPES: ReadonlySet<string> = new Set(['webhook', 'pagerduty', 'alertmanager']);
+
+export function createTracker(deps: TrackerDeps): Tracker {
+  const { settings, publicUrl, buffer, notify, now } = deps;
+  const writer = randomUUID();
+  const rows = new Map<string, StoredClusterState>();
+  let alerts = new Map<string, Alert>();
+  let hasLoaded = false;
+
+  const contextOf = (silences: readonly Silence[]): Context => ({
+    nowMs: now(),
+    silences,
+    settings,
+    publicUrl,
+  });
+  const rowOf = (cluster: string, state: IncidentState): StoredClusterState => ({
+    cluster,
+    revision: 0,
+    writer: '',
+    state,
+    duplicates: [],
+  });
+  const saveRow = (row: StoredClusterState): void => {
+    rows.set(row.cluster, row);
+    buffer.put([stateRecord(row, now())]);
+  };
+  const saveAlerts = (changed: readonly Alert[]): void => {
+    for (const alert of changed) alerts.set(alert.id, publicAlert(alert));
+    buffer.put(changed.map((alert) => alertRecord(publicAlert(alert))));
+  };
+
+  const apply = (row: StoredClusterState, outcome: Outcome, hasOtherChanges = false): void => {
+    const next = { ...row, state: outcome.state };
+    if (outcome.changed || hasOtherChanges) saveRow({ ...next, revision: row.revision + 1, writer });
+    else rows.set(row.cluster, next);
+    saveAlerts(outcome.alerts);
+    buffer.put(outcome.incidents.filter(({ endedAtMs }) => endedAtMs !== null).flatMap(incidentRecords));
+    for (const { channel, message } of outcome.messages) notify(channel, message);
+  };
+  const endDuplicate = ({ alerts: changed, messages }: Outcome, alertIds: string[]): void => {
+    saveAlerts(changed.filter(({ id, endedAtMs }) => endedAtMs !== null && alertIds.includes(id)));
+    for (const { channel, message } of messages) {
+      const type = settings.channels.find(({ name }) => name === channel)?.type ?? '';
+      const isAwaited = type !== 'webhook' || alertIds.includes(message.alert?.id ?? '');
+      if (message.kind === 'ended' && STATEFUL_TYPES.has(type) && isAwaited) notify(channel, message);
+    }
+  };
+  const advance = (row: StoredClusterState, run: (state: IncidentState) => Outcome): void => {
+    const stepped = row.duplicates.map(({ state, alertIds }) => ({ outcome: run(state), alertIds }));
+    for (const { outcome, alertIds } of stepped) endDuplicate(outcome, alertIds);
+    const duplicates = stepped.flatMap(({ outcome: { state }, alertIds }) =>
+      state.incident === null ? [] : { state, alertIds },
+    );
+    const hasChanged = stepped.some(({ outcome }) => outcome.changed);
+    apply({ ...row, duplicates }, run(row.state), hasChanged);
+  };
+
+  const merge = (stored: StoredClusterState): void => {
+    const own = rows.get(stored.cluster);
+    if (stored.writer === writer) return;
+    if (own?.writer !== writer) {
+      // Keep the state in memory if the row is the same, because it has the timers of unreported problems.
+      const isSame = stored.revision > 0 && own?.revision === stored.revision && own.writer === stored.writer;
+      if (!isSame) rows.set(stored.cluster, stored);
+      return;
+    }
+    const merged = mergeStates(stored, own, hasLoaded);
+    // Also write an unchanged row, to replace this process's state if that is still in the buffer.
+    if (merged !== stored || buffer.buffered({ kinds: [STATE_KIND], id: own.cluster }).length > 0)
+      saveRow(merged);
+    else rows.set(stored.cluster, stored);
+    const keptId = merged.state.incident?.id;
+    for (const { state } of merged.duplicates)
+      if (keptId !== undefined && state.incident !== null && state.incident.id !== keptId)
+        deps.onDuplicate(state.incident.id, keptId);
+  };
+  /** Builds states for the open alerts of versions without incidents, and for states that are unreadable. */
+  const adoptedRows = (stored: Pick<CurrentRecords, 'states' | 'alerts'>): StoredClusterState[] => {
+    const known = new Set(stored.states.map(({ cluster }) => cluster));
+    const orphans = stored.alerts.filter(({ id, cluster, endedAtMs }) => {
+      const isOwn = rows.get(cluster)?.writer === writer;
+      return endedAtMs === null && !known.has(cluster) && !(isOwn && (hasLoaded || alerts.has(id)));
+    });
+    return [...Map.groupBy(orphans, ({ cluster }) => cluster)].map(([cluster, open]) =>
+      rowOf(cluster, adoptAlerts(cluster, open.map(withKeys), now())),
+    );
+  };
+  const allStates = (): IncidentState[] =>
+    [...rows.values()].flatMap(({ state, duplicates }) => [state, ...duplicates.map((each) => each.state)]);
+
+  return {
+    load(stored) {
+      const all = [...stored.states, ...adoptedRows(stored)];
+      for (const [cluster, row] of rows)
+        if (row.writer === '' && row.state.incident !== null) rows.delete(cluster);
+      for (const row of all) merge(row);
+      alerts = new Map(stored.alerts.map((alert) => [alert.id, publicAlert(alert)]));
+      hasLoaded = true;
+    },
+    evaluate(snapshots, silences) {
+      const context = contextOf(silences);
+      for (const [cluster, snapshot] of snapshots) {
+        const row = rows.get(cluster) ?? rowOf(cluster, initialState(cluster));
+        const isAdopted = row.revision === 0 && row.state.incident !== null;
+        advance(isAdopted ? claim(row) : row, (state) => step(state, snapshot, context));
+      }
+      for (const row of [...rows.values()])
+        if (!snapshots.has(row.cluster) && (row.state.incident !== null || row.duplicates.length > 0))
+          advance(row, (state) => closeIncident(state, context));
+      if (alerts.size > 2 * MAX_RESOLVED_ALERTS)
+        alerts = new Map(listAlerts().map((each) => [each.id, each]));
+    },
+    acknowledge({ incident, by, comment }, silences) {
+      const row = [...rows.values()].find(({ state }) => state.incident?.id === incident);
+      if (row !== undefined) apply(row, acknowledge(row.state, { by, comment }, contextOf(silences)));
+      return row !== undefined;
+    },
+    openIncidents: () => [...rows.values()].flatMap(({ state }) => state.incident ?? []),
+    isOpen: (id) =>
+      allStates().some((state) => state.incident?.id === id || state.alerts.some((alert) => alert.id === id)),
+    alerts: listAlerts,
+  };
+
+  /** Stores an adopted state, so that its incident can be read like any other. */
+  function claim(row: StoredClusterState): StoredClusterState {
+    const claimed = { ...row, revision: 1, writer };
+    saveRow(claimed);
+    return claimed;
+  }
+  function listAlerts(): Alert[] {
+    let resolved = 0;
+    return [...alerts.values()]
+      .toSorted((a, b) => b.beganAtMs - a.beganAtMs)
+      .filter(
+        ({ endedAtMs }) =>
+          endedAtMs === null || (now() - endedAtMs < ALERT_RETENTION_MS && ++resolved <= MAX_RESOLVED_ALERTS),
+      );
+  }
+}
+
+const publicAlert = ({ id, cluster, level, members, text, beganAtMs, endedAtMs }: Alert): Alert => ({
+  id,
+  cluster,
+  level,
+  members,
+  text,
+  beganAtMs,
+  endedAtMs,
+});
+
+/** Without its state, an alert is assumed to be about the availability of its members or of the cluster. */
+function withKeys(alert: StoredAlert): Alert & { keys: string[] } {
+  const assumed =
+    alert.members.length === 0
+      ? [`outage/cluster/blind ${alert.level === 'critical'}`]
+      : alert.members.map((member) => `outage/member/${member}`);
+  return { ...alert, keys: alert.keys ?? assumed };
+}

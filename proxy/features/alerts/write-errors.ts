@@ -1,0 +1,10 @@
+import type { StoreFailure } from '../../history/store.ts';
+import { apiError } from '../../http/plugins/errors.ts';
+import type { ApiError } from '../../wire/api.ts';
+
+export const CSRF_NOTE =
+  ' Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
+
+/** `subject` starts the sentence, as in "The silence". */
+export const saveFailed = (subject: string, failure: StoreFailure): ApiError =>
+  apiError('history-unavailable', `${subject} could not be saved: ${failure.message}`, 'Try again later.');

@@ -1,0 +1,100 @@
+/** Rows of `records` that hold the current state of alerting. */
+import * as z from 'zod/mini';
+import { StoredIncidentSummary } from './incident-records.ts';
+import { IncidentState } from './incident-state.ts';
+
+const text = z.string();
+const textOrNull = z.nullable(text);
+
+const alert = {
+  id: text,
+  cluster: text,
+  level: z.enum(['ok', 'degraded', 'critical', 'unknown']),
+  members: z.array(text),
+  text,
+  beganAtMs: z.number(),
+  endedAtMs: z.nullable(z.number()),
+};
+
+/** Kind `alert`. Only versions without incidents stored `keys`, which identify the alert's problems. */
+export const StoredAlert = z.object({ ...alert, keys: z.exactOptional(z.array(text)) });
+export type StoredAlert = z.infer<typeof StoredAlert>;
+
+export const STATE_KIND = 'incident-state';
+
+/** One row per cluster. */
+export const StoredClusterState = z.object({
+  cluster: text,
+  /** Increases with each change. If two proxies have diverged, the higher revision applies. */
+  revision: z.number(),
+  /** A random ID of the process that wrote the revision. */
+  writer: text,
+  state: IncidentState,
+  /**
+   * Incidents that were opened while `state` was unreadable and turned out to repeat it. They are evaluated
+   * only to end the listed alerts at the receivers.
+   */
+  duplicates: z._default(z.array(z.object({ state: IncidentState, alertIds: z.array(text) })), []),
+});
+export type StoredClusterState = z.infer<typeof StoredClusterState>;
+
+/** Kind `silence`. */
+export const StoredSilence = z.object({
+  id: text,
+  cluster: textOrNull,
+  member: textOrNull,
+  instance: z.exactOptional(z.object({ project: text, name: text })),
+  fromMs: z.number(),
+  toMs: z.number(),
+  why: text,
+  by: textOrNull,
+});
+
+/** Kind `acknowledgment`. The evaluating proxy deletes the row when it has applied it to the incident. */
+export const StoredAcknowledgment = z.object({
+  id: text,
+  incident: text,
+  atMs: z.number(),
+  by: textOrNull,
+  comment: text,
+});
+export type StoredAcknowledgment = z.infer<typeof StoredAcknowledgment>;
+
+/**
+ * Kind `message`, which waits for delivery, and kind `firing`, the last message that Alertmanager received
+ * about an open incident.
+ */
+export const StoredMessage = z.object({
+  channel: text,
+  /** Recognizes the channel after it was renamed. */
+  fingerprint: z.exactOptional(text),
+  message: z.object({
+    id: text,
+    kind: z.enum([
+      'began',
+      'ended',
+      'undelivered',
+      'test',
+      'updated',
+      'flapping',
+      'acknowledged',
+      'reminder',
+    ]),
+    atMs: z.number(),
+    title: text,
+    text,
+    link: textOrNull,
+    alert: z.nullable(z.object(alert)),
+    incident: z.exactOptional(StoredIncidentSummary),
+  }),
+});
+export type StoredMessage = z.infer<typeof StoredMessage>;
+
+/** Kind `channel-status`. */
+export const StoredChannelStatus = z.object({
+  name: text,
+  problem: textOrNull,
+  lastDeliveredAtMs: z.exactOptional(z.number()),
+  lastError: z.exactOptional(z.object({ atMs: z.number(), message: text })),
+});
+export type StoredChannelStatus = z.infer<typeof StoredChannelStatus>;

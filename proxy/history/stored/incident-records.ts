@@ -1,0 +1,92 @@
+/**
+ * Rows of `records` that hold past incidents. An open incident is part of the row that `alert-records.ts`
+ * defines for its cluster.
+ */
+import * as z from 'zod/mini';
+import type { StoredRecord } from '../store.ts';
+
+/** Records whose kind has this prefix are deleted when `atMs` is older than the retention of changes. */
+export const HISTORY_RECORD_PREFIX = 'incident/';
+
+export const INCIDENT_KIND = `${HISTORY_RECORD_PREFIX}detail`;
+export const ALIAS_KIND = `${HISTORY_RECORD_PREFIX}alias`;
+export const summaryKind = (cluster: string): string => `${HISTORY_RECORD_PREFIX}summary/${cluster}`;
+export const deliveryKind = (incident: string): string => `${HISTORY_RECORD_PREFIX}delivery/${incident}`;
+
+const text = z.string();
+const textOrNull = z.nullable(text);
+const numberOrNull = z.nullable(z.number());
+const severity = z.enum(['degraded', 'critical', 'unknown']);
+
+export const StoredIncidentSummary = z.object({
+  id: text,
+  cluster: text,
+  title: text,
+  severity,
+  currentSeverity: z.nullable(severity),
+  startedAtMs: z.number(),
+  endedAtMs: numberOrNull,
+  acknowledgment: z.nullable(z.object({ atMs: z.number(), by: textOrNull, comment: text })),
+});
+export type StoredIncidentSummary = z.infer<typeof StoredIncidentSummary>;
+
+export const PastIncident = z.extend(StoredIncidentSummary, {
+  problems: z.array(
+    z.object({
+      key: text,
+      subject: z.object({
+        kind: z.enum(['cluster', 'member', 'pool', 'network', 'instance']),
+        name: textOrNull,
+        project: z.exactOptional(text),
+        member: textOrNull,
+      }),
+      cause: text,
+      severity,
+      text,
+      startedAtMs: z.number(),
+      witnessed: z.boolean(),
+      endedAtMs: numberOrNull,
+      flaps: z.exactOptional(z.number()),
+    }),
+  ),
+  omittedProblems: z.exactOptional(z.number()),
+  history: z.array(
+    z.object({
+      atMs: z.number(),
+      kind: z.enum(['opened', 'updated', 'flapping', 'acknowledged', 'resolved']),
+      text,
+    }),
+  ),
+});
+export type PastIncident = z.infer<typeof PastIncident>;
+
+/** Redirects the ID of a duplicate incident, which messages may link to, to the incident that was kept. */
+export const StoredAlias = z.object({ incident: text });
+
+export const StoredDelivery = z.object({
+  messageId: text,
+  channel: text,
+  atMs: z.number(),
+  title: text,
+  text,
+  state: z.enum(['queued', 'delivered', 'failed']),
+  finishedAtMs: numberOrNull,
+  error: textOrNull,
+});
+export type StoredDelivery = z.infer<typeof StoredDelivery>;
+
+/** The prefix of summary IDs. It sorts by time, so the primary key serves as the index for paging. */
+export const sortableTime = (ms: number): string => String(Math.max(0, Math.round(ms))).padStart(15, '0');
+
+export const summaryId = ({ startedAtMs, id }: StoredIncidentSummary): string =>
+  `${sortableTime(startedAtMs)} ${id}`;
+
+/** Returns the full record of a resolved incident and the small one that lists read. */
+export function incidentRecords(incident: PastIncident): StoredRecord[] {
+  const { problems: _problems, omittedProblems: _omitted, history: _history, ...summary } = incident;
+  const times = { atMs: Math.round(incident.endedAtMs ?? incident.startedAtMs), untilMs: null };
+  return [
+    { kind: INCIDENT_KIND, id: incident.id, ...times, body: incident },
+    { kind: summaryKind(incident.cluster), id: summaryId(incident), ...times, body: summary },
+  ];
+}
