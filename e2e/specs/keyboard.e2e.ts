@@ -27,7 +27,12 @@ function expectStops(stops: readonly string[], expected: readonly (string | RegE
 
 test.describe('with a certificate that is told of operations', () => {
   const clock = holdableClock();
-  test.use({ certificate: 'admin', plans: { prod: { members: 3, speed: 10, clock } } });
+  // An incident that opens during the test would add tab stops.
+  test.use({
+    certificate: 'admin',
+    plans: { prod: { members: 3, speed: 10, clock } },
+    settings: { alerts: { after: '1h' } },
+  });
 
   test('the overview can be walked through in the order in which it is read', async ({
     board,
@@ -57,7 +62,7 @@ test.describe('with a certificate that is told of operations', () => {
       /System theme/,
       /Light theme/,
       /Dark theme/,
-      ...['Overview', 'Instances', 'Timeline', 'Wall', /^Incidents/, 'Add cluster', 'Settings', 'Help'],
+      ...['Overview', 'Instances', 'Timeline', 'Wall', 'Incidents', 'Add cluster', 'Settings', 'Help'],
     ];
     const voters = [/Online: node-1 leader/, /Evacuated: node-2/, /Offline: node-3/];
     const totals = [/Rollcall’s certificate: /];

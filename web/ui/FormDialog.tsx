@@ -7,7 +7,7 @@ type FormDialogProps = {
   title: string;
   submitLabel: string;
   /** The state of the request that the form sends. */
-  request: { isPending: boolean; error: Error | null };
+  request: { isPending: boolean; error: (Error & { remedy?: string | null }) | null };
   onSubmit(): void;
   onClose(): void;
   children: ReactNode;
@@ -29,7 +29,12 @@ export function FormDialog({ title, submitLabel, request, onSubmit, onClose, chi
       >
         <div className="flex flex-col gap-4 overflow-y-auto px-5 py-4">{children}</div>
         <footer className="flex shrink-0 flex-col gap-3 border-t border-line px-5 py-3">
-          <Failure of={request.error} className="wrap-anywhere" />
+          {request.error !== null && (
+            <div className="wrap-anywhere">
+              <Failure of={request.error} />
+              <p className="text-soft">{request.error.remedy}</p>
+            </div>
+          )}
           <div className="ml-auto flex gap-2">
             <Button onClick={onClose}>Cancel</Button>
             <Button type="submit" look="primary" disabled={request.isPending}>

@@ -35,6 +35,9 @@ const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
   'action-begun': 'started an action',
   'action-ended': 'action ended',
   'problem-dismissed': 'dismissed an instance problem',
+  'incident-acknowledged': 'acknowledged an incident',
+  'silence-created': 'created a silence',
+  'silence-ended': 'ended a silence',
 };
 
 const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {
