@@ -32,6 +32,8 @@ const TrackedProblem = z.object({
   /** When the problem last appeared, and when it disappeared after that. */
   presentSinceMs: z.number(),
   clearSinceMs: z.nullable(z.number()),
+  /** When Rollcall observed the disappearance, which can be later. The delay counts from this time. */
+  clearSeenMs: z.nullable(z.number()),
   /** Set if the problem disappeared without a recovery. */
   outcome: z.nullable(z.enum(['removed', 'maintenance', 'unmonitored'])),
   recurrences: z.number(),

@@ -19,8 +19,7 @@ const MAX_RECENT = 2000;
 const MAX_BATCH_MS = 10 * SECOND_MS;
 
 /** A state that lasts this long is stable. It is 10 minutes with the default delay. */
-export const stableAfter = (afterMs: number): number =>
-  Math.max(Math.min(40 * afterMs, HOUR_MS), 2 * afterMs);
+const stableAfter = (afterMs: number): number => Math.max(Math.min(40 * afterMs, HOUR_MS), 2 * afterMs);
 
 export function createProblem(
   { key, subject, cause, severity, label, predicate, since }: Omit<Finding, 'detail' | 'role'>,
@@ -42,6 +41,7 @@ export function createProblem(
     status: 'present',
     presentSinceMs: startedAtMs,
     clearSinceMs: null,
+    clearSeenMs: null,
     outcome: null,
     recurrences: previous === undefined ? 0 : previous.recurrences + 1,
     isFlapping: false,
@@ -63,11 +63,18 @@ const clampTimes = (problem: TrackedProblem, nowMs: number): TrackedProblem => (
   firstSeenMs: Math.min(problem.firstSeenMs, nowMs),
   presentSinceMs: Math.min(problem.presentSinceMs, nowMs),
   clearSinceMs: problem.clearSinceMs === null ? null : Math.min(problem.clearSinceMs, nowMs),
+  clearSeenMs: problem.clearSeenMs === null ? null : Math.min(problem.clearSeenMs, nowMs),
 });
 
 function withFinding(problem: TrackedProblem, finding: Finding, nowMs: number): TrackedProblem {
   const { subject, cause, severity, label, predicate, role, since } = finding;
-  const next: TrackedProblem = { ...problem, status: 'present', clearSinceMs: null, outcome: null };
+  const next: TrackedProblem = {
+    ...problem,
+    status: 'present',
+    clearSinceMs: null,
+    clearSeenMs: null,
+    outcome: null,
+  };
   if (problem.clearSinceMs !== null) {
     next.presentSinceMs = Math.min(nowMs, Math.max(since?.atMs ?? nowMs, problem.clearSinceMs));
     if (problem.isFlapping) next.recurrences += 1;
@@ -87,9 +94,15 @@ function update(problem: TrackedProblem, observation: Observation, nowMs: number
     return withFinding(problem, finding, nowMs);
   if (!problem.isOpen) return { ...problem, status: 'clear', clearSinceMs: problem.clearSinceMs ?? nowMs };
   const absence = observation.absenceOf(problem);
-  if (absence.status !== 'clear') return { ...problem, status: absence.status };
+  if (absence.status !== 'clear') return { ...problem, status: absence.status, clearSeenMs: null };
   const clearSinceMs = problem.clearSinceMs ?? absence.atMs;
-  return { ...problem, status: 'clear', clearSinceMs, outcome: absence.outcome };
+  return {
+    ...problem,
+    status: 'clear',
+    clearSinceMs,
+    clearSeenMs: problem.clearSeenMs ?? nowMs,
+    outcome: absence.outcome,
+  };
 }
 
 const isPending = ({ isOpen, status }: TrackedProblem): boolean => !isOpen && status === 'present';
@@ -118,8 +131,8 @@ function settle(problem: TrackedProblem, afterMs: number, nowMs: number): Tracke
 
 function findEnded(problems: readonly TrackedProblem[], afterMs: number, nowMs: number): TrackedProblem[] {
   const open = problems.filter(({ isOpen }) => isOpen);
-  const overdueMs = ({ clearSinceMs, isFlapping }: TrackedProblem): number =>
-    nowMs - (clearSinceMs ?? nowMs) - (isFlapping ? stableAfter(afterMs) : afterMs);
+  const overdueMs = ({ clearSeenMs, isFlapping }: TrackedProblem): number =>
+    nowMs - (clearSeenMs ?? nowMs) - (isFlapping ? stableAfter(afterMs) : afterMs);
   const batchMs = Math.min(afterMs, MAX_BATCH_MS);
   const clearing = open.filter((each) => each.status === 'clear' && overdueMs(each) >= -batchMs);
   const ended = [...Map.groupBy(clearing, ({ cause }) => cause).values()].flatMap((group) => {

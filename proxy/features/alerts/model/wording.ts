@@ -124,7 +124,8 @@ function currentPredicate({ status, predicate, isFlapping, cause, outcome }: Tra
     return `is flapping and currently ${status === 'present' ? predicate.replace(/^is /, '') : 'recovering'}`;
   if (status === 'present') return predicate;
   if (outcome !== null) return OUTCOMES[outcome];
-  return cause === 'quorum-lost' ? 'is being restored' : 'is recovering';
+  if (cause !== 'quorum-lost') return 'is recovering';
+  return status === 'clear' ? 'holds again' : 'is being restored';
 }
 
 function sinceSuffix(problems: readonly TrackedProblem[], nowMs: number): string {
@@ -142,7 +143,7 @@ function sinceSuffix(problems: readonly TrackedProblem[], nowMs: number): string
   return `${which} since ${time}${first.each.witnessed ? '' : ' or earlier'}`;
 }
 
-export const describeState = (problems: readonly TrackedProblem[], nowMs: number): string =>
+const describeState = (problems: readonly TrackedProblem[], nowMs: number): string =>
   describeGroups(
     groupsOf(problems, currentPredicate),
     (group) => clause(group) + sinceSuffix(group.problems, nowMs),
