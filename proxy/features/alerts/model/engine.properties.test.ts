@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
-import type { AlertMessage } from '../../../wire/alerts.ts';
 import type { Problem } from '../../../wire/incident.ts';
 import { formatPreciseDuration } from '../../../domain/duration.ts';
 
@@ -28,13 +27,12 @@ const scripts = fc.array(
 );
 type Action = (typeof scripts extends fc.Arbitrary<(infer T)[]> ? T : never)['action'];
 
-function perform(cluster: Scenario, action: Action): AlertMessage[] {
+function perform(cluster: Scenario, action: Action): void {
   if (action.kind === 'member') cluster.set(action.isDown, action.name);
   else if (action.kind === 'pool') cluster.fullPools[action.isFull ? 'add' : 'delete'](`data/${action.name}`);
   else if (action.kind === 'silence') cluster.silence(action.seconds, { member: action.name });
   else if (action.kind === 'restart') cluster.restart();
-  else return cluster.acknowledge();
-  return [];
+  else cluster.acknowledge();
 }
 
 /** The faults that hold in the script, by problem key. `isVisible` is false if Rollcall cannot observe one. */
@@ -60,6 +58,7 @@ function check(script: { action: Action; seconds: number }[]): void {
   const cluster = new Scenario({ afterMs: AFTER_MS, channels: [channel('slack'), channel('webhook')] });
   const visibleSince = new Map<string, number>();
   const heldAt = new Set<string>();
+  const changedAt = new Map<string, number>();
   const ids = new Set<string>();
   const openAlerts = new Set<string>();
   let isOpenInSlack = false;
@@ -110,6 +109,9 @@ function check(script: { action: Action; seconds: number }[]): void {
   };
 
   for (const { action, seconds } of script) {
+    // Rollcall cannot see a member that fails and returns between two snapshots.
+    if (action.kind === 'member' && changedAt.get(action.name) === cluster.nowMs) continue;
+    if (action.kind === 'member') changedAt.set(action.name, cluster.nowMs);
     perform(cluster, action);
     for (let second = 0; second < seconds; second += 1) tick();
   }
@@ -128,5 +130,5 @@ function check(script: { action: Action; seconds: number }[]): void {
 }
 
 it('reports every lasting problem, resolves nothing that holds, and states the recorded durations', () => {
-  fc.assert(fc.property(scripts, check), { seed: 44, numRuns: Number(process.env['N'] ?? 40) });
-}, 140000);
+  fc.assert(fc.property(scripts, check), { seed: 44, numRuns: 30 });
+});

@@ -32,6 +32,9 @@ const SNAPSHOT_FRESH_MS = 2200;
 const RECOVERY_MS = MINUTE_MS;
 const RECOVERY_CAUSES: ReadonlySet<string> = new Set(['all-offline', 'no-leader', 'few-voters']);
 
+/** The member list does not show these problems, so only the member's own data can end them. */
+const MEASURED_CAUSES: ReadonlySet<string> = new Set(['pool-full', 'memory-full', 'slow']);
+
 /** After its start, Rollcall needs this long to learn a member's usual response time. */
 const LATENCY_BASELINE_MS = 5 * MINUTE_MS;
 
@@ -80,7 +83,11 @@ function hasFreshReading(
 
 const UNOBSERVED: Absence = { status: 'unobserved' };
 
-function absenceIn(snapshot: ClusterSnapshot, { quorum }: Verdict, nowMs: number): Observation['absenceOf'] {
+function absenceIn(
+  snapshot: ClusterSnapshot,
+  { quorum, reasons }: Verdict,
+  nowMs: number,
+): Observation['absenceOf'] {
   const { members } = snapshot;
   const byName = new Map(members.map((member) => [member.server_name, member]));
   const isReadable =
@@ -115,13 +122,18 @@ function absenceIn(snapshot: ClusterSnapshot, { quorum }: Verdict, nowMs: number
   };
 
   return (problem) => {
+    // The verdict shows missing voters as a notice while a member outage explains them.
+    if (problem.cause === 'few-voters' && reasons.some(({ code }) => code === 'few-voters'))
+      return UNOBSERVED;
+    if (problem.cause === 'evacuation-incomplete' && snapshot.rings.instances.status === 'pending')
+      return UNOBSERVED;
     if (problem.subject.member === null) return ofCluster(problem);
     const member = byName.get(problem.subject.member);
     if (member === undefined) return isReadable ? clear('removed') : UNOBSERVED;
     if (problem.cause === 'member-down') return ofDownMember(problem, member);
     if (!hasStatuses) return UNOBSERVED;
     // The member list alone shows that a status has changed.
-    if (problem.subject.kind === 'member' && !['memory-full', 'slow'].includes(problem.cause)) return clear();
+    if (problem.subject.kind === 'member' && !MEASURED_CAUSES.has(problem.cause)) return clear();
     const { state } = probeStatusOf(member.probe, snapshot, nowMs);
     const isUp = state === 'answering' || (state === 'pending' && member.probe.failure !== null);
     const isCurrent =
