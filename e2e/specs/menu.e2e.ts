@@ -201,7 +201,7 @@ test.describe('with a certificate that may see instances', () => {
         .getByRole('row')
         .filter({ has: page.getByRole('rowheader', { name, exact: true }) });
       await expect(rows.first()).toContainText(name);
-      await found.getByRole('link').click();
+      await found.getByRole('link', { name: 'node-3' }).click();
       await expect(board.title).toHaveText('node-3');
 
       const parts = page.getByRole('navigation', { name: 'About this member' });

@@ -66,6 +66,16 @@ describe('the list of instances', () => {
     expect(asked).toEqual([]);
   });
 
+  it('applies every event of a large burst while the list is delayed', async () => {
+    const { follower, onFollowed, statuses } = begin({
+      web: instance('web', 'node-1', { status: 'Stopped' }),
+    });
+    for (let index = 0; index < 5000; index += 1)
+      follower.onEvent(started(index === 1 ? 'web' : `a-${index}`));
+    await waitFor(() => expect(onFollowed).toHaveBeenCalled());
+    expect(statuses()).toEqual({ web: 'Stopped' });
+  });
+
   it('is asked for as a whole where more has changed than is worth asking one by one', async () => {
     const { follower, asked, onTooMuch } = begin({});
     for (let index = 0; index < 100; index += 1) follower.onEvent(started(`web-${index}`));

@@ -30,8 +30,6 @@ export type InstanceFollower = {
  * it arrives, because an expensive list can be delayed for minutes.
  */
 const RELOAD_ABOVE = 8;
-/** Above this number, the pending instances are left to the list. */
-const MAX_PENDING = 2000;
 
 /**
  * Events that change an instance's status, location or existence. File, console and snapshot events are
@@ -82,8 +80,7 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
         pending.set(JSON.stringify(name), { name, eventAtMs: now() });
       }
       if (pending.size > RELOAD_ABOVE) onReloadNeeded();
-      if (pending.size > MAX_PENDING) pending.clear();
-      else void fetchPending();
+      void fetchPending();
     },
   };
 }
