@@ -21,7 +21,7 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   const leader = await cluster.leader();
   const [follower = '', other = ''] = cluster.memberNames.filter((name) => name !== leader).toReversed();
   await cluster.freeze(follower);
-  await headline(new RegExp(`^${follower} has been offline for [5-9]\\ss`));
+  await headline(new RegExp(`^${follower} has been offline for`));
   await row(follower).filter({ hasText: 'no response' }).waitFor();
   await captureVariants(page, 'offline', VARIANTS);
   await row(follower).click();

@@ -149,6 +149,13 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverri
   'list-failing': { members: [] },
   'quorum-lost': listFailing('lxd-error', 1, FOR_MS),
   electing: listFailing('blocked', 3, 30 * SECOND),
+  'quorum-recovering': {
+    members: [one, ...[two, three].map((each) => ({ ...each, probe: answering({ forMs: SECOND }) }))],
+    parts: { members: failed('lxd-error', FOR_MS) },
+  },
+  'checking-resources': {
+    members: [one, two, { ...three, probe: answering({ forMs: FOR_MS }), awaitsCheck: true }],
+  },
   'database-silent': listFailing('lxd-error', 3, FOR_MS),
   'all-offline': { members: threeHealthy().map((each) => ({ ...each, status: 'Offline' })) },
   offline: { members: [one, two, offlineFor] },

@@ -1,7 +1,7 @@
 /** Rules for storage pools and networks that a member failed to bring up. */
 import { qualifiedName } from '../instance-name.ts';
 import { RESOURCE_LABELS, currentUnavailable, describeDependents, resourceKey } from '../unavailable.ts';
-import { earliest, namesOf, namesWithBe, singularOrPlural } from './phrases.ts';
+import { earliest, earliestSince, namesOf, namesWithBe, singularOrPlural } from './phrases.ts';
 import { type VerdictRule, createReason, membersWhere, reasonForAll } from './situation.ts';
 
 /** Returns one reason per pool or network. */
@@ -43,7 +43,8 @@ export const checkingResources: VerdictRule = (situation) => {
     back.filter(({ awaitsCheck }) => awaitsCheck),
     (members) => {
       const text = `${namesWithBe(members)} back; checking ${singularOrPlural(members, 'its', 'their')} storage pools and networks.`;
-      return createReason('checking-resources', 'degraded', members, text);
+      const since = earliestSince(members, ({ probe }) => probe.since);
+      return createReason('checking-resources', 'degraded', members, text, since);
     },
   );
 };

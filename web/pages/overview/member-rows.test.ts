@@ -150,3 +150,8 @@ describe('filter', () => {
     expect(members.map((member) => statusesOf(member).length)).toEqual([1, 1, 2, 2, 1, 1]);
   });
 });
+
+it('dates the status of an Offline member from its first failed probe', () => {
+  const member = offline('node-3', 4000, { probe: silent({ forMs: 24_000 }) });
+  expect(toRow(member, snapshotOf(), NOW_MS).statusSince.atMs).toBe(NOW_MS - 24_000);
+});
