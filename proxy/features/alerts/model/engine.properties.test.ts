@@ -115,6 +115,7 @@ function check(script: { action: Action; seconds: number }[]): void {
     perform(cluster, action);
     for (let second = 0; second < seconds; second += 1) tick();
   }
+  tick();
   cluster.start(...NAMES).fullPools.clear();
   for (let second = 0; second < 150 && cluster.state.problems.length > 0; second += 1) tick();
   expect([cluster.state.incident, isOpenInSlack, openAlerts.size]).toEqual([null, false, 0]);

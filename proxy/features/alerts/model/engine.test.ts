@@ -268,6 +268,23 @@ describe('notifications', () => {
     ]);
   });
 
+  it('pages again for a new problem in an acknowledged incident', () => {
+    const cluster = new Scenario({ channels: [channel('pagerduty')] });
+    cluster.stop('node-4').run(30);
+    cluster.acknowledge();
+    const [page, update] = cluster.stop('node-5').run(30);
+    expect([page?.kind, page?.incident, update?.kind]).toEqual(['began', undefined, 'updated']);
+    expect(page?.alert?.id).not.toBe(update?.incident?.id);
+    expect(cluster.acknowledge().map(({ alert }) => alert?.id)).toEqual([
+      update?.incident?.id,
+      page?.alert?.id,
+    ]);
+    expect(cluster.start('node-5').run(30)).toMatchObject([
+      { kind: 'ended', alert: { id: page?.alert?.id } },
+      { kind: 'updated' },
+    ]);
+  });
+
   it('repeats the same message ID when a step is repeated after a crash', () => {
     const cluster = new Scenario();
     cluster.stop('node-4').run(15);

@@ -5,7 +5,13 @@ import type { Alert, Silence } from '../../../wire/alerts.ts';
 import type { Acknowledgment, Incident } from '../../../wire/incident.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import { type LegacyAlert, assignChannels, placeholdersOf, replacePlaceholders } from './adoption.ts';
-import { type Addressed, type Dispatch, notifyChanges, notifyStatus } from './notifications.ts';
+import {
+  type Addressed,
+  type Dispatch,
+  acknowledgePages,
+  notifyChanges,
+  notifyStatus,
+} from './notifications.ts';
 import { type Observation, observe } from './observation.ts';
 import { updateRecord, withEntry } from './record.ts';
 import { type Recipient, silenceTest } from './routing.ts';
@@ -63,6 +69,7 @@ function dispatchOf(
     observation,
     nowMs,
     introducedTo: state.introducedTo,
+    wasAcknowledged: (state.incident?.acknowledgment ?? null) !== null,
     channels: settings.channels,
     publicUrl,
     isSilenced: silenceTest(silences, state.cluster, nowMs),
@@ -109,7 +116,9 @@ function apply(
   }
 
   const isOpen = incident.endedAtMs === null;
-  const introduced = messages.filter(({ message }) => message.kind === 'began').map(({ channel }) => channel);
+  const introduced = messages
+    .filter(({ message }) => message.kind === 'began' && message.incident !== undefined)
+    .map(({ channel }) => channel);
   const next: IncidentState = {
     ...state,
     incident: isOpen ? incident : null,
@@ -152,7 +161,11 @@ export function acknowledge(
   const problems = assigned.problems.map((problem) => ({ ...problem, isAcknowledged: problem.isOpen }));
   const state = { ...assigned, incident, problems };
   const dispatch = dispatchOf(state, incident, null, context);
-  const messages = notifyStatus('acknowledged', atMs, wordAcknowledgment(acknowledgment, dispatch), dispatch);
+  const wording = wordAcknowledgment(acknowledgment, dispatch);
+  const messages = [
+    ...notifyStatus('acknowledged', atMs, wording, dispatch),
+    ...acknowledgePages(state.alerts, wording, dispatch),
+  ];
   return outcomeOf(before, state, { incidents: [incident], messages });
 }
 

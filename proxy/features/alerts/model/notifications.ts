@@ -1,4 +1,5 @@
 /** Turns the changes of an incident into alerts and into messages for each channel. */
+import { MINUTE_MS } from '../../../domain/time.ts';
 import type { OpenAlert, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Alert, AlertMessage } from '../../../wire/alerts.ts';
 import { worstSeverity } from './causes.ts';
@@ -13,6 +14,8 @@ export type Addressed = { channel: string; message: AlertMessage };
 export type Dispatch = Report & {
   channels: readonly Recipient[];
   introducedTo: readonly string[];
+  /** Whether the incident was acknowledged before this change. */
+  wasAcknowledged: boolean;
   publicUrl: string | null;
   isSilenced(problem: TrackedProblem): boolean;
 };
@@ -67,6 +70,21 @@ const latestEnd = (ended: readonly EndedProblem[], fromMs: number): number =>
 const isHosted = ({ subject }: TrackedProblem): boolean =>
   subject.kind !== 'cluster' && subject.kind !== 'member';
 
+/** Without `incident`, PagerDuty and Alertmanager identify the message by its alert. */
+function addressAlert({ name, type }: Recipient, message: AlertMessage): Addressed {
+  const { incident: _incident, ...withoutIncident } = message;
+  return { channel: name, message: type === 'webhook' ? message : withoutIncident };
+}
+
+/** After this time, the on-call engineer has probably acknowledged the incident in PagerDuty. */
+const PAGE_AGAIN_MS = 30 * MINUTE_MS;
+
+/** PagerDuty pages nobody for an update, so a later problem in a known incident needs an alert of its own. */
+function needsOwnPage(channel: Recipient, { open, wasAcknowledged, nowMs }: Dispatch): boolean {
+  const known = channel.type === 'pagerduty' ? knownTo(channel, open) : [];
+  return known.some(({ firstSeenMs }) => wasAcknowledged || nowMs - firstSeenMs >= PAGE_AGAIN_MS);
+}
+
 function endAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem[], dispatch: Dispatch) {
   const byKey = new Map(ended.map((problem) => [problem.key, problem]));
   const [open, changed, messages]: [OpenAlert[], Alert[], Addressed[]] = [[], [], []];
@@ -86,17 +104,14 @@ function endAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem[],
       closed,
       dispatch,
     );
-    // Alertmanager knows an alert of an older version by the alert's own ID, not by that of the incident.
-    const { incident: _incident, ...withoutIncident } = message;
     changed.push(closed);
-    for (const { name, type } of dispatch.channels)
-      if (alert.channels?.includes(name))
-        messages.push({ channel: name, message: type === 'webhook' ? message : withoutIncident });
+    const recipients = dispatch.channels.filter(({ name }) => alert.channels?.includes(name));
+    messages.push(...recipients.map((channel) => addressAlert(channel, message)));
   }
   return { open, changed, messages };
 }
 
-/** Raises one alert for each group of newly reported problems, and ends alerts. Only webhooks receive these. */
+/** Raises one alert for each group of newly reported problems, and ends alerts. */
 function updateAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem[], dispatch: Dispatch) {
   const { cluster } = dispatch.incident;
   const { open, changed, messages } = endAlerts(alerts, ended, dispatch);
@@ -113,11 +128,12 @@ function updateAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem
       beganAtMs: group.reduce((first, { startedAtMs }) => Math.min(first, startedAtMs), dispatch.nowMs),
       endedAtMs: null,
     };
-    const channels = dispatch.channels
-      .filter(
-        (channel) => channel.type === 'webhook' && group.some((each) => concerns(channel, cluster, each)),
-      )
-      .map(({ name }) => name);
+    const recipients = dispatch.channels.filter(
+      (channel) =>
+        (channel.type === 'webhook' || needsOwnPage(channel, dispatch)) &&
+        group.some((each) => concerns(channel, cluster, each)),
+    );
+    const channels = recipients.map(({ name }) => name);
     const message = createMessage(
       alert.id,
       'began',
@@ -127,7 +143,7 @@ function updateAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem
     );
     open.push({ ...alert, keys: group.map(({ key }) => key), channels, lastEndMs: 0 });
     changed.push(alert);
-    messages.push(...channels.map((channel) => ({ channel, message })));
+    messages.push(...recipients.map((channel) => addressAlert(channel, message)));
   }
   return { open, changed, messages, fresh: new Set(fresh) };
 }
@@ -210,5 +226,25 @@ export function notifyStatus(
       channel: channel.name,
       message: createMessage(idOf(alert.id, atMs), kind, wording, alert, dispatch),
     };
+  });
+}
+
+/** Stops the escalation of the additional PagerDuty alerts of an incident. */
+export function acknowledgePages(
+  alerts: readonly OpenAlert[],
+  wording: Wording,
+  dispatch: Dispatch,
+): Addressed[] {
+  return alerts.flatMap((alert) => {
+    const message = createMessage(
+      idOf(alert.id, dispatch.nowMs),
+      'acknowledged',
+      wording,
+      toAlert(alert),
+      dispatch,
+    );
+    return dispatch.channels
+      .filter(({ name, type }) => type === 'pagerduty' && alert.channels?.includes(name))
+      .map((channel) => addressAlert(channel, message));
   });
 }
