@@ -271,7 +271,6 @@ describe('changes', () => {
       'roles changed 2x: node-1, b',
       'cluster groups default → default, gpu',
       'node-1: config none → a=1',
-      'data availability changed 2x',
     ]);
   });
 

@@ -13,11 +13,17 @@ import { type RangeHistory, problemsIn, summarize } from '../../domain/summary.t
 import type { Verdict } from '../../wire/verdict.ts';
 import { productName } from '../../domain/member-status.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
-import { openingParagraph } from './opening.ts';
-import { type Outage, isChange } from './outage.ts';
-import { formatUtc, zonedFormatter } from './format-time.ts';
+import { MIGRATED } from '../../domain/instance-events.ts';
+import type { IncidentResponse } from '../../wire/incident.ts';
+import type { Passage } from '../../wire/review.ts';
+import type { Findings } from './findings.ts';
+import { formatUtc } from './format-time.ts';
+import { incidentSections, instanceTable } from './incident-sections.ts';
+import { type Clock, clockOf, section, table } from './layout.ts';
+import { openingParagraph } from './opening/paragraph.ts';
+import type { Outage } from './outage.ts';
 
-export type Incident = {
+export type Report = {
   cluster: ClusterIdentity;
   fromMs: number;
   toMs: number;
@@ -31,6 +37,9 @@ export type Incident = {
   end: Verdict | null;
   /** The worst outage, or null if there was none. */
   outage: Outage | null;
+  findings: Findings;
+  /** The incident that the range belongs to, or null for a report of a time range. */
+  incident: IncidentResponse | null;
   rollCallIntervalMs: number;
   probeIntervalMs: number;
   /** Absolute links to the matching dashboard pages. */
@@ -38,60 +47,35 @@ export type Incident = {
   madeAtMs: number;
 };
 
-export function incidentReport(incident: Incident): string {
-  const { fromMs, toMs, zone, happenings } = incident;
+export function incidentReport(report: Report): string {
+  const { fromMs, toMs, zone, happenings, incident } = report;
   const clock = clockOf(zone);
   const sections = [
-    `# ${markdownText(incident.cluster.name)}: ${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`,
-    openingParagraph(incident),
-    head(incident, clock),
+    `# ${markdownText(report.cluster.name)}: ${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`,
+    openingParagraph(report).map(formatPassage).join(' '),
+    head(report, clock),
     section('Summary', summary(happenings, fromMs, toMs)),
-    section('Pool, network and instance problems', problems(incident, clock)),
-    section('Changes', changes(incident, clock)),
+    ...(incident === null
+ ? [section('Pool, network and instance problems', problems(report, clock))] : incidentSections(incident, clock)),
+    section('Affected instances', instanceTable(report.findings.instances)),
+    section('Changes', changes(report, clock)),
     section('Notes', notes(happenings, clock)),
-    section('Status at start and end', verdicts(incident, clock)),
+    section('Status at start and end', verdicts(report, clock)),
     section('Availability', availabilitySection(availability(happenings.trails, fromMs, toMs))),
-    section('Data collection', dataCollection(incident, clock)),
+    section('Data collection', dataCollection(report, clock)),
   ];
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
 }
 
-/**
- * Formats times in UTC and, if it differs, in the report's time zone. Use `cells` in tables and `both` in
- * running text.
- */
-type Clock = {
-  titles: string[];
-  cells(atMs: number): string[];
-  both(atMs: number): string;
-};
+const formatPassage = ({ lead, text }: Passage): string =>
+  `${lead === undefined ? '' : `**${markdownText(lead)}**`}${markdownText(text)}`;
 
-function clockOf(zone: string): Clock {
-  if (zone === 'UTC') {
-    const utc = (atMs: number): string => `${formatUtc(atMs)} UTC`;
-    return { titles: ['UTC'], cells: (atMs) => [formatUtc(atMs)], both: utc };
-  }
-  const zoned = zonedFormatter(zone);
-  return {
-    titles: ['UTC', markdownText(zone)],
-    cells: (atMs) => [formatUtc(atMs), zoned(atMs)],
-    both: (atMs) => `${formatUtc(atMs)} UTC (${zoned(atMs)})`,
-  };
-}
-
-const section = (title: string, body: string): string => (body === '' ? '' : `## ${title}\n\n${body}`);
-
-/** Formats a Markdown table. The cells must already be escaped. */
-function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  return [line(titles), line(titles.map(() => '---')), ...rows.map(line)].join('\n');
-}
-
-function head({ cluster, fromMs, toMs, zone }: Incident, clock: Clock): string {
+function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): string {
   const version = cluster.serverVersion === null ? '' : ` ${markdownText(cluster.serverVersion)}`;
   const lines = [
     [
       `- Cluster: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
+      ...(incident === null ? [] : [`- Incident: ${markdownText(`${incident.title} (${incident.severity}, ID ${incident.id})`)}`]),
       `- From: ${clock.both(fromMs)}`,
       `- To: ${clock.both(toMs)}, ${formatPreciseDuration(toMs - fromMs)} later`,
       `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
@@ -107,7 +91,7 @@ function summary(happenings: RangeHistory, fromMs: number, toMs: number): string
   return lines.map(({ text }) => `- ${markdownText(text)}`).join('\n');
 }
 
-function problems({ happenings, fromMs, toMs }: Incident, clock: Clock): string {
+function problems({ happenings, fromMs, toMs }: Report, clock: Clock): string {
   const rows = problemsIn(happenings, fromMs, toMs).map((period) => [
     markdownText(period.text),
     period.fromMs === null
@@ -119,7 +103,7 @@ function problems({ happenings, fromMs, toMs }: Incident, clock: Clock): string 
   return rows.length === 0 ? '' : table(['Problem', 'Start', 'End', 'Details'], rows);
 }
 
-function verdicts({ start, end, fromMs, toMs }: Incident, clock: Clock): string {
+function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
   const row = (atMs: number, verdict: Verdict | null): string[] => [
     ...clock.cells(atMs),
     verdict?.level ?? 'none',
@@ -130,7 +114,21 @@ function verdicts({ start, end, fromMs, toMs }: Incident, clock: Clock): string 
   return table([...clock.titles, 'Cluster status', 'Description'], [row(fromMs, start), row(toMs, end)]);
 }
 
-function changes({ happenings, fromMs, toMs, cut }: Incident, clock: Clock): string {
+const FAILED = 400;
+
+/**
+ * Whether the report lists the entry individually. Other entries are counted in the summary and included in
+ * the CSV and JSON formats. The state of Rollcall's own requests (`part`) is only in those formats.
+ */
+const isChange = (entry: ChronicleEntry): boolean =>
+  (entry.source === 'change' && entry.item.kind !== 'part') ||
+  entry.source === 'blind' ||
+  (entry.source === 'event' &&
+    (entry.item.kind === 'action' ||
+      (entry.item.kind === 'lifecycle' && entry.item.event.action === MIGRATED) ||
+      (entry.item.kind === 'operation' && entry.item.operation.status_code === FAILED)));
+
+function changes({ happenings, fromMs, toMs, cut }: Report, clock: Clock): string {
   const entries = chronicle(happenings, fromMs, toMs).filter(isChange);
   if (entries.length === 0) return 'None.';
   const rows = entries.map((entry) => [
@@ -140,7 +138,7 @@ function changes({ happenings, fromMs, toMs, cut }: Incident, clock: Clock): str
   ]);
   const whole = table([...clock.titles, 'Member', 'Change', 'Details'], rows);
   return cut
-    ? `**The oldest changes are omitted because there are too many for one report.**\n\n${whole}`
+    ? `**The oldest changes are omitted because there are too many for one report. The summary counts all of them.**\n\n${whole}`
     : whole;
 }
 
@@ -187,7 +185,7 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
 }
 
 function dataCollection(
-  { happenings, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Incident,
+  { happenings, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Report,
   clock: Clock,
 ): string {
   const { firstMs } = happenings.trails;

@@ -1,4 +1,4 @@
-import type { SummaryEntry } from '~domain/summary.ts';
+import type { SummaryEntry } from '~wire/review.ts';
 import { formatFull } from '../../../lib/instant.ts';
 import type { Bounds } from '../../../lib/intervals.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';

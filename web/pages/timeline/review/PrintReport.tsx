@@ -4,7 +4,7 @@ import { type MemberAvailability, availability, formatShare } from '~domain/avai
 import { type ChronicleEntry, chronicle } from '~domain/chronicle.ts';
 import { formatPreciseDuration } from '~domain/duration.ts';
 import type { Note } from '~wire/history.ts';
-import type { SummaryEntry } from '~domain/summary.ts';
+import type { SummaryEntry } from '~wire/review.ts';
 import { plainMessage } from '~domain/plain-message.ts';
 import { formatBetween, formatFull } from '../../../lib/instant.ts';
 import type { Bounds } from '../../../lib/intervals.ts';

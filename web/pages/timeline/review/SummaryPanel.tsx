@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { formatPreciseDuration } from '~domain/duration.ts';
 import { formatPeriod } from '~domain/problem-periods.ts';
-import type { SummaryEntry, SummaryLineKind } from '~domain/summary.ts';
+import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
 import type { StatusShapeKind } from '~domain/member-status.ts';
 import type { ProblemPeriod } from '~wire/problem-period.ts';
 import type { ReasonSubject } from '~wire/verdict.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SummaryEntry } from '~domain/summary.ts';
+import type { SummaryEntry } from '~wire/review.ts';
 import { collapseLines } from './collapse-lines.ts';
 
 const lines = (kind: SummaryEntry['kind'], count: number): SummaryEntry[] =>

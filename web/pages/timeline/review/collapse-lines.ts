@@ -1,5 +1,5 @@
 /** Keeps the summary short when many members had the same kind of problem. */
-import type { SummaryEntry } from '~domain/summary.ts';
+import type { SummaryEntry } from '~wire/review.ts';
 
 /** Either a visible line or a placeholder for `more` hidden lines of one kind. */
 export type CollapsedLine =

@@ -1,6 +1,6 @@
 /** Formats a summary for pasting into a chat or an incident document. */
 import { formatPeriod } from '~domain/problem-periods.ts';
-import type { SummaryEntry } from '~domain/summary.ts';
+import type { SummaryEntry } from '~wire/review.ts';
 
 /** Names can contain any character, so escape Markdown syntax and collapse line breaks. */
 const escapeMarkdown = (text: string): string =>

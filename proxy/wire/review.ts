@@ -1,0 +1,51 @@
+/** Schemas for `/api/clusters/:cluster/review`. Texts can contain untrusted names from the cluster. */
+import * as z from 'zod/mini';
+import { ProblemPeriod } from './problem-period.ts';
+
+export const SummaryLineKind = z.enum(['critical', 'degraded', 'unknown', 'offline', 'evacuated', 'status', 'silent', 'wrong', 'unavailable', 'instance-problem', 'restarts', 'blind', 'unrecorded', 'leader', 'actions', 'evacuations', 'restores', 'joined', 'left', 'renamed', 'changed', 'failed-operations', 'operations', 'warnings', 'events', 'notes']);
+export type SummaryLineKind = z.infer<typeof SummaryLineKind>;
+
+/** `ms` is the duration within the range, or null for instantaneous events. */
+export const SummaryEntry = z.object({
+  kind: SummaryLineKind,
+  text: z.string(),
+  members: z.array(z.string()),
+  count: z.number(),
+  ms: z.nullable(z.number()),
+  /** Set for a pool, network or instance problem. The times span all of its occurrences. */
+  period: z.exactOptional(ProblemPeriod),
+});
+export type SummaryEntry = z.infer<typeof SummaryEntry>;
+
+/** A plain-text part of the opening paragraph. `text` continues the emphasized `lead` without a space. */
+export const Passage = z.object({ lead: z.exactOptional(z.string()), text: z.string() });
+export type Passage = z.infer<typeof Passage>;
+
+/**
+ * - `unknown`: it was running when its member went down.
+ * - `probably-running`: the same, but the host was up and only its daemon was down.
+ * - `stopped`: it stopped shortly before its member went down, as in a clean shutdown.
+ * - `dependent`: it uses a pool or network that was unavailable.
+ * - `problem`: it had a problem of its own.
+ */
+export const AffectedInstance = z.object({
+  project: z.string(),
+  name: z.string(),
+  member: z.nullable(z.string()),
+  effect: z.enum(['unknown', 'probably-running', 'stopped', 'dependent', 'problem']),
+});
+export type AffectedInstance = z.infer<typeof AffectedInstance>;
+
+export const ReviewResponse = z.object({
+  fromMs: z.number(),
+  toMs: z.number(),
+  opening: z.array(Passage),
+  /** Counts cover the whole range, however many events it has. */
+  summary: z.array(SummaryEntry),
+  instances: z.array(AffectedInstance),
+  /** The instances that Rollcall could see. Others may have been affected too. */
+  instanceAccess: z.enum(['all', 'some-projects', 'none']),
+  /** Finished operator actions, oldest first. */
+  actions: z.array(z.object({ startedAtMs: z.number(), text: z.string(), error: z.nullable(z.string()) })),
+});
+export type ReviewResponse = z.infer<typeof ReviewResponse>;
