@@ -68,4 +68,3 @@ export function summarize(history: RangeHistory, fromMs: number, toMs: number): 
     ...noteLines(notes, fromMs, toMs),
   ];
 }
-

@@ -1,8 +1,10 @@
 import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { Note } from './history.ts';
+import { IncidentResponse } from './incident.ts';
 import { Occurrence } from './occurrence.ts';
 import { ProblemPeriod } from './problem-period.ts';
+import { AffectedInstance } from './review.ts';
 import { StatusHistory } from './series.ts';
 import { ClusterIdentity } from './snapshot.ts';
 import { Verdict } from './verdict.ts';
@@ -13,7 +15,7 @@ export const ExportResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   madeAtMs: z.number(),
-  /** True if older changes or events were omitted to limit the file size. */
+  /** True if older changes or events were omitted to limit the file size. `summary` still counts them. */
   cut: z.boolean(),
   /**
    * The cluster's health at the start and end of the time range. Null if recording had not started by then.
@@ -26,5 +28,8 @@ export const ExportResponse = z.object({
   changes: z.array(RecordedChange),
   events: z.array(Occurrence),
   notes: z.array(Note),
+  instances: z.array(AffectedInstance),
+  /** Set if the export is for one incident. */
+  incident: z.exactOptional(IncidentResponse),
 });
 export type ExportResponse = z.infer<typeof ExportResponse>;

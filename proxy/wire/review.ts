@@ -2,7 +2,34 @@
 import * as z from 'zod/mini';
 import { ProblemPeriod } from './problem-period.ts';
 
-export const SummaryLineKind = z.enum(['critical', 'degraded', 'unknown', 'offline', 'evacuated', 'status', 'silent', 'wrong', 'unavailable', 'instance-problem', 'restarts', 'blind', 'unrecorded', 'leader', 'actions', 'evacuations', 'restores', 'joined', 'left', 'renamed', 'changed', 'failed-operations', 'operations', 'warnings', 'events', 'notes']);
+export const SummaryLineKind = z.enum([
+  'critical',
+  'degraded',
+  'unknown',
+  'offline',
+  'evacuated',
+  'status',
+  'silent',
+  'wrong',
+  'unavailable',
+  'instance-problem',
+  'restarts',
+  'blind',
+  'unrecorded',
+  'leader',
+  'actions',
+  'evacuations',
+  'restores',
+  'joined',
+  'left',
+  'renamed',
+  'changed',
+  'failed-operations',
+  'operations',
+  'warnings',
+  'events',
+  'notes',
+]);
 export type SummaryLineKind = z.infer<typeof SummaryLineKind>;
 
 /** `ms` is the duration within the range, or null for instantaneous events. */

@@ -1,4 +1,5 @@
 /** Incident review URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
+import type { Zone } from '../lib/instant.ts';
 import { formatRfc3339 } from '../lib/rfc3339.ts';
 import { apiPaths } from './paths.ts';
 import { type At, withAt } from './at.tsx';
@@ -13,6 +14,12 @@ const rangeParams = ({ fromMs, toMs }: ClosedRange): [string, string][] => [
   ['to', formatRfc3339(toMs)],
 ];
 
+/** A time range, or the ID of an incident. */
+export type ReviewScope = ClosedRange | { incident: string };
+
+const scopeParams = (scope: ReviewScope): [string, string][] =>
+  'incident' in scope ? [['incident', scope.incident]] : rangeParams(scope);
+
 export const EXPORT_FORMATS = ['md', 'csv', 'json'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
@@ -24,9 +31,13 @@ export const reviewApiPaths = {
   },
   note: (cluster: string, id: number): string => `${reviewApiPaths.notes(cluster)}/${id}`,
   revisions: (cluster: string, id: number): string => `${reviewApiPaths.note(cluster, id)}/revisions`,
-  /** Download URL. `zone` is an IANA time zone name. */
-  export: (cluster: string, range: ClosedRange, format: ExportFormat, zone: string): string => {
-    const query = new URLSearchParams([...rangeParams(range), ['format', format], ['zone', zone]]);
+  review: (cluster: string, scope: ReviewScope): string =>
+    `${apiPaths.cluster(cluster)}/review?${new URLSearchParams(scopeParams(scope))}`,
+  /** The download URL. The Markdown report shows the times in `zone` as well as in UTC. */
+  export: (cluster: string, scope: ReviewScope, format: ExportFormat, zone: Zone): string => {
+    const iana =
+      zone === 'local' ? Intl.DateTimeFormat().resolvedOptions().timeZone : zone === 'utc' ? 'UTC' : zone;
+    const query = new URLSearchParams([...scopeParams(scope), ['format', format], ['zone', iana]]);
     return `${apiPaths.cluster(cluster)}/export?${query}`;
   },
 };

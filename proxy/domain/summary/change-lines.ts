@@ -72,4 +72,3 @@ export const changeLines = (changes: readonly RecordedChange[]): SummaryEntry[] 
       return only.member === null ? describeChange(only) : `${only.member}: ${describeChange(only)}`;
     });
   });
-

@@ -58,8 +58,17 @@ export function eventLines(
   return {
     moves: line('events', 'move', (count) => counted(count, 'instance move'), true),
     operations: [
-      ...line('failed-operations', 'operation-failed', (count) => `${counted(count, 'operation')} failed`, true),
-      ...line('operations', 'operation-canceled', (count) => `${counted(count, 'operation')} ${count === 1 ? 'was' : 'were'} canceled`),
+      ...line(
+        'failed-operations',
+        'operation-failed',
+        (count) => `${counted(count, 'operation')} failed`,
+        true,
+      ),
+      ...line(
+        'operations',
+        'operation-canceled',
+        (count) => `${counted(count, 'operation')} ${count === 1 ? 'was' : 'were'} canceled`,
+      ),
       ...line('operations', 'operation-ended', (count) => `${counted(count, 'operation')} ended`),
     ],
     warnings: (['began', 'ended'] as const).flatMap((phase) =>

@@ -28,4 +28,3 @@ export function countLine(
 }
 
 export const colon = (names: string): string => (names === '' ? '' : `: ${names}`);
-

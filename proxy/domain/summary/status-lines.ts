@@ -84,7 +84,11 @@ export function memberLines(trails: StatusHistory, fromMs: number, toMs: number)
 }
 
 /** Returns one line for each subject and kind of problem, pools and networks first. */
-export function problemLines(periods: readonly ProblemPeriod[], fromMs: number, toMs: number): SummaryEntry[] {
+export function problemLines(
+  periods: readonly ProblemPeriod[],
+  fromMs: number,
+  toMs: number,
+): SummaryEntry[] {
   const lines = [...Map.groupBy(periods, ({ text }) => text).values()].flatMap((group): SummaryEntry[] => {
     const [first, last] = [group[0], group.at(-1)];
     if (first === undefined || last === undefined) return [];
@@ -218,4 +222,3 @@ export function leaderLines(
   const members = uniqueOf(moves.flatMap(({ from, to }) => [from, to]));
   return [{ kind: 'leader', text, members, count: moves.length, ms: null }];
 }
-

@@ -15,7 +15,10 @@ import { investigate } from './findings.ts';
 import { readLists } from './lists.ts';
 import type { Report } from './report.ts';
 
-export type ExportData = Pick<Report, 'happenings' | 'cut' | 'start' | 'end' | 'outage' | 'findings' | 'incident'>;
+export type ExportData = Pick<
+  Report,
+  'happenings' | 'cut' | 'start' | 'end' | 'outage' | 'findings' | 'incident'
+>;
 
 export async function collectExportData(
   { key, history }: Pick<Cluster, 'key' | 'history'>,

@@ -75,7 +75,11 @@ function onsetOf([first]: readonly Downtime[], incident: Incident | null): Onset
   const [problem] = incident?.problems ?? [];
   if (problem === undefined || !problem.witnessed) return null;
   const { kind, name, member } = problem.subject;
-  return { atMs: problem.startedAtMs, member, ...(kind === 'instance' && name !== null && { instance: name }) };
+  return {
+    atMs: problem.startedAtMs,
+    member,
+    ...(kind === 'instance' && name !== null && { instance: name }),
+  };
 }
 
 async function readRestarts(past: Past, downtimes: readonly Downtime[]): Promise<RecordedChange[]> {
@@ -95,7 +99,8 @@ async function readAccess(
   const before = await unwrap(past.view(atMs));
   const isKnown = before.view.snapshot.rings.instances.status !== 'pending';
   const { rings, trust } = (isKnown ? before : await unwrap(past.view(endMs))).view.snapshot;
-  const isDenied = ({ status }: { status: string }): boolean => status === 'refused' || status === 'unsupported';
+  const isDenied = ({ status }: { status: string }): boolean =>
+    status === 'refused' || status === 'unsupported';
   const isUnread = rings.instances.status === 'failed' && rings.instances.observedAtMs === null;
   const visible = isLimitedToProjects(trust.grant) ? 'some-projects' : 'all';
   return {

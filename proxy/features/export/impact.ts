@@ -46,7 +46,8 @@ export async function readMemberImpact(past: Past, downtimes: readonly Downtime[
       const snapshot = snapshots.get(atMs) ?? (await unwrap(past.view(atMs))).view.snapshot;
       snapshots.set(atMs, snapshot);
       const members = snapshot.members.filter(({ server_name }) => server_name === member);
-      for (const { cause } of diagnoseUnreachable(members, snapshot, snapshot.observedAtMs)) causes.add(cause);
+      for (const { cause } of diagnoseUnreachable(members, snapshot, snapshot.observedAtMs))
+        causes.add(cause);
     }
     // An undetermined sample is no contradiction: a killed daemon often resets the first probe.
     const isRefused = causes.has('daemon-down') || causes.has('daemon-down-idle');
@@ -84,7 +85,10 @@ async function readInstances(
 }
 
 /** Returns the instances that had a problem of their own, or that use an unavailable pool or network. */
-export async function readProblemImpact(past: Past, problems: readonly Problem[]): Promise<AffectedInstance[]> {
+export async function readProblemImpact(
+  past: Past,
+  problems: readonly Problem[],
+): Promise<AffectedInstance[]> {
   const affected: AffectedInstance[] = [];
   for (const { subject, cause, startedAtMs } of problems) {
     const { kind, name, member, project = 'default' } = subject;

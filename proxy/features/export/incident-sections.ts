@@ -2,12 +2,12 @@
 import { formatPreciseDuration } from '../../domain/duration.ts';
 import { instanceLabel } from '../../domain/instance.ts';
 import { EFFECT_LABELS } from '../../domain/summary/effects.ts';
+import { inPastTense } from '../../domain/summary/past-tense.ts';
 import { counted } from '../../domain/summary/phrases.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { type Clock, section, table } from './layout.ts';
 import { markdownText } from './markdown-text.ts';
-import { inPastTense } from './opening/wording.ts';
 
 export const incidentSections = (incident: IncidentResponse, clock: Clock): string[] => [
   section('Problems', problems(incident, clock)),

@@ -17,7 +17,9 @@ const COUNTED_KINDS = ChangeKind.options.filter((kind) => !UNCOUNTED_KINDS.has(k
 
 function isCounted({ kind, before, after }: RecordedChange): boolean {
   if (kind === 'verdict') return after === 'critical';
-  return kind !== 'status' || [before, after].some((status) => status !== null && shapeOf(status) === 'evacuated');
+  return (
+    kind !== 'status' || [before, after].some((status) => status !== null && shapeOf(status) === 'evacuated')
+  );
 }
 
 type Lists = Required<Pick<RangeHistory, 'changes' | 'occurrences' | 'unlisted'>> & { cut: boolean };
@@ -37,11 +39,15 @@ export async function readLists(
   const olderChanges = await readRest(changes.next, isCounted, (cursor) =>
     history.changes({ ...query, cursor, kinds: COUNTED_KINDS }),
   );
-  const olderActions = await readRest(events.next, () => true, (cursor) =>
-    history.occurrences({ ...query, cursor, kinds: ['action'] }),
+  const olderActions = await readRest(
+    events.next,
+    () => true,
+    (cursor) => history.occurrences({ ...query, cursor, kinds: ['action'] }),
   );
   const counts =
-    events.next === null ? [] : await unwrap(store.countOccurrences({ ...range, cluster: key, cursor: events.next }));
+    events.next === null
+      ? []
+      : await unwrap(store.countOccurrences({ ...range, cluster: key, cursor: events.next }));
   return {
     changes: [...changes.items, ...olderChanges].toReversed(),
     occurrences: [...events.items, ...olderActions].toReversed(),
@@ -63,9 +69,13 @@ async function readNewest<T>(readPage: PageReader<T>): Promise<Page<T>> {
   return { items, next };
 }
 
-async function readRest<T>(cursor: string | null, matches: (item: T) => boolean, readPage: PageReader<T>): Promise<T[]> {
+async function readRest<T>(
+  cursor: string | null,
+  matches: (item: T) => boolean,
+  readPage: PageReader<T>,
+): Promise<T[]> {
   const items: T[] = [];
-  for (let next = cursor; next !== null; ) {
+  for (let next = cursor; next !== null;) {
     const page: Page<T> = await unwrap(readPage(next));
     items.push(...page.items.filter(matches));
     next = page.next;

@@ -102,4 +102,3 @@ function compareOutages(a: readonly Period[], b: readonly Period[], range: Range
     beganMs(b) - beganMs(a)
   );
 }
-

@@ -24,7 +24,8 @@ export const intersect = (some: readonly Period[], others: readonly Period[]): P
       }),
   );
 
-export const overlap = (a: Range, b: Range): number => Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs);
+export const overlap = (a: Range, b: Range): number =>
+  Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs);
 export const overlapOf = (periods: readonly Period[], range: Range): number =>
   periods.reduce((sum, period) => sum + overlap(period, range), 0);
 

@@ -16,7 +16,13 @@ export type Preceding = { atMs: number; text: string };
 const WINDOW_MS = 2 * MINUTE_MS;
 const LIMIT = 1000;
 const FAILED = 400;
-const DELIBERATE_CHANGES: readonly ChangeKind[] = ['config', 'version', 'url', 'certificate', 'member-removed'];
+const DELIBERATE_CHANGES: readonly ChangeKind[] = [
+  'config',
+  'version',
+  'url',
+  'certificate',
+  'member-removed',
+];
 
 /** Prefers an operator's action, because it accounts for the operations and changes that it caused. */
 export async function readPreceding(
@@ -25,11 +31,19 @@ export async function readPreceding(
 ): Promise<Preceding | null> {
   const { atMs, member, instance } = onset;
   const query = { fromMs: atMs - WINDOW_MS, limit: LIMIT };
-  const isRelated = (each: { member: string | null }): boolean => each.member === null || each.member === member;
+  const isRelated = (each: { member: string | null }): boolean =>
+    each.member === null || each.member === member;
   // Actions and operations are stored when they end, which can be after the failure.
   const [actions, operations, changes] = await Promise.all([
     unwrap(past.occurrences({ ...query, toMs: atMs + HOUR_MS, kinds: ['action'] })),
-    unwrap(past.occurrences({ ...query, toMs: atMs + WINDOW_MS, kinds: ['operation'], member: member ?? undefined })),
+    unwrap(
+      past.occurrences({
+        ...query,
+        toMs: atMs + WINDOW_MS,
+        kinds: ['operation'],
+        member: member ?? undefined,
+      }),
+    ),
     unwrap(past.changes({ ...query, toMs: atMs, kinds: DELIBERATE_CHANGES })),
   ]);
   const latest = (candidates: Preceding[]): Preceding | undefined =>
@@ -40,7 +54,10 @@ export async function readPreceding(
   }));
   return (
     latest(actions.items.filter(isRelated).flatMap(fromAction)) ??
-    latest([...operations.items.filter(isRelated).flatMap((each) => fromOperation(each, onset)), ...changed]) ??
+    latest([
+      ...operations.items.filter(isRelated).flatMap((each) => fromOperation(each, onset)),
+      ...changed,
+    ]) ??
     null
   );
 }
@@ -58,10 +75,12 @@ function fromOperation(event: Occurrence, { atMs, instance }: Onset): Preceding[
   const hasFailed = status_code === FAILED && event.atMs <= atMs;
   // The server runs housekeeping tasks all the time. They have neither a subject nor a requestor.
   if (!hasFailed && subjects.length === 0 && requestor === null) return [];
-  if (instance !== undefined && !subjects.includes(`/1.0/instances/${encodeURIComponent(instance)}`)) return [];
+  if (instance !== undefined && !subjects.includes(`/1.0/instances/${encodeURIComponent(instance)}`))
+    return [];
   const name = `the operation "${description}"`;
   const where = event.member === null ? '' : ` on ${event.member}`;
-  if (event.atMs <= atMs) return [{ atMs: event.atMs, text: `${name} ${hasFailed ? 'failed' : 'ended'}${where}` }];
+  if (event.atMs <= atMs)
+    return [{ atMs: event.atMs, text: `${name} ${hasFailed ? 'failed' : 'ended'}${where}` }];
   return createdAtMs === null || createdAtMs < atMs - HOUR_MS
     ? []
     : [{ atMs: createdAtMs, text: `${name} started${where}` }];

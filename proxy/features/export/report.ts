@@ -56,7 +56,8 @@ export function incidentReport(report: Report): string {
     head(report, clock),
     section('Summary', summary(happenings, fromMs, toMs)),
     ...(incident === null
- ? [section('Pool, network and instance problems', problems(report, clock))] : incidentSections(incident, clock)),
+      ? [section('Pool, network and instance problems', problems(report, clock))]
+      : incidentSections(incident, clock)),
     section('Affected instances', instanceTable(report.findings.instances)),
     section('Changes', changes(report, clock)),
     section('Notes', notes(happenings, clock)),
@@ -75,7 +76,9 @@ function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): 
   const lines = [
     [
       `- Cluster: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
-      ...(incident === null ? [] : [`- Incident: ${markdownText(`${incident.title} (${incident.severity}, ID ${incident.id})`)}`]),
+      ...(incident === null
+        ? []
+        : [`- Incident: ${markdownText(`${incident.title} (${incident.severity}, ID ${incident.id})`)}`]),
       `- From: ${clock.both(fromMs)}`,
       `- To: ${clock.both(toMs)}, ${formatPreciseDuration(toMs - fromMs)} later`,
       `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,

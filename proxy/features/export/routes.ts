@@ -1,80 +1,157 @@
-/** `/api/clusters/:cluster/export`: the history of a time range as a downloadable file. */
-import { foldMoveOccurrences } from '../../domain/instance-events.ts';
+/** `/api/clusters/:cluster/export` and `/review`: the history of a time range or of one incident. */
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { HistoryStore } from '../../history/store.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
+import type { HistoryStore, StoreResult } from '../../history/store.ts';
 import { apiError } from '../../http/plugins/errors.ts';
-import { err, ok } from '../../result.ts';
-import { ApiError } from '../../wire/api.ts';
-import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
-import { ExportResponse } from '../../wire/export.ts';
-import { collectExportData } from './collect.ts';
-import { type Incident, incidentReport } from './report.ts';
-import { problemsIn, summarize } from '../../domain/summary.ts';
-import { resolveTimeZone } from './format-time.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
-import { type Csv, csvOf, timeCell } from '../../domain/csv.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
 import { type ApiResult, SingleParam, quoted } from '../../http/request/query.ts';
 import { type Range, parseRangeParams } from '../../http/request/range.ts';
 import { formatRfc3339 } from '../../http/request/rfc3339.ts';
-import { resolveCluster } from '../../http/request/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
+import { type Result, err, ok } from '../../result.ts';
+import { ApiError } from '../../wire/api.ts';
+import { ExportResponse } from '../../wire/export.ts';
+import type { IncidentResponse } from '../../wire/incident.ts';
+import { ReviewResponse } from '../../wire/review.ts';
+import { collectExportData } from './collect.ts';
+import { resolveTimeZone } from './format-time.ts';
+import { type Format, WRITERS, toReviewResponse } from './formats.ts';
+import type { Report } from './report.ts';
 
-const ExportQuery = z.object({ from: SingleParam, to: SingleParam, format: SingleParam, zone: SingleParam });
+const ScopeQuery = z.object({ from: SingleParam, to: SingleParam, incident: SingleParam });
+const ExportQuery = z.extend(ScopeQuery, { format: SingleParam, zone: SingleParam });
 
-const CONTENT_TYPES = {
+const SCOPE_DESCRIPTION =
+  'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day. The `incident` parameter selects one incident instead.';
+
+const CONTENT_TYPES: Readonly<Record<Format, string>> = {
   md: 'text/markdown; charset=utf-8',
   csv: 'text/csv; charset=utf-8',
   json: 'application/json; charset=utf-8',
-} as const;
-type Format = keyof typeof CONTENT_TYPES;
+};
 
-/** `root` is the base path of the public URL. */
-export type ExportRoutesDeps = { clusters: Clusters; store: HistoryStore; root: string; now(): number };
+export type ExportRoutesDeps = {
+  clusters: Clusters;
+  store: HistoryStore;
+  /** The base path of the public URL. */
+  root: string;
+  /** Returns the incident as the requesting user may see it, or null if there is none. */
+  readIncident(id: string, request: FastifyRequest): StoreResult<IncidentResponse | null>;
+  now(): number;
+};
 
-export function registerExport(app: FastifyInstance, { clusters, store, root, now }: ExportRoutesDeps): void {
+type Rejection = { status: 400 | 404 | 503; body: ApiError };
+const ERRORS = { 400: ApiError, 404: ApiError, 503: ApiError };
+
+export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): void {
   app.get(
     '/api/clusters/:cluster/export',
     {
       config: { access: 'viewer' },
       schema: {
         tags: ['history'],
-        summary: 'Export the history of a time range as a file',
+        summary: 'Export the history of a time range or an incident as a file',
         description:
-          'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day. The `format` parameter is `md` (the default), `csv` or `json`. ' +
+          `${SCOPE_DESCRIPTION} The \`format\` parameter is \`md\` (the default), \`csv\` or \`json\`. ` +
           'The `zone` parameter is an IANA time zone that the Markdown report shows in addition to UTC.',
         querystring: ExportQuery,
-        response: { 200: FILE, 400: ApiError, 404: ApiError, 503: ApiError },
+        response: { 200: FILE, ...ERRORS },
       },
     },
     async (request, reply) => {
-      const cluster = resolveCluster(request, clusters);
-      if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const { key, view } = cluster.value;
-      const nowMs = now();
-      const parsed = parseExportQuery(ExportQuery.parse(request.query), nowMs);
-      if (!parsed.ok) return reply.code(400).send(parsed.error);
-      const { format, zone, ...range } = parsed.value;
-      const collected = await collectExportData(cluster.value, store, range, nowMs);
-      if (!collected.ok) return reply.code(503).send(historyUnavailable(collected.error));
-      const { snapshot } = view();
-      const incident: Incident = {
-        ...range,
-        ...collected.value,
-        zone,
-        cluster: snapshot.cluster,
-        rollCallIntervalMs: snapshot.rollCallIntervalMs,
-        probeIntervalMs: snapshot.probeIntervalMs,
-        links: linksTo(request, root, key, range),
-        madeAtMs: nowMs,
-      };
+      const options = parseFileOptions(ExportQuery.parse(request.query));
+      if (!options.ok) return reply.code(400).send(options.error);
+      const { format, zone } = options.value;
+      const report = await loadReport(request, zone, deps);
+      if (!report.ok) return reply.code(report.error.status).send(report.error.body);
+      const name = fileName(report.value.cluster.key, report.value, format);
       return reply
         .header('cache-control', 'no-store')
-        .header('content-disposition', `attachment; filename="${fileName(key, range, format)}"`)
+        .header('content-disposition', `attachment; filename="${name}"`)
         .type(CONTENT_TYPES[format])
-        .send(Buffer.from(WRITERS[format](incident)));
+        .send(Buffer.from(WRITERS[format](report.value)));
     },
   );
+  app.get(
+    '/api/clusters/:cluster/review',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['history'],
+        summary: 'Get the summary and impact of a time range or an incident',
+        description: SCOPE_DESCRIPTION,
+        querystring: ScopeQuery,
+        response: { 200: ReviewResponse, ...ERRORS },
+      },
+    },
+    async (request, reply) => {
+      const report = await loadReport(request, 'UTC', deps);
+      if (!report.ok) return reply.code(report.error.status).send(report.error.body);
+      return reply.header('cache-control', 'no-store').send(toReviewResponse(report.value));
+    },
+  );
+}
+
+async function loadReport(
+  request: FastifyRequest,
+  zone: string,
+  deps: ExportRoutesDeps,
+): Promise<Result<Report, Rejection>> {
+  const cluster = resolveCluster(request, deps.clusters);
+  if (!cluster.ok) return err({ status: 404, body: cluster.error });
+  const { key, view } = cluster.value;
+  const nowMs = deps.now();
+  const scope = await resolveScope(request, key, nowMs, deps);
+  if (!scope.ok) return scope;
+  const { range, incident } = scope.value;
+  const collected = await collectExportData(cluster.value, deps.store, range, nowMs, incident);
+  if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
+  const { snapshot } = view();
+  return ok({
+    ...range,
+    ...collected.value,
+    zone,
+    cluster: snapshot.cluster,
+    rollCallIntervalMs: snapshot.rollCallIntervalMs,
+    probeIntervalMs: snapshot.probeIntervalMs,
+    links: linksTo(request, deps.root, key, range, incident),
+    madeAtMs: nowMs,
+  });
+}
+
+async function resolveScope(
+  request: FastifyRequest,
+  cluster: string,
+  nowMs: number,
+  { readIncident }: ExportRoutesDeps,
+): Promise<Result<{ range: Range; incident: IncidentResponse | null }, Rejection>> {
+  const { incident: id, from, to } = ScopeQuery.parse(request.query);
+  if (id === undefined) {
+    const range = parseRangeParams({ from, to }, nowMs);
+    return range.ok ? ok({ range: range.value, incident: null }) : err({ status: 400, body: range.error });
+  }
+  if (from !== undefined || to !== undefined) {
+    const body = apiError(
+      'bad-range',
+      'An incident has its own time range.',
+      'Use either incident, or from and to.',
+    );
+    return err({ status: 400, body });
+  }
+  const read = await readIncident(id, request);
+  if (!read.ok) return err({ status: 503, body: historyUnavailable(read.error) });
+  const incident = read.value;
+  if (incident?.cluster !== cluster) {
+    const message = `The cluster ${quoted(cluster)} has no incident ${quoted(id)}.`;
+    return err({
+      status: 404,
+      body: apiError('unknown-incident', message, 'See /api/incidents for the IDs.'),
+    });
+  }
+  // The end of a range is exclusive, and the change that resolved the incident belongs to it.
+  const toMs = incident.endedAtMs === null ? nowMs : incident.endedAtMs + 1;
+  return ok({ range: { fromMs: incident.startedAtMs, toMs }, incident });
 }
 
 const FILE = {
@@ -86,12 +163,10 @@ const FILE = {
   },
 };
 
-function parseExportQuery(
-  { format = 'md', zone: named = 'UTC', ...ends }: z.infer<typeof ExportQuery>,
-  nowMs: number,
-): ApiResult<Range & { format: Format; zone: string }> {
-  const range = parseRangeParams(ends, nowMs);
-  if (!range.ok) return range;
+function parseFileOptions({
+  format = 'md',
+  zone: named = 'UTC',
+}: z.infer<typeof ExportQuery>): ApiResult<{ format: Format; zone: string }> {
   if (format !== 'md' && format !== 'csv' && format !== 'json') {
     return err(
       apiError('bad-format', `The format ${quoted(format)} is not supported.`, 'Use md, csv or json.'),
@@ -107,85 +182,8 @@ function parseExportQuery(
       ),
     );
   }
-  return ok({ ...range.value, format, zone });
+  return ok({ format, zone });
 }
-
-const WRITERS: Readonly<Record<Format, (incident: Incident) => string>> = {
-  md: incidentReport,
-  csv: (incident) => csvOf(csvOfEntries(incident)),
-  json: (incident) => `${JSON.stringify(toExportResponse(incident), null, 2)}\n`,
-};
-
-function toExportResponse({
-  happenings,
-  cluster,
-  fromMs,
-  toMs,
-  madeAtMs,
-  cut,
-  start,
-  end,
-}: Incident): ExportResponse {
-  const { trails, changes, occurrences, notes } = happenings;
-  return {
-    cluster,
-    fromMs,
-    toMs,
-    madeAtMs,
-    cut,
-    start,
-    end,
-    summary: summarize(happenings, fromMs, toMs).map(({ text }) => text),
-    problems: problemsIn(happenings, fromMs, toMs),
-    trails,
-    changes: [...changes],
-    events: foldMoveOccurrences(occurrences),
-    notes: [...notes],
-  };
-}
-
-/** Returns one CSV row per entry. The `data` column contains the full record as JSON. */
-function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
-  const rows = chronicle(happenings, fromMs, toMs).map((entry) => [
-    timeCell(entry.atMs),
-    timeCell(entry.untilMs),
-    entry.source,
-    entry.kind,
-    entry.member,
-    entry.text,
-    entry.evidence,
-    dataOf(entry),
-  ]);
-  // No change in the range records the start of these problems.
-  const earlierRows = problemsIn(happenings, fromMs, toMs)
-    .filter((period) => period.fromMs !== null && period.fromMs < fromMs)
-    .map((period) => [
-      timeCell(period.fromMs),
-      timeCell(period.toMs),
-      'problem',
-      period.kind,
-      period.member,
-      period.text,
-      period.detail,
-      JSON.stringify(period),
-    ]);
-  const truncationRow = [
-    timeCell(fromMs),
-    null,
-    'rollcall',
-    'cut',
-    null,
-    'older entries omitted: too many to export',
-    null,
-    null,
-  ];
-  return {
-    header: ['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data'],
-    rows: [...(cut ? [truncationRow] : []), ...earlierRows, ...rows],
-  };
-}
-
-const dataOf = ({ item }: ChronicleEntry): string => JSON.stringify(item);
 
 /**
  * Returns a name such as `rollcall-prod-20261120T0300Z-20261120T0330Z.md`, using only characters that never
@@ -204,11 +202,16 @@ function linksTo(
   root: string,
   cluster: string,
   { fromMs, toMs }: Range,
-): Incident['links'] {
+  incident: IncidentResponse | null,
+): Report['links'] {
   const secure = request.headers['x-forwarded-proto'] === 'https' || request.protocol === 'https';
-  const base = `${secure ? 'https' : 'http'}://${request.host}${root}/clusters/${encodeURIComponent(cluster)}`;
+  const origin = `${secure ? 'https' : 'http'}://${request.host}${root}`;
+  const base = `${origin}/clusters/${encodeURIComponent(cluster)}`;
   const [from, to] = [formatRfc3339(fromMs), formatRfc3339(toMs)];
   return [
+    ...(incident === null
+      ? []
+      : [{ label: 'Incident page', url: `${origin}/incidents/${encodeURIComponent(incident.id)}` }]),
     { label: 'Timeline for this range', url: `${base}/timeline?from=${from}&to=${to}` },
     { label: 'Cluster at the start of the range', url: `${base}?at=${from}` },
     { label: 'Cluster at the end of the range', url: `${base}?at=${to}` },

@@ -1,3 +1,108 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link, useParams } from 'react-router';
+import type { IncidentResponse } from '~wire/incident.ts';
+import { ProxyFailure } from '../../api/client.ts';
+import { incidentQuery } from '../../api/incidents.ts';
+import { useNow } from '../../api/live-context.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
+import { Prose } from '../../ui/Prose.tsx';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { useAt } from '../../url/at.tsx';
+import { usePaths } from '../../url/paths.ts';
+import { NotesPanel } from '../timeline/notes/NotesPanel.tsx';
+import { ActionsPanel, HistoryPanel, NotificationsPanel } from './ActivityPanels.tsx';
+import { ImpactPanel } from './ImpactPanel.tsx';
+import { IncidentHeader } from './IncidentHeader.tsx';
+import { IncidentTimeline } from './IncidentTimeline.tsx';
+import { OpeningPanel } from './OpeningPanel.tsx';
+import { ProblemsPanel } from './ProblemsPanel.tsx';
+import { rangeOf, withMargin } from './incident-range.ts';
+import { useReview } from './useReview.ts';
+
+/** The review of one incident. It updates while the incident is open. */
 export function IncidentPage() {
-  return <h1>Incident</h1>;
+  const { id = '' } = useParams();
+  const { data: incident, error, dataUpdatedAt } = useQuery(incidentQuery(id));
+  if (incident === undefined)
+    return error === null ? <main aria-busy="true" /> : <LoadFailure error={error} />;
+  // The review is remounted for another incident, so that it never shows the previous one's data.
+  return (
+    <IncidentReview
+      key={incident.id}
+      incident={incident}
+      staleSinceMs={error === null ? null : dataUpdatedAt}
+    />
+  );
+}
+
+function LoadFailure({ error }: { error: Error }) {
+  const isUnknown = error instanceof ProxyFailure && error.code === 'unknown-incident';
+  const title = isUnknown ? 'Incident not found' : 'The incident could not be loaded';
+  usePageTitle(title);
+  return (
+    <Prose title={title}>
+      <p>
+        {isUnknown ? (
+          'No incident that you can see has this ID. The link may be incomplete, or the incident may be older than the stored history.'
+        ) : (
+          <>
+            <bdi>{error.message}</bdi> This page retries automatically.
+          </>
+        )}
+      </p>
+      <p>
+        <Link to={usePaths().incidents} className="text-accent underline">
+          Show all incidents
+        </Link>
+      </p>
+    </Prose>
+  );
+}
+
+/** `staleSinceMs` is the time of the last update if the latest request failed. */
+type IncidentReviewProps = { incident: IncidentResponse; staleSinceMs: number | null };
+
+function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
+  const nowMs = useNow('live');
+  const at = useAt();
+  const review = useReview(incident, nowMs);
+  const range = rangeOf(incident, nowMs);
+  const isStale = staleSinceMs !== null && incident.endedAtMs === null;
+  // The duration of an open problem is known only up to the last update.
+  const seenMs = isStale ? staleSinceMs : nowMs;
+  return (
+    <main
+      data-stale={isStale || undefined}
+      className="mx-auto flex w-full max-w-[96rem] flex-col gap-4 px-3 py-4 md:px-6 md:py-5"
+    >
+      <IncidentHeader incident={incident} nowMs={seenMs} />
+      {isStale && (
+        <p role="alert" className="rounded-md border-2 border-unknown bg-surface px-5 py-2.5 font-semibold">
+          Stale data: last update <Timestamp atMs={staleSinceMs} nowMs={nowMs} />. Retrying automatically.
+        </p>
+      )}
+      <OpeningPanel review={review} />
+      <div className="grid grid-cols-1 gap-4 lg:grid-cols-2">
+        <ProblemsPanel incident={incident} nowMs={seenMs} />
+        <ImpactPanel cluster={incident.cluster} review={review} />
+      </div>
+      <IncidentTimeline incident={incident} />
+      <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-2">
+        <div className="flex min-w-0 flex-col gap-4">
+          <HistoryPanel history={incident.history} nowMs={nowMs} />
+          <NotificationsPanel deliveries={incident.deliveries} nowMs={nowMs} />
+        </div>
+        <div className="flex min-w-0 flex-col gap-4">
+          <ActionsPanel review={review} nowMs={nowMs} />
+          <NotesPanel
+            cluster={incident.cluster}
+            bounds={withMargin(range, nowMs)}
+            selection={range}
+            selectedMs={at === 'live' ? null : at}
+            nowMs={nowMs}
+          />
+        </div>
+      </div>
+    </main>
+  );
 }

@@ -8,7 +8,6 @@ import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { compareNatural } from '../../lib/natural.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { useStableValue } from '../../ui/useStableValue.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
@@ -23,15 +22,10 @@ import { HistoryNote } from './HistoryNote.tsx';
 import { TimelineTable } from './TimelineTable.tsx';
 import { TrackTextures } from '../../components/lanes/Track.tsx';
 import { ViewTools } from './ViewTools.tsx';
-import { fetchRangeOf } from './fetch-range.ts';
-import { type HistoryExtent, boundsOf } from './bounds.ts';
 import { laneHeightPx } from './geometry.ts';
 import type { DragMode } from './gesture.ts';
-import { isQuiet, wasMember } from '../../components/lanes/member-lanes.ts';
 import { NotesRow } from './notes/NotesRow.tsx';
-import { buildHistory, buildTimelineData } from './timeline-data.ts';
-import { useTimelineHistory } from './useTimelineHistory.ts';
-import { matchesMember } from './filter.ts';
+import { useLanes } from './useLanes.ts';
 
 export const loadTimeline =
   (queryClient: QueryClient): LoaderFunction =>
@@ -51,34 +45,19 @@ export function TimelinePage() {
   const { cluster = '' } = useParams();
   const at = useAt();
   // Use live data even when a past time is selected, because the timeline extends to the present.
-  const { view: clusterView, verdict, nowMs } = useDashboard(cluster, 'live');
+  const dashboard = useDashboard(cluster, 'live');
+  const { view: clusterView, verdict, nowMs } = dashboard;
   const { snapshot } = clusterView;
   useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
   const view = useTimelineView();
   const [dragMode, setDragMode] = useState<DragMode>('mark');
 
-  const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
-  const extent: HistoryExtent = { firstMs, nowMs };
-  const requested = boundsOf(view.period, extent);
-  // Keep the object identity stable so that memoized children do not re-render.
-  const bounds = useMemo(
-    () => ({ fromMs: requested.fromMs, toMs: requested.toMs }),
-    [requested.fromMs, requested.toMs],
+  const { extent, bounds, loaded, filter, history, namesInRange, names, timeline } = useLanes(
+    cluster,
+    view,
+    dashboard,
   );
-  const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs);
   const { sources, trails, live } = loaded;
-  const filter = useStableValue(view.filter);
-  const history = useMemo(() => buildHistory(trails, live, sources, filter), [trails, live, sources, filter]);
-
-  const allNames = useMemo(() => {
-    const now = new Set(snapshot.members.map(({ server_name }) => server_name));
-    return [...new Set([...history.names, ...now])].toSorted(compareNatural);
-  }, [snapshot.members, history]);
-  const namesInRange = allNames.filter((name) => wasMember(history.laneOf(name), bounds));
-  const names = namesInRange.filter(
-    (name) => matchesMember(filter, name) && (view.lanes === 'all' || !isQuiet(history.laneOf(name), bounds)),
-  );
-  const timeline = buildTimelineData(names, history, { view: clusterView, verdict, nowMs }, filter);
   const count =
     names.length === namesInRange.length
       ? String(namesInRange.length)

@@ -34,10 +34,7 @@ const timeOf = (atMs: number): string => formatUtc(atMs).slice(11, 19);
  * Describes an action, for example: `From 03:05:00 to 03:07:12 UTC ana evacuated node-3: 5 instances moved, 2
  * stopped (db-1 and mail).`
  */
-function summarizeAction(
-  { atMs, action }: ActionEvent,
-  isOneDay: boolean,
-): string {
+function summarizeAction({ atMs, action }: ActionEvent, isOneDay: boolean): string {
   const { startedAtMs, message, instances, stopped = [] } = action;
   const day = isOneDay ? '' : `${dayOf(startedAtMs)} `;
   const endDay = dayOf(startedAtMs) === dayOf(atMs) ? '' : `${dayOf(atMs)} `;
@@ -50,4 +47,3 @@ function summarizeAction(
   const why = message === null ? '' : ` Reason: ${message.replace(/\.$/, '')}.`;
   return `${time} UTC ${what}${stoppedNames}.${why}`;
 }
-

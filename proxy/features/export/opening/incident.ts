@@ -1,13 +1,14 @@
 /** Describes one incident with the times of its problems. */
 import { LEVEL_RANK } from '../../../domain/assess.ts';
 import { formatPreciseDuration } from '../../../domain/duration.ts';
+import { inPastTense } from '../../../domain/summary/past-tense.ts';
 import { counted } from '../../../domain/summary/phrases.ts';
 import type { Incident, Problem } from '../../../wire/incident.ts';
 import type { Passage } from '../../../wire/review.ts';
 import { MEMBER_DOWN } from '../downtime.ts';
 import type { Findings } from '../findings.ts';
 import { describeImpact, describePreceding, describeRecovery, describeTrigger } from './members.ts';
-import { type TimeFormat, asClause, createTimeFormat, inPastTense, wasOrWere } from './wording.ts';
+import { type TimeFormat, asClause, createTimeFormat, wasOrWere } from './wording.ts';
 
 const MAX_OTHER_PROBLEMS = 3;
 
@@ -16,9 +17,12 @@ export function describeIncident(incident: Incident, findings: Findings, nowMs: 
   const time = createTimeFormat();
   const isMemberDown = ({ cause }: Problem): boolean => cause === MEMBER_DOWN;
   const [worst, ...rest] = problems.toSorted(
-    (a, b) => LEVEL_RANK[b.severity] - LEVEL_RANK[a.severity] || Number(isMemberDown(b)) - Number(isMemberDown(a)),
+    (a, b) =>
+      LEVEL_RANK[b.severity] - LEVEL_RANK[a.severity] || Number(isMemberDown(b)) - Number(isMemberDown(a)),
   );
-  const [first] = problems.toSorted((a, b) => a.startedAtMs - b.startedAtMs || Number(isMemberDown(b)) - Number(isMemberDown(a)));
+  const [first] = problems.toSorted(
+    (a, b) => a.startedAtMs - b.startedAtMs || Number(isMemberDown(b)) - Number(isMemberDown(a)),
+  );
   if (worst === undefined || first === undefined) return [{ lead: incident.title, text: '.' }];
   const headline = { lead: stateOf(worst, nowMs), text: `, ${timesOf(worst, time)}.` };
   const others = rest.filter((each) => !isMemberDown(each));
@@ -29,14 +33,18 @@ export function describeIncident(incident: Incident, findings: Findings, nowMs: 
       ? describeTrigger(findings, 'The incident', time)
       : [
           `The first sign, at ${time(first.startedAtMs)} UTC, was that ${asClause(inPastTense(first.text))}.`,
-          ...(problems.some(isMemberDown) ? describeTrigger(findings, 'The outage', time) : describePreceding(findings, time)),
+          ...(problems.some(isMemberDown)
+            ? describeTrigger(findings, 'The outage', time)
+            : describePreceding(findings, time)),
         ]),
     ...describeImpact(findings),
     ...others.slice(0, MAX_OTHER_PROBLEMS).map((each) => `${stateOf(each, nowMs)}, ${timesOf(each, time)}.`),
     ...(more === 0 ? [] : [`There ${wasOrWere(more)} ${counted(more, 'more problem')}.`]),
     ...(acknowledgment === null
       ? []
-      : [`${acknowledgment.by ?? 'An operator'} acknowledged the incident at ${time(acknowledgment.atMs)} UTC.`]),
+      : [
+          `${acknowledgment.by ?? 'An operator'} acknowledged the incident at ${time(acknowledgment.atMs)} UTC.`,
+        ]),
     ...describeRecovery(findings, time),
     endedAtMs === null
       ? `The incident was still open at ${time(nowMs)} UTC, after ${duration}.`

@@ -27,7 +27,9 @@ export function describeTrigger(findings: Findings, subject: string, time: TimeF
       ? `${subject} began at ${time(first.fromMs)} UTC, when ${failureOf(first)}.`
       : `${first.member} was already down at ${time(first.fromMs)} UTC; Rollcall did not see it fail.`,
     ...describePreceding(findings, time),
-    ...(alreadyDown.length === 0 ? [] : [`${listOf(alreadyDown)} ${wasOrWere(alreadyDown.length)} already down.`]),
+    ...(alreadyDown.length === 0
+      ? []
+      : [`${listOf(alreadyDown)} ${wasOrWere(alreadyDown.length)} already down.`]),
     ...(last !== undefined && later.length > MAX_DESCRIBED
       ? [`By ${time(last.fromMs)} UTC, ${namesOf(later)} had gone down too.`]
       : later.map((each) =>
@@ -55,17 +57,24 @@ export function describeImpact({ impacts, instances, instanceAccess }: Findings)
   const sentences: string[] = [];
   if (running.length > 0) {
     const where = `last seen running on ${namesOf(running)} (${labels(running)})`;
-    sentences.push(`${count(running)} ${wasOrWere(running.length)} ${where}; ${their} state during the outage is unknown.`);
+    sentences.push(
+      `${count(running)} ${wasOrWere(running.length)} ${where}; ${their} state during the outage is unknown.`,
+    );
   } else if (impacts.length > 0 && stopped.length === 0 && instanceAccess === 'all') {
     sentences.push(`No instance was seen running on ${namesOf(impacts)}.`);
   }
   if (refusing.length > 0) {
-    const hosts = refusing.length === 1 ? 'the host was up and the daemon was not' : 'the hosts were up and the daemons were not';
+    const hosts =
+      refusing.length === 1
+        ? 'the host was up and the daemon was not'
+        : 'the hosts were up and the daemons were not';
     const outlook = running.length > unknown.length ? ', so the instances there probably kept running' : '';
     sentences.push(`${namesOf(refusing)} refused connections: ${hosts}${outlook}.`);
   }
   if (stopped.length > 0)
-    sentences.push(`${count(stopped)} stopped shortly before ${namesOf(stopped)} went down (${labels(stopped)}).`);
+    sentences.push(
+      `${count(stopped)} stopped shortly before ${namesOf(stopped)} went down (${labels(stopped)}).`,
+    );
   if (dependent.length > 0)
     sentences.push(`${count(dependent)} depended on an unavailable pool or network (${labels(dependent)}).`);
   return sentences;
@@ -76,7 +85,9 @@ export function describeRecovery({ downtimes: { outage }, restarts }: Findings, 
   const open = outage.filter((each) => !each.ended);
   const restartOf = ({ member, fromMs, toMs }: Downtime): string => {
     const kinds = restarts
-      .filter((each) => each.member === member && each.atMs >= fromMs && each.atMs <= toMs + RESTART_DETECTION_MS)
+      .filter(
+        (each) => each.member === member && each.atMs >= fromMs && each.atMs <= toMs + RESTART_DETECTION_MS,
+      )
       .map(({ kind }) => kind);
     if (kinds.length === 0) return '';
     return kinds.includes('reboot') ? ' and a reboot' : ' and a daemon restart';
@@ -94,16 +105,23 @@ export function describeRecovery({ downtimes: { outage }, restarts }: Findings, 
     ...(first !== undefined && last !== undefined && ended.length > MAX_DESCRIBED
       ? [`${namesOf(ended)} came back between ${time(first.toMs)} and ${time(last.toMs)} UTC.`]
       : ended.map(describe)),
-    ...(open.length === 0 ? [] : [`${namesOf(open)} ${wasOrWere(open.length)} still ${state} at ${time(seenMs)} UTC.`]),
+    ...(open.length === 0
+      ? []
+      : [`${namesOf(open)} ${wasOrWere(open.length)} still ${state} at ${time(seenMs)} UTC.`]),
   ];
 }
 
 /** Describes the downtimes in the range that are not part of the worst outage. */
-export function describeSeparate({ downtimes: { outage, separate }, impacts, instances }: Findings): string[] {
+export function describeSeparate({
+  downtimes: { outage, separate },
+  impacts,
+  instances,
+}: Findings): string[] {
   const members = new Set(outage.map(({ member }) => member));
   const others = [...new Set(separate.map(({ member }) => member))].filter((member) => !members.has(member));
   if (others.length === 0) return [];
   const more = instances.length - impacts.reduce((sum, each) => sum + each.instances.length, 0);
-  const impact = more <= 0 ? '' : `, which affected ${counted(more, 'more instance')} (${instances.length} in total)`;
+  const impact =
+    more <= 0 ? '' : `, which affected ${counted(more, 'more instance')} (${instances.length} in total)`;
   return [`At other times in this range, ${listOf(others)} ${wasOrWere(others.length)} down${impact}.`];
 }

@@ -12,7 +12,10 @@ import { describeRange } from './range.ts';
 
 export function openingParagraph(report: Report): Passage[] {
   const { incident, findings, happenings, fromMs, toMs, madeAtMs } = report;
-  const unrecordedMs = unrecordedIn(happenings.trails, fromMs, toMs).reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
+  const unrecordedMs = unrecordedIn(happenings.trails, fromMs, toMs).reduce(
+    (sum, gap) => sum + gap.toMs - gap.fromMs,
+    0,
+  );
   if (incident === null && unrecordedMs >= Math.min(toMs, happenings.trails.nowMs) - fromMs)
     return [{ text: 'No data for this time range.' }];
   return [
@@ -22,7 +25,10 @@ export function openingParagraph(report: Report): Passage[] {
 }
 
 /** Says what Rollcall could not see. */
-function describeUnseen({ happenings: { trails }, findings, fromMs, toMs }: Report, unrecordedMs: number): string[] {
+function describeUnseen(
+  { happenings: { trails }, findings, fromMs, toMs }: Report,
+  unrecordedMs: number,
+): string[] {
   const range = { fromMs, toMs: Math.min(toMs, trails.nowMs) };
   const gaps = trails.blind
     .map((gap) => ({ ...gap, ms: overlap({ fromMs: gap.fromMs, toMs: gap.toMs ?? Infinity }, range) }))
@@ -33,10 +39,12 @@ function describeUnseen({ happenings: { trails }, findings, fromMs, toMs }: Repo
   ]);
   const unansweredMs = gaps.reduce((sum, gap) => sum + (isUnrecordedGap(gap) ? 0 : gap.ms), 0);
   return [
-    unrecordedMs > 0 && `There is no data for ${formatPreciseDuration(unrecordedMs)} (${[...causes].join('; ')}).`,
+    unrecordedMs > 0 &&
+      `There is no data for ${formatPreciseDuration(unrecordedMs)} (${[...causes].join('; ')}).`,
     unansweredMs > 0 &&
       `For ${formatPreciseDuration(unansweredMs)}, the cluster returned no member list, so Rollcall relied on its own probes.`,
-    findings.instanceAccess === 'none' && 'Rollcall could not read the instances, so any impact on them is unknown.',
+    findings.instanceAccess === 'none' &&
+      'Rollcall could not read the instances, so any impact on them is unknown.',
     findings.instanceAccess === 'some-projects' && 'Rollcall could see only the instances of some projects.',
     !findings.hasEvents && "Rollcall had no access to the cluster's events.",
   ].filter((sentence) => sentence !== false);

@@ -28,6 +28,7 @@ export function describeProblems(periods: readonly ProblemPeriod[]): Passage[] {
     kind === 'instance' ? 1 + Number(detail?.includes('not watched') === true) : 0;
   const listed = periods.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_PROBLEMS);
   const more = periods.length - listed.length;
-  const rest = more === 0 ? [] : [{ text: `There ${more === 1 ? 'was' : 'were'} ${counted(more, 'more problem')}.` }];
+  const rest =
+    more === 0 ? [] : [{ text: `There ${more === 1 ? 'was' : 'were'} ${counted(more, 'more problem')}.` }];
   return [...listed.map(describe), ...rest];
 }

@@ -22,7 +22,11 @@ export function describeRange(report: Report): Passage[] {
 const TOLERANCE_MS = 10_000;
 
 /** Whether the cluster was merely degraded, and only while one of the problems lasted. */
-const isExplainedBy = ({ headline, periods }: Outage, problems: readonly ProblemPeriod[], endMs: number): boolean =>
+const isExplainedBy = (
+  { headline, periods }: Outage,
+  problems: readonly ProblemPeriod[],
+  endMs: number,
+): boolean =>
   headline === DEGRADED_HEADLINE &&
   periods.every((period) =>
     problems.some(
@@ -32,7 +36,10 @@ const isExplainedBy = ({ headline, periods }: Outage, problems: readonly Problem
     ),
   );
 
-function describeOutage({ headline, statusSentence, periods }: Outage, { fromMs, toMs, findings }: Report): Passage[] {
+function describeOutage(
+  { headline, statusSentence, periods }: Outage,
+  { fromMs, toMs, findings }: Report,
+): Passage[] {
   const time = createTimeFormat();
   const ms = periods.reduce((sum, period) => sum + period.ms, 0);
   const often = periods.length === 1 ? '' : ` ${periods.length} times,`;

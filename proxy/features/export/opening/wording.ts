@@ -1,4 +1,4 @@
-/** Formats times, lists and tenses for the opening paragraph. */
+/** Formats times and lists for the opening paragraph. */
 import { formatUtc } from '../format-time.ts';
 
 export type TimeFormat = (atMs: number) => string;
@@ -26,30 +26,8 @@ export function listOf(names: readonly string[]): string {
 
 export const wasOrWere = (count: number): string => (count === 1 ? 'was' : 'were');
 
-const PAST_TENSE: Readonly<Record<string, string>> = {
-  is: 'was',
-  are: 'were',
-  has: 'had',
-  have: 'had',
-  does: 'did',
-  do: 'did',
-  can: 'could',
-  cannot: 'could not',
-  keeps: 'kept',
-  responds: 'responded',
-  refuses: 'refused',
-  rejects: 'rejected',
-  presents: 'presented',
-  reports: 'reported',
-  runs: 'ran',
-  restarts: 'restarted',
-};
-const PRESENT_TENSE = new RegExp(`(?<= )(?:${Object.keys(PAST_TENSE).join('|')})(?= |$)`, 'g');
-
-/** Converts the text of a problem, such as `lxd-2 is offline`. Other verbs stay as they are. */
-export const inPastTense = (text: string): string =>
-  text.replaceAll(PRESENT_TENSE, (verb) => PAST_TENSE[verb] ?? verb);
-
 /** Lowercases the first word for use inside a sentence, unless it can be a name. */
 export const asClause = (text: string): string =>
-  text.replace(/^(?:The|A|An|No|Only|Quorum|Storage|Pool|Network|Instance|Memory|History)(?= )/, (word) => word.toLowerCase());
+  text.replace(/^(?:The|A|An|No|Only|Quorum|Storage|Pool|Network|Instance|Memory|History)(?= )/, (word) =>
+    word.toLowerCase(),
+  );

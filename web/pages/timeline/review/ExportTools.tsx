@@ -22,8 +22,6 @@ const button =
 export function ExportTools({ cluster, name, lines, range, link }: ExportToolsProps) {
   const zone = useZone();
   const heading = `${name}, ${formatFull(range.fromMs, zone)} to ${formatFull(range.toMs, zone)}`;
-  const iana =
-    zone === 'local' ? Intl.DateTimeFormat().resolvedOptions().timeZone : zone === 'utc' ? 'UTC' : zone;
   return (
     <>
       <CopyButton
@@ -38,7 +36,7 @@ export function ExportTools({ cluster, name, lines, range, link }: ExportToolsPr
           {EXPORT_FORMATS.map((format) => (
             <a
               key={format}
-              href={reviewApiPaths.export(cluster, range, format, iana)}
+              href={reviewApiPaths.export(cluster, range, format, zone)}
               download
               className={button}
             >

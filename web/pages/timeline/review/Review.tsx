@@ -1,9 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import { useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { summarize } from '~domain/summary.ts';
 import { notesQuery } from '../../../api/notes.ts';
 import type { Bounds } from '../../../lib/intervals.ts';
 import { reviewPaths } from '../../../url/review-paths.ts';
@@ -13,6 +11,7 @@ import { AvailabilityPanel } from './AvailabilityPanel.tsx';
 import { ExportTools } from './ExportTools.tsx';
 import { PrintReport } from './PrintReport.tsx';
 import { SummaryPanel } from './SummaryPanel.tsx';
+import { useSummary } from './useSummary.ts';
 import { withBasePath } from '../../../url/base-path.ts';
 
 /** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
@@ -42,10 +41,7 @@ export function Review(props: ReviewProps) {
   const { cluster, name, product, history, bounds, selection, selectedMs, nowMs } = props;
   const range = selection ?? bounds;
   const { data: notes = [] } = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
-  const lines = useMemo(
-    () => summarize({ ...history, notes }, range.fromMs, range.toMs),
-    [history, notes, range],
-  );
+  const { lines, completeFromMs } = useSummary(cluster, history, notes, range, nowMs);
   const link =
     location.origin + withBasePath(reviewPaths.timelineOf(cluster, bounds, selection ?? undefined));
   return (
@@ -56,7 +52,7 @@ export function Review(props: ReviewProps) {
           lines={lines}
           range={range}
           isSelection={selection !== null}
-          completeFromMs={history.completeFromMs}
+          completeFromMs={completeFromMs}
           nowMs={nowMs}
         >
           <ExportTools cluster={cluster} name={name} lines={lines} range={range} link={link} />

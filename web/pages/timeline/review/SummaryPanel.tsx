@@ -69,7 +69,7 @@ export function SummaryPanel(props: SummaryPanelProps) {
       {completeFromMs > range.fromMs && (
         <p className="px-5 pb-3 text-sm text-soft">
           Too many events. Changes and events before <Timestamp atMs={completeFromMs} nowMs={nowMs} /> are not
-          included. Select a shorter range.
+          counted yet.
         </p>
       )}
       <footer className="mt-auto flex flex-wrap items-center gap-2 border-t border-line px-5 py-2">

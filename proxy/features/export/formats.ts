@@ -1,0 +1,111 @@
+/** Writes a report as Markdown, CSV or JSON. */
+import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
+import { type Csv, csvOf, timeCell } from '../../domain/csv.ts';
+import { foldMoveOccurrences } from '../../domain/instance-events.ts';
+import { problemsIn, summarize } from '../../domain/summary.ts';
+import type { ExportResponse } from '../../wire/export.ts';
+import type { ReviewResponse } from '../../wire/review.ts';
+import { describeAction } from '../../domain/action.ts';
+import { actionsIn } from './opening/actions.ts';
+import { openingParagraph } from './opening/paragraph.ts';
+import { type Report, incidentReport } from './report.ts';
+
+export type Format = 'md' | 'csv' | 'json';
+
+export const WRITERS: Readonly<Record<Format, (report: Report) => string>> = {
+  md: incidentReport,
+  csv: (report) => csvOf(csvOfEntries(report)),
+  json: (report) => `${JSON.stringify(toExportResponse(report), null, 2)}\n`,
+};
+
+function toExportResponse({
+  happenings,
+  cluster,
+  fromMs,
+  toMs,
+  madeAtMs,
+  cut,
+  start,
+  end,
+  incident,
+  findings,
+}: Report): ExportResponse {
+  const { trails, changes, occurrences, notes } = happenings;
+  return {
+    cluster,
+    fromMs,
+    toMs,
+    madeAtMs,
+    cut,
+    start,
+    end,
+    summary: summarize(happenings, fromMs, toMs).map(({ text }) => text),
+    problems: problemsIn(happenings, fromMs, toMs),
+    trails,
+    changes: [...changes],
+    events: foldMoveOccurrences(occurrences),
+    notes: [...notes],
+    instances: findings.instances,
+    ...(incident !== null && { incident }),
+  };
+}
+
+/** Returns one CSV row per entry. The `data` column contains the full record as JSON. */
+function csvOfEntries({ happenings, fromMs, toMs, cut }: Report): Csv {
+  const rows = chronicle(happenings, fromMs, toMs).map((entry) => [
+    timeCell(entry.atMs),
+    timeCell(entry.untilMs),
+    entry.source,
+    entry.kind,
+    entry.member,
+    entry.text,
+    entry.evidence,
+    dataOf(entry),
+  ]);
+  // No change in the range records the start of these problems.
+  const earlierRows = problemsIn(happenings, fromMs, toMs)
+    .filter((period) => period.fromMs !== null && period.fromMs < fromMs)
+    .map((period) => [
+      timeCell(period.fromMs),
+      timeCell(period.toMs),
+      'problem',
+      period.kind,
+      period.member,
+      period.text,
+      period.detail,
+      JSON.stringify(period),
+    ]);
+  const truncationRow = [
+    timeCell(fromMs),
+    null,
+    'rollcall',
+    'cut',
+    null,
+    'older entries omitted: too many to export',
+    null,
+    null,
+  ];
+  return {
+    header: ['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data'],
+    rows: [...(cut ? [truncationRow] : []), ...earlierRows, ...rows],
+  };
+}
+
+const dataOf = ({ item }: ChronicleEntry): string => JSON.stringify(item);
+
+export function toReviewResponse(report: Report): ReviewResponse {
+  const { fromMs, toMs, happenings, findings } = report;
+  return {
+    fromMs,
+    toMs,
+    opening: openingParagraph(report),
+    summary: summarize(happenings, fromMs, toMs),
+    instances: findings.instances,
+    instanceAccess: findings.instanceAccess,
+    actions: actionsIn(report).map(({ action }) => ({
+      startedAtMs: action.startedAtMs,
+      text: describeAction(action),
+      error: action.message,
+    })),
+  };
+}

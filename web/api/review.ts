@@ -1,0 +1,13 @@
+import { queryOptions } from '@tanstack/react-query';
+import { ReviewResponse } from '~wire/review.ts';
+import { type ReviewScope, reviewApiPaths } from '../url/review-paths.ts';
+import { get } from './client.ts';
+
+/** `revision` is the cache key. It must change whenever the scope or its history does. */
+export const reviewQuery = (cluster: string, scope: ReviewScope, revision: readonly unknown[]) =>
+  queryOptions({
+    queryKey: ['review', cluster, ...revision],
+    queryFn: ({ signal }) => get(ReviewResponse, reviewApiPaths.review(cluster, scope), signal),
+    staleTime: Infinity,
+    gcTime: 0,
+  });

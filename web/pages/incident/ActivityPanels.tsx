@@ -1,0 +1,104 @@
+/** The chronological lists of an incident: its history, the notifications and the operator actions. */
+import type { ReactNode } from 'react';
+import type { Delivery, IncidentEntry } from '~wire/incident.ts';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
+import { Panel } from '../../ui/Panel.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Rows } from './Rows.tsx';
+import type { LoadedReview } from './useReview.ts';
+
+const Entry = ({ atMs, nowMs, children }: { atMs: number; nowMs: number; children: ReactNode }) => (
+  <div className="flex flex-col gap-x-4 sm:flex-row sm:items-baseline">
+    <span className="shrink-0 text-sm whitespace-nowrap text-soft">
+      <Timestamp atMs={atMs} nowMs={nowMs} />
+    </span>
+    <div className="min-w-0 flex-1">{children}</div>
+  </div>
+);
+
+export const HistoryPanel = ({ history, nowMs }: { history: readonly IncidentEntry[]; nowMs: number }) => (
+  <Panel title="History">
+    <Rows label="Changes of the incident" items={history}>
+      {({ atMs, text }) => (
+        <Entry atMs={atMs} nowMs={nowMs}>
+          <UntrustedText text={text} full />
+        </Entry>
+      )}
+    </Rows>
+  </Panel>
+);
+
+const DELIVERY_STYLES = {
+  queued: { label: 'Queued', shape: 'unknown' },
+  delivered: { label: 'Delivered', shape: 'online' },
+  failed: { label: 'Failed', shape: 'offline' },
+} as const;
+
+export function NotificationsPanel({
+  deliveries,
+  nowMs,
+}: {
+  deliveries: readonly Delivery[];
+  nowMs: number;
+}) {
+  const pending = deliveries.filter(({ state }) => state !== 'delivered').length;
+  const count = `${deliveries.length}${pending === 0 ? '' : `, ${pending} not delivered`}`;
+  return (
+    <Panel title="Notifications" {...(deliveries.length > 0 && { count })}>
+      {deliveries.length === 0 ? (
+        <EmptyState title="No notifications were sent">
+          Notifications need a channel whose filters match, and a problem that is not silenced.
+        </EmptyState>
+      ) : (
+        <Rows label="Notifications" items={deliveries}>
+          {({ atMs, title, text, channel, state, error }) => (
+            <Entry atMs={atMs} nowMs={nowMs}>
+              <details>
+                <summary className="cursor-pointer marker:text-faint">
+                  <UntrustedText text={title} />
+                </summary>
+                <p className="py-1 text-sm whitespace-pre-line text-soft">
+                  <UntrustedText text={text} full />
+                </p>
+              </details>
+              <p className="text-sm text-soft">
+                <StatusShape
+                  shape={DELIVERY_STYLES[state].shape}
+                  className="mr-1.5 inline size-3 align-[-0.1em]"
+                />
+                {DELIVERY_STYLES[state].label}
+                <UntrustedText prefix=" · " text={channel} />
+                <UntrustedText prefix=": " text={error} full />
+              </p>
+            </Entry>
+          )}
+        </Rows>
+      )}
+    </Panel>
+  );
+}
+
+export function ActionsPanel({ review: { data, error }, nowMs }: { review: LoadedReview; nowMs: number }) {
+  return (
+    <Panel title="Actions taken">
+      {data === undefined ? (
+        <p className="px-5 py-4 text-soft">{error === null ? 'Loading …' : 'Not available.'}</p>
+      ) : data.actions.length === 0 ? (
+        <EmptyState title="No actions were taken in Rollcall">
+          Operations from other clients appear on the timeline.
+        </EmptyState>
+      ) : (
+        <Rows label="Actions" items={data.actions}>
+          {(action) => (
+            <Entry atMs={action.startedAtMs} nowMs={nowMs}>
+              <UntrustedText text={action.text} full />
+              <UntrustedText text={action.error} className="block text-sm text-soft" full />
+            </Entry>
+          )}
+        </Rows>
+      )}
+    </Panel>
+  );
+}
