@@ -7,10 +7,14 @@ import type { StatusHistory, StatusSpan } from '../../wire/series.ts';
 import { type Period, overlap, periodsOf } from './periods.ts';
 
 /**
- * `firstSign` is the first evidence: a failed probe, or the status that the cluster reported. If `isFlapping`
+ * `firstSign` is the first evidence: a failed probe, the reported status or another sign. If `isFlapping`
  * is set, the member was up for parts of the period.
  */
-export type Downtime = Period & { member: string; firstSign: 'silent' | 'offline'; isFlapping?: boolean };
+export type Downtime = Period & {
+  member: string;
+  firstSign: 'silent' | 'offline' | 'other';
+  isFlapping?: boolean;
+};
 
 export type Downtimes = {
   /** The downtimes of the worst outage, oldest first. */
@@ -101,7 +105,7 @@ export function downtimesOfIncident(incident: Incident, trails: StatusHistory, e
           ms: range.toMs - range.fromMs,
           began: witnessed,
           ended: endedAtMs !== null,
-          firstSign: recorded?.firstSign ?? 'offline',
+          firstSign: recorded?.firstSign ?? 'other',
           isFlapping: flaps !== undefined,
         },
       ];

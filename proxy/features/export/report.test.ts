@@ -2,11 +2,18 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assess } from '../../domain/assess.ts';
 import { openProblemChanges } from '../../domain/problem-periods.ts';
-import { chronicle } from '../../domain/chronicle.ts';
-import { findOutage } from './outage.ts';
-import { type Incident, incidentReport } from './report.ts';
+import { ok } from '../../result.ts';
+import { type Findings, investigate } from './findings.ts';
+import { type Report, incidentReport } from './report.ts';
 import { change, happened, note, operationEnded, warned } from '../../domain/testing/history.ts';
-import { NO_HEARTBEAT, offline, online, snapshotOf, vitals } from '../../domain/testing/snapshots.ts';
+import {
+  NO_HEARTBEAT,
+  instance,
+  offline,
+  online,
+  snapshotOf,
+  vitals,
+} from '../../domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
 import type { RangeHistory } from '../../domain/summary.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
@@ -21,7 +28,18 @@ const troubled = snapshotOf({
   members: [online('node-1', ['database-leader', 'database']), online('node-2'), offline('node-3')],
 });
 
-function incident(differs: Partial<Incident> = {}): Incident {
+const NO_FINDINGS: Findings = {
+  downtimes: { outage: [], alreadyDown: [], separate: [] },
+  impacts: [],
+  instances: [],
+  preceding: null,
+  restarts: [],
+  instanceAccess: 'all',
+  hasEvents: true,
+};
+const RUNNING: Record<string, string[]> = { 'node-1': ['db', 'mail'], 'node-3': ['web'], 'node-4': ['ci'] };
+
+function incident(differs: Partial<Report> = {}): Report {
   return {
     cluster: well.cluster,
     fromMs: FROM_MS,
@@ -64,6 +82,8 @@ function incident(differs: Partial<Incident> = {}): Incident {
     start: assess(well, well.observedAtMs),
     end: assess(troubled, troubled.observedAtMs),
     outage: null,
+    findings: NO_FINDINGS,
+    incident: null,
     rollCallIntervalMs: 2000,
     probeIntervalMs: 2000,
     links: [{ label: 'Timeline', url: 'https://board.example/clusters/prod/timeline?from=1&to=2' }],
@@ -73,16 +93,21 @@ function incident(differs: Partial<Incident> = {}): Incident {
 }
 
 /** Renders the report, deriving the outage from the incident's status history, changes and operations. */
-async function reportOf(differs: Partial<Incident> = {}): Promise<string> {
+async function reportOf(differs: Partial<Report> = {}): Promise<string> {
   const whole = incident(differs);
   const { fromMs, toMs, happenings } = whole;
-  const within = <T extends { atMs: number }>(
+  const within = <T extends { atMs: number; kind: string }>(
     items: readonly T[],
-    range: { fromMs: number; toMs: number },
+    range: { fromMs: number; toMs: number; kinds?: readonly string[] | undefined },
   ) => ({
     ok: true as const,
     value: {
-      items: items.filter(({ atMs }) => atMs >= range.fromMs && atMs < range.toMs).toReversed(),
+      items: items
+        .filter(
+          ({ atMs, kind }) =>
+            atMs >= range.fromMs && atMs < range.toMs && range.kinds?.includes(kind) !== false,
+        )
+        .toReversed(),
       next: null,
       unreadable: [],
     },
@@ -98,19 +123,19 @@ async function reportOf(differs: Partial<Incident> = {}): Promise<string> {
       const view = { seq: 0, snapshot: snapshotOf({ members }), changes: [], events: [], flapping: [] };
       return { ok: true as const, value: { view, moment } };
     },
+    instances: async (member: string) =>
+      ok({ part: well.parts.members, value: (RUNNING[member] ?? []).map((name) => instance(name, member)) }),
     changes: async (query: Parameters<typeof within>[1]) => within(happenings.changes, query),
     occurrences: async (query: Parameters<typeof within>[1]) => within(happenings.occurrences, query),
   };
-  const outage = await findOutage(past, happenings, { fromMs, toMs }, toMs);
-  if (!outage.ok) throw new Error(outage.error.message);
-  return incidentReport({ ...whole, outage: outage.value });
+  return incidentReport({ ...whole, ...(await investigate(past, happenings, { fromMs, toMs }, toMs, null)) });
 }
 
 it('is a document that says what happened, when, and how that is known', async () => {
   expect(await reportOf()).toBe(
     `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
 
-**node-3 did not respond for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. 3 instances were last seen running there; their state during the outage is unknown. Just before: 03:05:00 node-1: Migrating instance: Failure.
+**node-3 did not respond for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. The outage began at 03:12:00 UTC, when node-3 stopped responding. 1 instance was last seen running on node-3 (web); its state during the outage is unknown. node-3 was back at 03:19:00 UTC, after 7 min. There is no data for 3 min (Rollcall was stopped).
 
 - Cluster: prod, LXD 6.1
 - From: 2026-11-20 03:00:00.000 UTC (2026-11-20 04:00:00 +01:00)
@@ -127,6 +152,12 @@ it('is a document that says what happened, when, and how that is known', async (
 - node-2: is no longer database voter
 - 1 lifecycle event
 - 1 note
+
+## Affected instances
+
+| Instance | Member | Impact |
+| --- | --- | --- |
+| web | node-3 | Last seen running; state unknown while the member was down |
 
 ## Changes
 
@@ -193,12 +224,10 @@ describe('what operators did', () => {
       ...differs,
     },
   });
-  const paragraphOf = (occurrences: Occurrence[], differs: Partial<Incident> = {}): string => {
+  const paragraphOf = (occurrences: Occurrence[], differs: Partial<Report> = {}): string => {
     const whole = incident(differs);
     const report = incidentReport({ ...whole, happenings: { ...whole.happenings, occurrences } });
-    return (
-      report.split('\n\n')[1]?.replace(/^No outage was recorded\. (?:There is no data for .*?\. )?/, '') ?? ''
-    );
+    return report.split('\n\n')[1]?.replace(/^No outage was recorded\. | There is no data for .*/g, '') ?? '';
   };
 
   it('is told as somebody would who reads it out', () => {
@@ -298,23 +327,31 @@ describe('the first paragraph', () => {
     ],
   };
   const signs = [
-    change(at(8), { kind: 'config', member: 'node-2', before: '', after: 'a=1' }),
+    change(at(11), { kind: 'config', member: 'node-1', before: '', after: 'a=1' }),
+    change(at(11, 30), { kind: 'config', member: 'node-2', before: '', after: 'b=1' }),
     change(at(12), { kind: 'answering', member: 'node-1', before: 'answering', after: 'silent' }),
     change(at(12, 2), { kind: 'answering', member: 'node-3', before: 'answering', after: 'silent' }),
     change(at(12, 2), { kind: 'part', member: null, before: 'member list', after: 'failed' }),
     verdict(at(12, 2), 'ok', 'degraded', 'node-1 does not answer us.'),
     verdict(at(12, 5), 'degraded', 'critical', 'Quorum is lost: 1 of 3 voters answers us, 2 needed.'),
   ];
+  const WEB = '1 instance was last seen running on node-3 (web); its state during the outage is unknown.';
   const QUORUM =
     '**Quorum was lost for 1 min 20 s**, from 2026-11-20 03:12:05 to 03:13:25 UTC. ' +
-    'No response from node-1, node-3. 6 instances were last seen running there; their state during the outage is unknown. Just before: 03:08:00 node-2: config none → a=1.';
+    'The outage began at 03:12:00 UTC, when node-1 stopped responding. ' +
+    'Before that, at 03:11:00 UTC, node-1 changed (config none → a=1). node-3 stopped responding at 03:12:02 UTC. ' +
+    '3 instances were last seen running on node-1 and node-3 (db, mail and web); their state during the outage is unknown. ' +
+    'node-1 was back at 03:13:25 UTC, after 1 min 25 s. node-3 was back at 03:13:25 UTC, after 1 min 23 s. ' +
+    'In total, the outage lasted 1 min 25 s.';
 
   it('is of the lost quorum, whoever was away for longer', async () => {
-    expect(await first(lost, { changes: signs })).toBe(QUORUM);
+    expect(await first(lost, { changes: signs })).toBe(
+      `${QUORUM} At other times in this range, node-4 was down, which affected 1 more instance (4 in total).`,
+    );
   });
 
   it('is the same of a range that is the outage and no more', async () => {
-    const range = { fromMs: at(12, 5), toMs: at(13, 25) };
+    const range = { fromMs: at(12), toMs: at(13, 25) };
     expect(await first(lost, { changes: signs }, range)).toBe(QUORUM);
   });
 
@@ -325,16 +362,33 @@ describe('the first paragraph', () => {
     );
   });
 
+  it('starts an outage at the Offline status if that preceded the failed probe', async () => {
+    const spans = [
+      span(0),
+      span(at(1), 'Offline'),
+      span(at(2), 'Offline', 'silent'),
+      span(at(4), 'Offline'),
+      span(at(5)),
+    ];
+    expect(await first({ members: { 'node-3': spans } })).toMatch(
+      /for 3 min\*\*.+ began at 03:01:00 UTC, when node-3 was reported offline\..+ back at 03:04:00 UTC, after 3 min\.$/,
+    );
+  });
+
   it('tells two outages apart', async () => {
     const members = { 'node-3': away([at(1), at(2)], [at(25), at(26)]) };
     expect(await first({ members })).toBe(
       '**node-3 did not respond 2 times, for 2 min**, from 2026-11-20 03:01:00 to 03:02:00, ' +
-        'from 03:25:00 to 03:26:00 UTC. 3 instances were last seen running there; their state during the outage is unknown.',
+        'from 03:25:00 to 03:26:00 UTC. The longest outage began at 03:01:00 UTC, when node-3 stopped responding. ' +
+        WEB +
+        ' node-3 was back at 03:02:00 UTC, after 1 min.',
     );
     const often = { 'node-3': away(...[1, 5, 9, 13].map((min): [number, number] => [at(min), at(min + 1)])) };
     expect(await first({ members: often })).toBe(
       '**node-3 did not respond 4 times, for 4 min**, first from 2026-11-20 03:01:00 to 03:02:00, ' +
-        'last from 03:13:00 to 03:14:00 UTC. 3 instances were last seen running there; their state during the outage is unknown.',
+        'last from 03:13:00 to 03:14:00 UTC. The longest outage began at 03:01:00 UTC, when node-3 stopped responding. ' +
+        WEB +
+        ' node-3 was back at 03:02:00 UTC, after 1 min.',
     );
   });
 
@@ -345,8 +399,9 @@ describe('the first paragraph', () => {
       b: [span(0)],
     };
     expect(await first({ members })).toBe(
-      '**node-3 did not respond for 1 min**, from 2026-11-20 03:03:00 to 03:04:00 UTC. No response from node-9. ' +
-        '3 instances were last seen running there; their state during the outage is unknown.',
+      '**node-3 did not respond for 1 min**, from 2026-11-20 03:03:00 to 03:04:00 UTC. ' +
+        'The outage began at 03:03:00 UTC, when node-3 stopped responding. node-9 was already down. ' +
+        `${WEB} node-3 was back at 03:04:00 UTC, after 1 min.`,
     );
   });
 
@@ -357,7 +412,7 @@ describe('the first paragraph', () => {
       c: away([at(4), at(6)], [at(20), at(21)]),
     };
     expect(await first({ members })).toMatch(
-      /^\*\*a did not respond 2 times, for 5 min\*\*.+ No response from b, c\.$/,
+      /^\*\*a did not respond 2 times, for 5 min\*\*.+ b stopped responding at 03:02:00 UTC\. c stopped responding at 03:04:00 UTC\..+ lasted 5 min\.$/,
     );
   });
 
@@ -365,7 +420,10 @@ describe('the first paragraph', () => {
     const silent = [span(0), span(at(10), null, 'silent')];
     const blind: StatusHistory['blind'] = [{ fromMs: at(15), toMs: null, cause: 'not-running' }];
     expect(await first({ members: { a: silent, b: silent }, blind })).toBe(
-      '**No member of the cluster responded for 5 min**, from 2026-11-20 03:10:00 to 03:15:00 (or later) UTC.',
+      '**No member of the cluster responded for 5 min**, from 2026-11-20 03:10:00 to 03:15:00 (or later) UTC. ' +
+        'The outage began at 03:10:00 UTC, when a stopped responding. b stopped responding at 03:10:00 UTC. ' +
+        'No instance was seen running on a and b. a and b were still down at 03:15:00 UTC. ' +
+        'In total, the outage lasted at least 5 min. There is no data for 15 min (Rollcall was stopped).',
     );
   });
 
@@ -386,7 +444,9 @@ describe('the first paragraph', () => {
       ...quiet,
       blind: [{ fromMs, toMs, cause: 'asleep' as const }],
     });
-    expect(await first(spot(at(2), at(5)))).toBe('No outage was recorded. There is no data for 3 min.');
+    expect(await first(spot(at(2), at(5)))).toBe(
+      "No outage was recorded. There is no data for 3 min (Rollcall's machine was asleep).",
+    );
     expect(await first(spot(0, TO_MS))).toBe('No data for this time range.');
   });
 });
@@ -434,15 +494,27 @@ it('keeps its form whatever a cluster says', () => {
         outage: {
           headline: `${text} did not respond`,
           statusSentence: text,
-          others: [text],
-          running: 1,
-          isDaemonOnly: false,
           periods: [{ fromMs: FROM_MS, toMs: TO_MS, ms: MINUTE, began: true, ended: true }],
-          before: chronicle(
-            { trails, changes: [change(FROM_MS, { member: text, after: text })], occurrences: [], notes: [] },
-            FROM_MS,
-            FROM_MS + 1,
-          ),
+        },
+        findings: {
+          ...NO_FINDINGS,
+          downtimes: {
+            outage: [
+              {
+                member: text,
+                firstSign: 'silent',
+                fromMs: FROM_MS,
+                toMs: TO_MS,
+                ms: MINUTE,
+                began: true,
+                ended: true,
+              },
+            ],
+            alreadyDown: [text],
+            separate: [],
+          },
+          instances: [{ project: text, name: text, member: text, effect: 'dependent' }],
+          preceding: { atMs: FROM_MS, text },
         },
         links: [{ label: text, url: `https://board.example/clusters/${text}` }],
         happenings: {
@@ -484,8 +556,8 @@ describe('pool and instance problems', () => {
       note: 'db-1 depends on it.',
     });
   const reportWith = (
-    differs: Partial<Incident['happenings']>,
-    levels: Incident['happenings']['trails']['levels'],
+    differs: Partial<Report['happenings']>,
+    levels: Report['happenings']['trails']['levels'],
   ) =>
     reportOf({
       happenings: {

@@ -1,8 +1,9 @@
 /** `/api/clusters/:cluster/export` and `/review`: the history of a time range or of one incident. */
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyBaseLogger, FastifyInstance, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
-import type { HistoryStore, StoreResult } from '../../history/store.ts';
+import type { HistoryStore } from '../../history/store.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
@@ -17,6 +18,7 @@ import { ReviewResponse } from '../../wire/review.ts';
 import { collectExportData } from './collect.ts';
 import { resolveTimeZone } from './format-time.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
+import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report.ts';
 
 const ScopeQuery = z.object({ from: SingleParam, to: SingleParam, incident: SingleParam });
@@ -36,8 +38,7 @@ export type ExportRoutesDeps = {
   store: HistoryStore;
   /** The base path of the public URL. */
   root: string;
-  /** Returns the incident as the requesting user may see it, or null if there is none. */
-  readIncident(id: string, request: FastifyRequest): StoreResult<IncidentResponse | null>;
+  log: FastifyBaseLogger;
   now(): number;
 };
 
@@ -124,7 +125,7 @@ async function resolveScope(
   request: FastifyRequest,
   cluster: string,
   nowMs: number,
-  { readIncident }: ExportRoutesDeps,
+  deps: ExportRoutesDeps,
 ): Promise<Result<{ range: Range; incident: IncidentResponse | null }, Rejection>> {
   const { incident: id, from, to } = ScopeQuery.parse(request.query);
   if (id === undefined) {
@@ -139,10 +140,10 @@ async function resolveScope(
     );
     return err({ status: 400, body });
   }
-  const read = await readIncident(id, request);
+  const read = await readClusterIncident(deps, cluster, id, viewerOf(request));
   if (!read.ok) return err({ status: 503, body: historyUnavailable(read.error) });
   const incident = read.value;
-  if (incident?.cluster !== cluster) {
+  if (incident === null) {
     const message = `The cluster ${quoted(cluster)} has no incident ${quoted(id)}.`;
     return err({
       status: 404,

@@ -16,9 +16,9 @@ export function describeIncident(incident: Incident, findings: Findings, nowMs: 
   const { problems, startedAtMs, endedAtMs, acknowledgment, omittedProblems = 0 } = incident;
   const time = createTimeFormat();
   const isMemberDown = ({ cause }: Problem): boolean => cause === MEMBER_DOWN;
+  const isOutage = (problem: Problem): boolean => isMemberDown(problem) || problem.cause === 'quorum-lost';
   const [worst, ...rest] = problems.toSorted(
-    (a, b) =>
-      LEVEL_RANK[b.severity] - LEVEL_RANK[a.severity] || Number(isMemberDown(b)) - Number(isMemberDown(a)),
+    (a, b) => LEVEL_RANK[b.severity] - LEVEL_RANK[a.severity] || Number(isOutage(b)) - Number(isOutage(a)),
   );
   const [first] = problems.toSorted(
     (a, b) => a.startedAtMs - b.startedAtMs || Number(isMemberDown(b)) - Number(isMemberDown(a)),
@@ -38,6 +38,9 @@ export function describeIncident(incident: Incident, findings: Findings, nowMs: 
             : describePreceding(findings, time)),
         ]),
     ...describeImpact(findings),
+    ...(problems.some(({ cause }) => cause === 'cluster-unreachable')
+      ? ['While the cluster was unreachable, the state of its members and instances was unknown.']
+      : []),
     ...others.slice(0, MAX_OTHER_PROBLEMS).map((each) => `${stateOf(each, nowMs)}, ${timesOf(each, time)}.`),
     ...(more === 0 ? [] : [`There ${wasOrWere(more)} ${counted(more, 'more problem')}.`]),
     ...(acknowledgment === null
@@ -56,8 +59,6 @@ export function describeIncident(incident: Incident, findings: Findings, nowMs: 
 function stateOf({ text, startedAtMs, endedAtMs, witnessed, flaps }: Problem, nowMs: number): string {
   const bound = witnessed && endedAtMs !== null ? '' : 'at least ';
   const duration = `${bound}${formatPreciseDuration((endedAtMs ?? nowMs) - startedAtMs)}`;
-  // A stop is an event: the problem lasts, but the verb does not.
-  if (/ stopped\b| did not (?:re)?start/.test(text)) return `${text} (unresolved for ${duration})`;
   return `${inPastTense(text)} ${flaps === undefined ? 'for' : 'repeatedly over'} ${duration}`;
 }
 

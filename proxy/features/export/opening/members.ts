@@ -13,8 +13,12 @@ const MAX_DESCRIBED = 3;
 const namesOf = (items: readonly { member: string | null }[]): string =>
   listOf(items.flatMap(({ member }) => member ?? []));
 
-const failureOf = ({ member, firstSign }: Downtime): string =>
-  `${member} ${firstSign === 'silent' ? 'stopped responding' : 'was reported offline'}`;
+const FAILURES = {
+  silent: 'stopped responding',
+  offline: 'was reported offline',
+  other: 'became unavailable',
+};
+const failureOf = ({ member, firstSign }: Downtime): string => `${member} ${FAILURES[firstSign]}`;
 
 /** `subject` names the thing that began, such as `The outage`. */
 export function describeTrigger(findings: Findings, subject: string, time: TimeFormat): string[] {

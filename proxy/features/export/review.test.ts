@@ -1,0 +1,268 @@
+import type { FastifyInstance } from 'fastify';
+import { afterEach, describe, expect, it } from 'vitest';
+import { change, happened, operationEnded, warned } from '../../domain/testing/history.ts';
+import { MINUTE, NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
+import type { HistoryReader } from '../../history/history.ts';
+import type { Batch } from '../../history/store.ts';
+import { deliveryKind, incidentRecords } from '../../history/stored/incident-records.ts';
+import { ok } from '../../result.ts';
+import { makeApp } from '../../testing/app.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
+import { ApiError } from '../../wire/api.ts';
+import { ExportResponse } from '../../wire/export.ts';
+import type { Incident, Problem } from '../../wire/incident.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Occurrence } from '../../wire/occurrence.ts';
+import { ReviewResponse } from '../../wire/review.ts';
+import { readClusterIncident } from './read-incident.ts';
+
+/** Returns the time at which the clock shows 02:42:07 plus `seconds`. */
+const at = (seconds: number): number => NOW_MS - 30 * MINUTE + seconds * 1000;
+
+const down = (member: string, fromS: number, toS: number): Problem => ({
+  key: `member-down/${member}`,
+  subject: { kind: 'member', name: member, member },
+  cause: 'member-down',
+  severity: 'degraded',
+  text: `${member} is offline`,
+  startedAtMs: at(fromS),
+  witnessed: true,
+  endedAtMs: at(toS),
+});
+
+const INCIDENT: Incident = {
+  id: 'abc',
+  cluster: 'prod',
+  title: 'Quorum is lost',
+  severity: 'critical',
+  currentSeverity: null,
+  startedAtMs: at(0),
+  endedAtMs: at(150),
+  acknowledgment: { atMs: at(40), by: 'ana', comment: 'On *it*' },
+  problems: [
+    down('node-2', 0, 150),
+    down('node-3', 30, 80),
+    {
+      ...down('node-3', 34, 80),
+      key: 'cluster/database',
+      subject: { kind: 'cluster', name: null, member: null },
+      cause: 'quorum-lost',
+      severity: 'critical',
+      text: 'Quorum is lost',
+    },
+  ],
+  history: [{ atMs: at(10), kind: 'opened', text: 'node-2 is offline.' }],
+};
+
+const DELIVERY = {
+  messageId: 'm1',
+  channel: 'pager',
+  atMs: at(10),
+  title: 'prod: node-2 is offline',
+  text: 'node-2 is offline.',
+  state: 'failed',
+  finishedAtMs: at(11),
+  error: 'connection refused',
+};
+
+const RUNNING: Record<string, string[]> = { 'node-2': ['db', 'mail'], 'node-3': ['web-1', 'web-2', 'web-3'] };
+const running = (member: string): Instance[] => [
+  ...(RUNNING[member] ?? []).map((name) => instance(name, member)),
+  instance(`spare-${member}`, member, { status: 'Stopped' }),
+];
+const listing =
+  (listAt: (member: string, atMs: number) => Instance[]): HistoryReader['instances'] =>
+  async (member, atMs) =>
+    ok({ part: snapshotOf().parts.members, value: listAt(member, atMs) });
+
+let history: TestHistory;
+let app: FastifyInstance;
+afterEach(async () => {
+  await app.close();
+  await history.store.close();
+});
+
+type Setup = { incident?: Incident; reader?: Partial<HistoryReader> } & Partial<
+  Pick<Batch, 'changes' | 'occurrences'>
+>;
+
+async function start({
+  incident = INCIDENT,
+  reader,
+  changes = [],
+  occurrences = [],
+}: Setup = {}): Promise<void> {
+  const away = (fromS: number, toS: number) => [
+    span(FIRST_MS),
+    span(at(fromS), 'Online', 'silent'),
+    span(at(toS)),
+  ];
+  const members = { 'node-1': [span(FIRST_MS)], 'node-2': away(0, 150), 'node-3': away(30, 80) };
+  history = await makeHistory({
+    trails: async (fromMs, toMs, nowMs) =>
+      ok(statusHistoryOf({ fromMs, toMs, nowMs, firstMs: FIRST_MS, members })),
+    instances: listing(running),
+    ...reader,
+  });
+  const facts = [{ kind: 'frame', name: '', fromMs: FIRST_MS, value: {} }];
+  await history.store.write({
+    cluster: 'prod',
+    run: 'a',
+    seq: 1,
+    atMs: NOW_MS,
+    facts,
+    samples: [],
+    changes,
+    occurrences,
+  });
+  const delivery = { kind: deliveryKind('abc'), id: 'm1', atMs: at(10), untilMs: null, body: DELIVERY };
+  await history.store.putRecords([...incidentRecords(incident), delivery], NOW_MS);
+  app = await makeApp({ history });
+}
+
+const review = async (query = 'incident=abc'): Promise<ReviewResponse> =>
+  ReviewResponse.parse((await app.inject(`/api/clusters/prod/review?${query}`)).json());
+const opening = async (query?: string): Promise<string> =>
+  (await review(query)).opening.map(({ lead = '', text }) => lead + text).join(' ');
+const failure = (seconds: number, member: string, description: string): Occurrence => ({
+  ...operationEnded(at(seconds), 400, description),
+  member,
+});
+
+describe('the review of an incident', () => {
+  it('opens with the trigger, impact, duration and resolution', async () => {
+    await start({
+      occurrences: [failure(-20, 'node-2', 'Migrating instance'), failure(-5, 'node-1', 'Creating snapshot')],
+      changes: [change(at(152), { kind: 'reboot', member: 'node-2' })],
+    });
+    expect(await opening()).toBe(
+      'Quorum was lost for 46 s, from 2026-11-23 02:42:41 to 02:43:27 UTC. ' +
+        'The incident began at 02:42:07 UTC, when node-2 stopped responding. ' +
+        'Before that, at 02:41:47 UTC, the operation "Migrating instance" failed on node-2. ' +
+        'node-3 stopped responding at 02:42:37 UTC. ' +
+        '5 instances were last seen running on node-2 and node-3 (db, mail, web-1, web-2 and web-3); their state during the outage is unknown. ' +
+        'ana acknowledged the incident at 02:42:47 UTC. ' +
+        'node-3 was back at 02:43:27 UTC, after 50 s. node-2 was back at 02:44:37 UTC, after 2 min 30 s and a reboot. ' +
+        'The incident was resolved at 02:44:37 UTC, after 2 min 30 s.',
+    );
+  });
+
+  it('finds the same instances for a time range', async () => {
+    await start();
+    const { instances } = await review();
+    expect([instances.length, (await review('')).instances]).toEqual([5, instances]);
+  });
+
+  it('does not count the instances of a clean shutdown as running', async () => {
+    const listAt = (member: string, atMs: number): Instance[] =>
+      member === 'node-2' && atMs > at(-10)
+        ? [instance('db', member, { status: 'Stopped' })]
+        : running(member);
+    await start({ reader: { instances: listing(listAt) } });
+    expect(await opening()).toMatch(
+      /3 instances were last seen running on node-3 .* 1 instance stopped shortly before node-2 went down \(db\)/,
+    );
+  });
+
+  it('names the instances that depend on an unavailable pool', async () => {
+    const pool: Problem = {
+      ...down('node-2', 0, 150),
+      subject: { kind: 'pool', name: 'data', member: 'node-2' },
+      cause: 'pool-unavailable',
+      text: 'data on node-2 is unavailable',
+    };
+    const list = [instance('db', 'node-2', { pools: ['data'] }), instance('mail', 'node-2')];
+    await start({ incident: { ...INCIDENT, problems: [pool] }, reader: { instances: listing(() => list) } });
+    expect((await review()).instances).toEqual([
+      { project: 'default', name: 'db', member: 'node-2', effect: 'dependent' },
+    ]);
+  });
+
+  it('claims no trigger or exact duration if the start was not observed', async () => {
+    const problems = [{ ...down('node-2', 0, 150), witnessed: false }];
+    await start({
+      incident: { ...INCIDENT, problems },
+      occurrences: [failure(-5, 'node-2', 'Migrating instance')],
+    });
+    const text = await opening();
+    expect(text).toMatch(/did not see it fail.* resolved at 02:44:37 UTC, after at least 2 min 30 s/);
+    expect(text).not.toMatch(/began|Migrating/);
+  });
+
+  it('says that Rollcall had no access to instances and events', async () => {
+    const snapshot = snapshotOf();
+    const refused = { ...snapshot.rings.instances, status: 'refused' } as const;
+    const rings = { ...snapshot.rings, instances: refused, events: refused };
+    const view: HistoryReader['view'] = async (atMs) =>
+      ok({
+        view: { seq: 0, snapshot: { ...snapshot, rings }, changes: [], events: [], flapping: [] },
+        moment: { atMs, state: 'recorded', blind: null, firstMs: FIRST_MS, unreadable: 0 },
+      });
+    await start({ reader: { view, instances: listing(() => []) } });
+    const text = await opening();
+    expect(text).toMatch(/could not read the instances.* no access to the cluster's events/);
+    expect(text).not.toContain('No instance was');
+  });
+
+  it.each([
+    ['incident=other', 404, 'unknown-incident'],
+    ['incident=abc&from=2026-11-23T02:00:00Z', 400, 'bad-range'],
+  ])('rejects %s', async (query, status, code) => {
+    await start();
+    const response = await app.inject(`/api/clusters/prod/review?${query}`);
+    expect([response.statusCode, ApiError.parse(response.json()).code]).toEqual([status, code]);
+  });
+
+  it('does not return the incident of another cluster', async () => {
+    await start({ incident: { ...INCIDENT, cluster: 'lab' } });
+    expect((await app.inject('/api/clusters/prod/export?incident=abc')).statusCode).toBe(404);
+  });
+
+  it('hides channels and their errors from a viewer', async () => {
+    await start();
+    const viewer = { ...ANYONE, role: 'viewer' } as const;
+    const read = await readClusterIncident({ store: history.store, log: app.log }, 'prod', 'abc', viewer);
+    expect(read).toMatchObject({ value: { deliveries: [{ state: 'failed', channel: null, error: null }] } });
+  });
+});
+
+it('reports only the changes of the incident, with its problems, acknowledgment and notifications', async () => {
+  const changes = [-1, 150, 151].map((seconds) => change(at(seconds), { note: `note ${seconds}` }));
+  await start({ changes });
+  const { body } = await app.inject('/api/clusters/prod/export?incident=abc');
+  expect(body.match(/note -?\d+/g)).toEqual(['note 150']);
+  expect(body).toMatch(/\| Quorum was lost \| critical \|.*\| 46 s \|/);
+  expect(body).toContain(String.raw`by ana: On \*it\*`);
+  expect(body).toContain('| pager | prod: node-2 is offline | failed: connection refused |');
+});
+
+it('counts the events and changes that the capped lists omit', async () => {
+  const old = [
+    operationEnded(at(0), 400),
+    operationEnded(at(0), 401),
+    warned(at(0), 'began'),
+    warned(at(0), 'ended'),
+    happened(at(0)),
+  ];
+  await start({
+    occurrences: [...old, ...Array.from({ length: 20_050 }, (_, index) => operationEnded(at(1) + index))],
+    changes: [
+      change(at(0), { id: 1, after: 'Evacuated' }),
+      ...Array.from({ length: 20_000 }, (_, index) => change(at(1) + index, { kind: 'message' })),
+    ],
+  });
+  const { cut, events, summary } = ExportResponse.parse(
+    (await app.inject('/api/clusters/prod/export?format=json')).json(),
+  );
+  expect([cut, events.length]).toEqual([true, 20_000]);
+  expect(summary.filter((line) => /^\d/.test(line))).toEqual([
+    '1 evacuation: node-1',
+    '1 operation failed',
+    '1 operation was canceled',
+    '20050 operations ended',
+    '1 warning began',
+    '1 warning ended',
+    '1 lifecycle event',
+  ]);
+});
