@@ -20,7 +20,7 @@ export async function readClusterIncident(
   if (!read.ok) return read;
   const incident = read.value;
   if (incident?.cluster !== cluster) return ok(null);
-  if (viewer.role === 'operator' && viewer.clusters === null) return ok(incident);
+  if (viewer.role === 'operator' && viewer.clusters === 'all') return ok(incident);
   const deliveries = incident.deliveries.map((delivery) => ({ ...delivery, channel: null, error: null }));
   return ok({ ...incident, deliveries });
 }

@@ -1,5 +1,6 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, describe, expect, it } from 'vitest';
+import { OPEN_VIEWER } from '../../auth/viewer.ts';
 import { change, happened, operationEnded, warned } from '../../domain/testing/history.ts';
 import { MINUTE, NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
@@ -221,7 +222,7 @@ describe('the review of an incident', () => {
 
   it('hides channels and their errors from a viewer', async () => {
     await start();
-    const viewer = { ...ANYONE, role: 'viewer' } as const;
+    const viewer = { ...OPEN_VIEWER, role: 'viewer' } as const;
     const read = await readClusterIncident({ store: history.store, log: app.log }, 'prod', 'abc', viewer);
     expect(read).toMatchObject({ value: { deliveries: [{ state: 'failed', channel: null, error: null }] } });
   });
@@ -237,7 +238,7 @@ it('reports only the changes of the incident, with its problems, acknowledgment 
   expect(body).toContain('| pager | prod: node-2 is offline | failed: connection refused |');
 });
 
-it('counts the events and changes that the capped lists omit', async () => {
+it('counts the events that the capped list omits', async () => {
   const old = [
     operationEnded(at(0), 400),
     operationEnded(at(0), 401),
@@ -245,19 +246,14 @@ it('counts the events and changes that the capped lists omit', async () => {
     warned(at(0), 'ended'),
     happened(at(0)),
   ];
-  await start({
-    occurrences: [...old, ...Array.from({ length: 20_050 }, (_, index) => operationEnded(at(1) + index))],
-    changes: [
-      change(at(0), { id: 1, after: 'Evacuated' }),
-      ...Array.from({ length: 20_000 }, (_, index) => change(at(1) + index, { kind: 'message' })),
-    ],
-  });
+  const all = [...old, ...Array.from({ length: 20_050 }, (_, index) => operationEnded(at(1) + index))];
+  // The store assigns the IDs that its cursors use.
+  await start({ occurrences: all.map(({ id: _id, ...event }) => event) });
   const { cut, events, summary } = ExportResponse.parse(
     (await app.inject('/api/clusters/prod/export?format=json')).json(),
   );
   expect([cut, events.length]).toEqual([true, 20_000]);
   expect(summary.filter((line) => /^\d/.test(line))).toEqual([
-    '1 evacuation: node-1',
     '1 operation failed',
     '1 operation was canceled',
     '20050 operations ended',

@@ -190,9 +190,11 @@ describe('an export', () => {
       samples: [],
       occurrences: [],
     };
-    await history.store.write({ ...batch, changes: many });
+    const oldest = change(START_MS, { id: 3, after: 'Evacuated' });
+    await history.store.write({ ...batch, changes: [oldest, ...many] });
     const json = ExportResponse.parse((await get('&format=json')).json());
     expect([json.cut, json.changes.at(-1)?.member]).toEqual([true, '| x']);
+    expect(json.summary).toContain('1 evacuation: node-1');
     expect((await get('')).body).toContain('**The oldest changes are omitted');
     expect(parseCsv((await get('&format=csv')).body)[1]?.slice(2, 4)).toEqual(['rollcall', 'cut']);
   });

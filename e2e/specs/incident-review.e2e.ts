@@ -1,0 +1,40 @@
+/** The page of one incident, and its report. */
+import { IncidentsResponse } from '../../proxy/wire/incident.ts';
+import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+
+test.use({
+  certificate: 'viewer',
+  failedRequestsExpected: true,
+  plans: { prod: { members: 3, speed: 2, instances: 18 } },
+  settings: { alerts: { after: '1s' } },
+});
+
+test('follows an incident from its start to its report', async ({ board, page, sim }) => {
+  await board.open();
+  await expect(board.row('node-3')).toContainText(/\d of \d/);
+  await sim.control.kill('node-3');
+  const list = async () =>
+    IncidentsResponse.parse(await (await page.request.get('/api/incidents')).json()).items;
+  await expect.poll(list).toHaveLength(1);
+  const [incident] = await list();
+
+  await page.goto(`/incidents/${incident?.id}`);
+  const panel = (name: string) => page.getByRole('region', { name, exact: true });
+  await expect(panel('Summary')).toContainText(/when node-3 stopped responding.*still open/);
+  await expect(panel('Problems')).toContainText('1 of 1 open');
+  await expect(panel('Impact').getByRole('link').first()).toHaveAttribute(
+    'href',
+    /^\/clusters\/prod\/instances\//,
+  );
+  await expect(panel('Timeline').getByRole('link', { name: 'node-3' })).toBeVisible();
+  await expectAccessible(page, 'open incident');
+  await expectNoSidewaysScroll(page, 'open incident');
+
+  await sim.control.start('node-3');
+  await expect(panel('Summary')).toContainText(/node-3 was back.*resolved/, { timeout: 30_000 });
+  const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
+  expect(await (await page.request.get(href ?? '')).text()).toContain('The incident was resolved at');
+
+  await page.goto('/incidents/missing');
+  await expect(page.getByRole('heading', { name: 'Incident not found' })).toBeVisible();
+});
