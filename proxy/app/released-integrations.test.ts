@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { buildAlertMessage } from '../features/alerts/messages.ts';
 import { deliver } from '../features/alerts/testing/delivery.ts';
 import { startSim } from '../sim/sim.ts';
 import { testChannel } from '../testing/alert-channel.ts';
 import { startReceiver } from '../testing/http-receiver.ts';
+import { Scenario, channel } from '../testing/incident-scenario.ts';
 import { readReleased, readReleasedJson } from '../testing/released.ts';
 import { clusterOf, startService } from '../testing/service.ts';
 import { Alert, type AlertMessage } from '../wire/alerts.ts';
@@ -52,14 +52,18 @@ const REQUESTS = z
 it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.kind', async ({ body }) => {
   // Parsing drops the undocumented field `keys`.
   const alert = Alert.parse(body.alert);
-  const context = { name: 'lxd', risk: null, publicUrl: 'http://127.0.0.1:24001' };
-  const request = await receive(buildAlertMessage(alert, context, body.atMs));
-  const { keys: _keys, ...releasedAlert } = z.record(z.string(), z.unknown()).parse(body.alert);
-  expect(JSON.parse(request.body)).toMatchObject({
-    ...body,
-    title: expect.any(String),
-    text: expect.any(String),
-    alert: releasedAlert,
+  const cluster = new Scenario({ channels: [channel('webhook')] });
+  const messages = [...cluster.stop('node-2').run(30), ...cluster.start('node-2').run(30)];
+  const message = messages.find(({ kind }) => kind === body.kind) ?? expect.unreachable('no such message');
+  const received = z.custom<AlertMessage>().parse(JSON.parse((await receive(message)).body));
+  const typesOf = (object: object): object =>
+    Object.fromEntries(Object.entries(object).map(([key, value]) => [key, typeof value]));
+  expect(typesOf(received)).toMatchObject(typesOf(body));
+  expect(typesOf(received.alert ?? {})).toEqual(typesOf(alert));
+  expect(received).toMatchObject({
+    id: `${received.alert?.id}-${body.kind}`,
+    kind: body.kind,
+    alert: { level: 'degraded', members: ['node-2'] },
   });
 });
 

@@ -23,7 +23,7 @@ export type Alert = z.infer<typeof Alert>;
 
 /**
  * A notification, which is also the webhook payload. `id` stays the same across retries. An `undelivered`
- * notification reports that another channel is failing. `link` opens the dashboard at the time of the alert,
+ * notification reports that another channel is failing. `link` opens the page of the incident,
  * and is null unless `publicUrl` is configured.
  */
 export const AlertMessage = z.object({

@@ -60,7 +60,7 @@ function memorySuffix(problems: Group): string {
 }
 
 /** Returns the sentence for problems of one kind. */
-export const describeProblems = (problems: Group, formatTime: FormatTime): string =>
+const describeProblems = (problems: Group, formatTime: FormatTime): string =>
   `${describe(problems, formatTime)}${memorySuffix(problems)}.`;
 
 /** Returns one reason per kind of problem for watched instances, and one notice per kind for the others. */
