@@ -1,47 +1,9 @@
-/** Builds the title and text of alert messages. */
+/** Builds the messages that are about channels instead of incidents. */
 import { randomUUID } from 'node:crypto';
 import { formatDuration } from '../../domain/duration.ts';
-import type { Alert, AlertMessage, AlertTestResponse } from '../../wire/alerts.ts';
+import type { AlertMessage, AlertTestResponse } from '../../wire/alerts.ts';
 import type { AlertChannel } from '../../config/config.ts';
 import type { Send } from './send.ts';
-
-/** Text from a cluster may contain line breaks and invisible characters. */
-const toSingleLine = (text: string): string => text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ');
-
-const TITLE_SUFFIX = {
-  ok: ' is healthy',
-  degraded: ' is degraded',
-  critical: ' is critical',
-  unknown: ': status unknown',
-} as const;
-
-/**
- * `name` is the cluster's name, and `risk` is a warning to append to the text. Without `publicUrl`, the
- * message has no link.
- */
-export function buildAlertMessage(
-  alert: Alert,
-  { name, risk, publicUrl }: { name: string; risk: string | null; publicUrl: string | null },
-  atMs: number,
-): AlertMessage {
-  const { id, cluster, level, text, beganAtMs, endedAtMs } = alert;
-  const kind = endedAtMs === null ? 'began' : 'ended';
-  const lasted = formatDuration((endedAtMs ?? atMs) - beganAtMs);
-  const path = `/clusters/${encodeURIComponent(cluster)}?at=${new Date(atMs).toISOString()}`;
-  return {
-    id: `${id}-${kind}`,
-    kind,
-    atMs,
-    title: toSingleLine(
-      endedAtMs === null ? `${name}${TITLE_SUFFIX[level]}` : `${name}: resolved after ${lasted}`,
-    ),
-    text: toSingleLine(
-      endedAtMs === null ? [text, risk ?? ''].join(' ').trim() : `Resolved after ${lasted}: ${text}`,
-    ),
-    link: publicUrl === null ? null : publicUrl + path,
-    alert,
-  };
-}
 
 /** Reports a failing channel. `oldest` is its oldest undelivered message. */
 export const buildUndeliveredMessage = (
