@@ -55,6 +55,7 @@ const PATHS = [
   '/api/clusters/prod/samples',
   '/api/clusters/prod/notes',
   '/api/clusters/prod/export',
+  '/api/clusters/prod/review',
 ];
 const NAMES = [
   'at',
