@@ -31,7 +31,10 @@ const TEST_TIMEOUT_MS = 60_000;
 
 export const testChannel = (channel: string) =>
   mutationOptions({
-    mutationFn: () => send(AlertTestResponse, 'POST', `${PATH}/test`, { channel }, TEST_TIMEOUT_MS),
+    mutationFn: () => {
+      const path = `${PATH}/test?channel=${encodeURIComponent(channel)}`;
+      return send(AlertTestResponse, 'POST', path, undefined, TEST_TIMEOUT_MS);
+    },
     onSettled: (_results, _error, _variables, _result, { client }) => invalidate(client),
   });
 
