@@ -23,8 +23,8 @@ export type Alert = z.infer<typeof Alert>;
 
 /**
  * A notification, which is also the webhook payload. `id` stays the same across retries. An `undelivered`
- * notification reports that another channel is failing. `link` opens the page of the incident,
- * and is null unless `publicUrl` is configured.
+ * notification reports that another channel is failing. `link` is null unless `publicUrl` is configured. For
+ * webhooks it opens the dashboard at the time of the message, and for other channels the incident's page.
  */
 export const AlertMessage = z.object({
   id: z.string(),
@@ -33,6 +33,8 @@ export const AlertMessage = z.object({
   title: z.string(),
   text: z.string(),
   link: z.nullable(z.string()),
+  /** The incident's page. Set only for webhooks. */
+  incidentLink: z.exactOptional(z.string()),
   alert: z.nullable(Alert),
   /** The incident after the change. Omitted for `undelivered` and `test`, and in messages of older versions. */
   incident: z.exactOptional(IncidentSummary),

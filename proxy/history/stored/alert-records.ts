@@ -84,6 +84,7 @@ export const StoredMessage = z.object({
     title: text,
     text,
     link: textOrNull,
+    incidentLink: z.exactOptional(text),
     alert: z.nullable(z.object(alert)),
     incident: z.exactOptional(StoredIncidentSummary),
   }),
