@@ -11,6 +11,7 @@ import {
   acknowledgePages,
   notifyChanges,
   notifyStatus,
+  withWebhookLinks,
 } from './notifications.ts';
 import { type Observation, observe } from './observation.ts';
 import { updateRecord, withEntry } from './record.ts';
@@ -129,7 +130,11 @@ function apply(
     remindFromMs,
   };
   const incidents = isDeepStrictEqual(incident, before.incident) ? [] : [incident];
-  return outcomeOf(before, next, { incidents, alerts: changedAlerts, messages });
+  return outcomeOf(before, next, {
+    incidents,
+    alerts: changedAlerts,
+    messages: withWebhookLinks(messages, dispatch),
+  });
 }
 
 /** Advances the state with the cluster's latest snapshot. Call it about once a second. */
@@ -166,7 +171,7 @@ export function acknowledge(
     ...notifyStatus('acknowledged', atMs, wording, dispatch),
     ...acknowledgePages(state.alerts, wording, dispatch),
   ];
-  return outcomeOf(before, state, { incidents: [incident], messages });
+  return outcomeOf(before, state, { incidents: [incident], messages: withWebhookLinks(messages, dispatch) });
 }
 
 /** Closes the incident of a cluster that was removed from the configuration, since it can never resolve. */

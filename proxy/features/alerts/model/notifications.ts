@@ -248,3 +248,14 @@ export function acknowledgePages(
       .map((channel) => addressAlert(channel, message));
   });
 }
+
+/** For webhooks, `link` is documented as the dashboard at the time of the message. */
+export function withWebhookLinks(messages: readonly Addressed[], dispatch: Dispatch): Addressed[] {
+  const { channels, incident, publicUrl, nowMs } = dispatch;
+  return messages.map(({ channel, message }) => {
+    const isWebhook = channels.some(({ name, type }) => name === channel && type === 'webhook');
+    if (!isWebhook || message.link === null) return { channel, message };
+    const link = `${publicUrl}/clusters/${encodeURIComponent(incident.cluster)}?at=${new Date(nowMs).toISOString()}`;
+    return { channel, message: { ...message, link, incidentLink: message.link } };
+  });
+}
