@@ -1,309 +1,367 @@
-/** End-to-end alert delivery to real receivers on the loopback address, including failures and restarts. */
 import { once } from 'node:events';
-import { type ServerResponse, createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { SMTPServer } from 'smtp-server';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../../domain/testing/snapshots.ts';
-import { openSqlite } from '../../history/sqlite.ts';
-import type { HistoryStore } from '../../history/store.ts';
+import { createServer } from 'node:http';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { DEFAULT_ALERTS } from '../../config/alerts.ts';
+import { HOUR_MS } from '../../domain/time.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';
-import { AlertMessage } from '../../wire/alerts.ts';
-import { type Alerts, type AlertsDeps, startAlerts } from './alerts.ts';
-import type { AlertChannel } from '../../config/config.ts';
-import { startSharedAlerts } from './shared-alerts.ts';
-import { type Send, send } from './send.ts';
+import { err, ok } from '../../result.ts';
+import { AlertingHarness, REFUSED, STORE_DOWN, listIncidents } from '../../testing/alerting-harness.ts';
+import { channel } from '../../testing/incident-scenario.ts';
+import type { Alerting } from './alerting.ts';
 
-const HOUR = 3_600_000;
-const startedMs = performance.now();
-let skippedMs = 0;
-const now = (): number => Math.round(NOW_MS + performance.now() - startedMs + skippedMs);
-const LONG = { rollCallIntervalMs: 1000 * HOUR, probeIntervalMs: 1000 * HOUR };
-
-let isDown: boolean;
-let store: HistoryStore;
-let running: Alerts[];
-let closing: (() => unknown)[];
-beforeEach(async () => {
-  isDown = false;
-  skippedMs = 0;
-  store = valueOf(await openSqlite(':memory:'));
-  running = [];
-  closing = [];
+const silenceOf = ({ cluster: { nowMs } }: AlertingHarness, member: string) => ({
+  cluster: 'prod',
+  member,
+  fromMs: nowMs,
+  toMs: nowMs + HOUR_MS,
+  why: 'new disk',
 });
-afterEach(async () => {
-  for (const alerts of running) alerts.stop();
-  for (const close of closing) close();
-  await store.close();
-});
+const ACKNOWLEDGMENT = { atMs: 1, by: 'ana', comment: 'on it' };
 
-const cluster = {
-  key: 'prod',
-  view: () => {
-    const members = threeHealthy().map((each) =>
-      isDown && each.server_name === 'node-2'
-        ? offline('node-2', 0, { roles: each.roles, probe: silent() })
-        : each,
-    );
-    return { snapshot: snapshotOf({ members, ...LONG }) };
-  },
-};
-
-const channel = (name: string, url: string, differs: Partial<AlertChannel> = {}): AlertChannel => ({
-  name,
-  type: 'webhook',
-  url,
-  to: '',
-  from: '',
-  secret: null,
-  levels: null,
-  clusters: null,
-  members: null,
-  ...differs,
-});
-
-const depsOf = (channels: AlertChannel[], differs: Partial<AlertsDeps> = {}): AlertsDeps => ({
-  settings: { channels, afterMs: 30, aliveUrl: null },
-  clusters: { all: () => [cluster] },
-  store,
-  publicUrl: 'https://rollcall.example.org',
-  send: (to, message, stopping) => send(to, message, stopping, 200),
-  log: { error: () => {}, warn: () => {} },
-  now,
-  checkIntervalMs: 5,
-  retryDelayMs: 5,
-  ...differs,
-});
-
-async function start(channels: AlertChannel[], differs: Partial<AlertsDeps> = {}): Promise<Alerts> {
-  const alerts = await startAlerts(depsOf(channels, differs));
-  running.push(alerts);
-  return alerts;
+async function onlyIncident(alerting: Alerting) {
+  const [summary, ...others] = await listIncidents(alerting);
+  expect(others).toEqual([]);
+  const incident = valueOf(await alerting.incidents.get(summary?.id ?? ''));
+  if (incident === null) throw new Error('there is no incident');
+  return incident;
 }
 
-/** Starts a webhook receiver that uses the given handlers for its first requests, then accepts all others. */
-async function receive(...answers: ((response: ServerResponse) => unknown)[]) {
-  const messages: AlertMessage[] = [];
-  const server = createServer((request, response) => {
-    let body = '';
-    request.on('data', (part: Buffer) => (body += part.toString()));
-    request.on('end', () => {
-      const answer = answers.shift();
-      if (answer === undefined) {
-        messages.push(AlertMessage.parse(JSON.parse(body)));
-        response.end();
-      } else answer(response);
+/** Stops or starts members, and waits until the change is reported. */
+async function fail(test: AlertingHarness, ...members: string[]): Promise<void> {
+  test.cluster.stop(...members);
+  await test.pass(30);
+}
+async function recover(test: AlertingHarness, ...members: string[]): Promise<void> {
+  test.cluster.start(...members);
+  await test.pass(30);
+}
+
+describe('an incident', () => {
+  it('is published while open, and stored with its deliveries', async () => {
+    const test = new AlertingHarness();
+    const first = await test.start();
+    await fail(test, 'node-4');
+    expect(first.shown()).toMatchObject({ title: expect.stringContaining('node-4'), endedAtMs: null });
+    await recover(test, 'node-4');
+    expect(first.shown()).toBeNull();
+    first.stop();
+
+    const second = await test.start();
+    expect(await onlyIncident(second)).toMatchObject({
+      endedAtMs: expect.any(Number),
+      deliveries: test.received.map(({ id }) => ({ messageId: id, channel: 'webhook', state: 'delivered' })),
     });
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  closing.push(
-    () => server.close(),
-    () => server.closeAllConnections(),
-  );
-  return { url: `http://127.0.0.1:${portOf(server.address())}/hook`, messages };
-}
-const portOf = (address: AddressInfo | string | null): number =>
-  typeof address === 'object' ? (address?.port ?? 0) : 0;
-const told = (messages: readonly AlertMessage[]) => messages.map(({ kind }) => kind);
-
-it('tells a mailbox and a webhook what began and what is over', async () => {
-  const mails: string[] = [];
-  const smtp = new SMTPServer({
-    authOptional: true,
-    disabledCommands: ['STARTTLS'],
-    onData(stream, _session, done) {
-      let mail = '';
-      stream.on('data', (part: Buffer) => (mail += part.toString()));
-      stream.on('end', () => {
-        // Undo quoted-printable line folding.
-        mails.push(mail.replaceAll('=\r\n', ''));
-        done();
-      });
-    },
-  });
-  const server = smtp.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  closing.push(() => smtp.close(() => {}));
-  const hook = await receive();
-  const mail = { type: 'email', to: 'ops@example.org', from: 'rollcall@example.org' } as const;
-  const alerts = await start(
-    [channel('mail', `smtp://127.0.0.1:${portOf(server.address())}`, mail), channel('hook', hook.url)],
-    { send },
-  );
-  isDown = true;
-  await expect.poll(() => told(hook.messages)).toEqual(['began']);
-  await expect.poll(() => mails.length).toBe(1);
-  expect(mails[0]).toMatch(/^To: ops@example\.org\r$/m);
-  expect(mails[0]).toMatch(/^Subject: prod is degraded\r$/m);
-  expect(mails[0]).toContain('https://rollcall.example.org/clusters/prod?');
-  expect(hook.messages[0]?.text).toContain(
-    'Quorum holds, 2 of 3 voters up: losing one more stops the cluster database.',
-  );
-  isDown = false;
-  await expect.poll(() => told(hook.messages)).toEqual(['began', 'ended']);
-  await expect.poll(() => mails[1]).toMatch(/^Subject: prod: resolved after/m);
-  expect(alerts.state().alerts).toMatchObject([{ members: ['node-2'], endedAtMs: expect.any(Number) }]);
-});
-
-it('tries again until it is taken, and keeps the order', async () => {
-  const hook = await receive(
-    (response) => response.writeHead(500).end(),
-    (response) => response.writeHead(429, { 'retry-after': '1' }).end(),
-    (response) => response.socket?.destroy(),
-    (response) => response.writeHead(302, { location: '/elsewhere' }).end(),
-    () => 'it hangs',
-  );
-  await start([channel('hook', hook.url)]);
-  isDown = true;
-  await expect.poll(async () => valueOf(await store.records()).length).toBe(2);
-  isDown = false;
-  await expect.poll(() => told(hook.messages)).toEqual(['began', 'ended']);
-  await expect.poll(async () => valueOf(await store.records()).map(({ kind }) => kind)).toEqual(['alert']);
-});
-
-it('says by the others what has not arrived for an hour', async () => {
-  const hook = await receive();
-  const away = await receive();
-  const alerts = await start([
-    channel('away', 'http://127.0.0.1:1/'),
-    channel('hook', hook.url),
-    channel('third', away.url),
-  ]);
-  isDown = true;
-  await expect.poll(() => alerts.state().channels[0]?.problem).toBe('connection failed: ECONNREFUSED');
-  await expect
-    .poll(() => alerts.state().channels)
-    .toMatchObject([{ waiting: 1 }, { waiting: 0, problem: null }, {}]);
-  skippedMs = HOUR;
-  await expect
-    .poll(() => hook.messages.find(({ kind }) => kind === 'undelivered')?.title)
-    .toBe('Alerts cannot be delivered to away');
-});
-
-it.each([0, 1, 2, 3, 4])('loses nothing when it is killed after step %i', async (steps) => {
-  const received: AlertMessage[] = [];
-  const take: Send = async (_channel, message) => {
-    received.push(message);
-    return { ok: true, value: undefined };
-  };
-  let taken = 0;
-  /** Simulates a killed process: after the given number of steps, no operation completes. */
-  const unlessKilled = <T>(work: () => Promise<T>): Promise<T> =>
-    taken++ < steps ? work() : new Promise(() => {});
-  const channels = [channel('hook', 'http://127.0.0.1:1/')];
-  const first = await start(channels, {
-    store: { ...store, putRecords: (...args) => unlessKilled(() => store.putRecords(...args)) },
-    send: (...args) => unlessKilled(() => take(...args)),
-  });
-  isDown = true;
-  await expect.poll(() => taken).toBeGreaterThan(Math.min(steps, 2));
-  first.stop();
-  await start(channels, { send: take });
-  await expect.poll(() => received.length).toBeGreaterThan(0);
-  isDown = false;
-  await expect.poll(() => told(received).at(-1)).toBe('ended');
-  // A redelivered message has the same ID.
-  expect(new Set(received.map(({ id }) => id)).size).toBe(2);
-});
-
-it('tells nothing that is silenced, and tells it when the silence is ended', async () => {
-  const hook = await receive();
-  const alerts = await start([channel('hook', hook.url)]);
-  const silence = alerts.silence(
-    { cluster: 'prod', member: 'node-2', fromMs: now(), toMs: now() + HOUR, why: 'new disk' },
-    'ana',
-  );
-  isDown = true;
-  const seen = now();
-  await expect.poll(() => now() - seen).toBeGreaterThan(200);
-  expect(hook.messages).toEqual([]);
-  expect(alerts.state().silences).toEqual([{ ...silence, by: 'ana' }]);
-  alerts.unsilence(silence);
-  await expect.poll(() => told(hook.messages)).toEqual(['began']);
-});
-
-it('asks the address that waits for it each minute, while everybody can be told', async () => {
-  let asked = 0;
-  const server = createServer((_request, response) => {
-    asked += 1;
-    response.end();
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  closing.push(() => server.close());
-  const settings = {
-    channels: [channel('away', 'http://127.0.0.1:1/')],
-    afterMs: 30,
-    aliveUrl: `http://127.0.0.1:${portOf(server.address())}/`,
-  };
-  const alerts = await start([], { settings });
-  await expect.poll(() => asked).toBe(1);
-  skippedMs += 60_000;
-  await expect.poll(() => asked).toBe(2);
-  // Pings continue after the clock is set back by a day.
-  skippedMs -= 24 * HOUR;
-  await expect.poll(() => asked).toBe(3);
-  isDown = true;
-  await expect.poll(() => alerts.state().channels[0]?.problem).not.toBeNull();
-  skippedMs += 60_000;
-  const seenMs = now();
-  await expect.poll(() => now() - seenMs).toBeGreaterThan(100);
-  expect(asked).toBe(3);
-});
-
-it('lets go of what went on in a cluster that the settings no longer name', async () => {
-  const hook = await receive();
-  let clusters = [cluster];
-  const alerts = await start([channel('hook', hook.url)], { clusters: { all: () => clusters } });
-  isDown = true;
-  await expect.poll(() => told(hook.messages)).toEqual(['began']);
-  clusters = [];
-  await expect.poll(() => alerts.state().alerts[0]?.endedAtMs).not.toBeNull();
-});
-
-describe('of two Rollcalls on one database', () => {
-  const startTwo = async (url: string) => {
-    const turns: ((polls: boolean) => void)[] = [];
-    const news: (() => unknown)[] = [];
-    const others = {
-      listen: (_table: 'records', listener: () => unknown) => void news.push(listener),
-      onRoleChange: (listener: (polls: boolean) => void) => void turns.push(listener),
-    };
-    const open = () => startSharedAlerts(depsOf([channel('hook', url)]), others);
-    const both = [await open(), await open()];
-    running.push(...both);
-    return {
-      both,
-      turn: (which: number) => turns.forEach((listener, index) => listener(index === which)),
-      hear: () => Promise.all(news.map((listener) => listener())),
-    };
-  };
-
-  it('one tells, and the other goes on with what that one has kept', async () => {
-    const hook = await receive();
-    const { both, turn, hear } = await startTwo(hook.url);
-    turn(0);
-    isDown = true;
-    await expect.poll(() => told(hook.messages)).toEqual(['began']);
-    await hear();
-    expect(both.map((alerts) => alerts.state().alerts.length)).toEqual([1, 1]);
-    // Wait until delivery is recorded, or the message would be sent again.
-    const waiting = async () => valueOf(await store.records()).filter(({ kind }) => kind === 'message');
-    await expect.poll(waiting).toEqual([]);
-    turn(1);
-    isDown = false;
-    await expect.poll(() => told(hook.messages)).toEqual(['began', 'ended']);
+    expect(test.kinds()).toEqual(['began', 'ended']);
+    expect(second.state().alerts).toMatchObject([{ members: ['node-4'], endedAtMs: expect.any(Number) }]);
+    expect(second.state().channels).toMatchObject([
+      { destination: expect.stringContaining('example.org'), lastDeliveredAtMs: expect.any(Number) },
+    ]);
   });
 
-  it('a silence holds wherever it was made', async () => {
-    const hook = await receive();
-    const { both, turn, hear } = await startTwo(hook.url);
-    turn(0);
-    both[1]?.silence({ cluster: null, member: null, fromMs: now(), toMs: now() + HOUR, why: '' }, 'ana');
-    await expect
-      .poll(async () => {
-        await hear();
-        return both[0]?.state().silences.length;
-      })
-      .toBe(1);
+  it('is closed when its cluster is removed from the configuration', async () => {
+    const test = new AlertingHarness();
+    const first = await test.start();
+    await fail(test, 'node-4');
+    first.stop();
+    const second = await test.start(undefined, { clusters: { all: () => [] } });
+    await test.pass(5);
+    expect(second.state().alerts).toMatchObject([{ endedAtMs: expect.any(Number) }]);
+  });
+
+  it('is notified when its silence is ended', async () => {
+    const test = new AlertingHarness();
+    const alerting = await test.start();
+    const silence = valueOf(await alerting.silence(silenceOf(test, 'node-4'), 'ana'));
+    await fail(test, 'node-4');
+    expect(test.kinds()).toEqual([]);
+    valueOf(await alerting.unsilence(silence));
+    await test.pass(5);
+    expect(test.kinds()).toEqual(['began']);
+  });
+
+  it.each([0, 1, 2, 3, 4, 5])('is notified although the process is killed after step %i', async (steps) => {
+    const test = new AlertingHarness();
+    let taken = 0;
+    const unlessKilled = <T>(work: () => Promise<T>): Promise<T> =>
+      taken++ < steps ? work() : new Promise(() => {});
+    const first = await test.start(undefined, {
+      store: { ...test.store, putRecords: (...args) => unlessKilled(() => test.store.putRecords(...args)) },
+      send: ({ name }, message) =>
+        unlessKilled(async () => ok(void test.received.push({ ...message, channel: name }))),
+    });
+    await fail(test, 'node-4');
+    first.stop();
+    await test.start();
+    await test.pass(30);
+    await recover(test, 'node-4');
+    // A redelivered message has the same ID.
+    expect([...new Map(test.received.map(({ id, kind }) => [id, kind])).values()]).toEqual(['began', 'ended']);
+  });
+});
+
+describe('while the store is unavailable', () => {
+  it('silences and acknowledgments fail and have no effect', async () => {
+    const test = new AlertingHarness();
+    const alerting = await test.start();
+    const silence = valueOf(await alerting.silence(silenceOf(test, 'node-5'), null));
+    await fail(test, 'node-4');
+    test.store.fail(STORE_DOWN);
+    expect(await alerting.silence(silenceOf(test, 'node-2'), null)).toEqual(err(STORE_DOWN));
+    expect(await alerting.unsilence(silence)).toEqual(err(STORE_DOWN));
+    expect(await alerting.acknowledge(alerting.shown()?.id ?? '', ACKNOWLEDGMENT)).toEqual(err(STORE_DOWN));
+    test.store.fail(null);
+    await test.pass(5);
+    await alerting.refresh();
+    expect(alerting.state().silences).toEqual([silence]);
+    expect(alerting.shown()).toMatchObject({ acknowledgment: null });
+  });
+
+  it('notifications go out and are stored later', async () => {
+    const test = new AlertingHarness();
+    const first = await test.start();
+    test.store.fail(STORE_DOWN);
+    await fail(test, 'node-4');
+    expect(valueOf(await first.incidents.get(first.shown()?.id ?? ''))?.deliveries).toHaveLength(1);
+    await recover(test, 'node-4');
+    expect(test.kinds()).toEqual(['began', 'ended']);
+    expect(test.logged.filter((line) => line.includes('failed to store'))).toHaveLength(1);
+    test.store.fail(null);
+    await test.pass(5);
+    first.stop();
+    expect((await onlyIncident(await test.start())).deliveries).toHaveLength(2);
+    expect(test.kinds()).toEqual(['began', 'ended']);
+  });
+
+  it('a start loads silences and queued messages after the recovery', async () => {
+    const test = new AlertingHarness();
+    const first = await test.start();
+    const silence = valueOf(await first.silence(silenceOf(test, 'node-5'), null));
+    test.reject = () => REFUSED;
+    await fail(test, 'node-4');
+    first.stop();
+    test.reject = () => null;
+    test.store.fail(STORE_DOWN);
+    const second = await test.start();
+    await test.pass(5);
+    test.store.fail(null);
+    await test.pass(30);
+    expect(second.state().silences).toEqual([silence]);
+    expect(test.kinds()).toEqual(['began']);
+  });
+
+  it('a repeated incident is merged into the stored one, and every receiver gets its ends', async () => {
+    const test = new AlertingHarness();
+    const channels = [channel('webhook'), channel('pagerduty'), channel('slack')];
+    const first = await test.start(channels);
+    await fail(test, 'node-4');
+    const original = first.shown()?.id ?? '';
+    first.stop();
+    test.store.fail(STORE_DOWN);
+    // The member restarts unobserved, so the second process finds a different start time.
+    test.cluster.start('node-4').stop('node-4');
+    const second = await test.start(channels);
+    await test.pass(30);
+    const duplicate = second.shown()?.id ?? '';
+    expect(duplicate).not.toBe(original);
+
+    test.store.fail(null);
+    await test.pass(10);
+    expect(await onlyIncident(second)).toMatchObject({ id: original, deliveries: { length: 6 } });
+    expect(valueOf(await second.incidents.get(duplicate))?.id).toBe(original);
+    expect(test.kinds()).toEqual(['began', 'began']);
+
+    second.stop();
+    const third = await test.start(channels);
+    await recover(test, 'node-4');
+    expect(await onlyIncident(third)).toMatchObject({ id: original, endedAtMs: expect.any(Number) });
+    const ended = (name: string) => test.received.filter((each) => each.channel === name && each.kind === 'ended');
+    expect(new Set(ended('pagerduty').map(({ incident }) => incident?.id))).toEqual(new Set([original, duplicate]));
+    expect(ended('webhook')).toHaveLength(2);
+    expect(ended('slack')).toHaveLength(1);
+    expect(third.state().alerts.filter(({ endedAtMs }) => endedAtMs === null)).toEqual([]);
+  });
+});
+
+describe('delivery', () => {
+  it('is retried in order, and the error remains visible', async () => {
+    const test = new AlertingHarness();
+    const alerting = await test.start();
+    test.reject = () => REFUSED;
+    await fail(test, 'node-4');
+    await recover(test, 'node-4');
+    expect(alerting.state().channels).toMatchObject([{ waiting: 2, problem: REFUSED.reason }]);
+    test.reject = () => null;
+    await expect.poll(() => test.kinds()).toEqual(['began', 'ended']);
+    expect(alerting.state().channels).toMatchObject([
+      { waiting: 0, problem: null, lastError: { message: REFUSED.reason } },
+    ]);
+  });
+
+  it('continues after a permanent rejection, which the other channels report', async () => {
+    const test = new AlertingHarness();
+    const alerting = await test.start([channel('webhook'), channel('slack')]);
+    test.reject = (name, { kind }) =>
+      name === 'webhook' && kind === 'began' ? { reason: 'too large', waitMs: null, permanent: true } : null;
+    await fail(test, 'node-4');
+    await recover(test, 'node-4');
+    expect(test.kinds()).toEqual(['ended']);
+    expect(test.kinds('slack')).toContain('undelivered');
+    expect((await onlyIncident(alerting)).deliveries).toContainEqual(
+      expect.objectContaining({ channel: 'webhook', state: 'failed', error: 'too large' }),
+    );
+  });
+
+  it('that has failed for an hour is reported to the other channels', async () => {
+    const test = new AlertingHarness();
+    await test.start([channel('webhook'), channel('slack')]);
+    test.reject = (name) => (name === 'webhook' ? REFUSED : null);
+    await fail(test, 'node-4');
+    test.cluster.nowMs += HOUR_MS;
+    await expect.poll(() => test.kinds('slack')).toEqual(['began', 'undelivered']);
+  });
+
+  const restartWithQueue = async (...channels: Parameters<typeof channel>[]) => {
+    const test = new AlertingHarness();
+    const first = await test.start();
+    test.reject = () => REFUSED;
+    await fail(test, 'node-4');
+    first.stop();
+    test.reject = () => null;
+    const alerting = await test.start(channels.map((args) => channel(...args)));
+    await test.pass(5);
+    return { test, deliveries: (await onlyIncident(alerting)).deliveries };
+  };
+
+  it('follows a channel that was renamed', async () => {
+    const { test, deliveries } = await restartWithQueue(['webhook', { name: 'pager' }]);
+    expect(test.kinds('pager')).toEqual(['began']);
+    expect(deliveries).toMatchObject([{ channel: 'pager', state: 'delivered' }]);
+  });
+
+  it('to a removed channel is reported as failed', async () => {
+    const { test, deliveries } = await restartWithQueue(['slack']);
+    expect(test.kinds('slack')).toContain('undelivered');
+    expect(deliveries).toContainEqual(expect.objectContaining({ channel: 'webhook', state: 'failed' }));
+    expect(test.logged.join()).toContain('discarded');
+  });
+
+  it('to Alertmanager is repeated every minute while the incident is open, also after a restart', async () => {
+    const test = new AlertingHarness();
+    const channels = [channel('alertmanager'), channel('slack')];
+    const first = await test.start(channels);
+    await fail(test, 'node-4');
+    await test.pass(120);
+    expect(test.resent).toMatchObject([[{ kind: 'began' }], [{ kind: 'began' }]]);
+    first.stop();
+    await test.start(channels);
+    await recover(test, 'node-4');
+    await test.pass(120);
+    expect(test.resent).toHaveLength(3);
+  });
+
+  it('failures stop the pings of alerts.alive', async () => {
+    let pings = 0;
+    const server = createServer((_request, response) => void response.end(String(++pings)));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void server.close());
+    const address = server.address();
+    const aliveUrl = `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}/`;
+    const test = new AlertingHarness();
+    await test.start([], { settings: { ...DEFAULT_ALERTS, channels: [channel('webhook')], aliveUrl } });
+    await expect.poll(() => pings).toBe(1);
+    await test.pass(60);
+    await expect.poll(() => pings).toBe(2);
+    // Pings continue after the clock is set back.
+    test.cluster.nowMs -= 120_000;
+    await expect.poll(() => pings).toBe(3);
+    test.reject = () => REFUSED;
+    await fail(test, 'node-4');
+    await test.pass(300);
+    expect(pings).toBe(3);
+  });
+});
+
+describe('with two proxies on one database', () => {
+  const startTwo = async () => {
+    const test = new AlertingHarness();
+    const channels = [channel('webhook', { extraKinds: ['acknowledged'] })];
+    return { test, a: await test.start(channels), b: await test.start(channels, { isActive: false }) };
+  };
+
+  it('a takeover repeats nothing', async () => {
+    const { test, a, b } = await startTwo();
+    await fail(test, 'node-4');
+    await a.setActive(false);
+    await b.setActive(true);
+    await test.pass(30);
+    expect(b.shown()).toEqual(a.shown());
+    await recover(test, 'node-4');
+    await a.refresh();
+    expect(a.shown()).toBeNull();
+    await b.setActive(false);
+    await a.setActive(true);
+    await test.pass(30);
+    expect(test.kinds()).toEqual(['began', 'ended']);
+  });
+
+  it('the new proxy adopts what the old one stores late, after a database outage', async () => {
+    const { test, a, b } = await startTwo();
+    test.store.fail(STORE_DOWN);
+    await fail(test, 'node-4');
+    await a.setActive(false);
+    await b.setActive(true);
+    await test.pass(5);
+    test.store.fail(null);
+    await test.pass(5);
+    await b.refresh();
+    await test.pass(30);
+    await recover(test, 'node-4');
+    expect(test.kinds()).toEqual(['began', 'ended']);
+    await onlyIncident(b);
+  });
+
+  it('a silence applies on both', async () => {
+    const { test, a, b } = await startTwo();
+    valueOf(await b.silence(silenceOf(test, 'node-4'), 'ana'));
+    await a.refresh();
+    await fail(test, 'node-4');
+    expect(test.kinds()).toEqual([]);
+  });
+
+  it('an acknowledgment survives a concurrent write of the incident, and is sent once', async () => {
+    const { test, a, b } = await startTwo();
+    await fail(test, 'node-4', 'node-5');
+    await b.refresh();
+    valueOf(await b.acknowledge(b.shown()?.id ?? '', ACKNOWLEDGMENT));
+    expect(b.shown()?.acknowledgment).toEqual(ACKNOWLEDGMENT);
+    await recover(test, 'node-5');
+    for (const proxy of [a, b, a]) {
+      await proxy.refresh();
+      await test.pass(5);
+      expect(proxy.shown()?.acknowledgment).toMatchObject({ by: 'ana', comment: 'on it' });
+    }
+    expect(test.kinds().filter((kind) => kind === 'acknowledged')).toHaveLength(1);
+  });
+
+  it('an acknowledgment that arrives after the resolution is recorded', async () => {
+    const { test, a, b } = await startTwo();
+    await fail(test, 'node-4');
+    await b.refresh();
+    valueOf(await b.acknowledge(b.shown()?.id ?? '', ACKNOWLEDGMENT));
+    await recover(test, 'node-4');
+    await a.refresh();
+    await test.pass(5);
+    await b.refresh();
+    expect(await onlyIncident(b)).toMatchObject({ endedAtMs: expect.any(Number), acknowledgment: ACKNOWLEDGMENT });
+  });
+
+  it('a proxy that cannot read the database does not show an incident as open', async () => {
+    const { test, a, b } = await startTwo();
+    await fail(test, 'node-4');
+    await b.refresh();
+    test.store.fail(STORE_DOWN);
+    await b.setActive(false);
+    await test.pass(5);
+    expect([a.shown() === null, b.shown() === null]).toEqual([false, true]);
   });
 });

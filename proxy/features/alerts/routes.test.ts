@@ -1,0 +1,181 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createOpenAuthenticator } from '../../auth/authenticator.ts';
+import { OPEN_VIEWER, type Viewer } from '../../auth/viewer.ts';
+import { DEFAULT_ALERTS } from '../../config/alerts.ts';
+import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { HOUR_MS } from '../../domain/time.ts';
+import { type PastIncident, incidentRecords } from '../../history/stored/incident-records.ts';
+import { ok } from '../../result.ts';
+import { testChannel } from '../../testing/alert-channel.ts';
+import { AlertingHarness, STORE_DOWN } from '../../testing/alerting-harness.ts';
+import { makeApp } from '../../testing/app.ts';
+import { AlertsResponse } from '../../wire/alerts.ts';
+import { IncidentResponse, IncidentsResponse } from '../../wire/incident.ts';
+
+// No test sends to these channels.
+const CHANNELS = [
+  testChannel('webhook', 'http://127.0.0.1:1/', { name: 'prod-pager', clusters: ['prod'] }),
+  testChannel('webhook', 'http://127.0.0.1:1/', { name: 'everything' }),
+];
+const SILENCE = { cluster: 'prod', member: 'node-2', fromMs: NOW_MS, toMs: NOW_MS + HOUR_MS, why: 'new disk' };
+
+/** Lasts for an hour. Every third one is critical, and every second one is in `lab`. */
+const pastIncident = (index: number): PastIncident => ({
+  id: `past-${index}`,
+  cluster: index % 2 === 0 ? 'prod' : 'lab',
+  title: 'node-2 is offline',
+  severity: index % 3 === 0 ? 'critical' : 'degraded',
+  currentSeverity: null,
+  startedAtMs: NOW_MS - (index + 2) * HOUR_MS,
+  endedAtMs: NOW_MS - (index + 1) * HOUR_MS - 1,
+  acknowledgment: null,
+  problems: [],
+  history: [],
+});
+
+/** Serves `prod`, which has an open incident with two deliveries, and `lab`. */
+async function start(pastCount = 4) {
+  const test = new AlertingHarness();
+  const earlier = await test.start(CHANNELS);
+  test.cluster.stop('node-4');
+  await test.pass(30);
+  const openId = earlier.shown()?.id ?? '';
+  earlier.stop();
+  const past = Array.from({ length: pastCount }, (_, index) => pastIncident(index));
+  await test.store.putRecords(past.flatMap(incidentRecords), NOW_MS);
+  const audited: string[] = [];
+  let viewer: Viewer = { ...OPEN_VIEWER, name: 'ana' };
+  const lab = snapshotOf();
+  const app = await makeApp({
+    snapshots: [test.cluster.snapshot(), { ...lab, cluster: { ...lab.cluster, key: 'lab' } }],
+    store: { ...test.store, addAudit: async ({ kind }) => ok(void audited.push(kind)) },
+    config: { alerts: { ...DEFAULT_ALERTS, channels: CHANNELS } },
+    access: { ...createOpenAuthenticator(), viewerOf: () => viewer },
+    now: () => test.cluster.nowMs,
+  });
+  onTestFinished(() => app.close());
+  const write = (method: 'POST' | 'DELETE', url: string, payload?: object) =>
+    app.inject({ method, url, headers: { 'x-rollcall': '1' }, ...(payload && { payload }) });
+  const list = async (query = '') => IncidentsResponse.parse((await app.inject(`/api/incidents?${query}`)).json());
+  const ids = async (query = '') => (await list(query)).items.map(({ id }) => (id === openId ? 'open' : id));
+  const actAs = (overrides: Partial<Viewer>): void => void (viewer = { ...viewer, ...overrides });
+  return { app, store: test.store, openId, audited, write, list, ids, actAs };
+}
+
+describe('GET /api/incidents', () => {
+  it('lists open incidents first, and applies the filters', async () => {
+    const { ids } = await start();
+    const at = (hoursAgo: number): string => new Date(NOW_MS - hoursAgo * HOUR_MS).toISOString();
+    expect(await ids()).toEqual(['open', 'past-0', 'past-1', 'past-2', 'past-3']);
+    expect(await ids('state=open')).toEqual(['open']);
+    expect(await ids('state=resolved&cluster=prod')).toEqual(['past-0', 'past-2']);
+    expect(await ids('severity=critical')).toEqual(['past-0', 'past-3']);
+    expect(await ids(`from=${at(3.5)}&to=${at(2.5)}`)).toEqual(['past-1', 'past-2']);
+  });
+
+  it.each([
+    ['limit=1', 4, 5],
+    ['limit=70&severity=critical', 500, 167],
+  ])('returns every incident once when paging with %s', async (query, stored, expected) => {
+    const { list } = await start(stored);
+    let page = await list(query);
+    const seen = page.items.map(({ id }) => id);
+    while (page.next !== null) {
+      page = await list(`${query}&cursor=${page.next}`);
+      seen.push(...page.items.map(({ id }) => id));
+    }
+    expect([seen.length, new Set(seen).size]).toEqual([expected, expected]);
+  });
+
+  it('rejects invalid parameters', async () => {
+    const { app } = await start();
+    for (const query of ['cursor=x', 'limit=0', 'from=today', 'severity=bad', 'state=new', 'cluster=none'])
+      expect([query, (await app.inject(`/api/incidents?${query}`)).statusCode]).toEqual([query, 400]);
+  });
+
+  it('serves only open incidents while the store is unavailable', async () => {
+    const { app, store, ids } = await start();
+    store.fail(STORE_DOWN);
+    expect((await app.inject('/api/incidents')).statusCode).toBe(503);
+    expect(await ids('state=open')).toEqual(['open']);
+  });
+});
+
+describe('acknowledging', () => {
+  it('records the user and the comment, and is audited', async () => {
+    const { write, openId, audited } = await start();
+    const response = await write('POST', `/api/incidents/${openId}/acknowledge`, { comment: '語'.repeat(500) });
+    const { acknowledgment, history } = IncidentResponse.parse(response.json());
+    expect(acknowledgment).toMatchObject({ by: 'ana', comment: '語'.repeat(500) });
+    expect(history.at(-1)?.kind).toBe('acknowledged');
+    expect(audited).toEqual(['incident-acknowledged']);
+  });
+
+  it('fails for resolved and unknown incidents, without the store, and for viewers', async () => {
+    const { write, openId, store, actAs, audited } = await start();
+    const statusOf = async (id: string) => (await write('POST', `/api/incidents/${id}/acknowledge`, {})).statusCode;
+    expect([await statusOf('past-0'), await statusOf('none')]).toEqual([409, 404]);
+    store.fail(STORE_DOWN);
+    expect(await statusOf(openId)).toBe(503);
+    actAs({ role: 'viewer' });
+    expect(await statusOf(openId)).toBe(403);
+    expect(audited).toEqual([]);
+  });
+});
+
+describe('silences', () => {
+  it('are audited, and fail without the store', async () => {
+    const { write, store, audited } = await start();
+    const url = `/api/alerts/silences/${(await write('POST', '/api/alerts/silences', SILENCE)).json().id}`;
+    store.fail(STORE_DOWN);
+    expect((await write('POST', '/api/alerts/silences', SILENCE)).statusCode).toBe(503);
+    expect((await write('DELETE', url)).statusCode).toBe(503);
+    store.fail(null);
+    expect((await write('DELETE', url)).statusCode).toBe(200);
+    expect(audited).toEqual(['silence-created', 'silence-ended']);
+  });
+
+  it.each([
+    [{ toMs: Number.MAX_SAFE_INTEGER }, { code: 'bad-time' }],
+    [{ fromMs: 0.5 }, { code: 'bad-time' }],
+    [{ fromMs: 0, toMs: 1 }, { code: 'bad-time' }],
+    [{ member: 'node2' }, { code: 'unknown-member', remedy: expect.stringContaining('node-2') }],
+    [{ instance: { project: 'default', name: 'web' } }, { code: 'bad-silence' }],
+  ])('reject %j', async (overrides, error) => {
+    const { write } = await start();
+    const response = await write('POST', '/api/alerts/silences', { ...SILENCE, ...overrides });
+    expect([response.statusCode, response.json()]).toMatchObject([400, error]);
+  });
+});
+
+describe('a user who is limited to some clusters', () => {
+  it('cannot see or acknowledge the incidents of others', async () => {
+    const { app, ids, write, openId, actAs } = await start();
+    actAs({ clusters: ['lab'] });
+    expect(await ids()).toEqual(['past-1', 'past-3']);
+    for (const id of [openId, 'past-0']) {
+      expect((await app.inject(`/api/incidents/${id}`)).statusCode).toBe(404);
+      expect((await write('POST', `/api/incidents/${id}/acknowledge`, {})).statusCode).toBe(404);
+    }
+  });
+
+  it('sees only the channels that serve no other cluster', async () => {
+    const { app, write, openId, actAs } = await start();
+    const namesIn = async (url: string) => {
+      const { body } = await app.inject(url);
+      return CHANNELS.flatMap(({ name }) => (body.includes(`"${name}"`) ? name : []));
+    };
+    const urls = ['/api/alerts', `/api/incidents/${openId}`, '/metrics'];
+    for (const url of urls) expect(await namesIn(url)).toEqual(['prod-pager', 'everything']);
+    actAs({ clusters: ['prod'] });
+    for (const url of urls) expect(await namesIn(url)).toEqual(['prod-pager']);
+    actAs({ clusters: ['lab'] });
+    expect(AlertsResponse.parse((await app.inject('/api/alerts')).json()).channels).toEqual([]);
+    expect((await write('POST', '/api/alerts/test')).json()).toEqual({ channels: [] });
+    expect((await write('POST', '/api/alerts/test', { channel: 'prod-pager' })).json()).toMatchObject({
+      code: 'unknown-channel',
+    });
+    actAs({ clusters: 'all', role: 'viewer' });
+    expect(await namesIn(`/api/incidents/${openId}`)).toEqual([]);
+  });
+});

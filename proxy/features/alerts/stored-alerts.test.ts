@@ -1,0 +1,91 @@
+/** Alerting on real SQLite files: data of a released version, damaged rows and retention. */
+import { writeFile } from 'node:fs/promises';
+import Database from 'better-sqlite3';
+import { expect, it, onTestFinished } from 'vitest';
+import * as z from 'zod/mini';
+import { DAY_MS } from '../../domain/time.ts';
+import { DEFAULT_RETENTION } from '../../history/retention.ts';
+import { openSqlite } from '../../history/sqlite.ts';
+import { makeScratch } from '../../history/testing/scratch.ts';
+import { valueOf } from '../../history/testing/store-suite.ts';
+import { AlertingHarness, listIncidents } from '../../testing/alerting-harness.ts';
+import { channel } from '../../testing/incident-scenario.ts';
+import { readReleased, readReleasedJson } from '../../testing/released.ts';
+import { Alert, Silence } from '../../wire/alerts.ts';
+
+const EXPECTED = z
+  .object({ alerts: z.array(Alert), silences: z.array(Silence) })
+  .parse(readReleasedJson('expected.json', '7a671a7c'));
+const OPEN = EXPECTED.alerts.find(({ endedAtMs }) => endedAtMs === null);
+
+/** Starts on the store of 7a671a7c, in which node-4 is down, after running `sql` on it. */
+async function startOnReleased(sql = '') {
+  const scratch = await makeScratch();
+  const file = scratch.path('rollcall.db');
+  await writeFile(file, readReleased('rollcall.db', '7a671a7c'));
+  new Database(file).exec(sql).close();
+  const store = valueOf(await openSqlite(file));
+  onTestFinished(async () => {
+    await store.close();
+    await scratch.dispose();
+  });
+  const test = new AlertingHarness();
+  test.cluster.nowMs = (OPEN?.beganAtMs ?? 0) + 60_000;
+  test.cluster.stop('node-4');
+  const cluster = { key: 'lxd', view: () => ({ snapshot: test.cluster.snapshot() }), showIncident: () => {} };
+  const start = () => test.start([channel('webhook', { name: 'hook' })], { store, clusters: { all: () => [cluster] } });
+  return { test, store, start, alerting: await start() };
+}
+
+it('continues the open alert, the silence and the queued message of 7a671a7c', async () => {
+  const { test, start, alerting } = await startOnReleased();
+  expect(alerting.state()).toMatchObject(EXPECTED);
+  await test.pass(60);
+  await expect.poll(() => alerting.state().channels[0]?.waiting).toBe(0);
+  await test.pass(5);
+  alerting.stop();
+  const restarted = await start();
+  test.cluster.start('node-4');
+  await test.pass(30);
+  await expect.poll(() => test.received.map(({ id }) => id)).toEqual([`${OPEN?.id}-began`, `${OPEN?.id}-ended`]);
+  expect(await listIncidents(restarted, { clusters: ['lxd'] })).toMatchObject([
+    { id: OPEN?.id, startedAtMs: OPEN?.beganAtMs, endedAtMs: expect.any(Number) },
+  ]);
+  expect(test.logged).toEqual([]);
+});
+
+it('logs and counts each unreadable row once, and reads the others', async () => {
+  const { test, alerting } = await startOnReleased(`
+    insert into records values
+      ('silence', 'torn', 1, null, '{"id":'),
+      ('silence', 'newer', 2, null, '{"id": 7}'),
+      ('incident-state', 'lxd', 3, null, 'null')`);
+  await alerting.refresh();
+  expect(alerting.state()).toMatchObject(EXPECTED);
+  expect(test.logged.map((line) => JSON.parse(line)[0])).toMatchObject([
+    { id: 'lxd', count: 1 },
+    { id: 'torn', problem: 'invalid JSON', count: 2 },
+    { id: 'newer', count: 3 },
+  ]);
+});
+
+it('limits a stored silence to a time that a Date can represent', async () => {
+  const { alerting } = await startOnReleased(
+    `update records set body = json_set(body, '$.toMs', ${Number.MAX_SAFE_INTEGER}) where kind = 'silence'`,
+  );
+  expect(alerting.state().silences.map(({ toMs }) => new Date(toMs).getUTCFullYear())).toEqual([9999]);
+});
+
+it('keeps a resolved incident as long as changes', async () => {
+  const { test, store, alerting } = await startOnReleased();
+  test.cluster.start('node-4');
+  await test.pass(30);
+  await expect.poll(() => test.kinds('hook')).toContain('ended');
+  const countAfter = async (days: number): Promise<number> => {
+    while (valueOf(await store.upkeep(DEFAULT_RETENTION, test.cluster.nowMs + days * DAY_MS)));
+    return (await listIncidents(alerting, { clusters: ['lxd'] })).length;
+  };
+  expect(await countAfter(399)).toBe(1);
+  expect(await countAfter(401)).toBe(0);
+  expect(valueOf(await alerting.incidents.get(OPEN?.id ?? ''))).toBeNull();
+});
