@@ -157,8 +157,11 @@ describe('the OpenAPI document', () => {
       'delete /api/clusters/{cluster}/projects/{project}/instances/{instance}/problem': [
         200, 400, 401, 403, 404, 413, 415, 503,
       ],
-      'delete /api/alerts/silences/{id}': [200, 400, 401, 403, 404],
-      'post /api/alerts/silences': [201, 400, 401, 403, 413, 415],
+      'delete /api/alerts/silences/{id}': [200, 400, 401, 403, 404, 503],
+      'post /api/alerts/silences': [201, 400, 401, 403, 413, 415, 503],
+      '/api/incidents': [200, 304, 400, 401, 403, 503],
+      '/api/incidents/{id}': [200, 304, 401, 403, 404, 503],
+      'post /api/incidents/{id}/acknowledge': [200, 400, 401, 403, 404, 409, 413, 415, 503],
       'post /api/alerts/test': [200, 400, 401, 403],
       'delete /api/displays/{id}': [200, 400, 401, 403, 404, 503],
       'delete /api/tokens/{id}': [200, 400, 401, 403, 404, 503],

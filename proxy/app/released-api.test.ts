@@ -121,6 +121,9 @@ function breakingChanges(then: Constraints, now: Constraints): string[] {
     const isNew = takes !== undefined && then.has(operation) && !then.has(place);
     const variant = /^.*>/.exec(place)?.[0];
     if (variant !== undefined && !then.has(variant)) return [];
+    // Old clients do not send a new object at all. If the object is required, it is reported itself.
+    const parent = place.replace(/\.\w+$/, '');
+    if (parent !== place && !parent.endsWith(' ') && !then.has(parent)) return [];
     return isNew && currentRules.has('required') ? [`${place}: has to be sent now`] : [];
   });
   return [...changed, ...demanded];

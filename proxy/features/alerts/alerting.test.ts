@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { DEFAULT_ALERTS } from '../../config/alerts.ts';
+import { NOW_MS } from '../../domain/testing/snapshots.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';
 import { err, ok } from '../../result.ts';
@@ -16,7 +17,7 @@ const silenceOf = ({ cluster: { nowMs } }: AlertingHarness, member: string) => (
   toMs: nowMs + HOUR_MS,
   why: 'new disk',
 });
-const ACKNOWLEDGMENT = { atMs: 1, by: 'ana', comment: 'on it' };
+const ACKNOWLEDGMENT = { atMs: NOW_MS, by: 'ana', comment: 'on it' };
 
 async function onlyIncident(alerting: Alerting) {
   const [summary, ...others] = await listIncidents(alerting);
@@ -95,7 +96,10 @@ describe('an incident', () => {
     await test.pass(30);
     await recover(test, 'node-4');
     // A redelivered message has the same ID.
-    expect([...new Map(test.received.map(({ id, kind }) => [id, kind])).values()]).toEqual(['began', 'ended']);
+    expect([...new Map(test.received.map(({ id, kind }) => [id, kind])).values()]).toEqual([
+      'began',
+      'ended',
+    ]);
   });
 });
 
@@ -174,8 +178,11 @@ describe('while the store is unavailable', () => {
     const third = await test.start(channels);
     await recover(test, 'node-4');
     expect(await onlyIncident(third)).toMatchObject({ id: original, endedAtMs: expect.any(Number) });
-    const ended = (name: string) => test.received.filter((each) => each.channel === name && each.kind === 'ended');
-    expect(new Set(ended('pagerduty').map(({ incident }) => incident?.id))).toEqual(new Set([original, duplicate]));
+    const ended = (name: string) =>
+      test.received.filter((each) => each.channel === name && each.kind === 'ended');
+    expect(new Set(ended('pagerduty').map(({ incident }) => incident?.id))).toEqual(
+      new Set([original, duplicate]),
+    );
     expect(ended('webhook')).toHaveLength(2);
     expect(ended('slack')).toHaveLength(1);
     expect(third.state().alerts.filter(({ endedAtMs }) => endedAtMs === null)).toEqual([]);
@@ -352,7 +359,10 @@ describe('with two proxies on one database', () => {
     await a.refresh();
     await test.pass(5);
     await b.refresh();
-    expect(await onlyIncident(b)).toMatchObject({ endedAtMs: expect.any(Number), acknowledgment: ACKNOWLEDGMENT });
+    expect(await onlyIncident(b)).toMatchObject({
+      endedAtMs: expect.any(Number),
+      acknowledgment: ACKNOWLEDGMENT,
+    });
   });
 
   it('a proxy that cannot read the database does not show an incident as open', async () => {

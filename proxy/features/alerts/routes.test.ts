@@ -1,8 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { OPEN_VIEWER, type Viewer } from '../../auth/viewer.ts';
+import { createMemberDetails } from '../../cluster/state/member-details.ts';
 import { DEFAULT_ALERTS } from '../../config/alerts.ts';
-import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import { type PastIncident, incidentRecords } from '../../history/stored/incident-records.ts';
 import { ok } from '../../result.ts';
@@ -17,7 +18,13 @@ const CHANNELS = [
   testChannel('webhook', 'http://127.0.0.1:1/', { name: 'prod-pager', clusters: ['prod'] }),
   testChannel('webhook', 'http://127.0.0.1:1/', { name: 'everything' }),
 ];
-const SILENCE = { cluster: 'prod', member: 'node-2', fromMs: NOW_MS, toMs: NOW_MS + HOUR_MS, why: 'new disk' };
+const SILENCE = {
+  cluster: 'prod',
+  member: 'node-2',
+  fromMs: NOW_MS,
+  toMs: NOW_MS + HOUR_MS,
+  why: 'new disk',
+};
 
 /** Lasts for an hour. Every third one is critical, and every second one is in `lab`. */
 const pastIncident = (index: number): PastIncident => ({
@@ -48,6 +55,15 @@ async function start(pastCount = 4) {
   const lab = snapshotOf();
   const app = await makeApp({
     snapshots: [test.cluster.snapshot(), { ...lab, cluster: { ...lab.cluster, key: 'lab' } }],
+    partsOf() {
+      const members = createMemberDetails();
+      return {
+        members: {
+          ...members,
+          allInstances: () => ({ ...members.allInstances(), value: [instance('web-1', 'node-1')] }),
+        },
+      };
+    },
     store: { ...test.store, addAudit: async ({ kind }) => ok(void audited.push(kind)) },
     config: { alerts: { ...DEFAULT_ALERTS, channels: CHANNELS } },
     access: { ...createOpenAuthenticator(), viewerOf: () => viewer },
@@ -56,7 +72,8 @@ async function start(pastCount = 4) {
   onTestFinished(() => app.close());
   const write = (method: 'POST' | 'DELETE', url: string, payload?: object) =>
     app.inject({ method, url, headers: { 'x-rollcall': '1' }, ...(payload && { payload }) });
-  const list = async (query = '') => IncidentsResponse.parse((await app.inject(`/api/incidents?${query}`)).json());
+  const list = async (query = '') =>
+    IncidentsResponse.parse((await app.inject(`/api/incidents?${query}`)).json());
   const ids = async (query = '') => (await list(query)).items.map(({ id }) => (id === openId ? 'open' : id));
   const actAs = (overrides: Partial<Viewer>): void => void (viewer = { ...viewer, ...overrides });
   return { app, store: test.store, openId, audited, write, list, ids, actAs };
@@ -104,7 +121,9 @@ describe('GET /api/incidents', () => {
 describe('acknowledging', () => {
   it('records the user and the comment, and is audited', async () => {
     const { write, openId, audited } = await start();
-    const response = await write('POST', `/api/incidents/${openId}/acknowledge`, { comment: '語'.repeat(500) });
+    const response = await write('POST', `/api/incidents/${openId}/acknowledge`, {
+      comment: '語'.repeat(500),
+    });
     const { acknowledgment, history } = IncidentResponse.parse(response.json());
     expect(acknowledgment).toMatchObject({ by: 'ana', comment: '語'.repeat(500) });
     expect(history.at(-1)?.kind).toBe('acknowledged');
@@ -113,7 +132,8 @@ describe('acknowledging', () => {
 
   it('fails for resolved and unknown incidents, without the store, and for viewers', async () => {
     const { write, openId, store, actAs, audited } = await start();
-    const statusOf = async (id: string) => (await write('POST', `/api/incidents/${id}/acknowledge`, {})).statusCode;
+    const statusOf = async (id: string) =>
+      (await write('POST', `/api/incidents/${id}/acknowledge`, {})).statusCode;
     expect([await statusOf('past-0'), await statusOf('none')]).toEqual([409, 404]);
     store.fail(STORE_DOWN);
     expect(await statusOf(openId)).toBe(503);
@@ -140,6 +160,10 @@ describe('silences', () => {
     [{ fromMs: 0.5 }, { code: 'bad-time' }],
     [{ fromMs: 0, toMs: 1 }, { code: 'bad-time' }],
     [{ member: 'node2' }, { code: 'unknown-member', remedy: expect.stringContaining('node-2') }],
+    [
+      { member: null, instance: { project: 'default', name: 'web1' } },
+      { code: 'unknown-instance', remedy: expect.stringContaining('web-1') },
+    ],
     [{ instance: { project: 'default', name: 'web' } }, { code: 'bad-silence' }],
   ])('reject %j', async (overrides, error) => {
     const { write } = await start();
@@ -172,7 +196,7 @@ describe('a user who is limited to some clusters', () => {
     actAs({ clusters: ['lab'] });
     expect(AlertsResponse.parse((await app.inject('/api/alerts')).json()).channels).toEqual([]);
     expect((await write('POST', '/api/alerts/test')).json()).toEqual({ channels: [] });
-    expect((await write('POST', '/api/alerts/test', { channel: 'prod-pager' })).json()).toMatchObject({
+    expect((await write('POST', '/api/alerts/test?channel=prod-pager')).json()).toMatchObject({
       code: 'unknown-channel',
     });
     actAs({ clusters: 'all', role: 'viewer' });

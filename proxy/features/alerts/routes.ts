@@ -9,7 +9,7 @@ import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
-import { quoted } from '../../http/request/query.ts';
+import { SingleParam, quoted } from '../../http/request/query.ts';
 import { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../wire/alerts.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { Alerting } from './alerting.ts';
@@ -26,7 +26,7 @@ export type AlertRoutesDeps = {
 };
 
 const Params = z.object({ id: z.string() });
-const TestBody = z.nullish(z.object({ channel: z.optional(z.string()) }));
+const TestQuery = z.object({ channel: SingleParam });
 /** Large enough for the longest reason and names in multibyte characters. */
 const BODY_LIMIT = 4096;
 
@@ -125,13 +125,13 @@ export function registerAlerts(app: FastifyInstance, deps: AlertRoutesDeps): voi
       schema: {
         tags: ['alerts'],
         summary: 'Send a test alert and return the result for each channel',
-        description: `For operators. Tests every channel that \`GET /api/alerts\` lists for the caller, or only the one named by \`channel\` in the optional body.${CSRF_NOTE}`,
-        body: TestBody,
+        description: `For operators. Tests every channel that \`GET /api/alerts\` lists for the caller, or only the one named by \`channel\`.${CSRF_NOTE}`,
+        querystring: TestQuery,
         response: { 200: AlertTestResponse, 400: ApiError },
       },
     },
     async (request, reply) => {
-      const channel = TestBody.parse(request.body)?.channel;
+      const { channel } = TestQuery.parse(request.query);
       const visible = visibleChannels(channels, viewerOf(request));
       const selected = visible.filter(({ name }) => channel === undefined || name === channel);
       if (channel !== undefined && selected.length === 0) {

@@ -33,7 +33,8 @@ async function startOnReleased(sql = '') {
   test.cluster.nowMs = (OPEN?.beganAtMs ?? 0) + 60_000;
   test.cluster.stop('node-4');
   const cluster = { key: 'lxd', view: () => ({ snapshot: test.cluster.snapshot() }), showIncident: () => {} };
-  const start = () => test.start([channel('webhook', { name: 'hook' })], { store, clusters: { all: () => [cluster] } });
+  const start = () =>
+    test.start([channel('webhook', { name: 'hook' })], { store, clusters: { all: () => [cluster] } });
   return { test, store, start, alerting: await start() };
 }
 
@@ -47,7 +48,9 @@ it('continues the open alert, the silence and the queued message of 7a671a7c', a
   const restarted = await start();
   test.cluster.start('node-4');
   await test.pass(30);
-  await expect.poll(() => test.received.map(({ id }) => id)).toEqual([`${OPEN?.id}-began`, `${OPEN?.id}-ended`]);
+  await expect
+    .poll(() => test.received.map(({ id }) => id))
+    .toEqual([`${OPEN?.id}-began`, `${OPEN?.id}-ended`]);
   expect(await listIncidents(restarted, { clusters: ['lxd'] })).toMatchObject([
     { id: OPEN?.id, startedAtMs: OPEN?.beganAtMs, endedAtMs: expect.any(Number) },
   ]);
