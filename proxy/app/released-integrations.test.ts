@@ -63,6 +63,8 @@ it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.
   expect(received).toMatchObject({
     id: `${received.alert?.id}-${body.kind}`,
     kind: body.kind,
+    link: `https://rollcall.example.org/clusters/prod?at=${new Date(received.atMs).toISOString()}`,
+    incidentLink: `https://rollcall.example.org/incidents/${received.incident?.id}`,
     alert: { level: 'degraded', members: ['node-2'] },
   });
 });
