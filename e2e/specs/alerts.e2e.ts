@@ -114,7 +114,7 @@ test.describe('with failing requests', () => {
     await expect(note).toBeHidden();
     await page.getByRole('button', { name: 'Silence', exact: true }).click();
     await submit.click();
-    await expect(note).toContainText('No notifications about node-3 in prod');
+    await expect(note).toContainText('No new alerts about node-3 in prod');
   });
 
   test('the history has pages, stores its filters in the URL and is marked when stale', async ({ page }) => {
@@ -149,7 +149,12 @@ test.describe('with failing requests', () => {
 });
 
 test.describe('with login', () => {
-  test.use({ settings: { ...accessSettings, alerts: { after: '1s' } }, failedRequestsExpected: true });
+  test.use({
+    async settings({ chat }, use) {
+      await use({ ...accessSettings, alerts: { after: '1s', channels: [{ type: 'slack', url: chat.url }] } });
+    },
+    failedRequestsExpected: true,
+  });
 
   test('only operators acknowledge from the overview', { tag: '@slow' }, async ({ page, context, sim }) => {
     await openAs(page, 'ben');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, hasOutline, holdableClock, test } from '../fixtures.ts';
+import { startChat } from '../fixtures/receivers.ts';
 
 /**
  * Presses Tab until focus leaves the page and returns the name of each stop. Asserts that focus is visible at
@@ -27,11 +28,16 @@ function expectStops(stops: readonly string[], expected: readonly (string | RegE
 
 test.describe('with a certificate that is told of operations', () => {
   const clock = holdableClock();
-  // An incident that opens during the test would add tab stops.
   test.use({
     certificate: 'admin',
     plans: { prod: { members: 3, speed: 10, clock } },
-    settings: { alerts: { after: '1h' } },
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
+    async settings({}, use) {
+      const chat = await startChat();
+      // An incident that opens during the test would add tab stops.
+      await use({ alerts: { after: '1h', channels: [{ type: 'slack', url: chat.url }] } });
+      chat.close();
+    },
   });
 
   test('the overview can be walked through in the order in which it is read', async ({

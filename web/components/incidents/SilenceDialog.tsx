@@ -5,12 +5,11 @@ import { addSilence } from '../../api/alerts.ts';
 import { useNow, useReadClock } from '../../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../api/queries.ts';
 import { formatDateTimeValue } from '../../lib/date-time-value.ts';
-import { formatInstant } from '../../lib/instant.ts';
 import { DateTimeField } from '../../ui/DateTimeField.tsx';
 import { Field, Input, Select } from '../../ui/Field.tsx';
 import { FormDialog } from '../../ui/FormDialog.tsx';
 import { useZone } from '../../url/display.tsx';
-import { SilenceSubject } from './SilenceText.tsx';
+import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
 import { type SilenceForm, type SilenceScope, readSilenceForm } from './silence-form.ts';
 
 const DURATIONS = [
@@ -138,8 +137,8 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
       </div>
       {result.draft !== null && (
         <p className="wrap-anywhere text-soft">
-          No notifications about <SilenceSubject of={result.draft} /> until{' '}
-          {formatInstant(result.draft.toMs, zone, nowMs)}. Problems that remain are reported then.
+          No new alerts about <SilenceSubject of={result.draft} />{' '}
+          <SilencePeriod of={result.draft} nowMs={nowMs} />. Problems that remain are reported then.
         </p>
       )}
     </FormDialog>

@@ -34,8 +34,7 @@ export function SilenceNote(subject: Subject) {
           <Badge>{silence.fromMs > nowMs ? 'Silence scheduled' : 'Silenced'}</Badge>
           <span className="min-w-0 flex-[1_1_16rem] wrap-anywhere text-soft">
             {error !== null && 'Last known: '}
-            No notifications about <SilenceSubject of={silence} />{' '}
-            <SilencePeriod of={silence} nowMs={nowMs} />
+            No new alerts about <SilenceSubject of={silence} /> <SilencePeriod of={silence} nowMs={nowMs} />
             <UntrustedText prefix=", set by " text={silence.by} />
             <UntrustedText prefix=": " text={silence.why} />
           </span>

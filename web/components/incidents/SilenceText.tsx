@@ -22,7 +22,13 @@ export function SilenceSubject({ of }: { of: Pick<Silence, 'cluster' | 'member' 
 }
 
 /** The time range of a silence, such as `until 16:00:00 UTC`. The start appears only if it is in the future. */
-export function SilencePeriod({ of: { fromMs, toMs }, nowMs }: { of: Silence; nowMs: number }) {
+export function SilencePeriod({
+  of: { fromMs, toMs },
+  nowMs,
+}: {
+  of: Pick<Silence, 'fromMs' | 'toMs'>;
+  nowMs: number;
+}) {
   const zone = useZone();
   const format = (atMs: number): string => formatInstant(atMs, zone, nowMs);
   if (fromMs > MAX_TIME_MS) return 'from a date after the year 9999';

@@ -26,13 +26,13 @@ export function IncidentsPage() {
       <header className="flex flex-col gap-3">
         <div className="flex items-baseline justify-between gap-4">
           <h1 className="text-verdict font-medium">Incidents</h1>
-          <a href="#silences" className="text-sm text-accent underline underline-offset-3 lg:hidden">
+          <a href="#silences" className="text-sm text-accent underline underline-offset-3 xl:hidden">
             Silences and channels
           </a>
         </div>
         <IncidentFilters filter={filter} clusters={clusters} onChange={setFilter} />
       </header>
-      <div className="grid items-start gap-5 lg:grid-cols-[minmax(0,1fr)_24rem]">
+      <div className="grid items-start gap-5 xl:grid-cols-[minmax(0,1fr)_24rem]">
         <div className="flex min-w-0 flex-col gap-5">
           <IncidentList selection={{ ...selection, state: 'open' }} filtered={filtered} />
           <IncidentList selection={{ ...selection, state: 'resolved' }} filtered={filtered} />
