@@ -36,12 +36,18 @@ const probeStarts = (members: readonly Member[], isResponding: boolean): Since[]
 const majoritySince = (voters: readonly Member[]): Since | undefined =>
   probeStarts(voters, true)[quorumOf(voters.length) - 1];
 
+/** Returns when the probe failed that left too few voters responding, or undefined if enough may be up. */
+const decisiveFailure = (voters: readonly Member[]): Since | undefined =>
+  probeStarts(voters, false)[voters.length - quorumOf(voters.length)];
+
 /** Whether the database is failing only because it has not yet recovered from the loss of its majority. */
 export function isRegainingQuorum(snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { failingSinceMs, failure } = snapshot.parts.members;
   const voters = votersOf(snapshot);
   const regained = majoritySince(voters);
-  if (failingSinceMs === null || regained?.witnessed !== true) return false;
+  // A stale list proves quorum, and can arrive before the probe of the voter that returned.
+  if (regained === undefined) return failure?.kind === 'stale-view' && decisiveFailure(voters) !== undefined;
+  if (failingSinceMs === null || !regained.witnessed) return false;
   if (nowMs - regained.atMs > ELECTION_LIMIT_MS) return false;
   // A voter that failed later is the cause of a new election.
   if (probeStarts(voters, false).some(({ atMs }) => atMs > regained.atMs)) return false;
@@ -55,8 +61,7 @@ export function isRegainingQuorum(snapshot: ClusterSnapshot, nowMs: number): boo
  */
 export function quorumLostSince(snapshot: ClusterSnapshot): number | null {
   const { failingSinceMs, observedAtMs } = snapshot.parts.members;
-  const voters = votersOf(snapshot);
-  const decisive = probeStarts(voters, false)[voters.length - quorumOf(voters.length)];
+  const decisive = decisiveFailure(votersOf(snapshot));
   if (failingSinceMs === null || decisive?.witnessed !== true) return failingSinceMs;
   return Math.min(failingSinceMs, Math.max(decisive.atMs, observedAtMs ?? 0));
 }

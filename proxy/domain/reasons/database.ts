@@ -35,7 +35,11 @@ export const databaseDown: VerdictRule = (situation) => {
     return [createReason('quorum-lost', 'critical', [], text, quorumLostSince(snapshot))];
   }
   if (electing && isRegainingQuorum(snapshot, nowMs)) {
-    const text = `The cluster database is recovering: ${votersReachable(quorum)} again, ${quorum.needed} needed.`;
+    const progress =
+      quorum.present < quorum.needed
+        ? 'it responds again, but its member list is outdated'
+        : `${votersReachable(quorum)} again, ${quorum.needed} needed`;
+    const text = `The cluster database is recovering: ${progress}.`;
     return [createReason('quorum-recovering', 'degraded', [], text, failingSinceMs)];
   }
   if (electing) {

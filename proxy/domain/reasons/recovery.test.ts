@@ -80,6 +80,11 @@ describe('the election after a quorum loss', () => {
     ]);
   });
 
+  it('is recognized from a stale list before the returning voter was probed', () => {
+    const members = [dead('node-2', MINUTE), dead('node-3', 40 * SECOND)];
+    expect(codesOf(scene('stale-view', 40 * SECOND, ...members))).toEqual(['quorum-recovering', 'silent']);
+  });
+
   it('is not assumed if another voter failed after the return', () => {
     const members = [dead('node-2', 2 * SECOND), back('node-3', 10 * SECOND)];
     expect(codesOf(scene('stale-view', SECOND, ...members))).toEqual(['electing']);
