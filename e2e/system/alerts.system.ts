@@ -1,23 +1,18 @@
 // Freezes a real LXD member and checks that email, chat and Alertmanager are notified, using the first
 // example in docs/alerts.md.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import * as z from 'zod/mini';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { environmentOf } from '../clusters/environment.ts';
 import { realLxd } from '../contract/targets.ts';
+import { type Alertmanager, startAlertmanager } from '../fixtures/alertmanager.ts';
 import { type Receiver, startChat, startMailbox } from '../fixtures/receivers.ts';
-import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-process.ts';
+import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 
 const POLL_OPTIONS = { timeout: 200_000, interval: 100 };
 const DOCS = join(import.meta.dirname, '../../docs/alerts.md');
-const AlertmanagerAlerts = z.array(
-  z.object({ labels: z.record(z.string(), z.string()), status: z.object({ state: z.string() }) }),
-);
 
 const lxd = await realLxd();
 const noPrometheus = process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined;
@@ -29,8 +24,7 @@ describe.skipIf('missing' in lxd)('alerts of a real LXD cluster', () => {
   let mailbox: Receiver;
   let rollcall: ProxyProcess;
   let env: Record<string, string>;
-  let stopAlertmanager: () => Promise<unknown> = async () => {};
-  let api = '';
+  let alertmanager: Alertmanager | undefined;
   beforeAll(async () => {
     if ('missing' in lxd) throw new Error(lxd.missing);
     dir = await mkdtemp(join(tmpdir(), 'rollcall-alerts-'));
@@ -42,48 +36,26 @@ describe.skipIf('missing' in lxd)('alerts of a real LXD cluster', () => {
     expect(settings).toContain(chat.url);
     expect(settings).toContain(mailbox.url);
     if (!noPrometheus) {
-      const listen = `127.0.0.1:${await freePort()}`;
-      api = `http://${listen}`;
-      settings += `    - { type: alertmanager, url: '${api}' }\n`;
-      await writeFile(
-        join(dir, 'alertmanager.yml'),
-        'route: { receiver: none }\nreceivers: [{ name: none }]\n',
-      );
-      const alertmanager = spawn(
-        'prometheus-alertmanager',
-        [
-          `--config.file=${dir}/alertmanager.yml`,
-          `--storage.path=${dir}/alertmanager`,
-          `--web.listen-address=${listen}`,
-          '--cluster.listen-address=',
-        ],
-        { stdio: 'ignore' },
-      );
-      stopAlertmanager = async () => {
-        const ended = once(alertmanager, 'close');
-        alertmanager.kill();
-        await ended;
-      };
+      alertmanager = await startAlertmanager();
+      settings += `    - { type: alertmanager, url: '${alertmanager.url}' }\n`;
     }
     await writeFile(join(dir, 'rollcall.yaml'), settings);
     rollcall = await startProxy({ cwd: dir, env });
   });
   afterAll(async () => {
     await rollcall?.stop();
-    await stopAlertmanager();
+    await alertmanager?.close();
     for (const receiver of [chat, mailbox]) receiver?.close();
     await cluster?.close();
     await rm(dir, { recursive: true, force: true });
   });
 
-  const statesAtAlertmanager = async (): Promise<string[]> => {
-    if (noPrometheus) return [];
-    const response = await fetch(`${api}/api/v2/alerts`).catch(() => null);
-    return response?.ok === true
-      ? AlertmanagerAlerts.parse(await response.json()).flatMap(({ labels, status }) =>
-          labels['alertname'] === 'Rollcall' ? [status.state] : [],
-        )
-      : [];
+  const expectFiring = async (severities: readonly string[]): Promise<void> => {
+    const firing = async (): Promise<unknown> =>
+      (await alertmanager?.firing())?.flatMap(({ alertname, severity }) =>
+        alertname === 'Rollcall' ? severity : [],
+      );
+    if (!noPrometheus) await expect.poll(firing, POLL_OPTIONS).toEqual(severities);
   };
 
   it('delivers a test alert from the CLI', async () => {
@@ -93,20 +65,25 @@ describe.skipIf('missing' in lxd)('alerts of a real LXD cluster', () => {
     expect(chat.messages[0]).toContain('Rollcall test alert');
   });
 
-  it('reports a frozen member, and its recovery after Rollcall is killed and restarted', async () => {
+  it('reports a frozen member, and its recovery after Alertmanager and Rollcall have restarted', async () => {
     const [, follower = ''] = cluster.memberNames;
     await expect.poll(async () => (await fetch(`${rollcall.url}/readyz`)).status, POLL_OPTIONS).toBe(200);
     const [chatBefore, mailsBefore] = [chat.messages.length, mailbox.messages.length];
     await cluster.freeze(follower);
     await expect.poll(() => chat.messages.slice(chatBefore).join(), POLL_OPTIONS).toContain(follower);
     await expect.poll(() => mailbox.messages.slice(mailsBefore).join(), POLL_OPTIONS).toContain(follower);
-    if (!noPrometheus) await expect.poll(statesAtAlertmanager, POLL_OPTIONS).toEqual(['active']);
+    await expectFiring(['degraded']);
+    await alertmanager?.restart();
+    await expectFiring(['degraded']);
     await rollcall.kill();
     rollcall = await startProxy({ cwd: dir, env });
     await cluster.thaw(follower);
     await expect.poll(() => chat.messages.at(-1), POLL_OPTIONS).toMatch(/resolved after/i);
     await expect.poll(() => mailbox.messages.at(-1), POLL_OPTIONS).toMatch(/resolved after/i);
     expect(chat.messages.slice(chatBefore)).toHaveLength(2);
-    if (!noPrometheus) await expect.poll(statesAtAlertmanager, POLL_OPTIONS).toEqual([]);
+    await expectFiring([]);
+    const [first = '', last = ''] = mailbox.messages.slice(mailsBefore);
+    const [, messageId] = /^Message-ID:\s+(<.*>)/m.exec(first) ?? [];
+    expect(last).toMatch(new RegExp(`^In-Reply-To:\\s+${messageId}`, 'm'));
   });
 });

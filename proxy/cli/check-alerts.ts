@@ -5,7 +5,7 @@ import { destinationOf } from '../features/alerts/destination.ts';
 
 /** Returns the lines that `rollcall check` prints for the alert configuration. They contain no secrets. */
 export function describeAlerts({ channels, afterMs, remindMs, aliveUrl }: AlertSettings): string[] {
-  if (channels.length === 0) return ['alerts     no channels: notifications are not sent'];
+  if (channels.length === 0 && aliveUrl === null) return ['alerts     no channels'];
   const reminders = remindMs === null ? 'no reminders' : `reminders every ${formatDuration(remindMs)}`;
   return [
     `alerts     after ${formatDuration(afterMs)}, ${reminders}`,
