@@ -1,4 +1,4 @@
-/** Sends events to the PagerDuty Events API v2. One incident is one PagerDuty alert. */
+/** Sends events to the PagerDuty Events API v2. */
 import { ok } from '../../../result.ts';
 import type { AlertMessage } from '../../../wire/alerts.ts';
 import { type DeliveryError, permanent } from '../delivery/errors.ts';
