@@ -1,24 +1,18 @@
 /** The page of one incident, and its report. */
-import { IncidentsResponse } from '../../proxy/wire/incident.ts';
 import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { waitForIncident } from '../fixtures/incident-review.ts';
 
 test.use({
   certificate: 'viewer',
   failedRequestsExpected: true,
   plans: { prod: { members: 3, speed: 2, instances: 18 } },
-  settings: { alerts: { after: '1s' } },
 });
 
-test('follows an incident from its start to its report', async ({ board, page, sim }) => {
+test('follows an incident from its start to its report', async ({ board, page, rollcall, sim }) => {
   await board.open();
   await expect(board.row('node-3')).toContainText(/\d of \d/);
   await sim.control.kill('node-3');
-  const list = async () =>
-    IncidentsResponse.parse(await (await page.request.get('/api/incidents')).json()).items;
-  await expect.poll(list).toHaveLength(1);
-  const [incident] = await list();
-
-  await page.goto(`/incidents/${incident?.id}`);
+  await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
   await expect(panel('Summary')).toContainText(/when node-3 stopped responding.*still open/);
   await expect(panel('Problems')).toContainText('1 of 1 open');

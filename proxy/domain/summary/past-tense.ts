@@ -1,2 +1,3 @@
-/** Converts the text of a problem, which always has the form `SUBJECT is STATE`. */
-export const inPastTense = (text: string): string => text.replace(' is ', ' was ');
+/** Converts a problem's text or an incident's title, which have the form `SUBJECT is STATE`. */
+export const inPastTense = (text: string): string =>
+  text.replace(/ (?:is|are) /, (verb) => (verb === ' is ' ? ' was ' : ' were '));

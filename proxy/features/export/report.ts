@@ -72,6 +72,7 @@ const formatPassage = ({ lead, text }: Passage): string =>
   `${lead === undefined ? '' : `**${markdownText(lead)}**`}${markdownText(text)}`;
 
 function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): string {
+  const endMs = incident?.endedAtMs ?? toMs;
   const version = cluster.serverVersion === null ? '' : ` ${markdownText(cluster.serverVersion)}`;
   const lines = [
     [
@@ -80,7 +81,7 @@ function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): 
         ? []
         : [`- Incident: ${markdownText(`${incident.title} (${incident.severity}, ID ${incident.id})`)}`]),
       `- From: ${clock.both(fromMs)}`,
-      `- To: ${clock.both(toMs)}, ${formatPreciseDuration(toMs - fromMs)} later`,
+      `- To: ${clock.both(endMs)}, ${formatPreciseDuration(endMs - fromMs)} later`,
       `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
     ].join('\n'),
   ];

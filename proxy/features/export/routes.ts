@@ -42,6 +42,9 @@ export type ExportRoutesDeps = {
   now(): number;
 };
 
+/** The change that resolves an incident is recorded just after the response that it is based on. */
+const RECORDING_LAG_MS = 1000;
+
 type Rejection = { status: 400 | 404 | 503; body: ApiError };
 const ERRORS = { 400: ApiError, 404: ApiError, 503: ApiError };
 
@@ -150,8 +153,7 @@ async function resolveScope(
       body: apiError('unknown-incident', message, 'See /api/incidents for the IDs.'),
     });
   }
-  // The end of a range is exclusive, and the change that resolved the incident belongs to it.
-  const toMs = incident.endedAtMs === null ? nowMs : incident.endedAtMs + 1;
+  const toMs = Math.min(nowMs, (incident.endedAtMs ?? nowMs) + RECORDING_LAG_MS);
   return ok({ range: { fromMs: incident.startedAtMs, toMs }, incident });
 }
 

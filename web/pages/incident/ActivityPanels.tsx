@@ -44,6 +44,7 @@ export function NotificationsPanel({
   nowMs: number;
 }) {
   const pending = deliveries.filter(({ state }) => state !== 'delivered').length;
+  const messages = Map.groupBy(deliveries, ({ atMs, title, text }) => JSON.stringify([atMs, title, text]));
   const count = `${deliveries.length}${pending === 0 ? '' : `, ${pending} not delivered`}`;
   return (
     <Panel title="Notifications" {...(deliveries.length > 0 && { count })}>
@@ -52,31 +53,39 @@ export function NotificationsPanel({
           Notifications need a channel whose filters match, and a problem that is not silenced.
         </EmptyState>
       ) : (
-        <Rows label="Notifications" items={deliveries}>
-          {({ atMs, title, text, channel, state, error }) => (
-            <Entry atMs={atMs} nowMs={nowMs}>
-              <details>
-                <summary className="cursor-pointer marker:text-faint">
-                  <UntrustedText text={title} />
-                </summary>
-                <p className="py-1 text-sm whitespace-pre-line text-soft">
-                  <UntrustedText text={text} full />
-                </p>
-              </details>
-              <p className="text-sm text-soft">
-                <StatusShape
-                  shape={DELIVERY_STYLES[state].shape}
-                  className="mr-1.5 inline size-3 align-[-0.1em]"
-                />
-                {DELIVERY_STYLES[state].label}
-                <UntrustedText prefix=" · " text={channel} />
-                <UntrustedText prefix=": " text={error} full />
-              </p>
-            </Entry>
-          )}
+        <Rows label="Notifications" items={[...messages.values()]}>
+          {(copies) => <Message copies={copies} nowMs={nowMs} />}
         </Rows>
       )}
     </Panel>
+  );
+}
+
+/** `copies` are the deliveries of the same text to several channels. */
+function Message({ copies, nowMs }: { copies: readonly Delivery[]; nowMs: number }) {
+  const [first] = copies;
+  if (first === undefined) return null;
+  return (
+    <Entry atMs={first.atMs} nowMs={nowMs}>
+      <details>
+        <summary className="cursor-pointer marker:text-faint">
+          <UntrustedText text={first.title} />
+        </summary>
+        <p className="py-1 text-sm whitespace-pre-line text-soft">
+          <UntrustedText text={first.text} full />
+        </p>
+      </details>
+      <p className="flex flex-wrap gap-x-4 text-sm text-soft">
+        {copies.map(({ channel, state, error }, index) => (
+          <span key={index}>
+            <StatusShape shape={DELIVERY_STYLES[state].shape} className="mr-1 inline size-3 align-[-0.1em]" />
+            {DELIVERY_STYLES[state].label}
+            <UntrustedText prefix=" · " text={channel} />
+            <UntrustedText prefix=": " text={error} full />
+          </span>
+        ))}
+      </p>
+    </Entry>
   );
 }
 

@@ -1,5 +1,6 @@
 import { Link } from 'react-router';
 import { formatPreciseDuration } from '~domain/duration.ts';
+import { inPastTense } from '~domain/summary/past-tense.ts';
 import type { Incident } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
@@ -19,11 +20,14 @@ import { reviewApiPaths } from '../../url/review-paths.ts';
 const CRUMB = 'hover:text-accent hover:underline';
 
 export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs: number }) {
-  const { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
+  const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
   const display = useDisplay();
   const paths = pagePaths(display);
   const name = useClusterName()(cluster);
   const isOpen = endedAtMs === null;
+  // The title names the worst problem, which can end before the incident does.
+  const isCurrent = incident.problems.some((each) => each.endedAtMs === null && each.severity === severity);
+  const title = isCurrent ? incident.title : inPastTense(incident.title);
   usePageTitle(`${isOpen ? 'Open' : 'Resolved'}: ${title}`, name);
   const members = incident.problems.flatMap((each) =>
     each.endedAtMs === null ? (each.subject.member ?? []) : [],

@@ -82,12 +82,12 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
         </p>
       )}
       <OpeningPanel review={review} />
-      <div className="grid grid-cols-1 gap-4 lg:grid-cols-2">
+      <div className="grid grid-cols-1 gap-4 md:grid-cols-2">
         <ProblemsPanel incident={incident} nowMs={seenMs} />
         <ImpactPanel cluster={incident.cluster} review={review} />
       </div>
       <IncidentTimeline incident={incident} />
-      <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-2">
+      <div className="grid grid-cols-1 items-start gap-4 md:grid-cols-2">
         <div className="flex min-w-0 flex-col gap-4">
           <HistoryPanel history={incident.history} nowMs={nowMs} />
           <NotificationsPanel deliveries={incident.deliveries} nowMs={nowMs} />

@@ -10,8 +10,10 @@ import { type TimeFormat, listOf, wasOrWere } from './wording.ts';
 /** More failures or recoveries than this are described together. */
 const MAX_DESCRIBED = 3;
 
+const NATURAL = new Intl.Collator('en', { numeric: true });
+
 const namesOf = (items: readonly { member: string | null }[]): string =>
-  listOf(items.flatMap(({ member }) => member ?? []));
+  listOf(items.flatMap(({ member }) => member ?? []).toSorted(NATURAL.compare));
 
 const FAILURES = {
   silent: 'stopped responding',
