@@ -8,7 +8,7 @@ import { recordCluster } from '../proxy/cluster/recording.ts';
 import { createMemberDetails } from '../proxy/cluster/state/member-details.ts';
 import { DEFAULT_ALERTS } from '../proxy/config/alerts.ts';
 import { NOW_MS } from '../proxy/domain/testing/snapshots.ts';
-import { startAlerts } from '../proxy/features/alerts/alerts.ts';
+import { startAlerting } from '../proxy/features/alerts/alerting.ts';
 import { createHub } from '../proxy/features/stream/hub.ts';
 import { readSavedState } from '../proxy/history/saved-state.ts';
 import { DEFAULT_RETENTION } from '../proxy/history/retention.ts';
@@ -87,15 +87,17 @@ async function simulateDays(
   });
   recording.start('run', await readSavedState(workerStore, KEY));
   const stopUpkeep = startUpkeep(store, DEFAULT_RETENTION, { now, steadyMs: now });
-  const alerts = await startAlerts({
+  const alerts = await startAlerting({
     settings: DEFAULT_ALERTS,
     clusters,
     store,
     publicUrl: null,
     send: async () => ok(undefined),
+    resend: async () => ok(undefined),
     log,
     now,
   });
+  await alerts.setActive(true);
   const hub = createHub({ clusters, run: 'run', version: '1', build: null, beatMs: BEAT_MS, now });
   const reader = { write: () => true, on: () => reader, end: () => reader, destroy: () => reader };
   hub.join(reader, { keys: [KEY], visibleClusters: 'all', lastEventId: undefined });
