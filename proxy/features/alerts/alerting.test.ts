@@ -243,6 +243,18 @@ describe('delivery', () => {
     const { test, deliveries } = await restartWithQueue(['webhook', { name: 'pager' }]);
     expect(test.kinds('pager')).toEqual(['began']);
     expect(deliveries).toMatchObject([{ channel: 'pager', state: 'delivered' }]);
+    await recover(test, 'node-4');
+    expect(test.kinds('pager')).toEqual(['began', 'ended']);
+  });
+
+  it('of an additional PagerDuty alert is listed on its incident', async () => {
+    const test = new AlertingHarness();
+    const alerting = await test.start([channel('pagerduty')]);
+    await fail(test, 'node-4');
+    valueOf(await alerting.acknowledge(alerting.shown()?.id ?? '', ACKNOWLEDGMENT));
+    await fail(test, 'node-5');
+    expect(test.received.some(({ incident }) => incident === undefined)).toBe(true);
+    expect((await onlyIncident(alerting)).deliveries).toHaveLength(test.received.length);
   });
 
   it('to a removed channel is reported as failed', async () => {

@@ -87,7 +87,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
   const tracker = createTracker({
     ...deps,
     buffer,
-    notify: (channel, message) => dispatcher.notify(channel, message),
+    notify: (queued) => dispatcher.notify(queued),
     onDuplicate: deliveries.redirect,
   });
   const parts = { ...deps, channels, buffer, statuses };
@@ -106,6 +106,12 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
   const applyAcknowledgments = (): void => {
     if (isActive) acknowledgments.apply((each) => tracker.acknowledge(each, silences));
   };
+  const applyRenames = (): void => {
+    const renames = isActive ? statuses.applyRenames(channels) : new Map<string, string>();
+    if (renames.size === 0) return;
+    tracker.rename(renames);
+    resender.rename(renames);
+  };
   const load = async (): StoreResult<void> => {
     nextLoad = null;
     const loaded = await loadRecords(store, buffer, parse);
@@ -123,6 +129,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     acknowledgments.load(loaded.value.acknowledgments);
     statuses.load(loaded.value.statuses);
     resender.load(loaded.value.firing);
+    applyRenames();
     dispatcher.load(loaded.value.messages);
     publish();
     return ok(undefined);
@@ -180,11 +187,10 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     },
     async test(selected) {
       const results = await testChannels(selected, send, now());
-      for (const { name, problem } of results.channels)
-        statuses.record(
-          name,
-          problem === null ? { state: 'delivered' } : { state: 'retry', reason: problem },
-        );
+      for (const [index, channel] of selected.entries()) {
+        const reason = results.channels[index]?.problem ?? null;
+        statuses.record(channel, reason === null ? { state: 'delivered' } : { state: 'retry', reason });
+      }
       return results;
     },
     refresh,
@@ -194,6 +200,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
       // Continue from the previous proxy's last write. Without the database, the last load applies.
       await withTimeout(refresh());
       isActive = wantsActive && !hasStopped;
+      applyRenames();
       dispatcher.setSending(isActive);
     },
     stop() {

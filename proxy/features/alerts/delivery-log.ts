@@ -15,10 +15,10 @@ export type DeliveryLog = {
 
 export function createDeliveryLog(buffer: RecordBuffer, now: () => number): DeliveryLog {
   const aliases = new Map<string, string>();
-  const recordsOf = ({ channel, message }: StoredMessage, attempt: Attempt | null) => {
-    const { id: messageId, atMs, title, text, incident, alert } = message;
+  const recordsOf = ({ channel, incident, message }: StoredMessage, attempt: Attempt | null) => {
+    const { id: messageId, atMs, title, text, alert } = message;
     // An incident that was created from an older version's alert has the ID of that alert.
-    const id = incident?.id ?? alert?.id;
+    const id = incident ?? alert?.id;
     if (id === undefined) return [];
     const state = attempt === null || attempt.state === 'retry' ? 'queued' : attempt.state;
     const finishedAtMs = state === 'queued' ? null : now();

@@ -1,5 +1,4 @@
 /** Stores messages until they are delivered, and records the result of each attempt. */
-import { createHash } from 'node:crypto';
 import type { FastifyBaseLogger } from 'fastify';
 import type { AlertChannel } from '../../config/config.ts';
 import type { StoredMessage } from '../../history/stored/alert-records.ts';
@@ -17,7 +16,7 @@ import type { Send } from './send.ts';
 export type Dispatcher = {
   /** Takes the stored queue. While sending, it delivers the messages that it did not know. */
   load(stored: readonly StoredMessage[]): void;
-  notify(channel: string, message: AlertMessage): void;
+  notify(queued: StoredMessage): void;
   /** Starts or stops sending. Only one of the proxies that share a database sends. */
   setSending(isSending: boolean): void;
   resendOpenAlerts(): void;
@@ -38,20 +37,6 @@ export type DispatcherDeps = {
   retryDelayMs: number;
 };
 
-/** Covers everything that identifies a channel except its name and its secrets. */
-const fingerprintOf = (channel: AlertChannel): string =>
-  createHash('sha256')
-    .update(
-      JSON.stringify([
-        channel.type,
-        destinationOf(channel),
-        channel.clusters,
-        channel.members,
-        channel.levels,
-      ]),
-    )
-    .digest('base64url');
-
 export function createDispatcher(deps: DispatcherDeps): Dispatcher {
   const { channels, buffer, statuses, deliveries, resender, save, log, now } = deps;
   let waiting = new Map<string, StoredMessage>();
@@ -59,28 +44,30 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
 
   const channelNamed = (name: string): AlertChannel | undefined =>
     channels.find((each) => each.name === name);
-  const enqueue = (channel: AlertChannel, message: AlertMessage): void => {
-    const queued = { channel: channel.name, fingerprint: fingerprintOf(channel), message };
-    if (waiting.has(messageKey(queued))) return;
+  const enqueue = (queued: StoredMessage): void => {
+    const channel = channelNamed(queued.channel);
+    if (channel === undefined || waiting.has(messageKey(queued))) return;
     waiting.set(messageKey(queued), queued);
     buffer.put([messageRecord(queued)]);
     deliveries.record(queued, null);
-    outbox?.add(channel, message, save());
+    outbox?.add(channel, queued.message, save());
   };
   const dequeue = (queued: StoredMessage): void => {
     waiting.delete(messageKey(queued));
     buffer.put([deleted(messageRecord(queued))]);
   };
   const reportToOthers = (name: string, report: AlertMessage): void => {
-    for (const channel of channels) if (channel.name !== name) enqueue(channel, report);
+    for (const channel of channels)
+      if (channel.name !== name) enqueue({ channel: channel.name, message: report });
   };
   const onAttempt = (channel: AlertChannel, message: AlertMessage, attempt: Attempt): void => {
-    const queued = { channel: channel.name, message };
+    const sent = { channel: channel.name, message };
+    const queued = waiting.get(messageKey(sent)) ?? sent;
     if (attempt.state !== 'retry') dequeue(queued);
     if (attempt.state === 'delivered') resender.onDelivered(channel, message);
     if (attempt.state === 'failed')
       log.error({ channel: channel.name, reason: attempt.reason }, 'a notification was not delivered');
-    statuses.record(channel.name, attempt);
+    statuses.record(channel, attempt);
     deliveries.record(queued, attempt);
     void save();
   };
@@ -93,30 +80,20 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     reportToOthers(name, build(message, name, reason, now()));
   };
 
-  /** A renamed channel has the same fingerprint, and nothing was sent to it under its new name. */
-  const successorOf = (fingerprint: string | undefined): AlertChannel | undefined => {
-    const matches = channels.filter(
-      (each) => fingerprintOf(each) === fingerprint && statuses.get(each.name) === undefined,
-    );
-    return matches.length === 1 ? matches[0] : undefined;
-  };
   const reassign = (name: string, orphans: readonly StoredMessage[]): void => {
-    const successor = successorOf(orphans.at(-1)?.fingerprint);
+    const successor = statuses.successorOf(name);
     const reason = 'the channel was removed from the configuration';
     for (const queued of orphans) {
       dequeue(queued);
       if (successor === undefined) deliveries.record(queued, { state: 'failed', reason });
       else {
         deliveries.remove(queued);
-        enqueue(successor, queued.message);
+        enqueue({ ...queued, channel: successor });
       }
     }
     const details = { channel: name, count: orphans.length };
     if (successor !== undefined)
-      return log.warn(
-        { ...details, to: successor.name },
-        'queued notifications moved to the renamed channel',
-      );
+      return log.warn({ ...details, to: successor }, 'queued notifications moved to the renamed channel');
     log.error(details, `queued notifications were discarded, because ${reason}`);
     if (orphans[0] !== undefined)
       reportToOthers(name, buildDiscardedMessage(orphans[0].message, name, reason, now()));
@@ -138,10 +115,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
       for (const queued of added) waiting.set(messageKey(queued), queued);
       if (outbox !== null) deliver(added);
     },
-    notify(name, message) {
-      const channel = channelNamed(name);
-      if (channel !== undefined) enqueue(channel, message);
-    },
+    notify: enqueue,
     setSending(isSending) {
       if (isSending === (outbox !== null)) return;
       outbox?.stop();
@@ -153,9 +127,9 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     },
     stateOf(channel) {
       const { name, type } = channel;
-      const status = statuses.get(name);
+      const { fingerprint: _fingerprint, ...status } = statuses.get(name) ?? { problem: null };
       const count = [...waiting.values()].filter((queued) => queued.channel === name).length;
-      const problem = count === 0 ? null : (status?.problem ?? null);
+      const problem = count === 0 ? null : status.problem;
       return { ...status, name, type, waiting: count, problem, destination: destinationOf(channel) };
     },
   };

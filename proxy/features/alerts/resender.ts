@@ -11,6 +11,7 @@ import { RESEND_INTERVAL_MS, needsResend, type resendOpenAlerts } from './send.t
 export type Resender = {
   load(stored: readonly StoredMessage[]): void;
   onDelivered(channel: AlertChannel, message: AlertMessage): void;
+  rename(renames: ReadonlyMap<string, string>): void;
   resendDue(outbox: Outbox): void;
 };
 
@@ -32,6 +33,11 @@ export function createResender({ channels, buffer, statuses, isOpen, resend, now
     const record = firingRecord(sent);
     if (firing.delete(record.id)) buffer.put([deleted(record)]);
   };
+  const remember = (sent: StoredMessage): void => {
+    const record = firingRecord(sent);
+    firing.set(record.id, sent);
+    buffer.put([record]);
+  };
   const resendTo = async (channel: AlertChannel, signal: AbortSignal): Promise<void> => {
     for (const sent of [...firing.values()])
       if (!isOpen(sent.message.incident?.id ?? sent.message.alert?.id ?? '')) forget(sent);
@@ -40,7 +46,7 @@ export function createResender({ channels, buffer, statuses, isOpen, resend, now
     const sent = await resend(channel, open, signal);
     if (signal.aborted) return;
     statuses.record(
-      channel.name,
+      channel,
       sent.ok ? { state: 'delivered' } : { state: 'retry', reason: sent.error.reason },
     );
   };
@@ -52,10 +58,16 @@ export function createResender({ channels, buffer, statuses, isOpen, resend, now
     onDelivered(channel, message) {
       if (!needsResend(channel) || (message.incident ?? message.alert) === null) return;
       const sent = { channel: channel.name, message };
-      if (message.kind === 'ended') return forget(sent);
-      const record = firingRecord(sent);
-      firing.set(record.id, sent);
-      buffer.put([record]);
+      if (message.kind === 'ended') forget(sent);
+      else remember(sent);
+    },
+    rename(renames) {
+      for (const sent of [...firing.values()]) {
+        const channel = renames.get(sent.channel);
+        if (channel === undefined) continue;
+        forget(sent);
+        remember({ ...sent, channel });
+      }
     },
     resendDue(outbox) {
       for (const channel of channels.filter(needsResend)) {

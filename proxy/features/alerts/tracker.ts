@@ -6,10 +6,11 @@ import {
   type StoredAcknowledgment,
   type StoredAlert,
   type StoredClusterState,
+  type StoredMessage,
 } from '../../history/stored/alert-records.ts';
 import { incidentRecords } from '../../history/stored/incident-records.ts';
 import type { IncidentState } from '../../history/stored/incident-state.ts';
-import type { Alert, AlertMessage, Silence } from '../../wire/alerts.ts';
+import type { Alert, Silence } from '../../wire/alerts.ts';
 import type { Incident } from '../../wire/incident.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { mergeStates } from './merge-states.ts';
@@ -24,6 +25,7 @@ import {
 } from './model/engine.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { ALERT_RETENTION_MS, type CurrentRecords, alertRecord, stateRecord } from './records.ts';
+import { renameInState } from './renamed-channels.ts';
 
 export type Tracker = {
   /** Merges the stored state into the state in memory. */
@@ -32,6 +34,8 @@ export type Tracker = {
   evaluate(snapshots: ReadonlyMap<string, ClusterSnapshot>, silences: readonly Silence[]): void;
   /** Returns false if the incident is not open. */
   acknowledge(acknowledgment: StoredAcknowledgment, silences: readonly Silence[]): boolean;
+  /** Takes the new name of each renamed channel. */
+  rename(renames: ReadonlyMap<string, string>): void;
   openIncidents(): Incident[];
   /** Whether receivers still await the end of this incident or alert. */
   isOpen(id: string): boolean;
@@ -43,7 +47,7 @@ export type TrackerDeps = {
   settings: AlertSettings;
   publicUrl: string | null;
   buffer: RecordBuffer;
-  notify(channel: string, message: AlertMessage): void;
+  notify(queued: StoredMessage): void;
   onDuplicate(duplicateId: string, keptId: string): void;
   now(): number;
 };
@@ -87,19 +91,22 @@ export function createTracker(deps: TrackerDeps): Tracker {
     else rows.set(row.cluster, next);
     saveAlerts(outcome.alerts);
     buffer.put(outcome.incidents.filter(({ endedAtMs }) => endedAtMs !== null).flatMap(incidentRecords));
-    for (const { channel, message } of outcome.messages) notify(channel, message);
+    for (const addressed of outcome.messages) notify({ ...addressed, ...incidentOf(outcome) });
   };
-  const endDuplicate = ({ alerts: changed, messages }: Outcome, alertIds: string[]): void => {
+  const endDuplicate = (outcome: Outcome, alertIds: string[], keptId: string | undefined): void => {
+    const { alerts: changed, messages } = outcome;
+    const listedOn = keptId === undefined ? incidentOf(outcome) : { incident: keptId };
     saveAlerts(changed.filter(({ id, endedAtMs }) => endedAtMs !== null && alertIds.includes(id)));
     for (const { channel, message } of messages) {
       const type = settings.channels.find(({ name }) => name === channel)?.type ?? '';
       const isAwaited = type !== 'webhook' || alertIds.includes(message.alert?.id ?? '');
-      if (message.kind === 'ended' && STATEFUL_TYPES.has(type) && isAwaited) notify(channel, message);
+      if (message.kind === 'ended' && STATEFUL_TYPES.has(type) && isAwaited)
+        notify({ channel, message, ...listedOn });
     }
   };
   const advance = (row: StoredClusterState, run: (state: IncidentState) => Outcome): void => {
     const stepped = row.duplicates.map(({ state, alertIds }) => ({ outcome: run(state), alertIds }));
-    for (const { outcome, alertIds } of stepped) endDuplicate(outcome, alertIds);
+    for (const { outcome, alertIds } of stepped) endDuplicate(outcome, alertIds, row.state.incident?.id);
     const duplicates = stepped.flatMap(({ outcome: { state }, alertIds }) =>
       state.incident === null ? [] : { state, alertIds },
     );
@@ -167,6 +174,21 @@ export function createTracker(deps: TrackerDeps): Tracker {
       if (row !== undefined) apply(row, acknowledge(row.state, { by, comment }, contextOf(silences)));
       return row !== undefined;
     },
+    rename(renames) {
+      for (const row of [...rows.values()].filter(({ state }) => state.incident !== null)) {
+        const duplicates = row.duplicates.map((each) => ({
+          ...each,
+          state: renameInState(each.state, renames),
+        }));
+        saveRow({
+          ...row,
+          revision: row.revision + 1,
+          writer,
+          state: renameInState(row.state, renames),
+          duplicates,
+        });
+      }
+    },
     openIncidents: () => [...rows.values()].flatMap(({ state }) => state.incident ?? []),
     isOpen: (id) =>
       allStates().some((state) => state.incident?.id === id || state.alerts.some((alert) => alert.id === id)),
@@ -188,6 +210,11 @@ export function createTracker(deps: TrackerDeps): Tracker {
           endedAtMs === null || (now() - endedAtMs < ALERT_RETENTION_MS && ++resolved <= MAX_RESOLVED_ALERTS),
       );
   }
+}
+
+function incidentOf({ state, incidents }: Outcome): Pick<StoredMessage, 'incident'> {
+  const incident = state.incident ?? incidents[0];
+  return incident === undefined ? {} : { incident: incident.id };
 }
 
 const publicAlert = ({ id, cluster, level, members, text, beganAtMs, endedAtMs }: Alert): Alert => ({

@@ -66,8 +66,8 @@ export type StoredAcknowledgment = z.infer<typeof StoredAcknowledgment>;
  */
 export const StoredMessage = z.object({
   channel: text,
-  /** Recognizes the channel after it was renamed. */
-  fingerprint: z.exactOptional(text),
+  /** The incident that lists the delivery, which the message itself does not always name. */
+  incident: z.exactOptional(text),
   message: z.object({
     id: text,
     kind: z.enum([
@@ -94,6 +94,8 @@ export type StoredMessage = z.infer<typeof StoredMessage>;
 /** Kind `channel-status`. */
 export const StoredChannelStatus = z.object({
   name: text,
+  /** Recognizes the channel after it was renamed. */
+  fingerprint: z.exactOptional(text),
   problem: textOrNull,
   lastDeliveredAtMs: z.exactOptional(z.number()),
   lastError: z.exactOptional(z.object({ atMs: z.number(), message: text })),
