@@ -24,7 +24,7 @@ describe('problems', () => {
     });
     expect(began?.text).toMatch(/^node-2 is unreachable since 03:12:07 UTC\. Quorum holds.*host may be down/);
     expect(cluster.start('node-2').run(30)).toMatchObject([
-      { kind: 'ended', text: 'Resolved after 42 s: node-2 is back after 42 s.' },
+      { kind: 'ended', text: 'Resolved after 42 s: node-2 is back.' },
     ]);
     expect([...cluster.incidents.values()]).toMatchObject([
       { title: 'node-2 is offline', startedAtMs: NOW_MS, endedAtMs: NOW_MS + 42_000, problems: [{}] },
@@ -41,9 +41,13 @@ describe('problems', () => {
 
   it('states what is still wrong when quorum is restored', () => {
     const cluster = new Scenario();
-    expect(titles(cluster.stop('node-2', 'node-3').run(46))).toEqual(['prod is critical: quorum is lost']);
+    expect(titles(cluster.stop('node-2', 'node-3').run(46))).toEqual([
+      'prod is critical: quorum is lost, node-2 and node-3 are down',
+    ]);
     const messages = cluster.start('node-3').run(60);
-    expect(messages).toMatchObject([{ kind: 'updated', title: 'prod: quorum restored; still degraded' }]);
+    expect(messages).toMatchObject([
+      { kind: 'updated', title: 'prod: quorum restored; still degraded: node-2 is offline' },
+    ]);
     expect(messages[0]?.text).toContain(
       'Quorum restored after 46 s. node-3 is back after 46 s. Still degraded: node-2 is offline since 03:12:07 UTC.',
     );
@@ -59,9 +63,21 @@ describe('problems', () => {
     cluster.overrides = {};
     expect(cluster.run(30)[0]?.text).toContain('Quorum restored after 1 min 30 s.');
     expect(cluster.state.incident?.problems).toHaveLength(3);
+    expect(cluster.start('node-2').run(30)[0]?.text).toBe(
+      'Resolved after 2 min: node-2 is back. During the incident, quorum was lost for 1 min 30 s.',
+    );
   });
 
-  it('reports a member that fails while quorum is lost', () => {
+  it('ends an outage with the first response, once a heartbeat confirms it', () => {
+    const cluster = new Scenario();
+    cluster.stop('node-4').run(40);
+    cluster.memberOverrides['node-4'] = { status: 'Offline' };
+    expect(cluster.start('node-4').run(25)).toEqual([]);
+    cluster.memberOverrides['node-4'] = { statusSince: { ...since, atMs: cluster.nowMs } };
+    expect(cluster.run(20)).toMatchObject([{ kind: 'ended', incident: { endedAtMs: NOW_MS + 40_000 } }]);
+  });
+
+  it('reports a member that fails while quorum is lost, node-2 and node-3 are down', () => {
     const cluster = new Scenario();
     cluster.stop('node-2', 'node-3').run(60);
     expect(titles(cluster.stop('node-5').run(30))).toEqual(['prod is critical: node-5 is unreachable']);
@@ -221,7 +237,11 @@ describe('notifications', () => {
     expect(cluster.stop('node-2').run(30)).toEqual([]);
     expect(kinds(cluster.stop('node-3').run(30))).toEqual(['began']);
     expect(cluster.silence(100).start('node-3').run(30)).toMatchObject([
-      { kind: 'ended', title: 'prod: quorum restored; still degraded', incident: { endedAtMs: null } },
+      {
+        kind: 'ended',
+        title: 'prod: quorum restored; still degraded: node-2 is offline',
+        incident: { endedAtMs: null },
+      },
     ]);
   });
 

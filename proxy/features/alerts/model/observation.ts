@@ -3,7 +3,7 @@ import { assess } from '../../../domain/assess.ts';
 import { verdictOf } from '../../../domain/diff.ts';
 import { isReadingFresh } from '../../../domain/freshness.ts';
 import { qualifiedName } from '../../../domain/instance-name.ts';
-import { probeStatusOf } from '../../../domain/member-status.ts';
+import { awaitsHeartbeat, probeStatusOf } from '../../../domain/member-status.ts';
 import { allReportedOffline } from '../../../domain/quorum.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../../domain/reachability.ts';
 import { MINUTE_MS } from '../../../domain/time.ts';
@@ -114,7 +114,8 @@ function absenceIn(
     if (!hasStatuses || status === 'Offline')
       return state === 'answering' ? { status: 'recovering' } : UNOBSERVED;
     if (state === 'answering') {
-      const atMs = Math.max(probe.since.atMs, statusSince.atMs);
+      // The outage ended with the first response, unless the member stayed Offline for longer than a heartbeat.
+      const atMs = awaitsHeartbeat(probe, statusSince.atMs) ? probe.since.atMs : statusSince.atMs;
       return clear(null, atMs > problem.presentSinceMs ? Math.min(atMs, nowMs) : nowMs);
     }
     if (state === 'pending') return probe.failure === null ? UNOBSERVED : clear();

@@ -75,7 +75,7 @@ function withFinding(problem: TrackedProblem, finding: Finding, nowMs: number): 
     clearSeenMs: null,
     outcome: null,
   };
-  if (problem.clearSinceMs !== null) {
+  if (problem.clearSinceMs !== null && role !== 'recovering') {
     next.presentSinceMs = Math.min(nowMs, Math.max(since?.atMs ?? nowMs, problem.clearSinceMs));
     if (problem.isFlapping) next.recurrences += 1;
   }

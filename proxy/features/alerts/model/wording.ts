@@ -186,14 +186,23 @@ export const describeChanges = ({ changed, ended }: Changes, nowMs: number): str
   sentences(describeState(changed, nowMs), dampingNote(changed), describeEnds(ended));
 
 /** Returns current figures, and what the probes show about the hosts of members that are down. */
-function describeDetails(problems: readonly TrackedProblem[], { observation, nowMs }: Report): string {
+function describeDetails(problems: readonly TrackedProblem[], { observation, open, nowMs }: Report): string {
   if (observation === null) return '';
   const { findings, snapshot } = observation;
+  const { present: reachable, voters, needed } = observation.verdict.quorum;
+  const detailOf = ({ key, cause }: TrackedProblem): string | null =>
+    cause === 'quorum-lost'
+      ? `${reachable} of ${voters} voters ${reachable === 1 ? 'is' : 'are'} reachable; ${needed} are needed.`
+      : (findings.get(key)?.detail ?? null);
   const present = problems.filter(({ status }) => status === 'present').toSorted(compareSeriousness);
-  const details = new Set(present.flatMap(({ key }) => findings.get(key)?.detail ?? []));
+  const details = new Set(present.flatMap((problem) => detailOf(problem) ?? []));
+  // Any member that is down can help to restore quorum.
   const down = new Set(
-    present
-      .filter(({ key, cause }) => cause === 'member-down' && findings.get(key)?.detail === null)
+    (present.some(({ cause }) => cause === 'quorum-lost') ? open : present)
+      .filter(
+        ({ key, cause, status }) =>
+          cause === 'member-down' && status === 'present' && findings.get(key)?.detail === null,
+      )
       .map(({ label }) => label),
   );
   const members = snapshot.members.filter(({ server_name }) => down.has(server_name));
@@ -224,7 +233,27 @@ const currentState = ({ open, nowMs }: Report): string =>
 export function describeResolution(incident: Incident, ended: readonly EndedProblem[]): string {
   if (ended.every(({ outcome }) => outcome === 'unmonitored'))
     return 'Closed because the cluster is no longer monitored. Its state is unknown.';
-  return `Resolved after ${incidentDuration(incident)}: ${lowerFirst(describeEnds(ended))}`;
+  const after = ` after ${incidentDuration(incident)}`;
+  const ends = describeEnds(ended).replaceAll(`, the slowest${after}.`, '.').replaceAll(`${after}.`, '.');
+  return sentences(`Resolved${after}: ${lowerFirst(ends)}`, describeEarlier(incident, ended));
+}
+
+/** Names the most serious of the problems that ended before the last ones. */
+function describeEarlier({ problems }: Incident, ended: readonly EndedProblem[]): string {
+  const last = new Set(ended.map(({ key, startedAtMs }) => `${key} ${startedAtMs}`));
+  const [worst] = problems
+    .filter(({ key, startedAtMs, flaps }) => !last.has(`${key} ${startedAtMs}`) && flaps === undefined)
+    .toSorted(compareSeriousness);
+  if (worst === undefined || worst.endedAtMs === null) return '';
+  const duration = `${worst.witnessed ? '' : 'at least '}${formatPreciseDuration(worst.endedAtMs - worst.startedAtMs)}`;
+  return `During the incident, ${lowerFirst(worst.text).replace(' is ', ' was ')} for ${duration}.`;
+}
+
+/** Names the members that are down, which a title about the whole cluster would otherwise omit. */
+function downSuffix(changed: readonly TrackedProblem[], open: readonly TrackedProblem[]): string {
+  const down = open.filter(({ cause, status }) => cause === 'member-down' && status === 'present');
+  if (down.length === 0 || changed.toSorted(compareSeriousness)[0]?.subject.kind !== 'cluster') return '';
+  return `, ${clause({ problems: down, predicate: 'is down' }, true)}`;
 }
 
 function incidentDuration({ startedAtMs, endedAtMs, problems }: Incident): string {
@@ -238,7 +267,9 @@ export function wordChanges({ changed, ended }: Changes, report: Report): Wordin
     const keys = new Set(changed.map(({ key }) => key));
     const others = open.filter(({ key }) => !keys.has(key));
     return {
-      title: toSingleLine(`${name}${STATES[worstSeverity(open)]}: ${lowerFirst(titleOf(changed))}`),
+      title: toSingleLine(
+        `${name}${STATES[worstSeverity(open)]}: ${lowerFirst(titleOf(changed))}${downSuffix(changed, open)}`,
+      ),
       text: sentences(
         describeChanges({ changed, ended }, nowMs),
         others.length === 0 ? '' : `Also: ${lowerFirst(describeState(others, nowMs))}`,
@@ -250,8 +281,10 @@ export function wordChanges({ changed, ended }: Changes, report: Report): Wordin
   const [worst] = groupsOf(ended, endPredicate);
   const change = worst === undefined ? '' : lowerFirst(clause(worst, true));
   if (open.length > 0) {
+    const holding = titleOf(open.filter(({ status }) => status === 'present'));
+    const remaining = holding === '' ? '' : `: ${lowerFirst(holding)}`;
     return {
-      title: toSingleLine(`${name}: ${change}; ${stillState(open).toLowerCase()}`),
+      title: toSingleLine(`${name}: ${change}; ${stillState(open).toLowerCase()}${remaining}`),
       text: sentences(describeEnds(ended), currentState(report), quorumRisk(report)),
     };
   }
