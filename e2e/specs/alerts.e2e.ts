@@ -36,6 +36,7 @@ const stubNotifications = (page: Page, onCreate: string): Promise<unknown> =>
     window.Notification = class extends EventTarget {
       static permission = 'granted';
       static requestPermission = async () => 'granted';
+      close() {}
       constructor(title, { body }) {
         super();
         ${onCreate};
