@@ -1,6 +1,16 @@
 /** The page of one incident, and its report. */
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoSidewaysScroll, test as base } from '../fixtures.ts';
 import { waitForIncident } from '../fixtures/incident-review.ts';
+import { startChat } from '../fixtures/receivers.ts';
+
+const test = base.extend({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
+  async settings({}, use) {
+    const chat = await startChat();
+    await use({ alerts: { after: '1s', channels: [{ type: 'slack', url: chat.url }] } });
+    chat.close();
+  },
+});
 
 test.use({
   certificate: 'viewer',
@@ -21,6 +31,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
     /^\/clusters\/prod\/instances\//,
   );
   await expect(panel('Timeline').getByRole('link', { name: 'node-3' })).toBeVisible();
+  await expect(panel('Notifications')).toContainText('Delivered');
   await expectAccessible(page, 'open incident');
   await expectNoSidewaysScroll(page, 'open incident');
 

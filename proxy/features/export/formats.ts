@@ -2,13 +2,13 @@
 import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
 import { type Csv, csvOf, timeCell } from '../../domain/csv.ts';
 import { foldMoveOccurrences } from '../../domain/instance-events.ts';
-import { problemsIn, summarize } from '../../domain/summary.ts';
+import { problemsIn } from '../../domain/summary.ts';
 import type { ExportResponse } from '../../wire/export.ts';
 import type { ReviewResponse } from '../../wire/review.ts';
 import { describeAction } from '../../domain/action.ts';
 import { actionsIn } from './opening/actions.ts';
 import { openingParagraph } from './opening/paragraph.ts';
-import { type Report, incidentReport } from './report.ts';
+import { type Report, incidentReport, summaryOf } from './report.ts';
 
 export type Format = 'md' | 'csv' | 'json';
 
@@ -18,18 +18,8 @@ export const WRITERS: Readonly<Record<Format, (report: Report) => string>> = {
   json: (report) => `${JSON.stringify(toExportResponse(report), null, 2)}\n`,
 };
 
-function toExportResponse({
-  happenings,
-  cluster,
-  fromMs,
-  toMs,
-  madeAtMs,
-  cut,
-  start,
-  end,
-  incident,
-  findings,
-}: Report): ExportResponse {
+function toExportResponse(report: Report): ExportResponse {
+  const { happenings, cluster, fromMs, toMs, madeAtMs, cut, start, end, incident, findings } = report;
   const { trails, changes, occurrences, notes } = happenings;
   return {
     cluster,
@@ -39,7 +29,7 @@ function toExportResponse({
     cut,
     start,
     end,
-    summary: summarize(happenings, fromMs, toMs).map(({ text }) => text),
+    summary: summaryOf(report).map(({ text }) => text),
     problems: problemsIn(happenings, fromMs, toMs),
     trails,
     changes: [...changes],
@@ -94,12 +84,12 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Report): Csv {
 const dataOf = ({ item }: ChronicleEntry): string => JSON.stringify(item);
 
 export function toReviewResponse(report: Report): ReviewResponse {
-  const { fromMs, toMs, happenings, findings } = report;
+  const { fromMs, toMs, findings } = report;
   return {
     fromMs,
     toMs,
     opening: openingParagraph(report),
-    summary: summarize(happenings, fromMs, toMs),
+    summary: summaryOf(report),
     instances: findings.instances,
     instanceAccess: findings.instanceAccess,
     actions: actionsIn(report).map(({ action }) => ({

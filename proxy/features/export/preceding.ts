@@ -77,6 +77,9 @@ function fromOperation(event: Occurrence, { atMs, instance }: Onset): Preceding[
   if (!hasFailed && subjects.length === 0 && requestor === null) return [];
   if (instance !== undefined && !subjects.includes(`/1.0/instances/${encodeURIComponent(instance)}`))
     return [];
+  // An operation on an instance that had succeeded says nothing about a later failure of its member.
+  const isRoutine = instance === undefined && subjects.some((path) => !path.startsWith('/1.0/cluster/'));
+  if (isRoutine && !hasFailed && event.atMs <= atMs) return [];
   const name = `the operation "${description}"`;
   const where = event.member === null ? '' : ` on ${event.member}`;
   if (event.atMs <= atMs)

@@ -15,7 +15,7 @@ import { productName } from '../../domain/member-status.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
 import { MIGRATED } from '../../domain/instance-events.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
-import type { Passage } from '../../wire/review.ts';
+import type { Passage, SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
 import type { Findings } from './findings.ts';
 import { formatUtc } from './format-time.ts';
 import { incidentSections, instanceTable } from './incident-sections.ts';
@@ -54,7 +54,7 @@ export function incidentReport(report: Report): string {
     `# ${markdownText(report.cluster.name)}: ${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`,
     openingParagraph(report).map(formatPassage).join(' '),
     head(report, clock),
-    section('Summary', summary(happenings, fromMs, toMs)),
+    section('Summary', summary(report)),
     ...(incident === null
       ? [section('Pool, network and instance problems', problems(report, clock))]
       : incidentSections(incident, clock)),
@@ -62,11 +62,18 @@ export function incidentReport(report: Report): string {
     section('Changes', changes(report, clock)),
     section('Notes', notes(happenings, clock)),
     section('Status at start and end', verdicts(report, clock)),
-    section('Availability', availabilitySection(availability(happenings.trails, fromMs, toMs))),
+    section(
+      'Availability',
+      availabilitySection(availability(happenings.trails, fromMs, toMs)) +
+        (incident === null ? '' : `\n\n${STATUS_NOTE}`),
+    ),
     section('Data collection', dataCollection(report, clock)),
   ];
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
 }
+
+const STATUS_NOTE =
+  'These figures measure the recorded status. A problem can last longer, because it starts at its first evidence and a quorum loss includes the election that follows.';
 
 const formatPassage = ({ lead, text }: Passage): string =>
   `${lead === undefined ? '' : `**${markdownText(lead)}**`}${markdownText(text)}`;
@@ -89,9 +96,22 @@ function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): 
   return lines.join('\n\n');
 }
 
-function summary(happenings: RangeHistory, fromMs: number, toMs: number): string {
-  const lines = summarize(happenings, fromMs, toMs);
-  if (lines.length === 0) return 'Nothing happened, and no data is missing.';
+/** An incident's problems state these with their own times, which start at the first evidence. */
+const STATUS_KINDS: ReadonlySet<SummaryLineKind> = new Set([
+  'critical',
+  'degraded',
+  'unknown',
+  'offline',
+  'silent',
+  'wrong',
+]);
+
+export const summaryOf = ({ happenings, fromMs, toMs, incident }: Report): SummaryEntry[] =>
+  summarize(happenings, fromMs, toMs).filter(({ kind }) => incident === null || !STATUS_KINDS.has(kind));
+
+function summary(report: Report): string {
+  const lines = summaryOf(report);
+  if (lines.length === 0) return report.incident === null ? 'Nothing happened, and no data is missing.' : '';
   return lines.map(({ text }) => `- ${markdownText(text)}`).join('\n');
 }
 

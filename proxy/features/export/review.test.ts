@@ -149,6 +149,15 @@ describe('the review of an incident', () => {
     );
   });
 
+  it('omits a routine operation and places the acknowledgment by its time', async () => {
+    const acknowledgment = { atMs: at(100), by: 'ana', comment: '' };
+    const occurrences = [{ ...operationEnded(at(-5), 200, 'Starting instance'), member: 'node-2' }];
+    await start({ incident: { ...INCIDENT, acknowledgment }, occurrences });
+    const text = await opening();
+    expect(text).toMatch(/node-3 was back.* ana acknowledged .* node-2 was back/);
+    expect(text).not.toContain('Starting instance');
+  });
+
   it('finds the same instances for a time range', async () => {
     await start();
     const { instances } = await review();
@@ -229,11 +238,12 @@ describe('the review of an incident', () => {
 });
 
 it('reports only the changes of the incident, with its problems, acknowledgment and notifications', async () => {
-  const changes = [-1, 150, 151].map((seconds) => change(at(seconds), { note: `note ${seconds}` }));
+  const changes = [-1, 150, 155].map((seconds) => change(at(seconds), { note: `note ${seconds}` }));
   await start({ changes });
   const { body } = await app.inject('/api/clusters/prod/export?incident=abc');
   expect(body.match(/note -?\d+/g)).toEqual(['note 150']);
   expect(body).toMatch(/\| Quorum was lost \| critical \|.*\| 46 s \|/);
+  expect(body).not.toContain('unreachable once');
   expect(body).toContain(String.raw`by ana: On \*it\*`);
   expect(body).toContain('| pager | prod: node-2 is offline | failed: connection refused |');
 });

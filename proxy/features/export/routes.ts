@@ -42,8 +42,8 @@ export type ExportRoutesDeps = {
   now(): number;
 };
 
-/** The change that resolves an incident is recorded just after the response that it is based on. */
-const RECORDING_LAG_MS = 1000;
+/** A recovery and the restart behind it are recorded shortly after the response that ends a problem. */
+const RECORDING_LAG_MS = 3000;
 
 type Rejection = { status: 400 | 404 | 503; body: ApiError };
 const ERRORS = { 400: ApiError, 404: ApiError, 503: ApiError };

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { Delivery, IncidentEntry } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
+import { keepUnits } from '../../lib/keep-units.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
@@ -23,7 +24,7 @@ export const HistoryPanel = ({ history, nowMs }: { history: readonly IncidentEnt
     <Rows label="Changes of the incident" items={history}>
       {({ atMs, text }) => (
         <Entry atMs={atMs} nowMs={nowMs}>
-          <UntrustedText text={text} full />
+          <UntrustedText text={keepUnits(text)} full />
         </Entry>
       )}
     </Rows>

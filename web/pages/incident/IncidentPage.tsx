@@ -90,9 +90,6 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
       <div className="grid grid-cols-1 items-start gap-4 md:grid-cols-2">
         <div className="flex min-w-0 flex-col gap-4">
           <HistoryPanel history={incident.history} nowMs={nowMs} />
-          <NotificationsPanel deliveries={incident.deliveries} nowMs={nowMs} />
-        </div>
-        <div className="flex min-w-0 flex-col gap-4">
           <ActionsPanel review={review} nowMs={nowMs} />
           <NotesPanel
             cluster={incident.cluster}
@@ -102,6 +99,7 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
             nowMs={nowMs}
           />
         </div>
+        <NotificationsPanel deliveries={incident.deliveries} nowMs={nowMs} />
       </div>
     </main>
   );

@@ -28,6 +28,10 @@ export function describeIncident(incident: Incident, findings: Findings, nowMs: 
   const others = rest.filter((each) => !isMemberDown(each));
   const more = Math.max(0, others.length - MAX_OTHER_PROBLEMS) + omittedProblems;
   const duration = `${first.witnessed ? '' : 'at least '}${formatPreciseDuration((endedAtMs ?? nowMs) - startedAtMs)}`;
+  const acknowledged = (acknowledgment === null ? [] : [acknowledgment]).map(({ atMs, by }) => ({
+    atMs,
+    describe: () => `${by ?? 'An operator'} acknowledged the incident at ${time(atMs)} UTC.`,
+  }));
   const sentences = [
     ...(isMemberDown(first)
       ? describeTrigger(findings, 'The incident', time)
@@ -43,12 +47,7 @@ export function describeIncident(incident: Incident, findings: Findings, nowMs: 
       : []),
     ...others.slice(0, MAX_OTHER_PROBLEMS).map((each) => `${stateOf(each, nowMs)}, ${timesOf(each, time)}.`),
     ...(more === 0 ? [] : [`There ${wasOrWere(more)} ${counted(more, 'more problem')}.`]),
-    ...(acknowledgment === null
-      ? []
-      : [
-          `${acknowledgment.by ?? 'An operator'} acknowledged the incident at ${time(acknowledgment.atMs)} UTC.`,
-        ]),
-    ...describeRecovery(findings, time),
+    ...describeRecovery(findings, time, acknowledged),
     endedAtMs === null
       ? `The incident was still open at ${time(nowMs)} UTC, after ${duration}.`
       : `The incident was resolved at ${time(endedAtMs)} UTC, after ${duration}.`,

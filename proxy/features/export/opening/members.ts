@@ -63,9 +63,8 @@ export function describeImpact({ impacts, instances, instanceAccess }: Findings)
   const sentences: string[] = [];
   if (running.length > 0) {
     const where = `last seen running on ${namesOf(running)} (${labels(running)})`;
-    sentences.push(
-      `${count(running)} ${wasOrWere(running.length)} ${where}; ${their} state during the outage is unknown.`,
-    );
+    const state = unknown.length === 0 ? '' : `; ${their} state during the outage is unknown`;
+    sentences.push(`${count(running)} ${wasOrWere(running.length)} ${where}${state}.`);
   } else if (impacts.length > 0 && stopped.length === 0 && instanceAccess === 'all') {
     sentences.push(`No instance was seen running on ${namesOf(impacts)}.`);
   }
@@ -74,7 +73,9 @@ export function describeImpact({ impacts, instances, instanceAccess }: Findings)
       refusing.length === 1
         ? 'the host was up and the daemon was not'
         : 'the hosts were up and the daemons were not';
-    const outlook = running.length > unknown.length ? ', so the instances there probably kept running' : '';
+    const caveat = unknown.length === 0 ? ', although Rollcall could not read their state' : '';
+    const outlook =
+      running.length > unknown.length ? `, so the instances there probably kept running${caveat}` : '';
     sentences.push(`${namesOf(refusing)} refused connections: ${hosts}${outlook}.`);
   }
   if (stopped.length > 0)
@@ -86,7 +87,15 @@ export function describeImpact({ impacts, instances, instanceAccess }: Findings)
   return sentences;
 }
 
-export function describeRecovery({ downtimes: { outage }, restarts }: Findings, time: TimeFormat): string[] {
+/** `describe` runs when the sentence's position is known, because the time format depends on the order. */
+export type TimedSentence = { atMs: number; describe(): string };
+
+/** Merges `others` with the recoveries in chronological order. */
+export function describeRecovery(
+  { downtimes: { outage }, restarts }: Findings,
+  time: TimeFormat,
+  others: readonly TimedSentence[] = [],
+): string[] {
   const ended = outage.filter((each) => each.ended).toSorted((a, b) => a.toMs - b.toMs);
   const open = outage.filter((each) => !each.ended);
   const restartOf = ({ member, fromMs, toMs }: Downtime): string => {
@@ -107,10 +116,18 @@ export function describeRecovery({ downtimes: { outage }, restarts }: Findings, 
   const [first, last] = [ended[0], ended.at(-1)];
   const seenMs = open.reduce((earliest, { toMs }) => Math.min(earliest, toMs), Infinity);
   const state = open.some(({ isFlapping }) => isFlapping === true) ? 'down or flapping' : 'down';
+  const recoveries: TimedSentence[] =
+    first !== undefined && last !== undefined && ended.length > MAX_DESCRIBED
+      ? [
+          {
+            atMs: first.toMs,
+            describe: () =>
+              `${namesOf(ended)} came back between ${time(first.toMs)} and ${time(last.toMs)} UTC.`,
+          },
+        ]
+      : ended.map((each) => ({ atMs: each.toMs, describe: () => describe(each) }));
   return [
-    ...(first !== undefined && last !== undefined && ended.length > MAX_DESCRIBED
-      ? [`${namesOf(ended)} came back between ${time(first.toMs)} and ${time(last.toMs)} UTC.`]
-      : ended.map(describe)),
+    ...[...recoveries, ...others].toSorted((a, b) => a.atMs - b.atMs).map((each) => each.describe()),
     ...(open.length === 0
       ? []
       : [`${namesOf(open)} ${wasOrWere(open.length)} still ${state} at ${time(seenMs)} UTC.`]),
