@@ -119,7 +119,7 @@ async function simulateDays(
     onDay(day, endOfDayMiB);
   }
   hub.close();
-  alerts.stop();
+  await alerts.stop();
   stopUpkeep();
   await recording.stop();
   return samples;

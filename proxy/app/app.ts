@@ -62,15 +62,19 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
 
   // An open stream or a stalled request would prevent the server from closing.
   let forceCloseTimer: NodeJS.Timeout | undefined;
+  let stopping: Promise<unknown> | undefined;
   app.addHook('preClose', async () => {
-    for (const { stop } of lifecycles) stop?.();
+    stopping = Promise.all(lifecycles.map(async ({ stop }) => stop?.()));
     access.close();
     forceCloseTimer = setTimeout(() => {
       app.server.closeAllConnections();
       tls?.closeAll();
     }, SHUTDOWN_GRACE_MS);
   });
-  app.addHook('onClose', async () => clearTimeout(forceCloseTimer));
+  app.addHook('onClose', async () => {
+    await stopping;
+    clearTimeout(forceCloseTimer);
+  });
 
   await app.ready();
   for (const { start } of lifecycles) await start?.();

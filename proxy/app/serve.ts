@@ -133,7 +133,8 @@ export async function serve(deps: ServeDeps): Promise<Service> {
     certificateWatcher?.stop();
     await reloading?.stop();
     stopUpkeep();
-    await Promise.all([app.close(), stopPolling().then(() => store.close())]);
+    await Promise.all([app.close(), stopPolling()]);
+    await store.close();
     await clusters.close();
     await demo?.close();
   };

@@ -23,8 +23,11 @@ export type Feature = (
 export type FeatureLifecycle = {
   /** Runs after all routes are registered and before the server listens. */
   start?(): Promise<void>;
-  /** Runs when the server starts to close. It must end any long-lived connections of the feature. */
-  stop?(): void;
+  /**
+   * Runs when the server starts to close. It must end any long-lived connections of the feature. The store
+   * stays open until it resolves.
+   */
+  stop?(): void | Promise<void>;
 };
 
 /** A Prometheus gauge that a feature contributes to `/metrics`. */

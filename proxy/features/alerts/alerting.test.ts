@@ -45,7 +45,7 @@ describe('an incident', () => {
     expect(first.shown()).toMatchObject({ title: expect.stringContaining('node-4'), endedAtMs: null });
     await recover(test, 'node-4');
     expect(first.shown()).toBeNull();
-    first.stop();
+    await first.stop();
 
     const second = await test.start();
     expect(await onlyIncident(second)).toMatchObject({
@@ -63,10 +63,25 @@ describe('an incident', () => {
     const test = new AlertingHarness();
     const first = await test.start();
     await fail(test, 'node-4');
-    first.stop();
+    await first.stop();
     const second = await test.start(undefined, { clusters: { all: () => [] } });
     await test.pass(5);
     expect(second.state().alerts).toMatchObject([{ endedAtMs: expect.any(Number) }]);
+  });
+
+  it('is stored by the time a shutdown completes, although the store is slow', async () => {
+    const test = new AlertingHarness();
+    const gate = Promise.withResolvers<void>();
+    const first = await test.start(undefined, {
+      store: {
+        ...test.store,
+        putRecords: (...args) => gate.promise.then(() => test.store.putRecords(...args)),
+      },
+    });
+    await fail(test, 'node-4');
+    setTimeout(gate.resolve, 5);
+    await first.stop();
+    expect(valueOf(await test.store.records({ kinds: ['message'] })).items).toHaveLength(1);
   });
 
   it('is notified when its silence is ended', async () => {
@@ -83,15 +98,16 @@ describe('an incident', () => {
   it.each([0, 1, 2, 3, 4, 5])('is notified although the process is killed after step %i', async (steps) => {
     const test = new AlertingHarness();
     let taken = 0;
+    const end = Promise.withResolvers<void>();
     const unlessKilled = <T>(work: () => Promise<T>): Promise<T> =>
-      taken++ < steps ? work() : new Promise(() => {});
+      taken++ < steps ? work() : end.promise.then(work);
     const first = await test.start(undefined, {
       store: { ...test.store, putRecords: (...args) => unlessKilled(() => test.store.putRecords(...args)) },
       send: ({ name }, message) =>
         unlessKilled(async () => ok(void test.received.push({ ...message, channel: name }))),
     });
     await fail(test, 'node-4');
-    first.stop();
+    void first.stop();
     await test.start();
     await test.pass(30);
     await recover(test, 'node-4');
@@ -100,6 +116,7 @@ describe('an incident', () => {
       'began',
       'ended',
     ]);
+    end.resolve();
   });
 });
 
@@ -131,7 +148,7 @@ describe('while the store is unavailable', () => {
     expect(test.logged.filter((line) => line.includes('failed to store'))).toHaveLength(1);
     test.store.fail(null);
     await test.pass(5);
-    first.stop();
+    await first.stop();
     expect((await onlyIncident(await test.start())).deliveries).toHaveLength(2);
     expect(test.kinds()).toEqual(['began', 'ended']);
   });
@@ -142,7 +159,7 @@ describe('while the store is unavailable', () => {
     const silence = valueOf(await first.silence(silenceOf(test, 'node-5'), null));
     test.reject = () => REFUSED;
     await fail(test, 'node-4');
-    first.stop();
+    await first.stop();
     test.reject = () => null;
     test.store.fail(STORE_DOWN);
     const second = await test.start();
@@ -159,7 +176,7 @@ describe('while the store is unavailable', () => {
     const first = await test.start(channels);
     await fail(test, 'node-4');
     const original = first.shown()?.id ?? '';
-    first.stop();
+    await first.stop();
     test.store.fail(STORE_DOWN);
     // The member restarts unobserved, so the second process finds a different start time.
     test.cluster.start('node-4').stop('node-4');
@@ -174,7 +191,7 @@ describe('while the store is unavailable', () => {
     expect(valueOf(await second.incidents.get(duplicate))?.id).toBe(original);
     expect(test.kinds()).toEqual(['began', 'began']);
 
-    second.stop();
+    await second.stop();
     const third = await test.start(channels);
     await recover(test, 'node-4');
     expect(await onlyIncident(third)).toMatchObject({ id: original, endedAtMs: expect.any(Number) });
@@ -232,7 +249,7 @@ describe('delivery', () => {
     const first = await test.start();
     test.reject = () => REFUSED;
     await fail(test, 'node-4');
-    first.stop();
+    await first.stop();
     test.reject = () => null;
     const alerting = await test.start(channels.map((args) => channel(...args)));
     await test.pass(5);
@@ -271,7 +288,7 @@ describe('delivery', () => {
     await fail(test, 'node-4');
     await test.pass(120);
     expect(test.resent).toMatchObject([[{ kind: 'began' }], [{ kind: 'began' }]]);
-    first.stop();
+    await first.stop();
     await test.start(channels);
     await recover(test, 'node-4');
     await test.pass(120);

@@ -38,7 +38,8 @@ export type Alerting = {
   refresh(): StoreResult<void>;
   /** Starts or stops evaluating and sending. */
   setActive(isActive: boolean): Promise<void>;
-  stop(): void;
+  /** Stops immediately, and resolves when the buffered writes are stored or the store has timed out. */
+  stop(): Promise<void>;
 };
 
 type WatchedCluster = {
@@ -203,11 +204,11 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
       applyRenames();
       dispatcher.setSending(isActive);
     },
-    stop() {
+    async stop() {
       hasStopped = true;
       clearInterval(timer);
       dispatcher.setSending((isActive = false));
-      void flush();
+      await save();
     },
   };
 }

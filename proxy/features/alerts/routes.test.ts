@@ -47,7 +47,7 @@ async function start(pastCount = 4) {
   test.cluster.stop('node-4');
   await test.pass(30);
   const openId = earlier.shown()?.id ?? '';
-  earlier.stop();
+  await earlier.stop();
   const past = Array.from({ length: pastCount }, (_, index) => pastIncident(index));
   await test.store.putRecords(past.flatMap(incidentRecords), NOW_MS);
   const audited: string[] = [];

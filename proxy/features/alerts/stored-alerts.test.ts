@@ -44,7 +44,7 @@ it('continues the open alert, the silence and the queued message of 7a671a7c', a
   await test.pass(60);
   await expect.poll(() => alerting.state().channels[0]?.waiting).toBe(0);
   await test.pass(5);
-  alerting.stop();
+  await alerting.stop();
   const restarted = await start();
   test.cluster.start('node-4');
   await test.pass(30);
