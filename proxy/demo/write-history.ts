@@ -3,7 +3,7 @@ import { createClusterViews } from '../cluster/state/cluster-views.ts';
 import { createRecordWriter } from '../history/new-records.ts';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
 import type { Fact, HistoryStore, NewOccurrence, Sample, UsageSample } from '../history/store.ts';
-import { incidentRecords } from '../history/stored/incident-records.ts';
+import { incidentRecords } from '../history/incidents.ts';
 import type { RecordedChange } from '../wire/change.ts';
 import { dailyEvents } from './daily-events.ts';
 import { type DemoClusterState, type DemoTimeline, createDemoTimeline } from './timeline.ts';

@@ -1,8 +1,8 @@
-/** Reads incidents from the store. Callers check whether the user may see them. */
+/** Reads incidents from the store and builds their records. Callers check whether the user may see them. */
 import { ok } from '../result.ts';
 import type { Incident, IncidentResponse, IncidentSummary, Severity } from '../wire/incident.ts';
 import type { RecordParser } from './record-parser.ts';
-import type { HistoryStore, StoreResult } from './store.ts';
+import type { HistoryStore, StoredRecord, StoreResult } from './store.ts';
 import { STATE_KIND, StoredClusterState } from './stored/alert-records.ts';
 import {
   ALIAS_KIND,
@@ -13,10 +13,21 @@ import {
   StoredIncidentSummary,
   deliveryKind,
   sortableTime,
+  summaryId,
   summaryKind,
 } from './stored/incident-records.ts';
 
 type Records = Pick<HistoryStore, 'records'>;
+
+/** Returns the full record of a resolved incident and the small one that lists read. */
+export function incidentRecords(incident: PastIncident): StoredRecord[] {
+  const { problems: _problems, omittedProblems: _omitted, history: _history, ...summary } = incident;
+  const times = { atMs: Math.round(incident.endedAtMs ?? incident.startedAtMs), untilMs: null };
+  return [
+    { kind: INCIDENT_KIND, id: incident.id, ...times, body: incident },
+    { kind: summaryKind(incident.cluster), id: summaryId(incident), ...times, body: summary },
+  ];
+}
 
 /** Returns an open or resolved incident with its deliveries, or null if there is none. */
 export async function readIncident(

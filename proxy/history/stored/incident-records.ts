@@ -3,7 +3,6 @@
  * defines for its cluster.
  */
 import * as z from 'zod/mini';
-import type { StoredRecord } from '../store.ts';
 
 /** Records whose kind has this prefix are deleted when `atMs` is older than the retention of changes. */
 export const HISTORY_RECORD_PREFIX = 'incident/';
@@ -80,13 +79,3 @@ export const sortableTime = (ms: number): string => String(Math.max(0, Math.roun
 
 export const summaryId = ({ startedAtMs, id }: StoredIncidentSummary): string =>
   `${sortableTime(startedAtMs)} ${id}`;
-
-/** Returns the full record of a resolved incident and the small one that lists read. */
-export function incidentRecords(incident: PastIncident): StoredRecord[] {
-  const { problems: _problems, omittedProblems: _omitted, history: _history, ...summary } = incident;
-  const times = { atMs: Math.round(incident.endedAtMs ?? incident.startedAtMs), untilMs: null };
-  return [
-    { kind: INCIDENT_KIND, id: incident.id, ...times, body: incident },
-    { kind: summaryKind(incident.cluster), id: summaryId(incident), ...times, body: summary },
-  ];
-}
