@@ -6,7 +6,8 @@ import { MINUTE, NOW_MS, instance, snapshotOf } from '../../domain/testing/snaps
 import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import type { Batch } from '../../history/store.ts';
-import { deliveryKind, incidentRecords } from '../../history/stored/incident-records.ts';
+import { incidentRecords } from '../../history/incidents.ts';
+import { deliveryKind } from '../../history/stored/incident-records.ts';
 import { ok } from '../../result.ts';
 import { makeApp } from '../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
