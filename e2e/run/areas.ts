@@ -32,7 +32,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     changed: ['docs/alerts.md', 'proxy/features/alerts/'],
-    tests: ['proxy/features/alerts/', 'e2e/system/alerts', `${PAGES}alerts`],
+    tests: ['proxy/features/alerts/', 'e2e/system/alerts', 'e2e/system/two-member-outage', `${PAGES}alerts`],
   },
   {
     changed: ['docs/actions.md', 'proxy/features/actions/', 'web/components/actions/'],
