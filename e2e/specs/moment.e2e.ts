@@ -128,7 +128,7 @@ test.describe('a certificate that may see instances', () => {
     await board.open('/clusters/prod');
     await expect(board.cell('node-3', 'Memory')).toContainText('%');
     await expect(board.cell('node-3', 'Instances')).not.toHaveText('–');
-    const wellMs = await waitUntilHealthy(rollcall);
+    const wellMs = await waitUntilHealthy(rollcall, 'All 3 members are online and reachable.');
     await loseMember(board, () => sim.control.freeze('node-3'));
 
     for (const tab of TABS) {

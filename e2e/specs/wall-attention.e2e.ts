@@ -76,7 +76,7 @@ fakeClustersTest(
     const { title, changes, tiles } = wallOf(page);
     await page.setViewportSize({ width: 1920, height: 1080 });
     await page.goto(`${boards.url}/wall?shift=off`);
-    await expect(title).toHaveText('All 60 members are online and reachable. Instances are not monitored.');
+    await expect(title).toHaveText('All 60 members are online and reachable.');
     for (let time = 1; time <= 6; time += 1) {
       for (const members of [away, well]) boards.show([{ key: 'prod', members }]);
     }

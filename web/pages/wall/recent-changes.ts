@@ -2,7 +2,7 @@
  * Summarizes recent changes for the wall. Flapping is collapsed into one line so that it does not displace
  * other changes.
  */
-import { MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
+import { type ChangeKind, MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { Flapping } from '~wire/flapping.ts';
@@ -24,6 +24,9 @@ export type RecentChange = {
 
 /** Identical changes to several members within this window (about two polls) are grouped into one line. */
 const GROUP_WINDOW_MS = 5000;
+
+/** The changes that each outage of a flapping member can cause. */
+const FLAPPING_KINDS: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'daemon-restart', 'reboot']);
 
 /** If more members than this are flapping, they share one line. */
 const MAX_FLAPPING_LINES = 2;
@@ -100,7 +103,7 @@ function flappingLine(
     return { key: 'leadership', atMs, member: null, text, others: new Set(), otherCount: 0 };
   }
   const own = member === null ? undefined : flappers.get(member);
-  if (own === undefined || (kind !== 'status' && kind !== 'answering')) return null;
+  if (own === undefined || !FLAPPING_KINDS.has(kind)) return null;
   const members = [...flappers.values()].filter((each) => each.member !== null);
   const group = members.length > MAX_FLAPPING_LINES ? members : [own];
   return {
