@@ -1,4 +1,5 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
+import { LEVEL_RANK } from '~domain/assess.ts';
 import { type IncidentSelection, incidentsQuery } from '../../api/incidents.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { formatCount } from '../../lib/units.ts';
@@ -26,7 +27,10 @@ export function IncidentList({ selection, filtered }: { selection: IncidentSelec
   const query = useInfiniteQuery(incidentsQuery(selection));
   const { stale, asOfMs, note } = useStaleness(query);
   const { title, empty, hint } = TEXTS[selection.state];
-  const incidents = query.data?.pages.flatMap(({ items }) => items) ?? [];
+  // Open incidents are sorted by severity. Resolved ones have no current severity and stay newest first.
+  const incidents = (query.data?.pages.flatMap(({ items }) => items) ?? []).toSorted(
+    (a, b) => LEVEL_RANK[b.currentSeverity ?? 'ok'] - LEVEL_RANK[a.currentSeverity ?? 'ok'],
+  );
   const count = `${formatCount(incidents.length)}${query.hasNextPage ? '+' : ''}`;
   return (
     <Panel title={title} {...(incidents.length > 0 && { count })}>

@@ -87,6 +87,11 @@ describe('the incident list', () => {
     );
   });
 
+  it('lists the most severe open incident first', () => {
+    const critical: IncidentSummary = { ...OPEN, id: 'a2', cluster: 'lab', currentSeverity: 'critical' };
+    expect(textOf({ open: [OPEN, critical] })).toMatch(/lab: .*prod: /);
+  });
+
   it('does not call a list empty before it has loaded', () => {
     expect(textOf({})).toMatch(/No open incidents.*HistoryLoading…/);
   });

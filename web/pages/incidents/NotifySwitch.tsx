@@ -1,7 +1,7 @@
 import { setNotificationsEnabled, useNotificationState } from '../../components/useNotifications.ts';
 
 const UNAVAILABLE_MESSAGES = {
-  blocked: 'Notifications are blocked for this site. Allow them in your browser settings.',
+  blocked: 'Browser notifications are blocked for this site. Allow them in your browser settings.',
   impossible: 'Browser notifications require HTTPS or localhost, and are not supported on Android.',
 };
 
