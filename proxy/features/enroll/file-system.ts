@@ -2,8 +2,8 @@
 export type EnrollFileSystem = {
   /** Returns null if the file does not exist. */
   read(path: string): string | null;
-  /** Creates a file that only its owner can read. Throws EEXIST if it exists. */
-  create(path: string, text: string): void;
+  /** Creates a private file for the user who owns `configPath` or the directory. Throws EEXIST if it exists. */
+  create(path: string, text: string, configPath?: string): void;
   /** Replaces the file atomically. */
   replace(path: string, text: string): void;
   remove(path: string): void;
