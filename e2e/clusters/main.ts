@@ -56,6 +56,8 @@ async function main(): Promise<number> {
       lines.prompt();
     }
   } finally {
+    // An open terminal or pipe would keep the process alive after `quit`.
+    stdin.destroy();
     stdout.write('\nShutting down ...\n');
     await cluster.close();
   }

@@ -2,6 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Address, formatAddress } from '../../proxy/lxd/address.ts';
 import { makeDaemon, type Daemon } from './daemon.ts';
+import { OFFLINE_ENVIRONMENT } from './offline.ts';
 import { pollFor } from './poll-for.ts';
 import { run, type Software } from './software.ts';
 
@@ -27,6 +28,7 @@ export function startMember(software: Software, { name, dir, host, port }: Membe
   mkdirSync(dir, { recursive: true });
   const env = {
     ...process.env,
+    ...OFFLINE_ENVIRONMENT,
     [software.dirVariable]: dir,
     [software.clientDirVariable]: `${dir}.client`,
   };
