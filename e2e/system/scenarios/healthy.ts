@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
+import { LxdMember } from '../../../proxy/wire/snapshot.ts';
 import { ClusterResponse, ClustersResponse } from '../../../proxy/wire/api.ts';
 import { connectTo } from '../../contract/https.ts';
 import { getJson, getText } from '../http.ts';
@@ -31,7 +32,7 @@ export function healthyScenario(fixture: () => ClusterFixture): void {
       const listed = await queryLxd('/1.0/cluster/members?recursion=1');
       const { cluster: identity, members, parts, leadership } = response.snapshot;
       expect(listed.body).toMatchObject({
-        metadata: members.map(({ probe: _probe, statusSince: _since, vitals: _vitals, ...member }) => member),
+        metadata: members.map((member) => LxdMember.parse(member)),
       });
       expect(members.map(({ server_name }) => server_name)).toEqual(cluster.memberNames);
       expect(leadership?.member).toBe(await cluster.leader());

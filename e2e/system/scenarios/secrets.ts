@@ -104,7 +104,13 @@ export function secretsScenario(fixture: () => ClusterFixture): void {
         `/1.0/resources?target=${name}`,
       ]);
       const paths = [
-        ...(await apiPaths(proxy.url, { cluster: [KEY], member: names, id: ['1'] })),
+        ...(await apiPaths(proxy.url, {
+          cluster: [KEY],
+          member: names,
+          id: ['1'],
+          project: ['default'],
+          instance: ['web'],
+        })),
         ...['export?format=json', 'export?format=csv', 'events?format=csv', 'changes?limit=1000'].map(
           (path) => `/api/clusters/${KEY}/${path}`,
         ),

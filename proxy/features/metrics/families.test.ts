@@ -75,9 +75,9 @@ it('never tells old numbers as new ones', () => {
 
 it('is all in the manual, and nothing else', () => {
   const manual = readFileSync(new URL('../../../docs/metrics.md', import.meta.url), 'utf8');
-  const written = [...manual.matchAll(/^\| `(rollcall_(?:cluster|pool|member|instance|incident)_\w+)`(.*?) \|/gm)].map(
-    ([, name = '', labels = '']) => [name, [...labels.matchAll(/`(\w+)`/g)].map(([, label]) => label)],
-  );
+  const written = [
+    ...manual.matchAll(/^\| `(rollcall_(?:cluster|pool|member|instance|incident)_\w+)`(.*?) \|/gm),
+  ].map(([, name = '', labels = '']) => [name, [...labels.matchAll(/`(\w+)`/g)].map(([, label]) => label)]);
   expect(written).toEqual(METRIC_FAMILIES.map(({ name, labels }) => [name, labels]));
 });
 
