@@ -1,10 +1,10 @@
 /**
- * Creates a clean Debian root directory with npm, using the host's network. Requires root, debootstrap and
+ * Creates a clean Debian root directory, using the host's network. Requires root, debootstrap and
  * systemd-nspawn.
  */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { DOWNLOADS } from '../downloads.ts';
@@ -12,28 +12,52 @@ import { DOWNLOADS } from '../downloads.ts';
 const execute = promisify(execFile);
 const LARGE_OUTPUT = { maxBuffer: 64 * 1024 * 1024 };
 
-const CACHE_DIR = join(DOWNLOADS, 'debian-12');
-
 /** The host's CA certificates, which npm needs inside the container. */
 export const CA_BUNDLE = '/etc/ssl/certs/of-the-machine.crt';
 
+/** The packages that each variant adds to the base system. Only `npm` contains Node. */
+const VARIANTS = { minimal: '', npm: 'npm', lxd: 'lxd lxd-client sudo' } as const;
+export type DebianVariant = keyof typeof VARIANTS;
+
 /** `path` must not exist yet. */
-export async function installDebian(path: string): Promise<void> {
-  if (!existsSync(CACHE_DIR)) {
-    const work = `${CACHE_DIR}.unfinished`;
-    await rm(work, { recursive: true, force: true });
-    await mkdir(work, { recursive: true });
-    const packages = '--include=systemd,systemd-sysv,ca-certificates';
-    await execute('debootstrap', ['--variant=minbase', packages, 'bookworm', work], LARGE_OUTPUT);
-    const settings = 'APT::Get::Assume-Yes "true";\nDpkg::Options { "--force-unsafe-io"; };\n';
-    await writeFile(join(work, 'etc/apt/apt.conf.d/90test'), settings);
-    const installNpm = 'apt-get update && apt-get install --no-install-recommends npm';
-    await runInDebian(work, `${installNpm} && apt-get clean && rm -r /var/lib/apt/lists/*`);
-    await rename(work, CACHE_DIR);
-  }
-  // debootstrap may leave /proc mounted in it.
-  await execute('cp', ['--archive', '--one-file-system', CACHE_DIR, path]);
+export async function installDebian(path: string, variant: DebianVariant): Promise<void> {
+  await copyRoot(await cachedDebian(variant), path);
   await copyFile('/etc/ssl/certs/ca-certificates.crt', join(path, CA_BUNDLE));
+}
+
+async function cachedDebian(variant: DebianVariant): Promise<string> {
+  const cache = join(DOWNLOADS, `debian-12-${variant}`);
+  if (existsSync(cache)) return cache;
+  // Several test files may build the same variant at once. The first to finish provides the cache.
+  const work = `${cache}.${process.pid}`;
+  await mkdir(DOWNLOADS, { recursive: true });
+  try {
+    if (variant === 'minimal') await bootstrap(work);
+    else {
+      await copyRoot(await cachedDebian('minimal'), work);
+      await runInDebian(
+        work,
+        `apt-get update && apt-get install --no-install-recommends ${VARIANTS[variant]}`,
+      );
+    }
+    await runInDebian(work, 'apt-get clean && rm -rf /var/lib/apt/lists/*');
+    if (!existsSync(cache)) await rename(work, cache);
+  } finally {
+    await execute('rm', ['--recursive', '--force', '--one-file-system', work]);
+  }
+  return cache;
+}
+
+async function bootstrap(path: string): Promise<void> {
+  const packages = '--include=systemd,systemd-sysv,ca-certificates';
+  await execute('debootstrap', ['--variant=minbase', packages, 'bookworm', path], LARGE_OUTPUT);
+  const settings = 'APT::Get::Assume-Yes "true";\nDpkg::Options { "--force-unsafe-io"; };\n';
+  await writeFile(join(path, 'etc/apt/apt.conf.d/90test'), settings);
+}
+
+/** debootstrap may leave /proc mounted in the source. */
+async function copyRoot(from: string, to: string): Promise<void> {
+  await execute('cp', ['--archive', '--one-file-system', from, to]);
 }
 
 /** Runs a shell command as root in /root. Returns its stdout, or throws if it fails. */

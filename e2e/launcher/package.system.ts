@@ -96,7 +96,7 @@ describe.skipIf(skipReason !== undefined || 'missing' in lxd)('on a clean Debian
   let startService = '';
   beforeAll(async () => {
     debian = join(home, 'debian');
-    await installDebian(debian);
+    await installDebian(debian, 'npm');
     await copyFile(file, join(debian, 'root', basename(file)));
     const manual = await readFile(join(ROOT, 'docs/install.md'), 'utf8');
     const [installNpm = '', installRollcall = '', third = ''] = manual.match(/(?<=^sudo ).+$/gm) ?? [];

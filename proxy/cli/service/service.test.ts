@@ -1,8 +1,16 @@
 import { expect, test } from 'vitest';
+import { type Installation, adminCommand } from './installation.ts';
 import { checkPreconditions } from './service.ts';
 import { formatUnit } from './unit.ts';
 
-const installed = { node: '/usr/local/bin/node', program: '/usr/local/lib/rollcall/rollcall.mjs', uid: 0 };
+const PROGRAM = '/usr/local/lib/rollcall/rollcall.mjs';
+const installed: Installation = {
+  kind: 'npm',
+  node: '/usr/local/bin/node',
+  program: PROGRAM,
+  launcher: PROGRAM,
+  uid: 0,
+};
 
 test.each([
   ['without systemd', {}, false, 'systemd is not running'],
@@ -27,7 +35,18 @@ test('root can install the service, and can remove it even from a home directory
 
 test('escapes special characters in paths', () => {
   const program = String.raw`/opt/100% "mine"/$HOME\rollcall.mjs`;
-  expect(formatUnit({ ...installed, program })).toContain(
-    String.raw`ExecStart="/usr/local/bin/node" "/opt/100%% \"mine\"/$$HOME\\rollcall.mjs" start`,
+  expect(formatUnit({ ...installed, program, command: 'sudo rollcall' })).toContain(
+    String.raw`ExecStart="/usr/local/bin/node" --disable-sigusr1 "/opt/100%% \"mine\"/$$HOME\\rollcall.mjs" start`,
+  );
+});
+
+test('leaves the removal of a packaged service to apt', () => {
+  expect(checkPreconditions('service remove', { ...installed, kind: 'deb' }, true)).toContain('apt remove');
+});
+
+test('shows the quoted path of a launcher that sudo would not find', () => {
+  const command = adminCommand({ launcher: '/opt/100% $mine/bin/rollcall' });
+  expect(formatUnit({ ...installed, command })).toContain(
+    `Environment="ROLLCALL_COMMAND=sudo '/opt/100%% $mine/bin/rollcall'"\n`,
   );
 });

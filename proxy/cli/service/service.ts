@@ -1,33 +1,37 @@
-/** `rollcall service install` and `service remove`. The systemd service runs as a dedicated user. */
-import { execFile } from 'node:child_process';
+/** The `rollcall service` commands. The systemd service runs as a dedicated user. */
 import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { promisify } from 'node:util';
 import type { CommandName } from '../commands.ts';
 import { EXIT, type Output, successOutput, errorOutput } from '../output.ts';
-import { DATA_DIR, UNIT_MARKER, CONFIG_DIR, USER, formatUnit } from './unit.ts';
+import { EXAMPLE_CONFIG } from './example-config.ts';
+import { type Installation, adminCommand } from './installation.ts';
+import { ServiceError, run } from './run-program.ts';
+import { waitUntilServing } from './status.ts';
+import {
+  CONFIG_DIR,
+  CONFIG_FILE,
+  DATA_DIR,
+  SYSUSERS_ENTRY,
+  UNIT_FILE,
+  UNIT_MARKER,
+  USER,
+  formatUnit,
+} from './unit.ts';
 
 export type ServiceCommand = Extract<CommandName, `service ${string}`>;
 
 export const isServiceCommand = (command: CommandName): command is ServiceCommand =>
   command.startsWith('service ');
 
-const CONFIG_FILE = `${CONFIG_DIR}/rollcall.yaml`;
-const UNIT_FILE = '/etc/systemd/system/rollcall.service';
-
-/**
- * The paths of the running Node.js and Rollcall executables, and the current user ID (undefined on Windows).
- */
-export type ServiceInstallation = { node: string; program: string; uid: number | undefined };
-
-class ServiceError extends Error {}
-
-export async function runService(command: ServiceCommand, installed: ServiceInstallation): Promise<Output> {
+export async function runService(command: ServiceCommand, installed: Installation): Promise<Output> {
   try {
     const problem = checkPreconditions(command, installed, existsSync('/run/systemd/system'));
     if (problem !== null) throw new ServiceError(problem);
+    if (command === 'service status') return await status('');
     if (existsSync(UNIT_FILE) && !readFileSync(UNIT_FILE, 'utf8').startsWith(UNIT_MARKER))
       throw new ServiceError(`${UNIT_FILE} was not created by this command; move or delete it first`);
-    return successOutput(command === 'service install' ? await install(installed) : await remove());
+    if (command === 'service remove') return successOutput(await remove());
+    await install(installed);
+    return await status(`It will start at boot. Configuration: ${CONFIG_FILE}, data: ${DATA_DIR}.\n`);
   } catch (error) {
     if (!(error instanceof ServiceError)) throw error;
     return errorOutput(error.message, EXIT.failed);
@@ -37,35 +41,41 @@ export async function runService(command: ServiceCommand, installed: ServiceInst
 /** Returns the reason why the command cannot run here, or null if it can. */
 export function checkPreconditions(
   command: ServiceCommand,
-  { node, program, uid }: ServiceInstallation,
+  { kind, node, program, uid }: Installation,
   hasSystemd: boolean,
 ): string | null {
   if (!hasSystemd)
     return 'systemd is not running on this machine; see docs/install.md for other ways to run Rollcall';
   if (uid !== 0) return `this command requires root; run sudo rollcall ${command}`;
+  if (command === 'service remove' && kind === 'deb')
+    return 'the service belongs to the Debian package; run sudo apt remove rollcall, or sudo systemctl disable --now rollcall';
   const hidden = [node, program].find((path) => /^\/(?:home|root|run\/user)\//.test(path));
-  if (command === 'service remove' || hidden === undefined) return null;
+  if (command !== 'service install' || hidden === undefined) return null;
   return `${hidden} is in a home directory, which the service cannot access; install it system-wide (see docs/install.md)`;
 }
 
-async function install({ node, program }: ServiceInstallation): Promise<string> {
-  await run('systemd-sysusers', '--inline', `u ${USER} - "Rollcall" ${DATA_DIR}`);
+async function status(details: string): Promise<Output> {
+  const url = await waitUntilServing();
+  if (url.ok) return successOutput(`Rollcall is running as a service at ${url.value}\n${details}`);
+  const { reason, log } = url.error;
+  const { stderr, ...output } = errorOutput(`${reason}; see journalctl --unit rollcall`, EXIT.failed);
+  return { ...output, stderr: stderr + log.replaceAll(/^(?=.)/gm, '  ') };
+}
+
+async function install(installation: Installation): Promise<void> {
+  const { kind, node, program } = installation;
+  await run('systemd-sysusers', '--inline', SYSUSERS_ENTRY);
   await run('install', '--directory', `--owner=${USER}`, `--group=${USER}`, '--mode=0750', CONFIG_DIR);
   writeInitialConfig();
   // The service must also own any configuration and keys that root created earlier.
   await run('chown', '--recursive', '--no-dereference', `${USER}:${USER}`, CONFIG_DIR);
-  const start = { node: realpathSync(node), program };
+  const start = { node: realpathSync(node), program, command: adminCommand(installation) };
   await run('runuser', '--user', USER, '--', start.node, program, '--version');
-  writeFileSync(UNIT_FILE, formatUnit(start));
+  // The Debian package contains the unit.
+  if (kind !== 'deb') writeFileSync(UNIT_FILE, `${UNIT_MARKER}\n${formatUnit(start)}`);
   await run('systemctl', 'daemon-reload');
   await run('systemctl', 'enable', '--quiet', 'rollcall');
   await run('systemctl', 'restart', 'rollcall');
-  return [
-    'Rollcall is now running as a service and will start at boot.',
-    `Configuration: ${CONFIG_FILE}, data: ${DATA_DIR}.`,
-    'To see its URL and logs, run: journalctl --unit rollcall',
-    '',
-  ].join('\n');
 }
 
 /** Records the data directory in the configuration, so that every command finds it. */
@@ -73,7 +83,7 @@ function writeInitialConfig(): void {
   try {
     // The wx flag preserves an existing file, and stops root from following a symlink created by the service
     // user.
-    writeFileSync(CONFIG_FILE, `data: ${DATA_DIR}\n`, { mode: 0o640, flag: 'wx' });
+    writeFileSync(CONFIG_FILE, EXAMPLE_CONFIG, { mode: 0o640, flag: 'wx' });
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
   }
@@ -85,13 +95,4 @@ async function remove(): Promise<string> {
   rmSync(UNIT_FILE);
   await run('systemctl', 'daemon-reload');
   return `Removed the service. The configuration in ${CONFIG_DIR} and the data in ${DATA_DIR} were not deleted.\n`;
-}
-
-async function run(program: string, ...args: readonly string[]): Promise<void> {
-  try {
-    await promisify(execFile)(program, args);
-  } catch (error) {
-    const stderr = error instanceof Error && 'stderr' in error ? String(error.stderr).trim() : '';
-    throw new ServiceError(`${program} failed: ${stderr === '' ? String(error) : stderr}`);
-  }
 }
