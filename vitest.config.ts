@@ -15,7 +15,7 @@ const alias = {
 
 /** These files take minutes. They start first to shorten the whole run. */
 const LONG_RUNNING =
-  /\.slow\.|\/(?:package|launcher|placement|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
+  /\.slow\.|\/(?:package|release|launcher|placement|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -35,7 +35,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           setupFiles: ['./proxy/testing/seed.ts'],
-          include: ['{web,proxy,bench,e2e}/**/*.test.{ts,tsx}', '*.test.ts'],
+          include: ['{web,proxy,bench,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
           isolate: false,
           // Speeds up the processes and worker threads that tests start repeatedly.

@@ -65,8 +65,8 @@ const REQUIREMENTS: Record<Need, Requirement> = {
   },
   debootstrap: {
     title: 'debootstrap',
-    debianPackages: ['debootstrap', 'systemd-container'],
-    isPresent: async () => inPath('debootstrap') && inPath('systemd-nspawn'),
+    debianPackages: ['debootstrap', 'systemd-container', 'dpkg-dev'],
+    isPresent: async () => ['debootstrap', 'systemd-nspawn', 'dpkg-shlibdeps'].every(inPath),
   },
   prometheus: {
     title: 'Prometheus',

@@ -8,7 +8,9 @@ import type { Logger } from 'pino';
 import { check, formatWarnings, configErrorOutput } from './cli/check.ts';
 import { type CommandLine, parseCommandLine } from './cli/command-line.ts';
 import { listenErrorOutput } from './cli/listen-error.ts';
-import { EXIT, type Output, dataInUse } from './cli/output.ts';
+import { EXIT, type Output, dataInUse, errorOutput } from './cli/output.ts';
+import { enterServiceContext } from './cli/service/context.ts';
+import { readInstallation } from './cli/service/installation.ts';
 import type { Config } from './config/config.ts';
 import { type ServerHandover, createBrowserEnrollment } from './features/enroll/browser-enrollment.ts';
 import { systemFiles } from './config/files.ts';
@@ -194,13 +196,20 @@ function closeOnSignal(running: Pick<Service, 'close'>): void {
 }
 
 /** Commands are imported on demand so that they use no memory in a long-running server. */
-async function runCommand({ command, given }: Extract<CommandLine, { kind: 'run' }>): Promise<void> {
+async function runCommand({ command, given: typed }: Extract<CommandLine, { kind: 'run' }>): Promise<void> {
   const [{ env, pid }, cwd] = [process, process.cwd()];
+  const installation = readInstallation(ROOT);
+  const context = enterServiceContext({ command, given: typed, env, cwd }, installation);
+  if (!context.ok) {
+    print(errorOutput(context.error, EXIT.failed));
+    return;
+  }
+  const { given, configCwd } = context.value;
   const readSettings = (files = systemFiles): ConfigResult =>
     parseConfig({
       env,
       flags: { config: given.values.config, insecureListen: given.switches.has('insecure-listen') },
-      cwd,
+      cwd: configCwd,
       files,
       nowMs: Date.now(),
     });
@@ -220,11 +229,16 @@ async function runCommand({ command, given }: Extract<CommandLine, { kind: 'run'
     return;
   }
   if (commands.isOfService(command)) {
-    const program = join(ROOT, 'rollcall.mjs');
-    print(await commands.runService(command, { node: process.execPath, program, uid: process.getuid?.() }));
+    print(await commands.runService(command, installation));
     return;
   }
   const settings = readSettings();
+  if (command === 'health') {
+    print(await commands.healthCommand(settings));
+    return;
+  }
+  const { dataDir } = settings.ok ? settings.config : settings.partial;
+  process.once('exit', () => commands.restoreDataOwnership(dataDir));
   if (command === 'check') {
     print(check(settings, Date.now()));
     return;

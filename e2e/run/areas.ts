@@ -52,7 +52,8 @@ export const AREAS: readonly Area[] = [
   },
   { changed: ['e2e/system/placement/'], tests: ['e2e/system/placement'] },
   { changed: ['docs/kiosk/', 'e2e/kiosk/'], tests: ['e2e/kiosk/', `${PAGES}wall-kiosk`] },
-  { changed: ['docs/install.md'], tests: ['e2e/launcher/package'] },
+  { changed: ['docs/install.md'], tests: ['e2e/launcher/package', 'e2e/launcher/release'] },
+  { changed: ['packaging/'], tests: ['packaging/', 'e2e/launcher/release'] },
   { changed: ['docs/'], tests: [] },
   { changed: ['bench/'], tests: ['bench/'] },
   {
@@ -62,6 +63,7 @@ export const AREAS: readonly Area[] = [
       'package.json',
       'web/package.json',
       'Containerfile',
+      'compose.yaml',
       '.nvmrc',
       'proxy/vite.config.ts',
     ],

@@ -81,6 +81,14 @@ export const COMMANDS = [
     options: ['config', 'insecure-listen', 'json'],
   },
   {
+    name: 'health',
+    summary: 'check that the server on this machine responds',
+    details:
+      'Requests /healthz at the configured listen address, over HTTP or HTTPS. Exits with code 1 if Rollcall is not\n' +
+      'serving. The state of the clusters does not affect the result.',
+    options: ['config'],
+  },
+  {
     name: 'enroll',
     summary: 'add a cluster using a trust token',
     details:
@@ -157,6 +165,14 @@ export const COMMANDS = [
     details:
       'Creates the user rollcall and the unit rollcall.service, starts the service, and enables it at boot. It reads\n' +
       '/etc/rollcall/rollcall.yaml and stores its data in /var/lib/rollcall. Run this command again after updating Rollcall.',
+    options: [],
+  },
+  {
+    name: 'service status',
+    summary: 'show the URL of the service, or why it is not serving',
+    details:
+      'Waits up to 30 s for a starting service and prints its URL. If the service is not serving, prints the end of its\n' +
+      'log and exits with code 1.',
     options: [],
   },
   {
