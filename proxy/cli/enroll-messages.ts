@@ -1,9 +1,11 @@
 /** Success messages of `rollcall enroll`. */
 import { X509Certificate } from 'node:crypto';
 import { toDay } from '../config/certificates.ts';
+import { idFromName } from '../config/values.ts';
 import type { AcceptedCertificate } from '../features/enroll/accept.ts';
 import type { ActionsEnrolled } from '../features/enroll/enroll-actions.ts';
 import type { MetricsEnrolled } from '../features/enroll/enroll-metrics.ts';
+import type { ClientEnrolled } from '../features/enroll/enroll-with-client.ts';
 import type { PreparedScriptlet } from '../features/enroll/scriptlet.ts';
 import type { Enrolled } from '../features/enroll/enroll.ts';
 import type { RenewedCertificate } from '../features/enroll/renew.ts';
@@ -18,10 +20,16 @@ type PathFormatter = (path: string) => string;
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 const lines = (...texts: readonly string[]): string => `${texts.map(escapeControlCharacters).join('\n')}\n`;
 
-export function formatEnrolled(enrolled: Enrolled, displayPath: PathFormatter): CommandText {
+export function formatEnrolled(
+  enrolled: Enrolled,
+  displayPath: PathFormatter,
+  {
+    details = [],
+    advice = adviceFor(enrolled),
+  }: { details?: string[]; advice?: ReturnType<typeof adviceFor> } = {},
+): CommandText {
   const { name, product, version, endpoints, grant, rights, files } = enrolled;
   const refused = listOf(rights.reads, 'refused');
-  const advice = adviceFor(enrolled);
   return {
     stdout: lines(
       `Added ${name}: ${PRODUCTS[product]} ${version}, ${endpoints.length === 1 ? 'one server' : `${endpoints.length} members`}.`,
@@ -30,12 +38,30 @@ export function formatEnrolled(enrolled: Enrolled, displayPath: PathFormatter): 
       ...(refused === 'nothing' ? [] : [`cannot read  ${refused}`]),
       `can change   ${listOf(rights.writes, 'allowed')}`,
       `written      ${Object.values(files).map(displayPath).join(', ')}`,
+      ...details,
       ...(advice.better === null ? [] : ['', advice.better]),
       '',
       'If Rollcall is running, the cluster appears within seconds. If not, start it: npx rollcall start',
     ),
     stderr: advice.warning === null ? '' : `rollcall: warning: ${escapeControlCharacters(advice.warning)}\n`,
   };
+}
+
+export function formatClientEnrolled(enrolled: ClientEnrolled, displayPath: PathFormatter): CommandText {
+  const { name, product, trustName, metrics } = enrolled;
+  const details = [`trusted as   ${trustName}`];
+  const advice = adviceFor(enrolled);
+  if (metrics?.ok === true) {
+    const files = metrics.value.written.filter((path) => path !== enrolled.files.config).map(displayPath);
+    details.push(`metrics      ${files.join(', ')} (CPU and memory of running instances)`);
+    // Older LXD versions offer nothing beyond the metrics certificate.
+    if (product === 'lxd') advice.better = null;
+  }
+  const { stdout, stderr } = formatEnrolled(enrolled, displayPath, { details, advice });
+  if (metrics === null || (metrics.ok && metrics.value.isTrusted)) return { stdout, stderr };
+  const problem = metrics.ok ? 'could not be verified' : `was not added: ${metrics.error.what}`;
+  const warning = `rollcall: warning: the metrics certificate ${problem}; run: ${metricsCommand(idFromName(name))}`;
+  return { stdout, stderr: stderr + lines(warning) };
 }
 
 export function formatActionsEnrolled(

@@ -5,8 +5,10 @@ import * as environment from '../config/environment.ts';
 import { systemFiles } from '../config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
 import { accept } from '../features/enroll/accept.ts';
+import { SNAP_DIRECTORIES, findAdminClient } from '../features/enroll/admin/client.ts';
 import { enrollActions } from '../features/enroll/enroll-actions.ts';
 import { enrollMetrics } from '../features/enroll/enroll-metrics.ts';
+import { enrollWithClient, renewWithClient } from '../features/enroll/enroll-with-client.ts';
 import { enroll } from '../features/enroll/enroll.ts';
 import type { EnrollFailure } from '../features/enroll/failure.ts';
 import type { EnrollFileSystem } from '../features/enroll/file-system.ts';
@@ -18,6 +20,7 @@ import {
   type CommandText,
   formatAccepted,
   formatActionsEnrolled,
+  formatClientEnrolled,
   formatEnrolled,
   formatMetricsEnrolled,
   formatRenewed,
@@ -35,13 +38,16 @@ export type EnrollCommand = {
   pause(ms: number): Promise<void>;
 };
 
-/** Runs `rollcall enroll`, including its `--renew`, `--accept`, `--actions`, `--scriptlet` and `--metrics` modes. */
+const RENEW_WITH_NAME = '--renew already names the cluster; remove --name';
+
+/** Runs `rollcall enroll`, in all of its modes. */
 export async function enrollCommand({
   given: commandArgs,
   env,
   cwd,
   stdin,
-  ...deps
+  place,
+  ...clock
 }: EnrollCommand): Promise<Output> {
   const inEnvironment = environment.clusterVariablesIn(env);
   if (inEnvironment.length > 0) {
@@ -50,6 +56,9 @@ export async function enrollCommand({
   }
   const { name, renew: renewed, accept: accepted, config } = commandArgs.values;
   const configPath = resolve(cwd, config ?? DEFAULT_FILE);
+  // New keys get the owner of the configuration file, even if its directory belongs to root.
+  const create: EnrollFileSystem['create'] = (path, content) => place.create(path, content, configPath);
+  const deps = { ...clock, place: { ...place, create } };
   const read = parseConfig({
     env,
     flags: { config: configPath },
@@ -65,6 +74,25 @@ export async function enrollCommand({
   };
   const { switches } = commandArgs;
   const hasOtherMode = token !== null || accepted !== undefined || switches.has('actions');
+  const { remote = null, client = null } = commandArgs.values;
+  if (switches.has('local') || remote !== null) {
+    if (switches.has('local') && remote !== null) return errorOutput('use either --local or --remote NAME');
+    if (hasOtherMode || switches.has('scriptlet') || switches.has('metrics'))
+      return errorOutput(
+        '--local and --remote take no token, and cannot be combined with a mode other than --renew',
+      );
+    if (renewed !== undefined && name !== undefined) return errorOutput(RENEW_WITH_NAME);
+    const admin = await findAdminClient({ remote, client, env, fallbacks: SNAP_DIRECTORIES });
+    if (!admin.ok) return failureOutput(admin.error);
+    const request = { ...deps, configPath, dataDir };
+    if (renewed !== undefined) {
+      const outcome = await renewWithClient(admin.value, { ...request, name: renewed });
+      return outputOf(outcome, (value) => formatRenewed(value, displayPath));
+    }
+    const outcome = await enrollWithClient(admin.value, { ...request, name: name ?? null });
+    return outputOf(outcome, (value) => formatClientEnrolled(value, displayPath));
+  }
+  if (client !== null) return errorOutput('--client requires --local or --remote NAME');
   if (switches.has('scriptlet')) {
     if (name === undefined || hasOtherMode || renewed !== undefined || switches.has('metrics'))
       return errorOutput(
@@ -86,7 +114,7 @@ export async function enrollCommand({
     return outputOf(outcome, (value) => formatAccepted(value, displayPath));
   }
   if (renewed !== undefined) {
-    if (name !== undefined) return errorOutput('--renew already names the cluster; remove --name');
+    if (name !== undefined) return errorOutput(RENEW_WITH_NAME);
     const outcome = await renew({ ...deps, configPath, dataDir, name: renewed, token });
     return outputOf(outcome, (value) => formatRenewed(value, displayPath));
   }
@@ -100,10 +128,11 @@ export async function enrollCommand({
 }
 
 function outputOf<T>(outcome: Result<T, EnrollFailure>, format: (value: T) => CommandText): Output {
-  if (outcome.ok) {
-    const { stdout, stderr } = format(outcome.value);
-    return successOutput(stdout, stderr);
-  }
-  const { kind, what, remedy } = outcome.error;
+  if (!outcome.ok) return failureOutput(outcome.error);
+  const { stdout, stderr } = format(outcome.value);
+  return successOutput(stdout, stderr);
+}
+
+function failureOutput({ kind, what, remedy }: EnrollFailure): Output {
   return errorOutput(`${what}; ${remedy}`, kind === 'settings' ? EXIT.wrongSettings : EXIT.failed);
 }

@@ -1,6 +1,6 @@
 /**
  * Creates a metrics certificate and adds it to the configuration. Servers issue tokens only for client
- * certificates, so an administrator has to add this one to the trust store.
+ * certificates, so an administrator or their client has to add this one to the trust store.
  */
 import { basename, dirname, join, resolve } from 'node:path';
 import { createLxdClient } from '../../lxd/client.ts';
@@ -25,6 +25,8 @@ export type EnrollMetricsRequest = {
   dataDir: string | null;
   nowMs: number;
   place: EnrollFileSystem;
+  /** Adds a newly created certificate to the trust store, before the configuration refers to it. */
+  trust?: (certPem: string) => Promise<Result<unknown, EnrollFailure>>;
 };
 
 export type MetricsEnrolled = {
@@ -63,7 +65,7 @@ export async function enrollMetrics(
   const identity = loadIdentity(place, files, pin);
   if (!identity.ok) return identity;
   const isTrusted =
-    written.value.length === 0 &&
+    (written.value.length === 0 || request.trust !== undefined) &&
     (await checkMetricsAccess(identity.value, origin, REQUEST_OPTIONS.deadlineMs)) === 'allowed';
   const certPem = identity.value.clientCertPem;
   return ok({ id, product: server.product, certPem, isTrusted, written: written.value });
@@ -80,7 +82,7 @@ function configuredFiles({ name, configPath, place }: EnrollMetricsRequest): Cli
 }
 
 async function createPair(
-  { name, configPath, nowMs, place }: EnrollMetricsRequest,
+  { name, configPath, nowMs, place, trust }: EnrollMetricsRequest,
   { clientCert, clientKey }: ClientFiles,
 ): Promise<Result<string[], EnrollFailure>> {
   const { certPem, keyPem } = await makeClientPair(COMMON_NAME, nowMs);
@@ -90,6 +92,11 @@ async function createPair(
   ]);
   const created = writeAll(place, texts);
   if (!created.ok) return created;
+  const trusted = await trust?.(certPem);
+  if (trusted?.ok === false) {
+    for (const path of texts.keys()) place.remove(path);
+    return trusted;
+  }
   try {
     const pair = { clientCert: basename(clientCert), clientKey: basename(clientKey) };
     place.replace(configPath, withPair(place.read(configPath) ?? '', name, 'metrics', pair));

@@ -6,6 +6,7 @@ import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './fa
 import { type DiscoveredCluster, discoverCluster } from './discover.ts';
 import { remedyAfterAcceptance } from './pki.ts';
 import type { EnrollFileSystem } from './file-system.ts';
+import { freeName } from './free-name.ts';
 import { isIncus } from './redeem.ts';
 import { type PermissionReport, checkPermissions } from '../../lxd/read/permissions.ts';
 import { clustersIn, withCluster } from './edit-config.ts';
@@ -50,11 +51,11 @@ export async function enroll(request: EnrollRequest): Promise<Result<Enrolled, E
   );
 }
 
-function readConfig({
+export function readConfig({
   configPath,
   name,
   place,
-}: EnrollRequest): Result<{ text: string | null; ids: string[] }, EnrollFailure> {
+}: Omit<EnrollRequest, 'token'>): Result<{ text: string | null; ids: string[] }, EnrollFailure> {
   const named = name === null ? null : parseClusterName(name);
   if (named?.ok === false) return err(configFailure(`--name: ${named.what}`, named.remedy));
   let text: string | null;
@@ -76,14 +77,6 @@ function readConfig({
     return err(configFailure(`${configPath} already has a cluster "${same.name}"`, 'use another --name'));
   }
   return ok({ text, ids: known.value.map(({ id }) => id) });
-}
-
-/** Returns the first unused name of `lxd`, `lxd-2`, `lxd-3` and so on. */
-function freeName(baseName: string, taken: readonly string[]): string {
-  const names = Array.from({ length: taken.length + 1 }, (_, index) =>
-    index === 0 ? baseName : `${baseName}-${index + 1}`,
-  );
-  return names.find((name) => !taken.includes(name)) ?? baseName;
 }
 
 type EnrolledFiles = Enrolled['files'] & { name: string };

@@ -1,0 +1,59 @@
+/** Creates a read-only token for one use, and revokes it if it was not used. */
+import { type Result, err } from '../../../result.ts';
+import type { EnrollFailure } from '../failure.ts';
+import { freeName } from '../free-name.ts';
+import type { AdminClient } from './client.ts';
+import type { AdminServer } from './server.ts';
+import { type TrustMethod, restrictedCertificate, viewerIdentity } from './trust-store.ts';
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** `trustName` is the client's name in the trust store. Existing entries are never reused or removed. */
+export async function withToken<T>(
+  client: AdminClient,
+  server: AdminServer,
+  redeem: (token: string, trustName: string) => Promise<Result<T, EnrollFailure>>,
+): Promise<Result<T, EnrollFailure>> {
+  const method = server.hasIdentities ? viewerIdentity : restrictedCertificate;
+  const entries = await method.list(client);
+  if (!entries.ok) return entries;
+  const taken = entries.value.map((entry) => entry.name);
+  const name = freeName('rollcall', taken);
+
+  const issuing = method.issue(client, name);
+  const revoke = (): Promise<boolean> => issuing.then(() => revokePending(client, method, name));
+  // The listener is gone after the first signal, so the repeated signal ends the process.
+  const onSignal = (signal: NodeJS.Signals): void =>
+    void revoke().finally(() => process.kill(process.pid, signal));
+  for (const signal of SIGNALS) process.once(signal, onSignal);
+  try {
+    const issued = await issuing;
+    const outcome = issued.ok ? await redeem(encode(issued.value, server), name) : issued;
+    // A failed request may still have created the token, and a resumed renewal succeeds without using it.
+    const isRevoked = await revoke();
+    if (outcome.ok || isRevoked) return outcome;
+    const remote = client.remote === null ? '' : `${client.remote.name}:`;
+    const command = `${client.name} ${method.revokeArguments(remote, name)}`;
+    const remedy = `${outcome.error.remedy}; a token may still be pending, so run: ${command}`;
+    return err({ ...outcome.error, remedy });
+  } catch (error) {
+    await revoke();
+    throw error;
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, onSignal);
+  }
+}
+
+function encode(token: { addresses: string[] }, { preferredAddresses }: AdminServer): string {
+  const addresses = [...new Set([...preferredAddresses, ...token.addresses])];
+  return Buffer.from(JSON.stringify({ ...token, addresses })).toString('base64');
+}
+
+/** Returns true if no token is pending for `name` afterward. */
+async function revokePending(client: AdminClient, method: TrustMethod, name: string): Promise<boolean> {
+  const entries = await method.list(client);
+  if (!entries.ok) return false;
+  const paths = entries.value.flatMap((entry) => (entry.name === name ? (entry.revokePath ?? []) : []));
+  const results = await Promise.all(paths.map((path) => client.send({ method: 'DELETE', path })));
+  return results.every((result) => result.ok);
+}
