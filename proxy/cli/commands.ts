@@ -6,6 +6,8 @@ export const VALUES = {
   },
   cluster: { placeholder: 'NAME', help: 'include only the cluster NAME' },
   name: { placeholder: 'NAME', help: 'cluster name, also used in URLs (default: lxd or incus)' },
+  remote: { placeholder: 'NAME', help: 'create the token through the lxc or incus remote NAME' },
+  client: { placeholder: 'PROGRAM', help: 'lxc or incus, if both match --local or --remote' },
   renew: { placeholder: 'NAME', help: 'create a new key and certificate for the cluster NAME' },
   role: { placeholder: 'ROLE', help: 'viewer (read-only) or operator (read and write) (default: viewer)' },
   clusters: { placeholder: 'A,B', help: 'IDs of the clusters that the token can access (default: all)' },
@@ -20,6 +22,7 @@ export const VALUES = {
 
 /** Boolean options. */
 export const SWITCHES = {
+  local: { help: 'create the token through the lxc or incus client of this cluster member' },
   actions: { help: 'create an actions certificate for the cluster given by --name' },
   metrics: { help: 'create a metrics certificate for the cluster given by --name' },
   scriptlet: { help: 'print a script that gives read access to the Incus cluster given by --name' },
@@ -90,9 +93,12 @@ export const COMMANDS = [
   },
   {
     name: 'enroll',
-    summary: 'add a cluster using a trust token',
+    summary: 'add a cluster with --local, --remote NAME or a trust token',
     details:
-      'Create a TOKEN on a cluster member with one of these commands:\n' +
+      '--local (on a member) and --remote NAME (with a configured client) run lxc or incus to create a read-only identity\n' +
+      'and its token. Rollcall then connects over HTTPS with its own key. Both options also work with --renew.\n' +
+      '\n' +
+      'Without a client, create a TOKEN on a cluster member with one of these commands:\n' +
       '\n' +
       '  lxc auth identity create tls/rollcall --group viewers     (LXD 5.21.3, 6.2 and later; for the group, see docs/enrollment.md)\n' +
       '  lxc config trust add --name rollcall --restricted\n' +
@@ -117,8 +123,23 @@ export const COMMANDS = [
       '\n' +
       '--actions TOKEN --name NAME lets operators run actions on the configured cluster NAME. It creates a second\n' +
       'certificate, used only for actions. Create that TOKEN without --restricted. See docs/actions.md.',
-    options: ['config', 'name', 'renew', 'accept', 'actions', 'scriptlet', 'metrics'],
-    operand: { name: 'TOKEN', required: true, unless: ['renew', 'accept', 'scriptlet', 'metrics'] },
+    options: [
+      'config',
+      'local',
+      'remote',
+      'client',
+      'name',
+      'renew',
+      'accept',
+      'actions',
+      'scriptlet',
+      'metrics',
+    ],
+    operand: {
+      name: 'TOKEN',
+      required: true,
+      unless: ['local', 'remote', 'renew', 'accept', 'scriptlet', 'metrics'],
+    },
   },
   {
     name: 'passwd',
