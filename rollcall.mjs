@@ -1,9 +1,13 @@
 #!/usr/bin/env node
 // The `rollcall` command. It must run on Node 18, so that a checkout can download a newer Node.
 import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import './bin/follow-npm.mjs';
 import { FLAGS } from './bin/memory.mjs';
 import { OLDEST_NODE, isNewEnough } from './bin/oldest-node.mjs';
+
+// Messages show commands in a form that runs this installation (proxy/invocation.ts). A wrapper sets its own path.
+process.env.ROLLCALL_LAUNCHER ??= fileURLToPath(import.meta.url);
 
 if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   const { launch, packageFile } = await import('./bin/launch.mjs');
@@ -11,7 +15,7 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   // Only a running server needs the build.
   const serves = args[0] === 'start' && !args.includes('--help') && !args.includes('-h');
   // These commands read a token or password from stdin.
-  const readsStdin = args[0] === 'enroll' || args[0] === 'passwd';
+  const readsStdin = ['enroll', 'passwd', 'user'].includes(args[0]);
   process.exitCode = await launch({
     dependencies: 'production',
     builds: serves,

@@ -1,4 +1,4 @@
-// Stops Rollcall when the npm process that started it exits, as with `npx rollcall start`. npm forwards
+// Stops Rollcall when the npm process that started it exits, as with `npm start`. npm forwards
 // signals only to its shell, and forwards none if it is killed.
 import { readFileSync } from 'node:fs';
 

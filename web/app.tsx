@@ -5,6 +5,7 @@ import { flushSync } from 'react-dom';
 import { type HydrationState, type RouteObject, RouterProvider, matchRoutes } from 'react-router';
 import type { FirstPage } from '~wire/first-page.ts';
 import { LiveContext, type LiveSources } from './api/live-context.tsx';
+import { installationQuery } from './api/installation.ts';
 import { clusterQuery, clustersQuery } from './api/queries.ts';
 import { setLocalZone } from './lib/instant.ts';
 import { parseAt } from './url/at.tsx';
@@ -59,10 +60,11 @@ export const createQueryClient = (): QueryClient =>
 /** Seeds the query cache with the data used for server rendering. */
 export function seedQueryCache(
   queryClient: QueryClient,
-  { url, clusters, cluster }: FirstPage,
+  { url, clusters, cluster, installation }: FirstPage,
   options: { gcTime?: number } = {},
 ): void {
   queryClient.setQueryData(clustersQuery().queryKey, clusters);
+  queryClient.setQueryData(installationQuery().queryKey, installation);
   if (cluster === null) return;
   const at = parseAt(new URLSearchParams(url.split('?')[1]));
   // Unlike setQueryData, this applies the query's options, so the entry is garbage-collected as usual.

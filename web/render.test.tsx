@@ -14,6 +14,7 @@ const firstPage = (url: string, members?: Member[], overrides: Partial<FirstPage
     cluster: { seq: 0, snapshot, changes: [], events: [], flapping: [] },
     viewer: null,
     appearance: '',
+    installation: { command: 'rollcall', supervisor: null, canAddCluster: true },
     ...overrides,
   };
 };

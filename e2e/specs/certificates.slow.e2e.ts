@@ -17,7 +17,7 @@ test('the overview says what our certificate may, once what it lacks, and until 
   const dialog = board.page.getByRole('dialog', { name: 'Certificates' });
   await expect(dialog).toContainText('read-only access to the cluster');
   await expect(dialog).toContainText(sim.serverFingerprint);
-  await expect(dialog).toContainText('npx rollcall enroll --renew prod');
+  await expect(dialog).toContainText('rollcall enroll --renew prod');
   await expect(dialog.getByText(/^Valid until \d/)).toHaveCount(2);
   await expectAccessible(board.page, 'the certificates');
   await board.page.keyboard.press('Escape');
@@ -58,7 +58,7 @@ test('a changed certificate of the cluster is told with both fingerprints and th
   await expect(panel).toContainText('presented by 3 of 3');
   await expect(panel).toContainText(after);
   await expect(panel).toContainText(before);
-  await expect(panel).toContainText(`npx rollcall enroll --accept ${after} --name prod`);
+  await expect(panel).toContainText(`rollcall enroll --accept ${after} --name prod`);
   await expect(panel).toContainText('lxc info | grep certificate_fingerprint');
   await expect(board.verdict).toContainText(
     `a different certificate (${after.slice(0, 12)}) than the pinned one (${before.slice(0, 12)})`,

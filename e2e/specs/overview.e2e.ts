@@ -34,7 +34,7 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
 
   const notice = page.getByRole('note', { name: 'Limited access' });
   await expect(notice).toContainText(/cannot read instances.* or warnings/);
-  await expect(notice).toContainText('npx rollcall enroll --renew prod TOKEN');
+  await expect(notice).toContainText('rollcall enroll --renew prod TOKEN');
   await expect(page.getByText('No access to')).toHaveCount(0);
   await expect(board.cell('node-1', 'Instances')).toHaveText('–');
   await expect(board.totals).toContainText(/Running instances\s*–/);

@@ -51,7 +51,7 @@ export async function startActionsFixture(
   // Actions require login.
   const access = { accounts: [account('ana'), account('carl')] };
   await writeFile(join(dir, 'rollcall.yaml'), `access: ${JSON.stringify(access)}\n`);
-  await shell(`npx rollcall enroll --name prod ${await cluster.printTrustToken('rollcall', [])}`);
+  await shell(`rollcall enroll --name prod ${await cluster.printTrustToken('rollcall', [])}`);
 
   const [makeToken = '', enroll = ''] = await commandsBelow('Enable actions');
   const token = (await shell(makeToken)).trim().split('\n').at(-1) ?? '';
@@ -59,9 +59,7 @@ export async function startActionsFixture(
   expect(await readFile(join(dir, 'rollcall.yaml'), 'utf8')).toMatch(
     /actions:\s+clientCert: prod-actions\.crt\s+clientKey: prod-actions\.key/,
   );
-  const doctorOutput = await runDoctorToCompletion(() =>
-    shell('npx rollcall doctor || echo "ended with $?"'),
-  );
+  const doctorOutput = await runDoctorToCompletion(() => shell('rollcall doctor || echo "ended with $?"'));
   expect(doctorOutput).toMatch(/operators can change .*cluster members/);
   expect(doctorOutput).not.toContain('ended with');
 

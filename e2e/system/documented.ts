@@ -24,13 +24,13 @@ const quoted = (words: readonly string[]): string =>
   words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(' ');
 
 /**
- * Creates a shell in which `npx rollcall`, `lxc` and `incus` run the test's programs. The returned function
+ * Creates a shell in which `rollcall`, `lxc` and `incus` run the test's programs. The returned function
  * resolves with standard output.
  */
 export function makeShell({ dir, software, memberDir }: ShellOptions): (commands: string) => Promise<string> {
   const { product, client, dirVariable, clientDirVariable } = software;
   const tools = [
-    `npx() { shift; ${quoted([process.execPath, PROGRAM])} "$@"; }`,
+    `rollcall() { ${quoted([process.execPath, PROGRAM])} "$@"; }`,
     `${product === 'incus' ? 'incus' : 'lxc'}() { command ${quoted(client)} "$@"; }`,
   ];
   const env = {

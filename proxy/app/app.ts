@@ -7,6 +7,7 @@ import { createJsonSchemaTransform, serializerCompiler, validatorCompiler } from
 import { stripBasePath } from '../auth/base-path.ts';
 import { createAudit } from '../http/audit.ts';
 import type { FeatureDeps, FeatureLifecycle } from '../http/feature.ts';
+import { installationFor } from '../http/installation.ts';
 import { registerAuthorization } from '../http/plugins/authorize.ts';
 import { limitConnections } from '../http/plugins/connections.ts';
 import { apiError, sendError, rejectConnection, registerErrors } from '../http/plugins/errors.ts';
@@ -58,7 +59,13 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   };
   const lifecycles: FeatureLifecycle[] = [];
   for (const feature of FEATURES) lifecycles.push((await feature(app, featureDeps)) ?? {});
-  await registerStatic(app, { staticDir, root: access.root, clusters, now });
+  await registerStatic(app, {
+    staticDir,
+    root: access.root,
+    clusters,
+    installationOf: (viewer) => installationFor(viewer, deps),
+    now,
+  });
 
   // An open stream or a stalled request would prevent the server from closing.
   let forceCloseTimer: NodeJS.Timeout | undefined;

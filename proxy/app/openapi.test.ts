@@ -144,6 +144,7 @@ describe('the OpenAPI document', () => {
       '/api/displays': [200, 401, 403, 404, 503],
       '/api/tokens': [200, 401, 403, 404, 503],
       '/api/enrolment': [200, 401, 403, 404],
+      '/api/installation': [200, 401, 403],
       '/api/login/oidc': [303, 404],
       '/api/login/oidc/callback': [303, 404],
       '/api/search': [200, 400, 401, 403],

@@ -14,3 +14,4 @@ export { restoreDataOwnership } from './service/data-ownership.ts';
 export { passwdCommand } from './passwd.ts';
 export { isServiceCommand as isOfService, runService } from './service/service.ts';
 export { isTokenCommand as isOfTokens, token } from './token.ts';
+export { isUserCommand, userCommand } from './user.ts';

@@ -10,7 +10,10 @@ export const VALUES = {
   client: { placeholder: 'PROGRAM', help: 'lxc or incus, if both match --local or --remote' },
   renew: { placeholder: 'NAME', help: 'create a new key and certificate for the cluster NAME' },
   role: { placeholder: 'ROLE', help: 'viewer (read-only) or operator (read and write) (default: viewer)' },
-  clusters: { placeholder: 'A,B', help: 'IDs of the clusters that the token can access (default: all)' },
+  clusters: {
+    placeholder: 'A,B',
+    help: 'IDs of the clusters that the user or token can access (default: all)',
+  },
   to: { placeholder: 'URL', help: 'target database: postgres://USER@HOST/DATABASE' },
   'password-file': { placeholder: 'FILE', help: 'file that contains the database password' },
   expires: { placeholder: 'TIME', help: 'token lifetime, such as 90d (default: until revoked)' },
@@ -140,6 +143,38 @@ export const COMMANDS = [
       required: true,
       unless: ['local', 'remote', 'renew', 'accept', 'scriptlet', 'metrics'],
     },
+  },
+  {
+    name: 'user add',
+    summary: 'add an account to the configuration file',
+    details:
+      'Prompts for a password twice, or reads it from standard input if that is not a terminal, and adds the account NAME\n' +
+      'to the configuration file. Only a hash of the password is stored. The first account enables login.',
+    options: ['config', 'role', 'clusters'],
+    operand: { name: 'NAME', required: true },
+  },
+  {
+    name: 'user list',
+    summary: 'list the accounts',
+    details: 'Lists the accounts in the configuration file with their roles and clusters.',
+    options: ['config'],
+  },
+  {
+    name: 'user passwd',
+    summary: 'change the password of an account',
+    details:
+      'Prompts for a new password for the account NAME, or reads it from standard input if that is not a terminal.',
+    options: ['config'],
+    operand: { name: 'NAME', required: true },
+  },
+  {
+    name: 'user remove',
+    summary: 'remove an account',
+    details:
+      'Removes the account NAME from the configuration file. The last account can be removed only if another login\n' +
+      'method is configured.',
+    options: ['config'],
+    operand: { name: 'NAME', required: true },
   },
   {
     name: 'passwd',

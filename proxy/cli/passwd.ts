@@ -8,23 +8,29 @@ import { type Terminal, promptHidden, isTerminal } from './secret-prompt.ts';
 
 const MIN_PASSWORD_LENGTH = 10;
 
-/**
- * Runs `rollcall passwd`. Only the hash goes to stdout, so it can be redirected to a file. Tests override
- * `hash` because real hashing takes several hundred milliseconds.
- */
-export async function passwdCommand({
-  stdin,
-  prompt,
-  hash = hashPassword,
-}: {
+/** Tests override `hash` because real hashing takes several hundred milliseconds. */
+export type PasswordInput = {
   stdin: Readable;
   prompt: Writable;
   hash?: (password: string) => Promise<string>;
-}): Promise<Output> {
+};
+
+/** Runs `rollcall passwd`. Only the hash goes to stdout, so it can be redirected to a file. */
+export async function passwdCommand(input: PasswordInput): Promise<Output> {
+  const hash = await readPasswordHash(input);
+  return hash.ok ? successOutput(`${hash.value}\n`) : errorOutput(hash.error, EXIT.failed);
+}
+
+/** Prompts for a new password, or reads it from a pipe, and returns its hash. */
+export async function readPasswordHash({
+  stdin,
+  prompt,
+  hash = hashPassword,
+}: PasswordInput): Promise<Result<string, string>> {
   const input = isTerminal(stdin) ? await promptTwice(stdin, prompt) : ok(oneLine(await text(stdin)));
-  if (!input.ok) return errorOutput(input.error, EXIT.failed);
+  if (!input.ok) return input;
   const problem = validatePassword(input.value);
-  return problem === null ? successOutput(`${await hash(input.value)}\n`) : errorOutput(problem, EXIT.failed);
+  return problem === null ? ok(await hash(input.value)) : err(problem);
 }
 
 /** Returns an error message, or null if the password is acceptable. */

@@ -18,8 +18,8 @@ export const SCRIPTLET_EXTENSION = 'authorization_scriptlet';
 
 /** `id` is a cluster ID, which needs no quoting. */
 export const scriptletCommand = (id: string): string =>
-  `npx rollcall enroll --scriptlet --name ${id} > rollcall-access.sh`;
-export const metricsCommand = (id: string): string => `npx rollcall enroll --metrics --name ${id}`;
+  `rollcall enroll --scriptlet --name ${id} > rollcall-access.sh`;
+export const metricsCommand = (id: string): string => `rollcall enroll --metrics --name ${id}`;
 
 /** The way to see more than a restricted certificate does, without write access. */
 export type ReadOnlyMethod = 'identity' | 'scriptlet' | 'metrics';
@@ -36,7 +36,7 @@ export function readOnlyMethod({ product, hasIdentities }: AccessServer): ReadOn
 export function readOnlyAdvice(server: AccessServer, id: string): string {
   switch (readOnlyMethod(server)) {
     case 'identity':
-      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP}; ${VIEWER_TOKEN}", then run: npx rollcall enroll --renew ${id} TOKEN`;
+      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP}; ${VIEWER_TOKEN}", then run: rollcall enroll --renew ${id} TOKEN`;
     case 'scriptlet':
       return `an authorization scriptlet also shows instances, events and operations, without write access: ${scriptletCommand(id)}`;
     case 'metrics':

@@ -21,6 +21,7 @@ export const AuditKind = z.enum([
   'incident-acknowledged',
   'silence-created',
   'silence-ended',
+  'cluster-added',
 ]);
 export type AuditKind = z.infer<typeof AuditKind>;
 

@@ -2,6 +2,7 @@
 import type { ClustersResponse } from './api.ts';
 import type { ClusterView } from './delta.ts';
 import type { HistoryPoint } from './history-point.ts';
+import type { Installation } from './installation.ts';
 import type { SessionViewer } from './session.ts';
 
 export type FirstPage = {
@@ -12,6 +13,7 @@ export type FirstPage = {
   /** The cluster at the time given in the URL. Null if the page shows only the cluster list. */
   cluster: (ClusterView & { moment?: HistoryPoint | null }) | null;
   viewer: SessionViewer | null;
+  installation: Installation;
   /** The viewer's time zone and theme, from a cookie. Untrusted input. */
   appearance: string;
 };

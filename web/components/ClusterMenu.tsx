@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
 import { Link } from 'react-router';
-import { useViewer } from '../api/live-context.tsx';
+import { useInstallation } from '../api/installation.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
 import { usePaths } from '../url/paths.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
@@ -13,10 +13,10 @@ type ClusterMenuProps = { current: string; name: string; clusters: readonly Clus
 /** Shows the current cluster and lets the user switch to another. */
 export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
   const paths = usePaths();
-  const mayAdd = useViewer()?.role !== 'viewer';
+  const { canAddCluster } = useInstallation();
   const more = [
     ...(clusters.length > 1 ? [{ to: paths.home, label: 'All clusters' }] : []),
-    ...(mayAdd ? [{ to: paths.enrol, label: 'Add cluster' }] : []),
+    ...(canAddCluster ? [{ to: paths.enrol, label: 'Add cluster' }] : []),
   ];
   const closeMenu = ({ currentTarget }: MouseEvent<HTMLElement>): void =>
     currentTarget.closest('nav')?.hidePopover();

@@ -1,3 +1,4 @@
+import { useCommands } from '../api/installation.ts';
 import { CopyButton } from '../ui/CopyButton.tsx';
 
 type CommandLineProps = {
@@ -6,8 +7,11 @@ type CommandLineProps = {
   command: string | null;
 };
 
-/** A shell command with a copy button. */
-export function CommandLine({ description, command }: CommandLineProps) {
+/** A shell command with a copy button. A leading `rollcall` is adapted to the way Rollcall was installed. */
+export function CommandLine({ description, command: written }: CommandLineProps) {
+  const adapt = useCommands();
+  // Arguments can contain cluster names, which must not change.
+  const command = written?.replace(/^rollcall [\w -]*/, adapt) ?? null;
   return (
     <div>
       <p className="text-sm text-faint">{description}</p>
@@ -17,7 +21,7 @@ export function CommandLine({ description, command }: CommandLineProps) {
         </p>
       ) : (
         <div className="flex items-start justify-between gap-3">
-          <code dir="ltr" className="min-w-0 pt-0.5 font-mono text-sm whitespace-pre-wrap">
+          <code dir="ltr" className="min-w-0 pt-0.5 font-mono text-sm wrap-anywhere whitespace-pre-wrap">
             {command}
           </code>
           <CopyButton text={command} label={`Copy command: ${description}`} />

@@ -1,4 +1,5 @@
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
+import { useCommands } from '../api/installation.ts';
 import { type PollTopic, pollStatusMessage } from '../lib/poll-messages.ts';
 import { Timestamp } from './Timestamp.tsx';
 
@@ -22,10 +23,11 @@ export function PollStatusNote({
   className = 'text-sm text-soft',
 }: PollStatusNoteProps) {
   const message = pollStatusMessage(topic, part, cluster, subject);
+  const adapt = useCommands();
   if (message === null) return null;
   return (
     <p className={className}>
-      {message}
+      {part.status === 'refused' ? adapt(message) : message}
       {part.status === 'failed' && part.observedAtMs !== null && (
         <>
           {' '}

@@ -1,4 +1,5 @@
 import { useLocation } from 'react-router';
+import { useInstallation } from '../api/installation.ts';
 import { useViewer } from '../api/live-context.tsx';
 import type { IconName } from '../ui/Icon.tsx';
 import { usePaths } from '../url/paths.ts';
@@ -21,6 +22,7 @@ export function useNavItems(): { clusterItems: NavItem[]; globalItems: NavItem[]
   const paths = usePaths();
   const key = useCluster();
   const viewer = useViewer();
+  const { canAddCluster } = useInstallation();
   const isAllClustersPage = /^\/(timeline|wall)?$/.test(useLocation().pathname);
   const navItem = (name: NavItemName, label: string, icon: IconName, to: string): NavItem => ({
     name,
@@ -41,12 +43,8 @@ export function useNavItems(): { clusterItems: NavItem[]; globalItems: NavItem[]
     ],
     globalItems: [
       navItem('incidents', 'Incidents', 'incidents', paths.incidents),
-      ...(viewer?.role === 'viewer'
-        ? []
-        : [
-            navItem('add', 'Add cluster', 'add', paths.enrol),
-            navItem('settings', 'Settings', 'settings', paths.settings),
-          ]),
+      ...(canAddCluster ? [navItem('add', 'Add cluster', 'add', paths.enrol)] : []),
+      ...(viewer?.role === 'viewer' ? [] : [navItem('settings', 'Settings', 'settings', paths.settings)]),
       navItem('help', 'Help', 'help', paths.help),
     ],
   };

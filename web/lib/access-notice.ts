@@ -31,7 +31,7 @@ export function accessAdvice({ cluster, rings, certificates, trust }: ClusterSna
       { description: 'For read-only access, run on a member', command: `${VIEWERS_GROUP}; ${VIEWER_TOKEN}` },
       {
         description: 'Then on the Rollcall host',
-        command: `npx rollcall enroll --renew ${cluster.key} TOKEN`,
+        command: `rollcall enroll --renew ${cluster.key} TOKEN`,
       },
     ];
     return { text, steps };

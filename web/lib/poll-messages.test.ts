@@ -60,7 +60,7 @@ describe('poll status messages', () => {
       refused,
       { ...incus, key: 'prod' },
       undefined,
-      "No access to instances: Rollcall's certificate lacks permission. For read-only access, run: npx rollcall enroll --scriptlet --name prod > rollcall-access.sh",
+      "No access to instances: Rollcall's certificate lacks permission. For read-only access, run: rollcall enroll --scriptlet --name prod > rollcall-access.sh",
     ],
     ['warnings', untrusted, lxd5, undefined, "No access to warnings: Rollcall's certificate is not trusted."],
     ['pools', pendingPart, lxd5, undefined, 'Storage pools: not loaded yet.'],

@@ -7,11 +7,11 @@ const commands = (...given: Parameters<typeof readOnlyCertificateSteps>) =>
 it('renews a cluster of the file with a restricted token, by the client of its product', () => {
   expect(commands({ name: 'prod', product: 'lxd', from: 'file' }, ' --config /etc/r.yaml')).toEqual([
     'lxc config trust add --name rollcall --restricted',
-    'npx rollcall enroll --renew prod TOKEN --config /etc/r.yaml',
+    'rollcall enroll --renew prod TOKEN --config /etc/r.yaml',
   ]);
   expect(commands({ name: 'prod', product: 'incus', from: 'file' }, '')).toEqual([
     'incus config trust add rollcall --restricted',
-    'npx rollcall enroll --renew prod TOKEN',
+    'rollcall enroll --renew prod TOKEN',
   ]);
 });
 
@@ -19,13 +19,13 @@ it('makes an identity that may only view, where the server has them', () => {
   expect(commands({ name: 'prod', product: 'lxd', hasIdentities: true, from: 'file' }, '')).toEqual([
     'lxc auth group create viewers && lxc auth group permission add viewers server viewer',
     'lxc auth identity create tls/rollcall --group viewers',
-    'npx rollcall enroll --renew prod TOKEN',
+    'rollcall enroll --renew prod TOKEN',
   ]);
 });
 
 it('enrolls a cluster again if it is configured through environment variables', () => {
   const [, second] = readOnlyCertificateSteps({ name: 'lxd', product: null, from: 'environment' }, '');
-  expect(second?.command).toBe('npx rollcall enroll --name lxd TOKEN');
+  expect(second?.command).toBe('rollcall enroll --name lxd TOKEN');
   expect(second?.description).toContain('unset the LXD_* variables');
 });
 

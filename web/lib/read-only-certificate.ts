@@ -25,9 +25,7 @@ export function readOnlyCertificateSteps(
   const { name, product, from } = subject;
   const quotedName = shellQuote(name);
   const enroll = (options: string): string | null =>
-    quotedName === null || configOption === null
-      ? null
-      : `npx rollcall enroll ${options} TOKEN${configOption}`;
+    quotedName === null || configOption === null ? null : `rollcall enroll ${options} TOKEN${configOption}`;
   const token = subject.hasIdentities
     ? [
         {

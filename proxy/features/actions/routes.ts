@@ -17,6 +17,7 @@ import {
   JoinTokens,
   PreviewRequest,
 } from '../../wire/action.ts';
+import { INVOCATION } from '../../invocation.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { actAs } from './acting.ts';
@@ -167,7 +168,7 @@ function refusalFor({ role, by }: Viewer, cluster: Cluster): string | null {
   if (role !== 'operator') return 'Actions require the operator role, and your role is viewer.';
   const actor = cluster.actor();
   if (actor === null)
-    return 'Actions are disabled for this cluster. To enable them, run rollcall enroll --actions TOKEN --name NAME (docs/actions.md).';
+    return `Actions are disabled for this cluster. To enable them, run ${INVOCATION.command} enroll --actions TOKEN --name NAME (docs/actions.md).`;
   if (by === 'open' && !actor.withoutLogIn)
     return 'Actions require a login. Configure "access" in rollcall.yaml, or set "withoutLogIn" for local use only (docs/actions.md).';
   return null;

@@ -1,7 +1,10 @@
 /** The `/api/enrolment` routes, which add a cluster from the browser. */
 import { finished } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
+import type { Audit } from '../../http/audit.ts';
 import type { Enroller } from '../../http/enroller.ts';
+import { mayAddCluster } from '../../http/installation.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Enrollment, EnrollmentDraft, EnrollmentOffer } from '../../wire/enrollment.ts';
@@ -10,8 +13,18 @@ import { sentence } from './response.ts';
 /** Enough for a trust token and a cluster name. */
 const BODY_LIMIT = 16 * 1024;
 
-/** If `enrolling` is null, both routes return 404. */
-export function registerEnrollment(app: FastifyInstance, enrolling: Enroller | null): void {
+/** If `enroller` is null, both routes return 404 with `obstacle` as the reason. */
+type EnrollmentDeps = { enroller: Enroller | null; obstacle: string | null; audit: Audit };
+
+export function registerEnrollment(
+  app: FastifyInstance,
+  { enroller: enrolling, obstacle, audit }: EnrollmentDeps,
+): void {
+  const notOffered = apiError(
+    'not-offered',
+    `Clusters cannot be added here. ${obstacle ?? ''}`.trim(),
+    USE_COMMAND,
+  );
   let busy = false;
   let restarting = false;
 
@@ -23,14 +36,16 @@ export function registerEnrollment(app: FastifyInstance, enrolling: Enroller | n
         tags: ['enrolment'],
         summary: 'Check whether clusters can be added from the browser',
         description:
-          'Returns 404 if Rollcall is reachable from other machines, requires login, or gets its clusters from environment variables.',
-        response: { 200: EnrollmentOffer, 404: ApiError },
+          'Requires an operator with access to all clusters. Returns 404 if Rollcall is reachable from other machines without login, ' +
+          'gets its clusters from environment variables, or combines login with PostgreSQL.',
+        response: { 200: EnrollmentOffer, 403: ApiError, 404: ApiError },
       },
     },
-    async (_request, reply) => {
+    async (request, reply) => {
       void reply.header('cache-control', 'no-store');
+      if (!mayAddCluster(viewerOf(request))) return reply.code(403).send(LIMITED_OPERATOR);
       return enrolling === null
-        ? reply.code(404).send(NOT_OFFERED)
+        ? reply.code(404).send(notOffered)
         : reply.send({
             configFile: enrolling.configFile,
             endsDemo: enrolling.endsDemo,
@@ -50,18 +65,28 @@ export function registerEnrollment(app: FastifyInstance, enrolling: Enroller | n
           'the demo ends, and existing clusters remain. If the `restart` field is not null, Rollcall must be restarted. ' +
           'The body is JSON. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.',
         body: EnrollmentDraft,
-        response: { 201: Enrollment, 400: ApiError, 404: ApiError, 409: ApiError, 502: ApiError },
+        response: {
+          201: Enrollment,
+          400: ApiError,
+          403: ApiError,
+          404: ApiError,
+          409: ApiError,
+          502: ApiError,
+        },
       },
       bodyLimit: BODY_LIMIT,
     },
     async (request, reply) => {
       void reply.header('cache-control', 'no-store');
-      if (enrolling === null) return reply.code(404).send(NOT_OFFERED);
+      const viewer = viewerOf(request);
+      if (!mayAddCluster(viewer)) return reply.code(403).send(LIMITED_OPERATOR);
+      if (enrolling === null) return reply.code(404).send(notOffered);
       if (busy) return reply.code(409).send(BUSY);
       busy = true;
       try {
         const outcome = await enrolling.enroll(EnrollmentDraft.parse(request.body));
         if (outcome.ok) {
+          audit.add('cluster-added', viewer, request.raw, outcome.value.name);
           restarting = enrolling.endsDemo && outcome.value.restart === null;
           // Apply the result even if the client has disconnected, because the cluster already trusts the new
           // certificate.
@@ -81,9 +106,11 @@ export function registerEnrollment(app: FastifyInstance, enrolling: Enroller | n
   );
 }
 
-const NOT_OFFERED = apiError(
-  'not-offered',
-  'Clusters can be added here only if Rollcall is unreachable from other machines, has no login, and reads its clusters from a file.',
-  'Run this on the Rollcall host: rollcall enroll TOKEN. The new cluster then appears automatically.',
+const USE_COMMAND =
+  'Run this on the Rollcall host: rollcall enroll TOKEN. The new cluster then appears automatically.';
+const LIMITED_OPERATOR = apiError(
+  'not-allowed',
+  'Only an operator with access to all clusters can add a cluster.',
+  USE_COMMAND,
 );
 const BUSY = apiError('busy', 'Another cluster is being added.', 'Try again when it has been added.');

@@ -19,6 +19,7 @@ export const StoredAuditKind = z.enum([
   'incident-acknowledged',
   'silence-created',
   'silence-ended',
+  'cluster-added',
 ]);
 export type StoredAuditKind = z.infer<typeof StoredAuditKind>;
 

@@ -13,6 +13,7 @@ const PAGE: FirstPage = {
   cluster: null,
   viewer: null,
   appearance: '',
+  installation: { command: 'rollcall', supervisor: null, canAddCluster: true },
 };
 
 const answer = (render: () => Promise<RenderedPage | null>) =>

@@ -8,6 +8,7 @@ import type { FastifyRequest } from 'fastify';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { summariesOf, worstFirst } from '../../domain/cluster-summary.ts';
 import type { FirstPage, PageRenderer } from '../../wire/first-page.ts';
+import type { Installation } from '../../wire/installation.ts';
 import type { PageRendering } from './html-stream.ts';
 import { parseAtParam } from '../request/at.ts';
 import { type Viewer, listVisibleClusters, toSessionViewer } from '../../auth/viewer.ts';
@@ -36,6 +37,7 @@ type RendererDeps<Result> = {
   staticDir: string;
   root: string;
   clusters: Clusters;
+  installationOf(viewer: Viewer): Installation;
   now(): number;
   /** Builds the response, which identical requests share. */
   toResponse(rendering: PageRendering, request: FastifyRequest): Result;
@@ -51,8 +53,9 @@ export function createRenderer<Result>(deps: RendererDeps<Result>): Renderer<Res
   let bundle: Promise<PageRenderer> | undefined;
 
   const createResponse = async (request: FastifyRequest, viewer: Viewer): Promise<Result | null> => {
-    const page = await firstPageOf(request, viewer, clusters, now());
-    if (page === null || !budget.hasTimeLeft()) return null;
+    const content = await firstPageOf(request, viewer, clusters, now());
+    if (content === null || !budget.hasTimeLeft()) return null;
+    const page: FirstPage = { ...content, installation: deps.installationOf(viewer) };
     bundle ??= import(pathToFileURL(file).href);
     const { attributesOf, renderPage } = await bundle;
     const render = (): ReturnType<PageRendering['render']> =>
@@ -137,7 +140,7 @@ async function firstPageOf(
   viewer: Viewer,
   clusters: Clusters,
   nowMs: number,
-): Promise<FirstPage | null> {
+): Promise<Omit<FirstPage, 'installation'> | null> {
   const [path = '', query = ''] = request.url.split('?', 2);
   const [matched, pageKey, wallKey] = RENDERED_PATHS.exec(path) ?? [];
   const isWall = path.startsWith('/wall');

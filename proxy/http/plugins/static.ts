@@ -13,6 +13,8 @@ import { fallbackHtml } from '../page/fallback-html.ts';
 import { listVisibleClusters } from '../../auth/viewer.ts';
 import { apiError, isLxdPath, isPagePath, sendError } from './errors.ts';
 import { FALLBACK_PLACEHOLDER, streamPage, gzipped, replayable } from '../page/html-stream.ts';
+import type { Viewer } from '../../auth/viewer.ts';
+import type { Installation } from '../../wire/installation.ts';
 import { createRenderer } from '../page/rendered-pages.ts';
 import { PAGE_HEADERS, policyWith, withNonce } from './headers.ts';
 
@@ -49,11 +51,17 @@ export function readBuildId(staticDir: string | null): string | null {
 }
 
 /** `root` is the base path of the public URL. */
-export type StaticDeps = { staticDir: string | null; root: string; clusters: Clusters; now(): number };
+export type StaticDeps = {
+  staticDir: string | null;
+  root: string;
+  clusters: Clusters;
+  installationOf(viewer: Viewer): Installation;
+  now(): number;
+};
 
 export async function registerStatic(
   app: FastifyInstance,
-  { staticDir, root, clusters, now }: StaticDeps,
+  { staticDir, root, clusters, installationOf, now }: StaticDeps,
 ): Promise<void> {
   const built = staticDir !== null && existsSync(indexPath(staticDir));
   if (built) {
@@ -79,6 +87,7 @@ export async function registerStatic(
       staticDir,
       root,
       clusters,
+      installationOf,
       now,
       toResponse(rendering, request) {
         const nonce = randomBytes(16).toString('base64');

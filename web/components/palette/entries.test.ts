@@ -42,7 +42,17 @@ type Here = { cluster: string | null; member: string | null };
 const search = (typed: string, here: Here = nowhere, past = false, actions: PaletteActions = []) =>
   find(
     typed,
-    toIndex(allEntries({ clusters, instances, here: { ...here, past }, actions, loggedIn: null, paths })),
+    toIndex(
+      allEntries({
+        clusters,
+        instances,
+        here: { ...here, past },
+        actions,
+        loggedIn: null,
+        canAddCluster: true,
+        paths,
+      }),
+    ),
   );
 /** The displayed text of the results, by group. */
 const resultTexts = (typed: string, here: Here = nowhere, past = false) =>
@@ -107,6 +117,7 @@ describe('the palette', () => {
       here: { ...nowhere, past: false },
       actions: null,
       loggedIn: 'ana',
+      canAddCluster: true,
       paths,
     };
     const { groups } = find('log out', toIndex(allEntries(known)));
@@ -195,6 +206,7 @@ describe('the palette', () => {
         here: { ...nowhere, past: false },
         actions: [],
         loggedIn: null,
+        canAddCluster: true,
         paths,
       }),
     );
@@ -216,6 +228,7 @@ describe('the palette', () => {
       here: { cluster: 'lab', member: 'node-1', past: true },
       actions: [paletteAction('Evacuate', 'node-1'), paletteAction('Restore', 'node-1')],
       loggedIn: 'ana',
+      canAddCluster: true,
       paths,
     }).map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);

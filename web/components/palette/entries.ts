@@ -53,6 +53,7 @@ type PaletteSources = {
   actions: readonly PaletteAction[] | null;
   /** The user's name, or null if there is no session to log out of. */
   loggedIn: string | null;
+  canAddCluster: boolean;
   paths: PagePaths;
 };
 
@@ -78,7 +79,12 @@ export const allEntries = (sources: PaletteSources): PaletteEntry[] => [
   ...(sources.loggedIn === null ? [] : sessionEntries(sources.loggedIn)),
 ];
 
-function pageEntries({ clusters, here: { cluster, member }, paths }: PaletteSources): PaletteEntry[] {
+function pageEntries({
+  clusters,
+  here: { cluster, member },
+  canAddCluster,
+  paths,
+}: PaletteSources): PaletteEntry[] {
   const page = (name: string, context: string, to: string, keywords = ''): PaletteEntry => ({
     ...linkEntry('Pages', name, context, to),
     keywords,
@@ -114,7 +120,7 @@ function pageEntries({ clusters, here: { cluster, member }, paths }: PaletteSour
   pages.push(
     page('Incidents', 'silences, channels', paths.incidents, 'alerts notifications acknowledge outages'),
     page('Set up a wall display', 'settings, QR code', paths.wallHelp, 'tv kiosk screen alert sound'),
-    page('Add cluster', '', paths.enrol, 'token enrol enroll new connect'),
+    ...(canAddCluster ? [page('Add cluster', '', paths.enrol, 'token enrol enroll new connect')] : []),
     page(
       'Settings',
       'clusters, access, history',

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { useParams } from 'react-router';
 import { canLogOut } from '../../lib/can-log-out.ts';
 import { actionsQuery } from '../../api/cluster-actions.ts';
+import { useInstallation } from '../../api/installation.ts';
 import { useNow, useViewer } from '../../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../api/queries.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
@@ -29,6 +30,7 @@ export function useEntries(typed: string): Entries {
   const { data: list } = useQuery(clustersQuery());
   const at = useAt();
   const viewer = useViewer();
+  const { canAddCluster } = useInstallation();
   const loggedIn = viewer !== null && canLogOut(viewer) ? (viewer.name ?? viewer.by) : null;
   const { data: view } = useQuery({ ...clusterQuery(pageCluster ?? '', at), enabled: false });
   const summaries = list?.clusters ?? [];
@@ -87,8 +89,10 @@ export function useEntries(typed: string): Entries {
   );
   const baseIndex = useMemo(() => {
     const here = { cluster, member, past: at !== 'live' };
-    return toIndex(allEntries({ clusters, instances, here, actions: paletteActions, loggedIn, paths }));
-  }, [clusters, instances, cluster, member, at, paletteActions, loggedIn, paths]);
+    return toIndex(
+      allEntries({ clusters, instances, here, actions: paletteActions, loggedIn, canAddCluster, paths }),
+    );
+  }, [clusters, instances, cluster, member, at, paletteActions, loggedIn, canAddCluster, paths]);
   const index = useMemo(
     () => [...baseIndex, ...toIndex(actionEntries(queryActions))],
     [baseIndex, queryActions],

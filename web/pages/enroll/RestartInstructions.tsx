@@ -1,15 +1,20 @@
 import type { ReactNode } from 'react';
+import { useInstallation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 
 export function RestartInstructions({ title, children }: { title: string; children: ReactNode }) {
+  const { supervisor } = useInstallation();
   return (
     <>
       <h3 className="font-semibold">{title}</h3>
       <p className="text-soft">{children}</p>
-      <CommandLine
-        description="Restart its service, or stop it (Ctrl-C) and run:"
-        command="npx rollcall start"
-      />
+      {supervisor === 'systemd' && (
+        <CommandLine description="Restart the service:" command="sudo systemctl restart rollcall" />
+      )}
+      {supervisor === 'container' && <p className="text-sm text-faint">Restart the container.</p>}
+      {supervisor === null && (
+        <CommandLine description="Stop it (Ctrl-C) and run:" command="rollcall start" />
+      )}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { useCommands } from '../../api/installation.ts';
 import { ShortcutList } from '../../components/ShortcutList.tsx';
 import { useCluster } from '../../components/useCluster.tsx';
 import { type NavItem, type NavItemName, useNavItems } from '../../components/useNavItems.ts';
@@ -21,6 +22,7 @@ const PAGE_DESCRIPTIONS: Readonly<Record<NavItemName, string>> = {
 };
 
 export function HelpPage() {
+  const adapt = useCommands();
   usePageTitle('Help');
   const paths = usePaths();
   const cluster = useCluster();
@@ -59,8 +61,8 @@ export function HelpPage() {
           </li>
           <li>Links include the filters, sort order and time, so others see the same view.</li>
           <li>
-            <code className="font-mono text-sm">rollcall doctor</code> checks the connection to every member
-            and reports problems. Run it on the Rollcall host.
+            <code className="font-mono text-sm wrap-anywhere">{adapt('rollcall doctor')}</code> checks the
+            connection to every member and reports problems. Run it on the Rollcall host.
           </li>
         </ul>
       </Panel>

@@ -20,7 +20,7 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
   const { clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs } = certificates;
   const paths = usePaths();
   const name = shellQuote(cluster.key);
-  const renew = name === null ? null : `npx rollcall enroll --renew ${name}`;
+  const renew = name === null ? null : `rollcall enroll --renew ${name}`;
   const update = `${cluster.product === 'incus' ? 'incus' : 'lxc'} cluster update-certificate`;
   return (
     <Modal label="Certificates" onClose={onClose}>
@@ -39,7 +39,7 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
             <CertificateValidity notAfterMs={metricsNotAfterMs} nowMs={nowMs} />
             <CommandLine
               description="To replace it, run on the Rollcall host"
-              command={name === null ? null : `npx rollcall enroll --metrics --renew ${name}`}
+              command={name === null ? null : `rollcall enroll --metrics --renew ${name}`}
             />
           </Section>
         )}

@@ -75,7 +75,7 @@ function Steps({ snapshot, fingerprint }: { snapshot: ClusterSnapshot; fingerpri
       <li>
         <CommandLine
           description="If both are true, accept it on the Rollcall host"
-          command={name === null ? null : `npx rollcall enroll --accept ${fingerprint} --name ${name}`}
+          command={name === null ? null : `rollcall enroll --accept ${fingerprint} --name ${name}`}
         />
       </li>
     </ol>

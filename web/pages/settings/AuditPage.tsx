@@ -38,6 +38,7 @@ const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
   'incident-acknowledged': 'acknowledged an incident',
   'silence-created': 'created a silence',
   'silence-ended': 'ended a silence',
+  'cluster-added': 'added a cluster',
 };
 
 const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {

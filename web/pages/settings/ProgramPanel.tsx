@@ -12,7 +12,7 @@ type ProgramPanelProps = { program: ProgramSettings; configOption: string | null
 export function ProgramPanel({ program, configOption, nowMs }: ProgramPanelProps) {
   const { version, startedAtMs, rollCallIntervalMs, probeIntervalMs, configFile, source } = program;
   const command = (name: string): string | null =>
-    configOption === null ? null : `npx rollcall ${name}${configOption}`;
+    configOption === null ? null : `rollcall ${name}${configOption}`;
   return (
     <Panel title="Rollcall">
       <FactList>

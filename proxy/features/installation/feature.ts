@@ -1,0 +1,20 @@
+import type { Feature } from '../../http/feature.ts';
+import { installationFor } from '../../http/installation.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { Installation } from '../../wire/installation.ts';
+
+export const installationFeature: Feature = (app, deps) => {
+  app.get(
+    '/api/installation',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['settings'],
+        summary: 'Get the command that runs Rollcall on its host, and whether you can add a cluster',
+        response: { 200: Installation },
+      },
+    },
+    (request, reply) =>
+      reply.header('cache-control', 'no-store').send(installationFor(viewerOf(request), deps)),
+  );
+};
