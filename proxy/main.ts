@@ -5,6 +5,7 @@
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Logger } from 'pino';
+import { adaptOutput } from './cli/adapt-output.ts';
 import { check, formatWarnings, configErrorOutput } from './cli/check.ts';
 import { type CommandLine, parseCommandLine } from './cli/command-line.ts';
 import { listenErrorOutput } from './cli/listen-error.ts';
@@ -20,6 +21,7 @@ import { createRestarter } from './app/restart.ts';
 import { type Lock, acquireLock } from './history/lock.ts';
 import { openInThread } from './history/worker.ts';
 import { escapeLines } from './escape-control-characters.ts';
+import { INVOCATION } from './invocation.ts';
 import { createLog } from './log.ts';
 import { err } from './result.ts';
 import { type Service, serve } from './app/serve.ts';
@@ -41,7 +43,8 @@ const DATA_IN_USE_HINT =
 /**
  * Escapes control characters, because the output can contain untrusted names of clusters, files and servers.
  */
-function print({ exitCode, stdout, stderr }: Output): void {
+function print(output: Output): void {
+  const { exitCode, stdout, stderr } = adaptOutput(output, commandLine, INVOCATION.command);
   process.stdout.write(escapeLines(stdout));
   process.stderr.write(escapeLines(stderr));
   process.exitCode = exitCode;
@@ -226,6 +229,11 @@ async function runCommand({ command, given: typed }: Extract<CommandLine, { kind
   }
   if (command === 'passwd') {
     print(await commands.passwdCommand({ stdin: process.stdin, prompt: process.stderr }));
+    return;
+  }
+  if (commands.isUserCommand(command)) {
+    const { stdin, stderr: prompt } = process;
+    print(await commands.userCommand(command, { given, env, cwd, stdin, prompt }));
     return;
   }
   if (commands.isOfService(command)) {

@@ -7,6 +7,7 @@ import { enrollFeature } from '../features/enroll/feature.ts';
 import { exportFeature } from '../features/export/feature.ts';
 import { forwardFeature } from '../features/forward/feature.ts';
 import { historyFeature } from '../features/history/feature.ts';
+import { installationFeature } from '../features/installation/feature.ts';
 import { instanceProblemsFeature } from '../features/instance-problems/feature.ts';
 import { metricsFeature } from '../features/metrics/feature.ts';
 import { notesFeature } from '../features/notes/feature.ts';
@@ -30,6 +31,7 @@ export const FEATURES: readonly Feature[] = [
   enrollFeature,
   auditFeature,
   settingsFeature,
+  installationFeature,
   exportFeature,
   streamFeature,
   metricsFeature,
