@@ -37,6 +37,8 @@ export type RecorderDeps = {
   startedAtMs: number;
   /** True if observations since `startedAtMs` could not be recorded. */
   hasLostData?: boolean;
+  /** When a configuration reload interrupted the recording, if it did. */
+  reloadedAtMs?: number | undefined;
   now(): number;
   /** Receives the highest stored change ID whenever another proxy may have recorded changes. */
   onLastChangeId(lastChangeId: number): void;
@@ -58,6 +60,14 @@ export type Recorder = {
   settled(): Promise<void>;
   stop(): Promise<void>;
 };
+
+/** Recording writes at least every 10 s, so a gap that starts further from the reload has another cause. */
+const RELOAD_WINDOW_MS = 30_000;
+
+const causeOfPause = (lastWriteMs: number, reloadedAtMs: number | undefined): 'reloading' | 'not-running' =>
+  reloadedAtMs !== undefined && Math.abs(reloadedAtMs - lastWriteMs) <= RELOAD_WINDOW_MS
+    ? 'reloading'
+    : 'not-running';
 
 export function createRecorder(deps: RecorderDeps): Recorder {
   const {
@@ -169,7 +179,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     // rewritten.
     if (resumeState.latestMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, resumeState.latestMs];
     const before = last.atMs < startedAtMs;
-    const gapFacts = before ? gaps.startGap(last.atMs, 'not-running') : [];
+    const gapFacts = before ? gaps.startGap(last.atMs, causeOfPause(last.atMs, deps.reloadedAtMs)) : [];
     const lostMs = snapshot !== null || hasLostData ? Math.max(last.atMs, startedAtMs) : null;
     const lost = lostMs === null ? [] : gaps.startGap(lostMs, 'not-recorded');
     if (lostMs !== null || before)
