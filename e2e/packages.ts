@@ -17,6 +17,7 @@ export type Need =
   | 'debootstrap'
   | 'podman'
   | 'prometheus'
+  | 'pgbouncer'
   | 'postgresql';
 
 type Requirement = {
@@ -80,6 +81,12 @@ const REQUIREMENTS: Record<Need, Requirement> = {
     services: ['postgresql'],
     // Debian installs these programs outside PATH.
     isPresent: async () => existsSync('/usr/lib/postgresql'),
+  },
+  pgbouncer: {
+    title: 'PgBouncer',
+    debianPackages: ['pgbouncer'],
+    services: ['pgbouncer'],
+    isPresent: async () => inPath('pgbouncer'),
   },
   podman: {
     title: 'Podman',

@@ -71,6 +71,7 @@ const SYSTEM: Phase = {
     'podman',
     'prometheus',
     'postgresql',
+    'pgbouncer',
   ],
   web: true,
   run: vitest('system'),

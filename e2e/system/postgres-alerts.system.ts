@@ -2,6 +2,7 @@
 // independently.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { AlertMessage } from '../../proxy/wire/alerts.ts';
+import { IncidentResponse, IncidentsResponse } from '../../proxy/wire/incident.ts';
 import { eventually } from '../contract/eventually.ts';
 import { type Receiver, startChat } from '../fixtures/receivers.ts';
 import { whyNoPostgres } from './postgres-server.ts';
@@ -56,6 +57,34 @@ describe.skipIf(whyNot !== undefined)(
     it('come from one of them', async () => {
       await fail('node-2');
       expect(notificationsFor('node-2')).toEqual(['began', 'ended']);
+    });
+
+    it('can be acknowledged through a proxy that does not poll', async () => {
+      const follower = all.proxies.find((proxy) => proxy !== all.leader());
+      const incidents = `${follower?.watch.url}/api/incidents`;
+      await all.sim.control.kill('node-5');
+      await eventually(() => expect(notificationsFor('node-5')).toContain('began'));
+      const id = await eventually(async () => {
+        const [open] = IncidentsResponse.parse(await (await fetch(incidents)).json()).items;
+        expect(open).toMatchObject({ endedAtMs: null });
+        return open?.id;
+      });
+      const response = await fetch(`${incidents}/${id}/acknowledge`, {
+        method: 'POST',
+        headers: { 'x-rollcall': '1', 'content-type': 'application/json' },
+        body: JSON.stringify({ comment: 'replacing the disk' }),
+      });
+      expect(response.status).toBe(200);
+      for (const { watch } of all.proxies)
+        await eventually(async () => {
+          const incident = IncidentResponse.parse(
+            await (await fetch(`${watch.url}/api/incidents/${id}`)).json(),
+          );
+          expect(incident.acknowledgment).toMatchObject({ comment: 'replacing the disk' });
+          expect(incident.history.filter(({ kind }) => kind === 'acknowledged')).toHaveLength(1);
+        });
+      await all.sim.control.start('node-5');
+      await eventually(() => expect(notificationsFor('node-5')).toContain('ended'));
     });
 
     it('come from the same one while the database is away', async () => {

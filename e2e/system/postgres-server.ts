@@ -21,15 +21,20 @@ export const PASSWORD = 'the-password-of-the-database';
 const PACKAGES = '/usr/lib/postgresql';
 const DAY_MS = 86_400_000;
 
+export type TestDatabase = PostgresLocation & { port: number };
+
 export type PostgresServer = {
-  makeDatabase(): Promise<PostgresLocation>;
+  readonly port: number;
+  makeDatabase(): Promise<TestDatabase>;
   /** The CA certificate (PEM) for the server's `localhost` certificate. */
   readonly authority: string;
   /** Runs SQL as the database owner. */
-  query(place: PostgresLocation, sql: string): Promise<Record<string, unknown>[]>;
+  query(place: { database: string }, sql: string): Promise<Record<string, unknown>[]>;
   /** Stops the server and closes all connections. */
   stop(): Promise<void>;
   start(): Promise<void>;
+  /** Makes the next start a read-only standby. */
+  demote(): Promise<void>;
   /** Stops the server and deletes its files. */
   close(): Promise<void>;
 };
@@ -41,7 +46,19 @@ export function whyNoPostgres(): string | undefined {
   return existsSync(PACKAGES) ? undefined : 'PostgreSQL is not installed';
 }
 
-export async function startPostgres(): Promise<PostgresServer> {
+type PostgresOptions = {
+  /** Starts a streaming standby of this server. */
+  standbyOf?: PostgresServer;
+  hasTls?: boolean;
+  /** Replaces `pg_hba.conf`. Unencrypted connections to the `postgres` database must stay allowed. */
+  hba?: string;
+};
+
+export async function startPostgres({
+  standbyOf,
+  hasTls = true,
+  hba,
+}: PostgresOptions = {}): Promise<PostgresServer> {
   const version = Math.max(...readdirSync(PACKAGES).map(Number));
   const programs = join(PACKAGES, String(version), 'bin');
   const owner = await ownerOf();
@@ -63,19 +80,29 @@ export async function startPostgres(): Promise<PostgresServer> {
   // A linguistic collation exposes code that relies on byte order.
   const sorting = version >= 15 ? ['--locale-provider=icu', '--icu-locale=en'] : [];
   const init = ['--username=rollcall', `--pwfile=${password}`, '--auth=scram-sha-256', '--encoding=UTF8'];
-  await run(
-    join(programs, 'initdb'),
-    [`--pgdata=${data}`, ...init, ...sorting, '--locale=C.UTF-8', '--no-sync'],
-    {
-      ...owner,
-      cwd: dir,
-    },
-  );
+  const asOwner = { ...owner, cwd: dir, env: { PGPASSWORD: PASSWORD } };
+  if (standbyOf === undefined) {
+    const args = [`--pgdata=${data}`, ...init, ...sorting, '--locale=C.UTF-8', '--no-sync'];
+    await run(join(programs, 'initdb'), args, asOwner);
+  } else {
+    const source = `--dbname=postgres://rollcall@127.0.0.1:${standbyOf.port}`;
+    const args = [`--pgdata=${data}`, source, '--write-recovery-conf', '--checkpoint=fast', '--no-sync'];
+    await run(join(programs, 'pg_basebackup'), args, asOwner);
+  }
+  if (hba !== undefined) await writeFile(join(data, 'pg_hba.conf'), hba);
   const port = await freePort();
-  const place = { host: '127.0.0.1', port, user: 'rollcall', password: PASSWORD, tls: null };
-  const query = async (of: PostgresLocation, sql: string): Promise<Record<string, unknown>[]> => {
-    const { host, database, user } = of;
-    const client = new Client({ host, port, database, user, password: PASSWORD });
+  const place = {
+    servers: [{ host: '127.0.0.1', port }],
+    port,
+    target: 'any' as const,
+    connectTimeoutMs: 5000,
+    user: 'rollcall',
+    password: PASSWORD,
+    tls: null,
+    isFromEnvironment: false,
+  };
+  const query: PostgresServer['query'] = async ({ database }, sql) => {
+    const client = new Client({ host: '127.0.0.1', port, database, user: place.user, password: PASSWORD });
     await client.connect();
     try {
       return (await client.query(sql)).rows;
@@ -91,7 +118,7 @@ export async function startPostgres(): Promise<PostgresServer> {
       listen_addresses: '127.0.0.1',
       unix_socket_directories: dir,
       fsync: 'off',
-      ssl: 'on',
+      ssl: hasTls ? 'on' : 'off',
       ssl_cert_file: cert,
       ssl_key_file: key,
     };
@@ -105,7 +132,7 @@ export async function startPostgres(): Promise<PostgresServer> {
     process.once('exit', () => started.kill('SIGQUIT'));
     await pollFor(async () => {
       if (started.exitCode !== null) throw new Error(`PostgreSQL ended with code ${started.exitCode}`);
-      return query({ ...place, database: 'postgres' }, 'select 1').catch(() => undefined);
+      return query({ database: 'postgres' }, 'select 1').catch(() => undefined);
     }, 'PostgreSQL is not responding');
   };
   const stop = async (): Promise<void> => {
@@ -119,11 +146,13 @@ export async function startPostgres(): Promise<PostgresServer> {
 
   let databases = 0;
   return {
+    port,
     authority: pair.cert,
+    demote: () => writeFile(join(data, 'standby.signal'), ''),
     async makeDatabase() {
       databases += 1;
       const database = `rollcall_${databases}`;
-      await query({ ...place, database: 'postgres' }, `create database ${database}`);
+      await query({ database: 'postgres' }, `create database ${database}`);
       return { ...place, database };
     },
     query,
@@ -137,7 +166,7 @@ export async function startPostgres(): Promise<PostgresServer> {
 }
 
 /** PostgreSQL cannot run as root. Returns undefined to run as the current user. */
-async function ownerOf(): Promise<{ uid: number; gid: number } | undefined> {
+export async function ownerOf(): Promise<{ uid: number; gid: number } | undefined> {
   if (process.getuid?.() !== 0) return undefined;
   const [uid, gid] = await Promise.all(['-u', '-g'].map((what) => run('id', [what, 'postgres'])));
   return { uid: Number(uid?.stdout), gid: Number(gid?.stdout) };

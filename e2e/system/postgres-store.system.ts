@@ -181,24 +181,6 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       ]);
     });
 
-    test('it speaks TLS with the server that the settings mean, and with no other', async () => {
-      const tls = { check: 'name', caPem: server.authority, certPem: null, keyPem: null } as const;
-      const byName = { ...place, host: 'localhost', tls };
-      valueOf(await open(byName).lastChangeId());
-      const encrypted = await server.query(
-        place,
-        `select count(*)::int as count from pg_stat_ssl join pg_stat_activity using (pid)
-          where ssl and datname = current_database()`,
-      );
-      expect(encrypted).toEqual([{ count: 1 }]);
-      expect(await open({ ...place, tls }).lastChangeId()).toMatchObject({ error: { kind: 'cannot-open' } });
-      expect(await open({ ...byName, tls: { ...tls, caPem: null } }).lastChangeId()).toMatchObject({
-        error: { message: expect.stringContaining('sslrootcert') },
-      });
-      valueOf(await open({ ...place, tls: { ...tls, check: 'authority' } }).lastChangeId());
-      valueOf(await open({ ...place, tls: { ...tls, check: 'nothing', caPem: null } }).lastChangeId());
-    });
-
     describe('a history that was in SQLite', () => {
       let file: string;
       let sqlite: HistoryStore;

@@ -3,16 +3,24 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { PostgresLocation } from '../../proxy/history/location.ts';
+import { openPostgres } from '../../proxy/history/postgres.ts';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
 import { ChangesResponse } from '../../proxy/wire/history.ts';
 import { StatusHistory } from '../../proxy/wire/series.ts';
+import { SettingsResponse } from '../../proxy/wire/settings.ts';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
 import { runDoctorToCompletion } from './doctor.ts';
-import { PASSWORD, type PostgresServer, startPostgres, whyNoPostgres } from './postgres-server.ts';
+import { startPgBouncer, whyNoPgBouncer } from './pgbouncer.ts';
+import {
+  PASSWORD,
+  type PostgresServer,
+  type TestDatabase,
+  startPostgres,
+  whyNoPostgres,
+} from './postgres-server.ts';
 import { startRestartableProxy, type RestartableProxy } from './restartable-proxy.ts';
 
 const KEY = 'prod';
@@ -30,7 +38,7 @@ describe.skipIf(whyNot !== undefined)(
     afterAll(() => server?.close());
 
     const undo: (() => Promise<unknown>)[] = [];
-    let place: PostgresLocation;
+    let place: TestDatabase;
     let url = '';
     let sim: Sim;
     let cwd = '';
@@ -204,6 +212,132 @@ describe.skipIf(whyNot !== undefined)(
       expect(await server.query(place, `select to_regnamespace('rollcall') as made`)).toEqual([
         { made: null },
       ]);
+    });
+
+    describe('with DATABASE_URL and an existing history file', () => {
+      const schemas = () => server.query(place, `select from pg_namespace where nspname = 'rollcall'`);
+      const envWith = (password: string) => ({
+        DATABASE_URL: url.replace('@', `:${password}@`),
+        ROLLCALL_DATA: join(cwd, 'data'),
+      });
+      const startWith = async (env: Record<string, string>) => {
+        const watch = await startRestartableProxy({ key: KEY, cwd, env });
+        undo.push(() => watch.kill());
+        return watch;
+      };
+      const storeOf = async (watch: RestartableProxy) =>
+        SettingsResponse.parse(await (await fetch(`${watch.url}/api/settings`)).json()).record;
+      let before = '';
+      beforeEach(async () => {
+        const watch = await watchFrom();
+        before = await firstRecorded(watch);
+        await watch.stop();
+      });
+
+      it.each([
+        ['has no history yet', PASSWORD],
+        ['cannot be read', 'the-password-of-another-program'],
+      ])('uses the file and warns if the database %s', async (state, password) => {
+        const env = envWith(password);
+        const watch = await startWith(env);
+        expect((await recorded(watch)).map(({ after }) => after)).toContain(before);
+        expect((await storeOf(watch)).file).toContain('rollcall.db');
+        await watch.stop();
+        const outputs = [watch.output()];
+        for (const line of [
+          'doctor',
+          'history check',
+          'history export all.ndjson',
+          'history import all.ndjson',
+          'token list',
+        ]) {
+          const { stdout, stderr } = await runDoctorToCompletion(() =>
+            runProxy({ cwd, env, args: line.split(' ') }),
+          );
+          outputs.push(stdout + stderr);
+        }
+        for (const output of outputs) {
+          expect(output).toContain(`the database in DATABASE_URL ${state}`);
+          expect(output).toContain('unset DATABASE_URL');
+          expect(output).not.toContain(password);
+        }
+        expect(await schemas()).toEqual([]);
+      });
+
+      it('uses the file if the database has only empty tables', async () => {
+        const empty = openPostgres(place);
+        expect(await empty.lastChangeId()).toMatchObject({ ok: true });
+        await empty.close();
+        expect((await storeOf(await startWith(envWith(PASSWORD)))).file).toContain('rollcall.db');
+      });
+
+      it('uses the database after a move, even if it is down at a later start', async () => {
+        expect(
+          (await command('history', 'move', '--to', url, '--password-file', 'database.secret')).code,
+        ).toBe(0);
+        const watch = await startWith(envWith(PASSWORD));
+        expect((await storeOf(watch)).file).toBe(url);
+        await watch.stop();
+        await server.stop();
+        undo.push(() => server.start());
+        await watch.start();
+        expect((await storeOf(watch)).file).toBe(url);
+        expect(watch.output()).not.toContain('DATABASE_URL');
+      });
+    });
+
+    it.skipIf(whyNoPgBouncer() !== undefined)(
+      'reports PgBouncer in transaction mode at startup and in doctor',
+      async () => {
+        const pooler = await startPgBouncer(place, { pool_mode: 'transaction' });
+        undo.push(() => pooler.close());
+        url = url.replace(`:${place.port}/`, `:${pooler.port}/`);
+        await settings(store());
+        expect((await doctor()).output).toMatch(
+          /^problem +history +postgres:.*transaction or statement mode/m,
+        );
+        const watch = await watchFrom();
+        await eventually(() => expect(watch.output()).toContain('pool_mode = session'));
+      },
+    );
+
+    it.skipIf(whyNoPgBouncer() !== undefined)('records through PgBouncer in session mode', async () => {
+      const pooler = await startPgBouncer(place, { pool_mode: 'session' });
+      undo.push(() => pooler.close());
+      url = url.replace(`:${place.port}/`, `:${pooler.port}/`);
+      await settings(store());
+      const watch = await watchFrom();
+      await firstRecorded(watch);
+      expect((await doctor()).output).toMatch(/^ok +history proxies +postgres:/m);
+      expect(watch.output()).not.toContain('pool_mode');
+    });
+
+    it('follows a switchover to the second host of the URL', async () => {
+      const first = await startPostgres();
+      undo.push(() => first.close());
+      const { database } = await first.makeDatabase();
+      const second = await startPostgres({ standbyOf: first });
+      undo.push(() => second.close());
+      url = `postgres://rollcall@127.0.0.1:${first.port},127.0.0.1:${second.port}/${database}`;
+      await settings(store());
+      const leader = await watchFrom('one');
+      const values = [await firstRecorded(leader)];
+      const follower = await watchFrom('two');
+      await first.stop();
+      await first.demote();
+      await first.start();
+      await eventually(async () => {
+        values.push(await change(leader));
+        expect((await recording(leader)).reason).toContain('read-only standby');
+      });
+      await second.query({ database }, 'select pg_promote()');
+      await changeUntil(leader, 'recording');
+      values.push(await change(follower));
+      await untilRecorded(follower, values.at(-1) ?? '');
+      expect((await recorded(follower)).map(({ after }) => after)).toEqual(expect.arrayContaining(values));
+      const members = `select from rollcall.live where part like 'member %'`;
+      expect(await second.query({ database }, members)).toHaveLength(3);
+      expect((await doctor()).output).toMatch(/^ok +history proxies +postgres:/m);
     });
 
     it('has commands for it, or says what to use', async () => {

@@ -4,11 +4,10 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { PostgresLocation } from '../../proxy/history/location.ts';
 import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { type Relay, startRelay } from '../fixtures/relay.ts';
-import { PASSWORD, type PostgresServer, startPostgres } from './postgres-server.ts';
+import { PASSWORD, type PostgresServer, type TestDatabase, startPostgres } from './postgres-server.ts';
 import { type RestartableProxy, startRestartableProxy } from './restartable-proxy.ts';
 
 export const KEY = 'prod';
@@ -23,7 +22,7 @@ export type Proxy = {
 
 export type SharedProxies = {
   server: PostgresServer;
-  place: PostgresLocation;
+  place: TestDatabase;
   /** The cluster `KEY`. */
   sim: Sim;
   sims: ReadonlyMap<string, Sim>;

@@ -52,8 +52,14 @@ function describeConfig(config: Config, nowMs: number): string {
   return `${lines.map(escapeControlCharacters).join('\n')}\n`;
 }
 
+function describeEncryption({ tls }: PostgresLocation): string {
+  if (tls === null) return 'not encrypted';
+  if (tls.mode === 'allow') return 'not encrypted unless the server requires TLS';
+  return tls.mode === 'prefer' ? 'not encrypted unless the server offers TLS' : 'using TLS';
+}
+
 const describeStore = (store: PostgresLocation): string =>
-  `${formatLocation(store)}, ${store.tls === null ? 'not encrypted' : 'using TLS'}`;
+  `${formatLocation(store)}, ${describeEncryption(store)}`;
 
 function describeTls({ written, pair }: TlsConfig, nowMs: number): string[] {
   const { certificate, names, notAfterMs } = pair;

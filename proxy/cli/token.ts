@@ -8,13 +8,13 @@ import { parseDuration } from '../config/values.ts';
 import { TOKEN_LIFETIME, validateTokenDraft } from '../features/auth/token-draft.ts';
 import { type IssuedToken, type Tokens, openTokens } from '../auth/tokens.ts';
 import { openStore } from '../history/open.ts';
-import { formatLocation } from '../history/location.ts';
-import { resolveActiveLocation } from '../history/active-location.ts';
+import { type StoreLocation, formatLocation } from '../history/location.ts';
 import type { HistoryStore } from '../history/store.ts';
 import type { AuditKind } from '../wire/audit.ts';
 import { Role } from '../wire/session.ts';
 import type { CommandArgs } from './command-line.ts';
 import type { CommandName } from './commands.ts';
+import { withActiveHistory } from './history-location.ts';
 import { formatUtcTimestamp, toColumns } from './history/columns.ts';
 import { type Output, successOutput, failureOutput, noHistory, errorOutput } from './output.ts';
 
@@ -24,8 +24,10 @@ export const isTokenCommand = (command: CommandName): command is TokenCommand =>
 type TokenCommandDeps = { config: Config; given: CommandArgs; now(): number };
 type TokenCommandContext = TokenCommandDeps & { tokens: Tokens; store: HistoryStore };
 
-export async function token(command: TokenCommand, deps: TokenCommandDeps): Promise<Output> {
-  const { place } = await resolveActiveLocation(deps.config);
+export const token = (command: TokenCommand, deps: TokenCommandDeps): Promise<Output> =>
+  withActiveHistory(deps.config, (place) => runOn(place, command, deps));
+
+async function runOn(place: StoreLocation, command: TokenCommand, deps: TokenCommandDeps): Promise<Output> {
   if (typeof place === 'string' && !existsSync(place)) return noHistory(place);
   const opened = await openStore(place);
   if (!opened.ok) return failureOutput(`${formatLocation(place)} could not be opened`, opened.error);

@@ -1,18 +1,36 @@
 /** Parses the `store` option, which puts the history in PostgreSQL instead of a file. */
-import type { PostgresLocation, PostgresTls } from '../history/location.ts';
+import {
+  type PostgresLocation,
+  type PostgresServer,
+  type PostgresTls,
+  SESSION_TARGETS,
+  SSL_MODES,
+  isSocket,
+} from '../history/location.ts';
 import { parsePemCertificate, parsePrivateKey } from './certificates.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, type ConfiguredPath, readPemFile, readSecretFile } from './files.ts';
+import { pairServers, redactUrl, splitPostgresUrl } from './postgres-url.ts';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { Section } from './section.ts';
 import { isLoopback, oneOf } from './values.ts';
 
 type StoreSection = Section<NonNullable<Settings['store']>>;
 
-/** PostgreSQL's sslmode values, except `prefer` and `allow`, which let an attacker downgrade to plaintext. */
-const TLS_MODES = ['disable', 'require', 'verify-ca', 'verify-full'] as const;
-const PARAMETERS = ['host', 'sslmode', 'sslrootcert', 'sslcert', 'sslkey'];
-const PORT = 5432;
+const PARAMETERS = [
+  'host',
+  'port',
+  'dbname',
+  'user',
+  'password',
+  'target_session_attrs',
+  'connect_timeout',
+  'sslmode',
+  'sslrootcert',
+  'sslcert',
+  'sslkey',
+];
+const DEFAULT_CONNECT_TIMEOUT_S = '5';
 const REMEDY =
   'use postgres://USER@HOST/DATABASE and put the password in a file, or percent-encode it in the URL';
 
@@ -37,7 +55,14 @@ export function readStore(
     return null;
   }
   const place = readPostgresUrl(url, files, findings);
-  return place && withPassword(place, sectionFor('passwordFile')?.path('passwordFile'), files, findings);
+  if (place === null) return null;
+  const passwordFile = sectionFor('passwordFile')?.path('passwordFile');
+  return withPassword(
+    { ...place, isFromEnvironment: fromEnvironment.has('postgres') },
+    passwordFile,
+    files,
+    findings,
+  );
 }
 
 /**
@@ -57,17 +82,17 @@ export function withPassword(
 
 /** Parses the URL in the `path` field. Error messages never include the password. */
 export function readPostgresUrl(
-  { path: text, directory, spot }: ConfiguredPath,
+  url: ConfiguredPath,
   files: Files,
   findings: ConfigDiagnostics,
 ): PostgresLocation | null {
-  const url = /^postgres(?:ql)?:\/\//i.test(text) ? URL.parse(text) : null;
-  const [user, password, database] = [url?.username, url?.password, url?.pathname.slice(1)].map(decoded);
-  if (url === null || !user || !database) {
+  const { path: text, spot } = url;
+  const parameters = splitPostgresUrl(text);
+  const [user, database] = [parameters?.get('user'), parameters?.get('dbname')];
+  if (parameters === null || !user || !database) {
     findings.problem(spot, `${redactUrl(text)} is not a PostgreSQL database URL`, REMEDY);
     return null;
   }
-  const parameters = url.searchParams;
   for (const name of parameters.keys())
     if (!PARAMETERS.includes(name))
       findings.warning(
@@ -75,61 +100,75 @@ export function readPostgresUrl(
         `${quote(name)} in the URL has no effect`,
         `remove it; supported parameters: ${PARAMETERS.join(', ')}`,
       );
-  const host = parameters.get('host') ?? decoded(url.hostname).replace(/^\[(.*)\]$/, '$1');
+  const servers = pairServers(parameters.get('host') ?? '', parameters.get('port') ?? '');
+  if (servers === null) {
+    const remedy =
+      'use HOST:PORT,HOST:PORT with ports from 1 to 65535, or host=HOST,HOST with one port or one for each host';
+    findings.problem(spot, 'the hosts and ports in the URL are invalid', remedy);
+    return null;
+  }
+  const before = findings.problems.length;
+  const target = oneOf(
+    SESSION_TARGETS,
+    'not a supported target_session_attrs',
+  )(parameters.get('target_session_attrs') ?? 'any');
+  if (!target.ok) findings.problem(spot, target.what, target.remedy);
+  const timeout = parameters.get('connect_timeout') ?? DEFAULT_CONNECT_TIMEOUT_S;
+  if (!/^\d{1,4}$/.test(timeout))
+    findings.problem(
+      spot,
+      `${quote(timeout)} is not a valid connect_timeout`,
+      'use whole seconds, such as 5',
+    );
+  const tls = readTls(parameters, servers, url, files, findings);
+  if (!target.ok || findings.problems.length > before) return null;
+  return {
+    servers,
+    target: target.value,
+    // libpq waits forever for 0, which would block the failover to the next server.
+    connectTimeoutMs: (Number(timeout) || Number(DEFAULT_CONNECT_TIMEOUT_S)) * 1000,
+    database,
+    user,
+    password: parameters.get('password') || null,
+    tls,
+    isFromEnvironment: false,
+  };
+}
+
+function readTls(
+  parameters: ReadonlyMap<string, string>,
+  servers: readonly PostgresServer[],
+  { directory, spot }: ConfiguredPath,
+  files: Files,
+  findings: ConfigDiagnostics,
+): PostgresTls | null {
   const pem = (name: string): string | null => {
     const path = parameters.get(name);
-    return path === null ? null : readPemFile({ path, directory, spot }, files, findings);
+    return path ? readPemFile({ path, directory, spot }, files, findings) : null;
   };
-  const before = findings.problems.length;
-  const [caPem, certPem, keyPem] = ['sslrootcert', 'sslcert', 'sslkey'].map(pem);
+  const usesSystemCas = parameters.get('sslrootcert') === 'system';
+  const caPem = usesSystemCas ? null : pem('sslrootcert');
+  const [certPem, keyPem] = [pem('sslcert'), pem('sslkey')];
   if (caPem) parsePemCertificate(caPem, spot, findings);
   if (certPem) parsePemCertificate(certPem, spot, findings);
   if (keyPem) parsePrivateKey(keyPem, spot, findings);
-  const isLocal = host.startsWith('/') || isLoopback(host);
-  const mode = oneOf(
-    TLS_MODES,
-    'not a supported sslmode',
-  )(parameters.get('sslmode') ?? (isLocal && !caPem ? 'disable' : 'verify-full'));
-  if (!mode.ok) findings.problem(spot, mode.what, mode.remedy);
-  if (!mode.ok || findings.problems.length > before) return null;
-  return {
-    host,
-    port: Number(url.port) || PORT,
-    database,
-    user,
-    password: password || null,
-    tls:
-      mode.value === 'disable'
-        ? null
-        : {
-            check: CHECKS[mode.value],
-            caPem: caPem ?? null,
-            certPem: certPem ?? null,
-            keyPem: keyPem ?? null,
-          },
-  };
-}
-
-const CHECKS: Record<Exclude<(typeof TLS_MODES)[number], 'disable'>, PostgresTls['check']> = {
-  require: 'nothing',
-  'verify-ca': 'authority',
-  'verify-full': 'name',
-};
-
-/** Returns the text unchanged if it cannot be decoded. */
-function decoded(text = ''): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
+  const ca = usesSystemCas ? 'system' : caPem === null ? null : { pem: caPem };
+  // libpq always defaults to `prefer`, which would expose a remote connection to anyone on the network path.
+  const isLocal = servers.every((server) => isSocket(server) || isLoopback(server.host));
+  const defaultMode = isLocal && ca === null ? 'prefer' : 'verify-full';
+  const mode = oneOf(SSL_MODES, 'not a supported sslmode')(parameters.get('sslmode') ?? defaultMode);
+  if (!mode.ok) {
+    findings.problem(spot, mode.what, mode.remedy);
+    return null;
   }
+  // Anyone can get a certificate from a public CA, so only the host name identifies the server.
+  if (usesSystemCas && mode.value !== 'verify-full')
+    findings.problem(
+      spot,
+      `sslmode=${mode.value} is too weak for sslrootcert=system`,
+      'use sslmode=verify-full',
+    );
+  return mode.value === 'disable' || servers.every(isSocket)
+    ? null
+    : { mode: mode.value, ca, certPem, keyPem };
 }
-
-/**
- * Hides every part of the URL that could be a password. A password may contain any character, and a malformed
- * URL may have it in the wrong position.
- */
-const redactUrl = (text: string): string =>
-  text === '' || /^\w+:\/\//.test(text)
-    ? quote(text.replace(/\/\/.*@/s, '//***@').replace(/\?.*/s, ''))
-    : '(value not shown)';

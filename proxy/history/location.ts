@@ -8,23 +8,47 @@ export type StoreLocation = string | PostgresLocation;
  * private key.
  */
 export type PostgresLocation = {
-  /** A host name, an IP address or a Unix socket directory. */
-  host: string;
-  port: number;
+  /** Tried in order. */
+  servers: readonly PostgresServer[];
+  target: (typeof SESSION_TARGETS)[number];
+  /** Applies to each server. */
+  connectTimeoutMs: number;
   database: string;
   user: string;
   /** Null if no password is needed or it is in PGPASSWORD. */
   password: string | null;
   /** Null for an unencrypted connection. */
   tls: PostgresTls | null;
+  /** True if the URL is from `DATABASE_URL`, which may have been set for another program. */
+  isFromEnvironment: boolean;
 };
 
+/** `host` is a host name, an IP address or a Unix socket directory. */
+export type PostgresServer = { host: string; port: number };
+
+/** The values of libpq's `target_session_attrs`. */
+export const SESSION_TARGETS = [
+  'any',
+  'read-write',
+  'read-only',
+  'primary',
+  'standby',
+  'prefer-standby',
+] as const;
+export const SSL_MODES = ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'] as const;
+
 export type PostgresTls = {
-  check: 'name' | 'authority' | 'nothing';
-  caPem: string | null;
+  mode: Exclude<(typeof SSL_MODES)[number], 'disable'>;
+  /** `system` selects the CAs of the operating system. */
+  ca: { pem: string } | 'system' | null;
   certPem: string | null;
   keyPem: string | null;
 };
+
+export const isSocket = ({ host }: PostgresServer): boolean => host.startsWith('/');
+
+export const formatServer = ({ host, port }: PostgresServer): string =>
+  `${host.includes(':') ? `[${host}]` : host}:${port}`;
 
 export const configuredLocation = ({
   store,
@@ -37,10 +61,12 @@ export const configuredLocation = ({
 /** Formats the location for display, without the password. */
 export function formatLocation(location: StoreLocation): string {
   if (typeof location === 'string') return location;
-  const { host, port, database, user } = location;
-  const isSocket = host.startsWith('/');
-  const server = isSocket ? 'localhost' : host.includes(':') ? `[${host}]` : host;
-  return `postgres://${user}@${server}:${port}/${database}${isSocket ? `?host=${host}` : ''}`;
+  const { servers, database, user } = location;
+  const [first] = servers;
+  if (servers.length === 1 && first !== undefined && isSocket(first))
+    return `postgres://${user}@localhost:${first.port}/${database}?host=${first.host}`;
+  const hosts = servers.map((server) => formatServer(server).replaceAll('/', '%2F'));
+  return `postgres://${user}@${hosts.join()}/${database}`;
 }
 
 /** While this file is open, SQLite also creates `-wal` and `-shm` files next to it. */

@@ -19,6 +19,7 @@ const QUERY_TIMEOUT_MS = 15_000;
 export function openPostgres(location: PostgresLocation): HistoryStore {
   const connect = (maxConnections: number) =>
     connectPostgres(location, {
+      writes: true,
       maxConnections,
       queryTimeoutMs: QUERY_TIMEOUT_MS,
       keepIdleConnections: false,

@@ -60,6 +60,7 @@ export function openPeerDatabase(
 ): PeerDatabase {
   const connect = (onReady: Parameters<typeof connectPostgres>[1]['prepare']) =>
     connectPostgres(location, {
+      writes: true,
       maxConnections: 1,
       queryTimeoutMs: TIMEOUT_MS,
       keepIdleConnections: true,

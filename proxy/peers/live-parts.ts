@@ -13,6 +13,11 @@ export type LiveParts = {
   lead(run: string): void;
   /** Makes this proxy a reader of the shared state. The next read includes the full state. */
   follow(): void;
+  /**
+   * Makes the next write or read a full one. The table is unlogged, so it is empty after a crash of the
+   * database or a switchover.
+   */
+  resync(): void;
   /** Writes the changed sections of the cluster state to the database. */
   write(): Promise<void>;
   /** Reads the changed sections of the cluster state from the database and applies them. */
@@ -47,6 +52,7 @@ export function createLiveParts({
   /** The last written value of each section of each cluster's state. */
   let written: Map<string, unknown> | null = null;
   let lastNumber = 0;
+  let isResyncDue = false;
   let knownKeys = '';
   /** Clusters whose shared state cannot be parsed. */
   const unreadable = new Set<ManagedCluster>();
@@ -63,7 +69,15 @@ export function createLiveParts({
     for (const part of parts) if (part) cluster.applyShared(part);
   };
 
+  /** Deferred, because a write or read in progress would overwrite the reset. */
+  const applyResync = (): void => {
+    if (isResyncDue) [written, lastNumber, isResyncDue] = [null, 0, false];
+  };
+
   return {
+    resync() {
+      isResyncDue = true;
+    },
     lead(run) {
       leading = run;
       written = null;
@@ -76,6 +90,7 @@ export function createLiveParts({
     async write() {
       const run = leading;
       if (run === null) return;
+      applyResync();
       const all = clusters
         .all()
         .flatMap((cluster) => [...cluster.share()].map((part) => ({ cluster: cluster.key, part })));
@@ -93,6 +108,7 @@ export function createLiveParts({
       written = new Map(all.map(({ cluster, part }) => [nameOf(cluster, part), part.value]));
     },
     async read() {
+      applyResync();
       // Read the full state after a cluster is added, because some of its state may have been written
       // earlier.
       const keys = clusters.keys().join(' ');

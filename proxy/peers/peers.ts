@@ -8,6 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
 import type { ManagedClusters } from '../cluster/clusters.ts';
 import type { PostgresLocation } from '../history/location.ts';
+import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '../history/postgres-inspect.ts';
 import { POLLING_LEASE } from '../history/sql/postgres-peers.ts';
 import { ok } from '../result.ts';
 import { steadyMs } from '../steady-clock.ts';
@@ -52,7 +53,9 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
   const listeners: { table: SharedTable; listener: () => unknown }[] = [];
   const roleListeners: ((sendsAlerts: boolean) => void)[] = [];
   let exchange = async (): Promise<void> => {};
+  let resync = (): void => {};
   const database = openPeerDatabase(place, (changedTable) => {
+    if (changedTable === null) resync();
     if (changedTable === null || changedTable === 'live') void exchange();
     for (const { table, listener } of listeners)
       if (changedTable === null || changedTable === table) listener();
@@ -76,10 +79,12 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
         sendsAlerts = shouldSendAlerts(role, sendsAlerts);
         for (const listener of roleListeners) listener(sendsAlerts);
       });
-      ({ exchange } = polling);
+      ({ exchange, resync } = polling);
       await polling.beat();
       let isOutdated = false;
+      const checkPooling = createPoolingCheck(place, log);
       const register = async (): Promise<void> => {
+        void checkPooling();
         void database.register({ id, name, run: polling.run(), nowMs: now() });
         const found = await database.isOutdated();
         if (!found.ok || found.value === isOutdated) return;
@@ -103,6 +108,18 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
       await end();
       await withShutdownTimeout(database.close());
     },
+  };
+}
+
+/** Logs an error if a pooler shares the sessions. Calls have no effect once the database has responded. */
+function createPoolingCheck(place: PostgresLocation, log: FastifyBaseLogger): () => Promise<void> {
+  let isDue = true;
+  return async () => {
+    if (!isDue) return;
+    isDue = false;
+    const inspected = await inspectConnection(place);
+    if (!inspected.ok) isDue = true;
+    else if (inspected.value.sharesSessions) log.error(`${POOLING_PROBLEM}; ${POOLING_REMEDY}`);
   };
 }
 
@@ -141,6 +158,7 @@ function createPolling(
   });
   return {
     beat: serialize(lease.heartbeat),
+    resync: parts.resync,
     run(): string | null {
       const role = lease.role();
       return role === null || role.kind === 'follows' ? null : role.run;
@@ -176,7 +194,7 @@ function describeRole(role: PeerRole): string {
     return 'this Rollcall polls the clusters for all proxies that share the database';
   if (role.kind === 'follows') return 'another Rollcall polls the clusters, and this one serves its results';
   const reason = role.isDatabaseDown
-    ? 'the database is not responding'
+    ? 'the database is not responding or is read-only'
     : 'no running Rollcall can write to the database';
   return `${reason}: this Rollcall polls the clusters itself and records no history`;
 }

@@ -8,10 +8,10 @@ import { collect } from './collect.ts';
 import { examineDataDirectory } from './data-directory.ts';
 import { examineFiles } from './files.ts';
 import { type Finding, reporterFor } from './finding.ts';
-import { examineDatabase, examineHistory } from './history.ts';
+import { examineDatabase } from './database.ts';
+import { examineHistory } from './history.ts';
 import type { Lookup } from './dns.ts';
 import { examineProvider } from './provider.ts';
-import { examineProxies } from './proxies.ts';
 import { examineSettings } from './settings.ts';
 import { type DoctorTimeouts, DEFAULT_TIMEOUTS } from './context.ts';
 
@@ -52,6 +52,7 @@ export async function runChecks({
     members: Math.max(TYPICAL_CLUSTER.members, named),
   }));
   const writes = clusters.length > 0 || !settings.ok;
+  const examineFile = () => examineHistory(dataDir, { retention: history.retention, planned }, signal);
   const parts = [
     collect(reporterFor(settingsFile), signal, async (report) => {
       for (const finding of await examineFiles(settingsFile, clusters, tls)) report(finding);
@@ -62,16 +63,14 @@ export async function runChecks({
           collect(reporterFor(dataDir), signal, async (report) => {
             for (const finding of await examineDataDirectory(dataDir, pid)) report(finding);
             if (store !== null) return;
-            const expected = { retention: history.retention, planned };
-            for (const finding of await examineHistory(dataDir, expected, signal)) report(finding);
+            for (const finding of await examineFile()) report(finding);
           }),
         ]
       : []),
     ...(writes && store !== null
       ? [
           collect(reporterFor(formatLocation(store)), signal, async (report) => {
-            for (const finding of await examineDatabase(store, dataDir, signal)) report(finding);
-            for (const finding of await examineProxies(store)) report(finding);
+            for (const finding of await examineDatabase(store, dataDir, signal, examineFile)) report(finding);
           }),
         ]
       : []),

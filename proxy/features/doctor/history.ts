@@ -4,12 +4,7 @@ import { access, constants, statfs } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
 import { formatBytes, formatSize } from '../../config/values.ts';
 import { type PlannedCluster, forecast } from '../../history/forecast.ts';
-import {
-  type StoreLocation,
-  type PostgresLocation,
-  historyFile,
-  formatLocation,
-} from '../../history/location.ts';
+import { type StoreLocation, historyFile } from '../../history/location.ts';
 import type { Retention, StoreFailure, StoreFailureKind, StoreSize } from '../../history/store.ts';
 import { type Result, err } from '../../result.ts';
 import { nearestExisting } from './data-directory.ts';
@@ -52,44 +47,6 @@ export async function examineHistory(
     ...(await examineDisk(dataDir, size.value, { retention, planned: [] })),
   ];
 }
-
-/**
- * Checks a history in PostgreSQL. Disk space is not checked, because the database may be on another machine.
- */
-export async function examineDatabase(
-  place: PostgresLocation,
-  dataDir: string,
-  signal: AbortSignal,
-): Promise<Finding[]> {
-  const reporter = reporterFor(formatLocation(place));
-  const size = await sizeInThread(place, signal);
-  if (size.ok) {
-    const { bytes } = size.value;
-    return [reporter.ok('history', `readable, ${formatBytes(bytes)}`, { bytes })];
-  }
-  const { kind, message } = size.error;
-  const file = historyFile(dataDir);
-  if (kind === 'not-found' && existsSync(file)) {
-    const remedy = `rollcall history move --to ${formatLocation(place)}, and restart Rollcall; or unset DATABASE_URL for it`;
-    return [reporter.warning('history', `the database has no history yet, so ${file} is used`, remedy)];
-  }
-  return kind === 'not-found'
-    ? [reporter.ok('history', 'no history yet')]
-    : [
-        reporter.problem(
-          'history',
-          `the history cannot be used: ${message}`,
-          DATABASE_REMEDIES[kind] ?? DEFAULT_DATABASE_REMEDY,
-        ),
-      ];
-}
-
-const DEFAULT_DATABASE_REMEDY =
-  'check the "store" option in the configuration, and test the connection from this machine with psql';
-const DATABASE_REMEDIES: Partial<Record<StoreFailureKind, string>> = {
-  newer: 'run the version of Rollcall that created it, or a later one',
-  busy: 'wait until the move or import has finished, or run it again',
-};
 
 const DEFAULT_REMEDY = 'run rollcall history check for details; to restore a backup see docs/history.md';
 const REMEDIES: Partial<Record<StoreFailureKind, string>> = {
@@ -161,7 +118,10 @@ async function freeBytes(directory: string): Promise<number | null> {
   }
 }
 
-function sizeInThread(place: StoreLocation, signal: AbortSignal): Promise<Result<StoreSize, StoreFailure>> {
+export function sizeInThread(
+  place: StoreLocation,
+  signal: AbortSignal,
+): Promise<Result<StoreSize, StoreFailure>> {
   const { promise, resolve } = Promise.withResolvers<Result<StoreSize, StoreFailure>>();
   const worker = new Worker(new URL('./history-thread.ts', import.meta.url), { workerData: place });
   const failed = (message: string): void => resolve(err({ kind: 'failed', message }));

@@ -1,6 +1,6 @@
 /** Checks the Rollcall processes that share a database: one must be polling, and their clocks must agree. */
 import { formatPreciseDuration } from '../../domain/duration.ts';
-import { type PostgresLocation, formatLocation } from '../../history/location.ts';
+import type { PostgresLocation } from '../../history/location.ts';
 import { type RegisteredProxy, readProxies } from '../../history/proxies.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
@@ -13,9 +13,9 @@ const MAX_SKEW_MS = 2000;
  * Returns no findings if no Rollcall process is running or the database is unreadable. The history check
  * reports the latter.
  */
-export async function examineProxies(place: PostgresLocation): Promise<Finding[]> {
+export async function examineProxies(name: string, place: PostgresLocation): Promise<Finding[]> {
   const found = await readProxies(place);
-  return found.ok ? checkProxies(formatLocation(place), found.value) : [];
+  return found.ok ? checkProxies(name, found.value) : [];
 }
 
 export function checkProxies(database: string, proxies: readonly RegisteredProxy[]): Finding[] {

@@ -2,7 +2,6 @@
  * A PostgreSQL driver for `kysely`. Each connection is prepared once. A connection that may be broken is
  * discarded, so that the next query gets a new one.
  */
-import { checkServerIdentity } from 'node:tls';
 import {
   CompiledQuery,
   type DatabaseConnection,
@@ -12,23 +11,31 @@ import {
   PostgresIntrospector,
   PostgresQueryCompiler,
 } from 'kysely';
-import type { Pool, PoolClient } from 'pg';
-import type { PostgresLocation, PostgresTls } from '../location.ts';
+import type { Client } from 'pg';
+import type { PostgresLocation, PostgresServer } from '../location.ts';
+import { type ClientOptions, connectClient } from './postgres-connect.ts';
+import { codeOf, connectionError, isServerError } from './postgres-errors.ts';
 import { BEGIN, requireSupportedVersion } from './postgres-format.ts';
-import { StoreError, isSqlState } from './store-error.ts';
+import { createPool } from './postgres-pool.ts';
 import type { Sql, Tables } from './tables.ts';
 
-export type PostgresOptions = {
+export type PostgresOptions = ClientOptions & {
   maxConnections: number;
-  /** A query that times out also discards its connection. 0 disables the timeout. */
-  queryTimeoutMs: number;
   keepIdleConnections: boolean;
   /** Runs once per connection. If it throws, the connection is discarded. */
-  prepare(client: PoolClient): Promise<void>;
+  prepare(client: Client): Promise<void>;
 };
 
-const CONNECT_TIMEOUT_MS = 5000;
+const WAIT_TIMEOUT_MS = 5000;
 const IDLE_TIMEOUT_MS = 60_000;
+
+/**
+ * The server that this process writes to, shared by all pools of a location. `term` increases when that server
+ * becomes read-only or another one replaces it. This retires the connections that only read, which would
+ * otherwise return outdated rows from the former primary.
+ */
+type Primary = { server: PostgresServer | null; term: number };
+const primaries = new WeakMap<PostgresLocation, Primary>();
 
 /** Connects on the first query and reconnects as needed. */
 export const connectPostgres = (location: PostgresLocation, options: PostgresOptions): Sql =>
@@ -42,31 +49,18 @@ export const connectPostgres = (location: PostgresLocation, options: PostgresOpt
   });
 
 function createDriver(location: PostgresLocation, options: PostgresOptions): Driver {
-  let pool: Pool;
-  const prepared = new WeakMap<PoolClient, Connection>();
+  const pool = createPool({
+    max: options.maxConnections,
+    waitTimeoutMs: WAIT_TIMEOUT_MS,
+    idleTimeoutMs: options.keepIdleConnections ? null : IDLE_TIMEOUT_MS,
+    open: () => openConnection(location, options),
+  });
   const run = async (connection: DatabaseConnection, sql: string): Promise<void> => {
     await connection.executeQuery(CompiledQuery.raw(sql));
   };
   return {
-    async init() {
-      pool = await openPool(location, options);
-    },
-    async acquireConnection() {
-      const client = await acquireClient(pool);
-      const existing = prepared.get(client);
-      if (existing !== undefined) return existing;
-      // Create the `Connection` first, because its error listener prevents a connection error from crashing
-      // the process.
-      const connection = new Connection(client);
-      try {
-        await options.prepare(client);
-      } catch (error) {
-        client.release(true);
-        throw error;
-      }
-      prepared.set(client, connection);
-      return connection;
-    },
+    init: async () => {},
+    acquireConnection: () => pool.acquire(),
     async beginTransaction(connection, { accessMode }) {
       if (accessMode === 'read only')
         return run(connection, 'begin isolation level repeatable read read only');
@@ -85,18 +79,37 @@ function createDriver(location: PostgresLocation, options: PostgresOptions): Dri
       if (connection instanceof Connection && !connection.isLost) await run(connection, 'rollback');
     },
     async releaseConnection(connection) {
-      if (connection instanceof Connection) connection.release();
+      if (connection instanceof Connection) pool.release(connection);
     },
-    destroy: () => pool.end(),
+    destroy: () => pool.close(),
   };
 }
 
+async function openConnection(location: PostgresLocation, options: PostgresOptions): Promise<Connection> {
+  const primary = (options.writes ? primaries.get(location) : undefined) ?? { server: null, term: 0 };
+  if (options.writes) primaries.set(location, primary);
+  const { client, server } = await connectClient(location, options, primary.server);
+  if (primary.server !== server) Object.assign(primary, { server, term: primary.term + 1 });
+  const connection = new Connection(client, primary);
+  try {
+    await options.prepare(client);
+    return connection;
+  } catch (error) {
+    await connection.close();
+    throw error;
+  }
+}
+
 class Connection implements DatabaseConnection {
-  readonly #client: PoolClient;
+  readonly #client: Client;
+  readonly #primary: Primary;
+  readonly #term: number;
   isLost = false;
 
-  constructor(client: PoolClient) {
+  constructor(client: Client, primary: Primary) {
     this.#client = client;
+    this.#primary = primary;
+    this.#term = primary.term;
     client.on('error', () => {
       this.isLost = true;
     });
@@ -111,6 +124,7 @@ class Connection implements DatabaseConnection {
       return { rows: last?.rows ?? [], numAffectedRows: BigInt(last?.rowCount ?? 0) };
     } catch (error) {
       this.isLost ||= isConnectionFatal(error);
+      if (codeOf(error) === READ_ONLY && this.#term === this.#primary.term) this.#primary.term += 1;
       throw isServerError(error) ? error : connectionError(error);
     }
   };
@@ -119,8 +133,12 @@ class Connection implements DatabaseConnection {
     throw new Error('streaming is not supported');
   }
 
-  release(): void {
-    this.#client.release(this.isLost);
+  isUsable(): boolean {
+    return !this.isLost && this.#term === this.#primary.term;
+  }
+
+  close(): Promise<void> {
+    return this.#client.end();
   }
 }
 
@@ -128,85 +146,9 @@ class Connection implements DatabaseConnection {
 export const withoutNul = <T>(value: T): T | string =>
   typeof value === 'string' && value.includes('\0') ? value.replaceAll('\0', '\uFFFD') : value;
 
-const codeOf = (error: unknown): string =>
-  error instanceof Error && 'code' in error ? String(error.code) : '';
-
-/**
- * True if the server returned the error. Otherwise the state of the statement and of the connection is
- * unknown.
- */
-const isServerError = (error: unknown): boolean => isSqlState(codeOf(error));
-
+/** The SQLSTATE for a write to a read-only server. */
+const READ_ONLY = '25006';
 /** SQLSTATEs that end the connection, or that require preparing a new one because the tables are missing. */
 const FATAL_SQLSTATES = /^(?:08|57P|25P03|42P01|3F)/;
 const isConnectionFatal = (error: unknown): boolean =>
   !isServerError(error) || FATAL_SQLSTATES.test(codeOf(error));
-
-async function openPool(
-  location: PostgresLocation,
-  { maxConnections, queryTimeoutMs, keepIdleConnections }: PostgresOptions,
-): Promise<Pool> {
-  // `pg` is loaded lazily, because SQLite installations do not need it.
-  const { Pool: PgPool, types } = await import('pg');
-  const { host, port, database, user, password, tls } = location;
-  const pool = new PgPool({
-    host,
-    port,
-    database,
-    user,
-    ...(password === null ? {} : { password }),
-    ssl: tls === null ? false : tlsOptions(host, tls),
-    max: maxConnections,
-    connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
-    idleTimeoutMillis: keepIdleConnections ? 0 : IDLE_TIMEOUT_MS,
-    query_timeout: queryTimeoutMs,
-    keepAlive: true,
-    application_name: 'rollcall',
-    types: {
-      getTypeParser: (oid, format) =>
-        // All integer columns are BIGINT, and their values are safe integers.
-        oid === types.builtins.INT8 ? Number : types.getTypeParser(oid, format),
-    },
-  });
-  // Ignore errors on idle connections. The pool replaces them when needed.
-  pool.on('error', () => {});
-  return pool;
-}
-
-const tlsOptions = (host: string, { check, caPem, certPem, keyPem }: PostgresTls) => ({
-  ...(caPem === null ? {} : { ca: caPem }),
-  ...(certPem === null || keyPem === null ? {} : { cert: certPem, key: keyPem }),
-  rejectUnauthorized: check !== 'nothing',
-  // Verify against the configured host, because `pg` passes no server name for an IP address.
-  checkServerIdentity: (_name: string, certificate: Parameters<typeof checkServerIdentity>[1]) =>
-    check === 'name' ? checkServerIdentity(host, certificate) : undefined,
-});
-
-const CONNECTION_HINTS: readonly (readonly [RegExp, string])[] = [
-  [/timeout/i, 'the server is not responding'],
-  [/password must be a/, 'the server requires a password; configure a password file'],
-  [
-    /does not support SSL/,
-    'the server does not support TLS; on a trusted network, add ?sslmode=disable to the URL',
-  ],
-  [
-    /^(?:SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/,
-    'the server certificate is from an unknown CA; set sslrootcert in the URL to the CA file',
-  ],
-];
-
-async function acquireClient(pool: Pool): Promise<PoolClient> {
-  try {
-    return await pool.connect();
-  } catch (error) {
-    throw connectionError(error);
-  }
-}
-
-function connectionError(error: unknown): StoreError {
-  const code = codeOf(error);
-  // The error has no message if the host has several addresses and all of them refuse the connection.
-  const message = error instanceof Error && error.message !== '' ? error.message : code;
-  const existing = CONNECTION_HINTS.find(([pattern]) => pattern.test(code) || pattern.test(message));
-  return new StoreError('cannot-open', `no connection to the database: ${existing?.[1] ?? message}`);
-}

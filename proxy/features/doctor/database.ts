@@ -1,0 +1,56 @@
+/** Checks a configured PostgreSQL database: whether it is in use, accepts writes and has dedicated sessions. */
+import { resolveActiveLocation } from '../../history/active-location.ts';
+import { type PostgresLocation, formatLocation } from '../../history/location.ts';
+import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '../../history/postgres-inspect.ts';
+import type { StoreFailure, StoreFailureKind } from '../../history/store.ts';
+import { formatBytes } from '../../config/values.ts';
+import { type Finding, reporterFor } from './finding.ts';
+import { sizeInThread } from './history.ts';
+import { examineProxies } from './proxies.ts';
+
+const DEFAULT_REMEDY =
+  'check the "store" option in the configuration, and test the connection from this machine with psql';
+const REMEDIES: Partial<Record<StoreFailureKind, string>> = {
+  newer: 'run the version of Rollcall that created it, or a later one',
+  busy: 'wait until the move or import has finished, or run it again',
+};
+
+/**
+ * Calls `examineFile` if the history file is used instead. Disk space is not checked, because the database may
+ * be on another machine.
+ */
+export async function examineDatabase(
+  store: PostgresLocation,
+  dataDir: string,
+  signal: AbortSignal,
+  examineFile: () => Promise<Finding[]>,
+): Promise<Finding[]> {
+  const name = formatLocation(store);
+  const reporter = reporterFor(name);
+  const unusable = ({ kind, message }: StoreFailure): Finding[] => [
+    reporter.problem('history', `the history cannot be used: ${message}`, REMEDIES[kind] ?? DEFAULT_REMEDY),
+  ];
+  const [{ ignoredDatabase }, connection] = await Promise.all([
+    resolveActiveLocation({ store, dataDir }),
+    inspectConnection(store),
+  ]);
+  if (ignoredDatabase !== null)
+    return [
+      reporter.warning('history', ignoredDatabase.problem, ignoredDatabase.remedy),
+      ...(await examineFile()),
+    ];
+  if (!connection.ok) return unusable(connection.error);
+  if (connection.value.sharesSessions) return [reporter.problem('history', POOLING_PROBLEM, POOLING_REMEDY)];
+  // Skip the other servers: one that is down costs a timeout, and a standby cannot read unlogged tables.
+  const primary = { ...store, servers: [connection.value.server], target: 'any' as const };
+  const size = await sizeInThread(primary, signal);
+  if (!size.ok)
+    return size.error.kind === 'not-found'
+      ? [reporter.ok('history', 'no history yet')]
+      : unusable(size.error);
+  const { bytes } = size.value;
+  return [
+    reporter.ok('history', `readable, ${formatBytes(bytes)}`, { bytes }),
+    ...(await examineProxies(name, primary)),
+  ];
+}
