@@ -9,8 +9,7 @@ import { type ConfigReloader, watchConfig } from '../cluster/reload.ts';
 import type { Config, TlsConfig } from '../config/config.ts';
 import { systemFiles } from '../config/files.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
-import { type StoreLocation, formatLocation, configuredLocation } from '../history/location.ts';
-import type { ActiveLocation } from '../history/active-location.ts';
+import { type StoreLocation, configuredLocation } from '../history/location.ts';
 import { lastChangeId } from '../history/saved-state.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { waitForFreePort } from './free-port.ts';
@@ -71,9 +70,8 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   const inUse =
     config.store === null || demo !== null
       ? null
-      : await (await import('./lazy-modules.ts')).placeInUse(config);
-  if (inUse !== null) warnAboutUnusedDatabase(inUse, log);
-  const place = demo === null ? (inUse?.place ?? configuredLocation(config)) : null;
+      : await (await import('./lazy-modules.ts')).resolveLocationAtStartup(config, (text) => log.warn(text));
+  const place = demo === null ? (inUse ?? configuredLocation(config)) : null;
   const store = await deps.openStore(place);
   const demoHistoryError = await demo?.writeHistory(store, config);
   if (demoHistoryError) log.warn({ reason: demoHistoryError }, 'could not generate the demo history');
@@ -161,15 +159,6 @@ export async function serve(deps: ServeDeps): Promise<Service> {
     await close();
     throw error;
   }
-}
-
-function warnAboutUnusedDatabase({ place, ignoredDatabase }: ActiveLocation, log: FastifyBaseLogger): void {
-  if (ignoredDatabase === null) return;
-  const [file, database] = [place, ignoredDatabase].map(formatLocation);
-  log.warn(
-    { file, database },
-    `the database has no history yet, so Rollcall is using the history file: move it with "rollcall history move --to ${database}" and restart Rollcall; if the database belongs to another program, unset DATABASE_URL for Rollcall`,
-  );
 }
 
 /** Reloads the TLS certificate when its files change. */

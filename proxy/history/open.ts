@@ -42,6 +42,7 @@ async function usePostgres<T>(
   work: (db: Sql) => Promise<T>,
 ): Promise<T> {
   const db = connectPostgres(location, {
+    writes: use !== 'read',
     maxConnections: 1,
     queryTimeoutMs: 0,
     keepIdleConnections: true,

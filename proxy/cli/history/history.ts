@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import type { Writable } from 'node:stream';
 import type { Config } from '../../config/config.ts';
-import { historyFile, configuredLocation } from '../../history/location.ts';
-import { resolveActiveLocation } from '../../history/active-location.ts';
+import { type StoreLocation, historyFile } from '../../history/location.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { type CommandName, COMMANDS } from '../commands.ts';
 import { commandHelp } from '../help.ts';
+import { withActiveHistory } from '../history-location.ts';
 import { EXIT, type Output, noHistory } from '../output.ts';
 import { backupTo } from './backup.ts';
 import { checkHistoryCommand } from './check.ts';
@@ -28,17 +28,24 @@ type HistoryCommandContext = {
   out: Writable;
 };
 
-export async function history(
-  command: HistoryCommand,
-  { config, given: commandArgs, pid, cwd, out }: HistoryCommandContext,
+export async function history(command: HistoryCommand, context: HistoryCommandContext): Promise<Output> {
+  const { config, given, cwd } = context;
+  if (command === 'history' && !given.switches.has('size')) return usageOutput();
+  // `history move` always reads from the SQLite file, even if the configuration already points to PostgreSQL.
+  if (command === 'history move') return moveTo(given.values, historyFile(config.dataDir), cwd);
+  // An import may fill an empty database from the configuration file, but not one of another program.
+  if (command === 'history import' && config.store?.isFromEnvironment === false)
+    return runOn(config.store, command, context);
+  return withActiveHistory(config, (place) => runOn(place, command, context));
+}
+
+async function runOn(
+  place: StoreLocation,
+  command: Exclude<HistoryCommand, 'history move'>,
+  { config, given: commandArgs, pid, out }: HistoryCommandContext,
 ): Promise<Output> {
   const { values, switches, operand: named } = commandArgs;
-  if (command === 'history import')
-    return importFrom(named ?? '', configuredLocation(config), config.dataDir, pid);
-  if (command === 'history' && !switches.has('size')) return usageOutput();
-  // `history move` always reads from the SQLite file, even if the configuration already points to PostgreSQL.
-  if (command === 'history move') return moveTo(values, historyFile(config.dataDir), cwd);
-  const { place } = await resolveActiveLocation(config);
+  if (command === 'history import') return importFrom(named ?? '', place, config.dataDir, pid);
   if (typeof place === 'string' && !existsSync(place)) return noHistory(place);
   switch (command) {
     case 'history':

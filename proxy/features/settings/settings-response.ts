@@ -47,7 +47,8 @@ export function buildSettingsResponse(config: Config, running: RuntimeState): Se
       hosts,
     },
     record: {
-      store: file === null ? 'memory' : config.store === null ? 'sqlite' : 'postgres',
+      // A configured database may be ignored in favor of the file. Only a file has a size.
+      store: file === null ? 'memory' : file.bytes === null ? 'postgres' : 'sqlite',
       file: file?.path ?? null,
       bytes: file?.bytes ?? null,
       retention: { changesMs, rawMs, minuteMs, quarterMs, maxBytes },
