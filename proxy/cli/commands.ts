@@ -33,6 +33,8 @@ export const SWITCHES = {
   size: { help: 'show the current and projected size of the history' },
   json: { help: 'print JSON' },
   force: { help: 'replace FILE if it exists' },
+  'with-tokens': { help: 'include API tokens and display links' },
+  'keep-damaged': { help: 'import damaged rows as they are instead of failing' },
 } as const;
 
 export type ValueName = keyof typeof VALUES;
@@ -253,7 +255,7 @@ export const COMMANDS = [
     details:
       'Writes the history as JSON Lines to FILE or to standard output: a header line, then one line per row.\n' +
       'Safe while Rollcall is running. The export contains names, addresses and configuration.',
-    options: ['config', 'cluster', 'force'],
+    options: ['config', 'cluster', 'force', 'with-tokens'],
     operand: { name: 'FILE', required: false },
   },
   {
@@ -262,7 +264,7 @@ export const COMMANDS = [
     details:
       'Imports an export into the configured history, which must be empty or not exist yet. If the file contains an\n' +
       'error, no data is imported. Rollcall must not be running.',
-    options: ['config'],
+    options: ['config', 'keep-damaged'],
     operand: { name: 'FILE', required: true },
   },
   {
