@@ -11,6 +11,8 @@ USER 10001:10001
 WORKDIR /data
 VOLUME /data
 ENV HOME=/data ROLLCALL_DATA=/data ROLLCALL_LISTEN=127.0.0.1:8484
-HEALTHCHECK --start-period=30s CMD node -e "fetch('http://$ROLLCALL_LISTEN/healthz').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"
+# Shown in the UI and in messages in place of "rollcall".
+ENV ROLLCALL_COMMAND="podman exec -it rollcall rollcall"
+HEALTHCHECK --start-period=30s CMD ["rollcall", "health"]
 ENTRYPOINT ["rollcall"]
 CMD ["start"]

@@ -14,6 +14,7 @@ const COMMANDS = {
   check: { builds: false, programs: [[packageFile('e2e/check.ts'), ...args]] },
   licences: { builds: false, programs: [[packageFile('e2e/licences.ts'), ...args]] },
   sbom: { builds: false, programs: [[packageFile('e2e/sbom.ts'), ...args]] },
+  release: { builds: true, programs: [[packageFile('packaging/release.ts'), ...args]] },
   build: { builds: true, programs: [] },
   package: { dependencies: 'production', builds: true, programs: [] },
   dev: { builds: false, programs: [proxy, vite] },

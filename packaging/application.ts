@@ -1,0 +1,62 @@
+/** Assembles the application directory that the archive and the Debian package share. */
+import { chmodSync, copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { FLAGS } from '../bin/memory.mjs';
+import type { Dependency } from './dependencies.ts';
+import { EXECUTABLE, ROOT, run, write } from './files.ts';
+import type { Runtime } from './runtime.ts';
+
+export const NODE = 'runtime/node';
+export const SQLITE_ADDON = `node_modules/better-sqlite3/prebuilds/linux-${process.arch}.node`;
+
+/** Matches paths within a package. Nested packages are copied on their own. */
+const UNUSED =
+  /^(?:node_modules|tests?|docs?|examples?|benchmarks?|coverage)\/|(?:^|\/)\.|\.(?:map|[cm]?ts|md|sh)$/;
+/** The C sources of SQLite, and binaries for other platforms. */
+const UNUSED_BY_SQLITE = /^node_modules\/better-sqlite3\/(?:deps|src|prebuilds)\//;
+
+/** Unpacks the npm package into `directory`, and adds its dependencies and the runtime. */
+export function assembleApplication(
+  directory: string,
+  npmPackage: string,
+  dependencies: readonly Dependency[],
+  runtime: Runtime,
+): void {
+  mkdirSync(join(directory, 'runtime'), { recursive: true });
+  run(directory, 'tar', '--extract', '--strip-components=1', '--no-same-owner', '--file', npmPackage);
+  for (const { path } of dependencies) {
+    for (const entry of readdirSync(join(ROOT, path), { recursive: true, withFileTypes: true })) {
+      const source = join(entry.parentPath, entry.name);
+      const file = relative(ROOT, source);
+      if (!entry.isFile() || UNUSED.test(relative(path, file))) continue;
+      if (file === SQLITE_ADDON || !UNUSED_BY_SQLITE.test(file))
+        write(join(directory, file), readFileSync(source));
+    }
+  }
+  copyFileSync(runtime.path, join(directory, NODE));
+  chmodSync(join(directory, NODE), EXECUTABLE);
+}
+
+/** Records the kind of installation for proxy/cli/service/installation.ts, and writes the `rollcall` command. */
+export function finishApplication(directory: string, distribution: 'deb' | 'archive'): void {
+  const { name, version, license, type, engines } = JSON.parse(
+    readFileSync(join(ROOT, 'package.json'), 'utf8'),
+  );
+  const manifest = { name, version, license, type, engines, distribution };
+  write(join(directory, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+  write(join(directory, 'bin/rollcall'), formatLauncher(distribution), EXECUTABLE);
+}
+
+function formatLauncher(distribution: 'deb' | 'archive'): string {
+  const serviceCommand = `# Commands in messages are meant for the service, unless a user starts a separate server.
+[ "\${1-}" = start ] || export ROLLCALL_COMMAND="\${ROLLCALL_COMMAND:-sudo rollcall}"
+`;
+  return `#!/bin/sh
+# Runs Rollcall with the bundled Node.js.
+ROLLCALL_LAUNCHER=$(readlink -f -- "$0") || exit
+export ROLLCALL_LAUNCHER
+root=\${ROLLCALL_LAUNCHER%/bin/*}
+${distribution === 'deb' ? serviceCommand : ''}# SIGUSR1 would open the inspector, which exposes the private keys.
+exec "$root/${NODE}" --disable-sigusr1 ${FLAGS.join(' ')} "$root/rollcall.mjs" "$@"
+`;
+}
