@@ -15,6 +15,11 @@ const LARGE_OUTPUT = { maxBuffer: 64 * 1024 * 1024 };
 /** The host's CA certificates, which npm needs inside the container. */
 export const CA_BUNDLE = '/etc/ssl/certs/of-the-machine.crt';
 
+export const DEBIAN_SKIP_REASON =
+  process.getuid?.() === 0 && process.platform === 'linux' && process.arch === 'x64'
+    ? process.env['ROLLCALL_SKIP_DEBOOTSTRAP']
+    : 'creating a Debian requires root on x86-64 Linux';
+
 /** The packages that each variant adds to the base system. Only `npm` contains Node. */
 const VARIANTS = { minimal: '', npm: 'npm', lxd: 'lxd lxd-client sudo' } as const;
 export type DebianVariant = keyof typeof VARIANTS;

@@ -13,11 +13,12 @@ export type DebianInstance = {
   publishAt(address: string): Promise<void>;
 };
 
-/** Resolves when the instance has booted. `rootfs` is the path of a tar archive. */
+/** Resolves when the instance has booted. `rootfs` is the path of a tar archive, and `config` contains `KEY=VALUE` settings. */
 export async function launchInstance(
   cluster: TestCluster,
   name: string,
   rootfs: string,
+  config: readonly string[] = [],
 ): Promise<DebianInstance> {
   const { dir } = cluster.files;
   // Connect to the first member's Unix socket.
@@ -33,7 +34,7 @@ export async function launchInstance(
   await writeFile(metadata, '{ "architecture": "x86_64", "creation_date": 1 }');
   await run(['tar', '-C', dir, '-cf', `${metadata}.tar`, 'metadata.yaml'], process.env);
   await lxc('image', 'import', `${metadata}.tar`, rootfs, '--alias', name);
-  await lxc('launch', name, name);
+  await lxc('launch', name, name, ...config.map((setting) => `--config=${setting}`));
   // The members listen on the host's loopback interface, which the instance cannot reach directly.
   for (const [index, endpoint] of cluster.endpoints.entries()) {
     const { host } = new URL(endpoint);

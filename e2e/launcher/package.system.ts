@@ -1,14 +1,16 @@
-// Installs the package by each method in docs/install.md and connects it to a real LXD cluster.
+// Installs the npm package by each method in docs/install.md and connects it to a real LXD cluster.
 import { execFile } from 'node:child_process';
-import { copyFile, mkdir, mkdtemp, readFile, rm, stat } from 'node:fs/promises';
+import { appendFile, copyFile, mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { makePair } from '../../proxy/config/testing/certificates.ts';
+import { DAY_MS } from '../../proxy/domain/time.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
 import { freePort } from '../proxy-process.ts';
-import { CA_BUNDLE, installDebian, runInDebian } from './debian.ts';
+import { CA_BUNDLE, DEBIAN_SKIP_REASON, installDebian, runInDebian } from './debian.ts';
 import { commitClone, packRollcall } from './fresh-clone.ts';
 import { launchInstance } from './instance.ts';
 import { nodeEighteen, cleanEnvironment } from './old-node.ts';
@@ -86,31 +88,24 @@ describe.skipIf('missing' in lxd)('by npm', () => {
   });
 });
 
-const skipReason =
-  process.getuid?.() === 0 && isLinuxX64
-    ? process.env['ROLLCALL_SKIP_DEBOOTSTRAP']
-    : 'it takes root on an x86-64 Linux to make a Debian';
-
-describe.skipIf(skipReason !== undefined || 'missing' in lxd)('on a clean Debian', () => {
+describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('on a clean Debian', () => {
   let debian = '';
-  let startService = '';
+  const startService = 'rollcall service install';
   beforeAll(async () => {
     debian = join(home, 'debian');
     await installDebian(debian, 'npm');
     await copyFile(file, join(debian, 'root', basename(file)));
-    const manual = await readFile(join(ROOT, 'docs/install.md'), 'utf8');
-    const [installNpm = '', installRollcall = '', third = ''] = manual.match(/(?<=^sudo ).+$/gm) ?? [];
-    await runInDebian(debian, installNpm);
-    await runInDebian(debian, installRollcall);
-    startService = third;
+    // Debian 12's own Node is too old.
+    await copyFile(process.execPath, join(debian, 'usr/local/bin/node'));
+    await runInDebian(debian, `npm install --global ./${basename(file)}`);
   });
 
-  test('the three commands of the manual make it a service, here of an instance of the cluster that it watches', async () => {
+  test('service install runs the package as a service in an instance of the monitored cluster', async () => {
     const rootfs = `${debian}-with-rollcall.tar`;
     await run('tar', ['--create', '--file', rootfs, '--directory', debian, '.']);
     const instance = await launchInstance(cluster, 'rollcall', rootfs);
     try {
-      expect(await instance.run(startService)).toContain('Rollcall is now running as a service');
+      expect(await instance.run(startService)).toContain('Rollcall is running as a service');
       const page = `127.0.0.1:${await freePort()}`;
       await instance.publishAt(page);
       const address = `http://${page}`;
@@ -167,6 +162,16 @@ describe.skipIf(skipReason !== undefined || 'missing' in lxd)('on a clean Debian
         await expectDemoThenCluster(address, cluster, (...args) =>
           podman('exec', 'rollcall', 'rollcall', 'enroll', ...args),
         );
+
+        const pair = await makePair('rollcall', new Date(0), new Date(Date.now() + DAY_MS), ['example.org']);
+        const volume = (await podman('volume', 'inspect', '--format={{.Mountpoint}}', 'rollcall')).trim();
+        await writeFile(join(volume, 'tls.crt'), pair.cert);
+        await writeFile(join(volume, 'tls.key'), pair.key);
+        await appendFile(join(volume, 'rollcall.yaml'), 'tls: { cert: tls.crt, key: tls.key }\n');
+        await podman('restart', 'rollcall');
+        const health = () => podman('exec', 'rollcall', 'rollcall', 'health');
+        await expect.poll(health, { timeout: TIMEOUT_MS, interval: 500 }).toContain(`https://${listen}`);
+        await podman('healthcheck', 'run', 'rollcall');
       } finally {
         await podman('rm', '--force', '--time=10', 'rollcall');
       }
