@@ -61,6 +61,7 @@ const OidcSettings = z.strictObject({
   issuer: text,
   clientId: text,
   clientSecretFile: text.optional(),
+  tokenEndpointAuthMethod: text.optional(),
   label: text.optional(),
   scopes: texts.optional(),
   nameClaim: text.optional(),

@@ -1,11 +1,17 @@
-import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../auth/oidc/settings.ts';
+import {
+  CLIENT_AUTH_METHODS,
+  type ClientAuthMethod,
+  OIDC_CALLBACK_PATH,
+  OIDC_DEFAULTS,
+  type OidcSettings,
+} from '../auth/oidc/settings.ts';
 import { readName } from '../domain/user-name.ts';
 import * as environment from './environment.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, readSecretFile } from './files.ts';
 import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
 import type { Section } from './section.ts';
-import { parseString, isLoopback, type Parsed, invalid } from './values.ts';
+import { parseString, isLoopback, oneOf, type Parsed, invalid } from './values.ts';
 
 const SECRET_VARIABLE = 'ROLLCALL_OIDC_CLIENT_SECRET';
 
@@ -28,6 +34,7 @@ export function readOidc(
   const clientId = oidc.read('clientId', parseClientId);
   const label = oidc.read('label', parseLabel) ?? OIDC_DEFAULTS.label;
   const clientSecret = readSecret(sources, oidc);
+  const tokenEndpointAuthMethod = readAuthMethod(sources, oidc);
   const scopes = oidc.has('scopes') ? oidc.list('scopes', parseScope) : OIDC_DEFAULTS.scopes;
   if (!scopes.includes('openid'))
     oidc.problem('must include openid, which identifies the user', 'add openid', 'scopes');
@@ -41,6 +48,7 @@ export function readOidc(
     issuer,
     clientId,
     clientSecret,
+    ...(tokenEndpointAuthMethod !== undefined && { tokenEndpointAuthMethod }),
     label,
     scopes,
     nameClaim: oidc.text('nameClaim') ?? OIDC_DEFAULTS.nameClaim,
@@ -57,6 +65,19 @@ export function warnAboutUnusedSecret(env: environment.Environment, findings: Co
   if (environment.read(env, SECRET_VARIABLE) === undefined) return;
   const remedy = 'set access.oidc in the configuration file, or unset the variable';
   findings.warning(environment.variable(SECRET_VARIABLE), 'has no effect without access.oidc', remedy);
+}
+
+function readAuthMethod({ env }: SecretSources, oidc: OidcSection): ClientAuthMethod | undefined {
+  const key = 'tokenEndpointAuthMethod';
+  const method = oidc.read(key, oneOf(CLIENT_AUTH_METHODS, 'not a supported method'));
+  if (method === undefined) return undefined;
+  const hasSecret =
+    oidc.has('clientSecretFile') || environment.readExactly(env, SECRET_VARIABLE) !== undefined;
+  if (method === 'none' && hasSecret)
+    oidc.problem('is none, but a client secret is set', 'remove this line or the secret', key);
+  if (method !== 'none' && !hasSecret)
+    oidc.problem('requires a client secret', `set clientSecretFile or ${SECRET_VARIABLE}`, key);
+  return method;
 }
 
 function parseIssuer(text: string): Parsed<string> {

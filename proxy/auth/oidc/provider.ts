@@ -1,7 +1,6 @@
 import {
+  type ClientAuth,
   ClientError,
-  ClientSecretBasic,
-  ClientSecretPost,
   Configuration,
   None,
   type ServerMetadata,
@@ -16,6 +15,7 @@ import {
   fetchUserInfo,
 } from 'openid-client';
 import { type Result, err, ok } from '../../result.ts';
+import { chooseClientAuth, isClientRejected } from './client-auth.ts';
 import { createLimitedFetch } from './limited-fetch.ts';
 import { type UserClaims, mergeClaims, hasRequiredClaims } from './user.ts';
 import type { OidcSettings } from './settings.ts';
@@ -50,7 +50,7 @@ const METADATA_TTL_MS = 3_600_000;
 const CLOCK_TOLERANCE_S = 60;
 
 export function createProvider({ settings, deadlineMs, now }: ProviderOptions): Provider {
-  const { issuer, clientId, clientSecret, scopes, redirectUri } = settings;
+  const { issuer, clientId, scopes, redirectUri } = settings;
   const isPlain = issuer.startsWith('http:');
   const client = { [clockTolerance]: CLOCK_TOLERANCE_S };
   let cached: { metadata: Promise<ServerMetadata>; atMs: number } | null = null;
@@ -85,9 +85,8 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
    * Create a new configuration for each login. This refetches the provider's signing keys, so key rotation
    * does not break logins.
    */
-  const connect = async (deadline: AbortSignal): Promise<Configuration> => {
-    const server = await metadata();
-    const config = new Configuration(server, clientId, client, authentication(server, clientSecret));
+  const connect = (server: ServerMetadata, clientAuth: ClientAuth, deadline: AbortSignal): Configuration => {
+    const config = new Configuration(server, clientId, client, clientAuth);
     config[customFetch] = createLimitedFetch(deadline);
     if (isPlain) allowInsecureRequests(config);
     // Verify the ID token's signature instead of relying only on TLS.
@@ -98,7 +97,14 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
     operation: (config: Configuration) => Promise<T>,
   ): Promise<Result<T, OidcFailure>> => {
     try {
-      return ok(await operation(await connect(AbortSignal.timeout(deadlineMs))));
+      const deadline = AbortSignal.timeout(deadlineMs);
+      const server = await metadata();
+      const { first, fallback } = chooseClientAuth(server, settings);
+      const result = await operation(connect(server, first, deadline)).catch((error: unknown) => {
+        if (fallback === null || !isClientRejected(error)) throw error;
+        return operation(connect(server, fallback, deadline));
+      });
+      return ok(result);
     } catch (error) {
       const failure = toOidcFailure(error);
       // Clear the cached metadata, because the provider's endpoints may have changed.
@@ -148,17 +154,3 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
  */
 const isIssuerMismatch = (error: unknown): boolean =>
   error instanceof ClientError && error.code === 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED';
-
-/**
- * Selects the client authentication method. The default is `client_secret_basic` (OpenID Connect Discovery
- * 1.0, 3).
- */
-function authentication(
-  { token_endpoint_auth_methods_supported: methods = ['client_secret_basic'] }: ServerMetadata,
-  secret: string | null,
-) {
-  if (secret === null) return None();
-  return methods.includes('client_secret_basic') || !methods.includes('client_secret_post')
-    ? ClientSecretBasic(secret)
-    : ClientSecretPost(secret);
-}

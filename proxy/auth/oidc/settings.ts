@@ -1,5 +1,8 @@
 import type { Role } from '../../wire/session.ts';
 
+export const CLIENT_AUTH_METHODS = ['client_secret_basic', 'client_secret_post', 'none'] as const;
+export type ClientAuthMethod = (typeof CLIENT_AUTH_METHODS)[number];
+
 export type OidcSettings = {
   /** Must match the issuer in the provider's discovery document. */
   issuer: string;
@@ -8,6 +11,8 @@ export type OidcSettings = {
   clientId: string;
   /** Null for a public client, which relies only on PKCE. Never log this value. */
   clientSecret: string | null;
+  /** If unset, the method is chosen from the provider's discovery document. */
+  tokenEndpointAuthMethod?: ClientAuthMethod;
   /** Always includes `openid`. */
   scopes: readonly string[];
   /** `nameClaim` and `rolesClaim` can be dotted paths, such as `realm_access.roles`. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { userFromClaims } from './user.ts';
+import { hasRequiredClaims, mergeClaims, userFromClaims } from './user.ts';
 import { OIDC_DEFAULTS, type OidcSettings } from './settings.ts';
 
 const SETTINGS: OidcSettings = {
@@ -22,6 +22,47 @@ it.each([
   ['they have another name', { roles: ['ops'] }, /sent no groups claim, only sub, roles$/],
 ])('says why somebody has no role where %s', (_what, claims, reason) => {
   expect(reasonOf(claims)).toMatch(reason);
+});
+
+const EMAIL = 'ana@example.org';
+const BY_EMAIL = {
+  ...SETTINGS,
+  nameClaim: 'email',
+  rolesClaim: 'email',
+  roles: { operator: [EMAIL], viewer: [] },
+};
+
+it.each([{ email_verified: true }, { email_verified: 'true' }, { xms_edov: true }])(
+  'uses the email address as name and role with %j',
+  (flags) => {
+    expect(userFromClaims({ sub: '7', email: EMAIL, ...flags }, BY_EMAIL)).toEqual({
+      ok: true,
+      value: { name: EMAIL, role: 'operator' },
+    });
+  },
+);
+
+it.each([
+  {},
+  { email_verified: false },
+  { email_verified: 'false' },
+  { email_verified: false, xms_edov: true },
+])('ignores the email address with %j', (flags) => {
+  const claims = { sub: '7', email: EMAIL, ...flags };
+  expect(hasRequiredClaims(claims, BY_EMAIL)).toBe(false);
+  expect(userFromClaims(claims, BY_EMAIL)).toMatchObject({
+    error: { problem: 'no-role', name: '7', reason: expect.stringContaining('email_verified') },
+  });
+});
+
+it('accepts the verification from UserInfo only for the address in UserInfo', () => {
+  const withUserInfo = (email: string) =>
+    userFromClaims(
+      mergeClaims({ sub: '7', email: EMAIL }, { sub: '7', email, email_verified: true }, BY_EMAIL),
+      BY_EMAIL,
+    );
+  expect(withUserInfo(EMAIL)).toMatchObject({ value: { role: 'operator' } });
+  expect(withUserInfo('ben@example.org')).toMatchObject({ error: { problem: 'no-role' } });
 });
 
 it('has nothing to say of somebody with a role', () => {

@@ -11,10 +11,29 @@ export type OidcUser = { name: string; role: Role };
 /** `name` goes to the audit log and `reason` to the server log. */
 export type OidcUserError = { problem: 'no-role' | 'no-name'; name: string; reason: string };
 
+/**
+ * Most providers, including Google and Keycloak, send `email_verified`, and some send it as a string.
+ * Microsoft Entra ID sends the optional claim `xms_edov` (email domain owner verified) instead.
+ */
+function hasVerifiedEmail(claims: UserClaims): boolean {
+  const flag = claims['email_verified'] ?? claims['xms_edov'];
+  return claims['email'] !== undefined && (flag === true || flag === 'true' || flag === '1');
+}
+
+/** Many providers let users enter any address, so an unverified one must not name a user or grant a role. */
+function withoutUnverifiedEmail(claims: UserClaims): UserClaims {
+  const { email: _email, ...others } = claims;
+  return hasVerifiedEmail(claims) ? claims : others;
+}
+
+const UNVERIFIED_EMAIL =
+  'the email claim is ignored because neither email_verified nor xms_edov is true: verify the address at the provider, or for Microsoft Entra ID add the optional claim xms_edov';
+
 export function userFromClaims(
-  claims: UserClaims,
+  received: UserClaims,
   { nameClaim, rolesClaim, roles }: OidcSettings,
 ): Result<OidcUser, OidcUserError> {
+  const claims = withoutUnverifiedEmail(received);
   const texts = [getClaim(claims, nameClaim), claims['email'], claims.sub].filter(
     (value) => typeof value === 'string',
   );
@@ -27,9 +46,10 @@ export function userFromClaims(
   const role = (['operator', 'viewer'] as const).find((each) =>
     roles[each].some((value) => userValues.includes(value)),
   );
-  return role === undefined
-    ? err({ problem: 'no-role', name, reason: explainMissingRole(claims, rolesClaim) })
-    : ok({ name, role });
+  if (role !== undefined) return ok({ name, role });
+  const isIgnored = rolesClaim === 'email' && claims['email'] !== received['email'];
+  const reason = isIgnored ? UNVERIFIED_EMAIL : explainMissingRole(claims, rolesClaim);
+  return err({ problem: 'no-role', name, reason });
 }
 
 const MAX_LOGGED_CLAIMS = 20;
@@ -53,7 +73,7 @@ const toArray = (claim: unknown): unknown[] => (Array.isArray(claim) ? claim : [
 
 /** Whether the name and roles claims are present. If not, the UserInfo endpoint may still provide them. */
 export const hasRequiredClaims = (claims: UserClaims, { nameClaim, rolesClaim }: OidcSettings): boolean =>
-  [nameClaim, rolesClaim].every((claim) => getClaim(claims, claim) !== undefined);
+  [nameClaim, rolesClaim].every((claim) => getClaim(withoutUnverifiedEmail(claims), claim) !== undefined);
 
 /**
  * Merges ID token and UserInfo claims. The token's name and roles take precedence, even if they are nested in
@@ -68,5 +88,11 @@ export function mergeClaims(
     const inToken = getClaim(token, claim);
     return [claim, inToken === undefined ? getClaim(userInfo, claim) : inToken] as const;
   });
-  return { ...userInfo, ...token, ...Object.fromEntries(needed) };
+  // The address and its verification must come from the same source, because the addresses can differ.
+  const source = [token, userInfo].find(hasVerifiedEmail);
+  const email = {
+    email: (source ?? { ...userInfo, ...token })['email'],
+    email_verified: source !== undefined,
+  };
+  return { ...userInfo, ...token, ...Object.fromEntries(needed), ...(email.email !== undefined && email) };
 }

@@ -194,6 +194,10 @@ describe('what it says of somebody', () => {
     [{ groups: null }, 'no-role'],
     [
       { preferred_username: undefined, email: 'ana@example.org' },
+      { ...ANA, name: 'sub-1' },
+    ],
+    [
+      { preferred_username: undefined, email: 'ana@example.org', email_verified: true },
       { ...ANA, name: 'ana@example.org' },
     ],
     [
@@ -201,7 +205,7 @@ describe('what it says of somebody', () => {
       { ...ANA, name: 'sub-1' },
     ],
     [
-      { preferred_username: 'a\u202eb', email: 'ana@example.org' },
+      { preferred_username: 'a\u202eb', email: 'ana@example.org', email_verified: true },
       { ...ANA, name: 'ana@example.org' },
     ],
     [{ preferred_username: '<b>ana</b>' }, { ...ANA, name: '<b>ana</b>' }],
