@@ -29,8 +29,11 @@ export type Authenticator = {
    * function.
    */
   onSessionEnd(viewer: Viewer, listener: () => void): () => void;
-  /** Why the display link of an unauthenticated request is no longer valid. Null if it did not use one. */
-  displayLinkError(request: IncomingMessage): 'revoked' | 'unreadable' | null;
+  /**
+   * For an unauthenticated request: `unreadable` if its API token or display link cannot be checked,
+   * `revoked` if its display link has ended, otherwise null.
+   */
+  tokenError(request: IncomingMessage): 'revoked' | 'unreadable' | null;
   /** Display name of the OIDC provider, or null if none is configured. */
   provider: string | null;
   /** Starts a session. `cookie` is the `Set-Cookie` value. */
@@ -59,7 +62,7 @@ export const createOpenAuthenticator = (trustedProxies: readonly string[] = [], 
     headerAuthError: () => null,
     renewal: () => null,
     onSessionEnd: () => () => {},
-    displayLinkError: () => null,
+    tokenError: () => null,
     provider: null,
     startSession() {
       throw new Error('cannot start a session: login is disabled');

@@ -20,6 +20,7 @@ import { type Authenticator, readApiToken } from './authenticator.ts';
 export type TokenLookup = {
   /** Returns null if the API token is not valid. */
   identifyApiToken(secret: string): Identity | null;
+  isUnverifiable(secret: string): boolean;
   standing(claims: SessionClaims): SessionGrant | null;
   /** Why a display link's session ended. Null if the link itself is still valid. */
   whyEnded(claims: SessionClaims): 'revoked' | 'unreadable' | null;
@@ -131,7 +132,9 @@ export function startAuthenticator(deps: AuthenticatorDeps): LoginServices {
       return renewed && writeCookie(renewed.sealed, renewed.forMs, cookieScopeOf(request));
     },
     onSessionEnd: sessions.onSessionEnd,
-    displayLinkError(request) {
+    tokenError(request) {
+      const secret = readApiToken(request.headers);
+      if (secret !== null) return tokens.isUnverifiable(secret) ? 'unreadable' : null;
       const sealed = sealedIn(request);
       const claims = sealed === null ? null : sessions.read(sealed);
       return claims?.by === 'display' ? tokens.whyEnded(claims) : null;

@@ -53,6 +53,8 @@ export type Tokens = {
   create(
     draft: { name: string; clusters: DisplayClusters; role: Role | null; expiresAtMs: number | null },
     by: string | null,
+    /** The API token that makes the request. The new token is valid only as long as that one. */
+    parentId?: string,
   ): Promise<Result<{ issued: IssuedToken; secret: string }, CreateTokenError>>;
   /**
    * Revokes a token immediately. Idempotent. An error means that the revocation was not saved and will be
@@ -61,6 +63,8 @@ export type Tokens = {
   revoke(issued: IssuedToken): Promise<Result<IssuedToken, { message: string }>>;
   /** Returns null if the API token is not valid. */
   identifyApiToken(secret: string): Identity | null;
+  /** Whether the API token is unknown only because the store cannot be read, so that it may be valid. */
+  isUnverifiable(secret: string): boolean;
   /** Authenticates a display link. `first` is true on its first use. */
   authenticateDisplay(
     token: string,
@@ -90,12 +94,15 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
   let tokensById: Map<string, StoredToken> | null = null;
   let reading = false;
   let errorReported = false;
+  /** While false, a token that is not cached may exist, because other processes also create tokens. */
+  let isReadable = false;
 
   const read = async (): Promise<void> => {
     if (reading) return;
     reading = true;
     const found = await store.tokens();
     reading = false;
+    isReadable = found.ok;
     if (found.ok) {
       tokensById ??= new Map();
       for (const token of found.value) {
@@ -105,7 +112,10 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
       }
     } else if (tokensById === null && !errorReported) {
       errorReported = true;
-      onError('could not load the display links and tokens; all of them will be rejected', found.error);
+      onError(
+        'could not load the display links and tokens; requests that use them get status 503',
+        found.error,
+      );
     }
   };
   const put = (token: StoredToken): StoreResult<void> => store.putToken(token, now() - REVOKED_RETENTION_MS);
@@ -121,8 +131,16 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
       if (!written.ok) onError('could not save the last-used time of a token', written.error);
     });
   };
-  const isValid = ({ revokedAtMs, expiresAtMs }: StoredToken): boolean =>
-    revokedAtMs === null && (expiresAtMs === null || now() < expiresAtMs);
+  /** A token counts as revoked from the time when the API token that created it was revoked or expired. */
+  const revokedAt = (token: StoredToken): number | null => {
+    const parentId = parentIdOf(token.id);
+    if (token.revokedAtMs !== null || parentId === null) return token.revokedAtMs;
+    const parent = tokensById?.get(parentId);
+    if (parent === undefined) return token.madeAtMs;
+    return isValid(parent) ? null : (parent.revokedAtMs ?? parent.expiresAtMs);
+  };
+  const isValid = (token: StoredToken): boolean =>
+    revokedAt(token) === null && (token.expiresAtMs === null || now() < token.expiresAtMs);
   const find = (secret: string): StoredToken | undefined => {
     const digest = digestOf(secret);
     return [...(tokensById?.values() ?? [])].find(({ tokenSha256 }) => tokenSha256 === digest);
@@ -130,8 +148,12 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
   await read();
 
   return {
-    list: () => (tokensById === null ? null : [...tokensById.values()].map(withoutDigest).toReversed()),
-    async create(draft, by) {
+    list: () =>
+      tokensById &&
+      [...tokensById.values()]
+        .map((token) => withoutDigest({ ...token, revokedAtMs: revokedAt(token) }))
+        .toReversed(),
+    async create(draft, by, parentId) {
       if (tokensById === null) return err({ kind: 'unreadable' });
       const validTokens = [...tokensById.values()].filter(isValid);
       if (validTokens.length >= MAX_TOKENS) return err({ kind: 'too-many' });
@@ -141,7 +163,7 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
         (draft.role === null ? '' : API_TOKEN_PREFIX) + randomBytes(TOKEN_BYTES).toString('base64url');
       const token: StoredToken = {
         ...draft,
-        id: randomUUID(),
+        id: parentId === undefined ? randomUUID() : randomUUID() + PARENT_SEPARATOR + parentId,
         tokenSha256: digestOf(secret),
         madeAtMs: now(),
         madeBy: by,
@@ -167,9 +189,10 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
       if (token === undefined || token.role === null || !isValid(token)) return null;
       return { by: 'token', name: token.name, role: token.role, clusters: [], mark: token.id };
     },
+    isUnverifiable: (secret) => !isReadable && find(secret) === undefined,
     authenticateDisplay(secret, address) {
-      if (tokensById === null) return err({ kind: 'unreadable' });
       const display = find(secret);
+      if (display === undefined && !isReadable) return err({ kind: 'unreadable' });
       if (display === undefined || display.role !== null) {
         // Throttle only invalid tokens, so that a valid one is not delayed by other clients at the same
         // address.
@@ -190,13 +213,20 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
       return { role: token.role ?? 'viewer', clusters: token.clusters, limits: DISPLAY_LIMITS };
     },
     whyEnded({ mark }) {
-      if (tokensById === null) return 'unreadable';
-      const display = mark === null ? undefined : tokensById.get(mark);
+      const display = mark === null ? undefined : tokensById?.get(mark);
+      if (display === undefined && !isReadable) return 'unreadable';
       return display === undefined || !isValid(display) ? 'revoked' : null;
     },
     reload: () => void read(),
   };
 }
+
+/**
+ * The ID of a token that an API token created ends with the ID of that API token. As part of the ID, the
+ * relation survives every export, import and move of the history.
+ */
+const PARENT_SEPARATOR = '_';
+const parentIdOf = (id: string): string | null => id.split(PARENT_SEPARATOR)[1] ?? null;
 
 const digestOf = (token: string): string => createHash('sha256').update(token).digest('hex');
 

@@ -3,12 +3,17 @@
  * dashboard of selected clusters.
  */
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import type { Authenticator } from '../../auth/authenticator.ts';
+import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
 import type { Audit } from '../../http/audit.ts';
 import { canManageToken, tokenAuditDetail, sendCreateTokenError, revoke } from './token-management.ts';
 import { validateTokenDraft } from './token-draft.ts';
 import type { DisplayLoginError, IssuedToken, Tokens } from '../../auth/tokens.ts';
-import { DISPLAYS_UNREADABLE, DISPLAY_REVOKED, viewerOf } from '../../http/plugins/authorize.ts';
+import {
+  DISPLAYS_UNREADABLE,
+  DISPLAY_REVOKED,
+  TOKEN_REFUSED,
+  viewerOf,
+} from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
 import {
@@ -68,7 +73,7 @@ export function registerDisplays(
       schema: {
         tags: ['displays'],
         summary: 'Create a display link',
-        description: `Requires the operator role. The \`clusters\` field is "all" or a list of cluster keys. The token is returned only in this response. The link is /wall#display=TOKEN.${CSRF_NOTE}`,
+        description: `Requires the operator role. The \`clusters\` field is "all" or a list of cluster keys. The token is returned only in this response. The link is /wall#display=TOKEN. A link that an API token creates ends when that token is revoked or expires.${CSRF_NOTE}`,
         body: DisplayDraft,
         response: { 201: CreateDisplayResponse, 400: ApiError, 404: ApiError, 409: ApiError, 503: ApiError },
       },
@@ -79,7 +84,12 @@ export function registerDisplays(
       const viewer = viewerOf(request);
       const draft = validateTokenDraft(DisplayDraft.parse(request.body), allKeys(), viewer.clusters);
       if (!draft.ok) return reply.code(400).send(draft.error);
-      const created = await tokens.create({ ...draft.value, role: null, expiresAtMs: null }, viewer.name);
+      const apiToken = readApiToken(request.headers);
+      const parentId = apiToken === null ? undefined : (tokens.identifyApiToken(apiToken)?.mark ?? null);
+      // The token can be revoked while the request body is being received.
+      if (parentId === null) return reply.code(401).send(TOKEN_REFUSED);
+      const link = { ...draft.value, role: null, expiresAtMs: null };
+      const created = await tokens.create(link, viewer.name, parentId);
       if (!created.ok) return sendCreateTokenError(reply, created.error);
       const { issued, secret } = created.value;
       audit.add('display-link-made', viewer, request.raw, tokenAuditDetail(issued));

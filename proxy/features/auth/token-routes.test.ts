@@ -3,16 +3,17 @@ import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
-import { ok } from '../../result.ts';
+import { err, ok } from '../../result.ts';
 import { listen, makeApp } from '../../testing/app.ts';
 import { createRequester, cookieOf } from '../../testing/requests.ts';
 import { type TestHistory, makeHistory } from '../../testing/history.ts';
 import { openStream } from '../../testing/stream-client.ts';
+import { CreateDisplayResponse } from '../../wire/display.ts';
 import { SessionResponse } from '../../wire/login.ts';
 import { type TokenDraft, CreateTokenResponse, TokensResponse } from '../../wire/token.ts';
 import { startAuthenticator } from '../../auth/login-authenticator.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
-import { openTokens } from '../../auth/tokens.ts';
+import { type TokensDeps, openTokens } from '../../auth/tokens.ts';
 
 const DAY = 86_400_000;
 const PASSWORD = 'correct horse';
@@ -22,12 +23,22 @@ let nowMs: number;
 let history: TestHistory;
 let app: FastifyInstance;
 let ana: string;
+let failedReads: number | null;
 beforeEach(async () => {
+  failedReads = null;
   nowMs = Date.UTC(2026, 11, 20);
   history = await makeHistory();
   const now = () => nowMs;
   const key = { id: 'k', key: randomBytes(32) };
-  const tokens = await openTokens({ store: history.store, onError: () => {}, now });
+  const store: TokensDeps['store'] = {
+    putToken: history.store.putToken,
+    async tokens() {
+      if (failedReads === null) return history.store.tokens();
+      failedReads += 1;
+      return err({ kind: 'corrupt', message: 'unreadable' });
+    },
+  };
+  const tokens = await openTokens({ store, onError: () => {}, now });
   const logIns = startAuthenticator({
     limits: { idleMs: DAY, longestMs: DAY },
     accounts: [{ name: 'ana', password: cheapHash(PASSWORD), role: 'operator' }],
@@ -180,6 +191,64 @@ it('another Bearer token counts for nothing: a reverse proxy may pass it on besi
   expect((await send('GET', '/api/clusters', undefined, { headers, cookie: ana })).statusCode).toBe(200);
   expect((await get('/api/clusters', 'eyJhbGciOi')).json()).toMatchObject({ code: 'not-logged-in' });
 });
+
+it.each(['/api/clusters', '/metrics', '/1.0'])('explains bearer tokens in a 401 for %s', async (path) => {
+  const anonymous = await send('GET', path);
+  expect([anonymous.statusCode, anonymous.headers['www-authenticate']]).toEqual([
+    401,
+    'Bearer realm="Rollcall"',
+  ]);
+  expect(anonymous.body).toContain('Authorization: Bearer TOKEN');
+  expect((await get(path, 'rollcall_wrong')).headers['www-authenticate']).toContain('error="invalid_token"');
+});
+
+it('responds with 503 to tokens and links that it cannot look up, until the store is readable', async () => {
+  const cached = await make();
+  failedReads = 0;
+  await expect.poll(() => failedReads).toBeGreaterThan(0);
+  const otherProcess = await openTokens({ store: history.store, onError: () => {}, now: () => nowMs });
+  const create = async (role: 'viewer' | null): Promise<string> => {
+    const created = await otherProcess.create(
+      { name: 'new', clusters: 'all', role, expiresAtMs: null },
+      null,
+    );
+    return created.ok ? created.value.secret : expect.unreachable();
+  };
+  const [secret, link] = [await create('viewer'), await create(null)];
+  const statuses = async () => [
+    (await get('/metrics', cached.secret)).statusCode,
+    (await get('/metrics', secret)).statusCode,
+    (await get('/1.0', secret)).statusCode,
+    (await send('POST', '/api/displays/session', { token: link })).statusCode,
+  ];
+  expect(await statuses()).toEqual([200, 503, 503, 503]);
+  failedReads = null;
+  await expect.poll(statuses).toEqual([200, 200, 200, 200]);
+});
+
+it.each(['is revoked', 'expires'])(
+  'ends a display link when the API token that created it %s',
+  async (end) => {
+    const { secret, token } = await make({ name: 'ana', role: 'operator', forMs: 60_000 });
+    const createLink = async (sent: object) =>
+      CreateDisplayResponse.parse(
+        (await send('POST', '/api/displays', { name: 'Hall', clusters: ['lab'] }, sent)).json(),
+      );
+    const [byToken, byUser] = [await createLink(bearer(secret)), await createLink({ cookie: ana })];
+    const enter = (link: CreateDisplayResponse) =>
+      send('POST', '/api/displays/session', { token: link.token });
+    const cookie = cookieOf(await enter(byToken));
+    const read = () => send('GET', '/api/clusters/lab', undefined, { cookie });
+    expect((await read()).statusCode).toBe(200);
+
+    if (end === 'expires') nowMs += 60_000;
+    else await send('DELETE', `/api/tokens/${token.id}`, undefined, { cookie: ana });
+    expect((await read()).json()).toMatchObject({ code: 'display-revoked' });
+    expect([(await enter(byToken)).statusCode, (await enter(byUser)).statusCode]).toEqual([401, 200]);
+    const afterRestart = await openTokens({ store: history.store, onError: () => {}, now: () => nowMs });
+    expect(afterRestart.list()?.find(({ id }) => id === byToken.display.id)?.revokedAtMs).toBe(nowMs);
+  },
+);
 
 async function tokensKept() {
   const found = await history.store.tokens();

@@ -5,7 +5,7 @@ import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
 import { type RouteAccess, type Viewer, allows, canSeeCluster } from '../../auth/viewer.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { HeaderAuthRejection } from '../../wire/login.ts';
-import { apiError, isPagePath, sendError, unknownCluster } from './errors.ts';
+import { apiError, isLxdPath, isPagePath, sendError, unknownCluster } from './errors.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -26,8 +26,14 @@ export function viewerOf({ viewer }: FastifyRequest): Viewer {
   return viewer;
 }
 
-const NOT_LOGGED_IN = apiError('not-logged-in', 'You are not logged in.', 'Log in at /login.');
-const TOKEN_REFUSED = apiError(
+const NOT_LOGGED_IN = apiError(
+  'not-logged-in',
+  'You are not logged in.',
+  'Log in at /login. A program must send an API token in the header "Authorization: Bearer TOKEN". An operator can create one with rollcall token create or at /settings.',
+);
+/** LXD's error format has no field for the remedy. */
+const NOT_LOGGED_IN_LXD = { ...NOT_LOGGED_IN, message: `${NOT_LOGGED_IN.message} ${NOT_LOGGED_IN.remedy}` };
+export const TOKEN_REFUSED = apiError(
   'token-refused',
   'This token is not valid: it is unknown, revoked or expired.',
   'An operator can create a new one with rollcall token create or at /settings.',
@@ -70,15 +76,21 @@ const HEADER_AUTH_ERRORS: Record<HeaderAuthRejection, ApiError> = {
   ),
 };
 
-/** Returns the status and error for an unauthenticated request. */
+/**
+ * Returns the status and error for an unauthenticated request. Display links get a specific error, because
+ * they run on unattended screens that must show why access ended.
+ */
 export function unauthenticatedError(
   access: Authenticator,
   request: IncomingMessage,
-): { status: 401 | 403; error: ApiError } {
+): { status: 401 | 403 | 503; error: ApiError } {
+  const tokenError = access.tokenError(request);
+  if (tokenError === 'unreadable') return { status: 503, error: DISPLAYS_UNREADABLE };
+  if (tokenError === 'revoked') return { status: 401, error: DISPLAY_REVOKED };
   if (readApiToken(request.headers) !== null) return { status: 401, error: TOKEN_REFUSED };
   const refusal = access.headerAuthError(request);
   return refusal === null
-    ? { status: 401, error: NOT_LOGGED_IN }
+    ? { status: 401, error: isLxdPath(request.url ?? '') ? NOT_LOGGED_IN_LXD : NOT_LOGGED_IN }
     : { status: 403, error: HEADER_AUTH_ERRORS[refusal] };
 }
 
@@ -107,13 +119,23 @@ export function registerAuthorization(
     void reply.header('vary', vary === undefined ? 'cookie' : `${String(vary)}, cookie`);
   });
 
+  // Unlike Basic, the Bearer scheme opens no password prompt in browsers (RFC 6750, 3).
+  app.addHook('onSend', async ({ headers }, reply) => {
+    if (reply.statusCode !== 401) return;
+    const error = readApiToken(headers) === null ? '' : ', error="invalid_token"';
+    void reply.header('www-authenticate', `Bearer realm="Rollcall"${error}`);
+  });
+
   app.addHook('onRequest', async (request, reply) => {
     const viewer = access.viewerOf(request.raw);
     request.viewer = viewer;
     request.secure = access.clientOf(request.raw).secure;
     const required = accessOf(request);
     if (required === 'public') return undefined;
-    if (viewer === null) return rejectUnauthenticated(request, reply, access);
+    if (viewer === null) {
+      const { status, error } = unauthenticatedError(access, request.raw);
+      return sendError(request, reply, status, error);
+    }
     if (!allows(required, viewer)) return sendError(request, reply, 403, NOT_ALLOWED);
     if (
       viewer.by === 'display' &&
@@ -124,21 +146,6 @@ export function registerAuthorization(
     if (renewed !== null) void reply.header('set-cookie', renewed);
     return rejectHiddenCluster(request, reply, viewer, clusters());
   });
-}
-
-/**
- * Display links get a specific error, because they run on unattended screens that must show why access ended.
- */
-function rejectUnauthenticated(
-  request: FastifyRequest,
-  reply: FastifyReply,
-  access: Authenticator,
-): FastifyReply {
-  const lapsed = access.displayLinkError(request.raw);
-  if (lapsed === 'unreadable') return sendError(request, reply, 503, DISPLAYS_UNREADABLE);
-  if (lapsed === 'revoked') return sendError(request, reply, 401, DISPLAY_REVOKED);
-  const { status, error } = unauthenticatedError(access, request.raw);
-  return sendError(request, reply, status, error);
 }
 
 /** Adds the 401 and 403 responses to the route's OpenAPI schema. */
