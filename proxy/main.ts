@@ -17,6 +17,7 @@ import { type ServerHandover, createBrowserEnrollment } from './features/enroll/
 import { systemFiles } from './config/files.ts';
 import { type ConfigResult, DEFAULT_FILE, parseConfig } from './config/parse-config.ts';
 import { cacheUntilFilesChange } from './config/file-cache.ts';
+import { waitForAddress } from './app/listen-address.ts';
 import { createRestarter } from './app/restart.ts';
 import { type Lock, acquireLock } from './history/lock.ts';
 import { openInThread } from './history/worker.ts';
@@ -73,6 +74,8 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
   }
   /** Reused across restarts so that browsers can reconnect. */
   let port: number | undefined;
+  let reloadedAtMs: number | undefined;
+  const stopping = new AbortController();
   const succession: ServerHandover = {
     successor(read) {
       const next = checkConfigChange(config, read);
@@ -81,11 +84,16 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
       const pid = dataLocks.acquire(next.value);
       return pid === null ? next : err(`${dataDir} is in use by process ${pid}; ${DATA_IN_USE_HINT}`);
     },
-    serveNext: (next) => void run(next),
+    serveNext(next) {
+      reloadedAtMs = Date.now();
+      void run(next);
+    },
   };
   const restarter = createRestarter(async (served: Config): Promise<Service> => {
+    await waitForAddress(served.listen.host, { log, signal: stopping.signal });
     const service = await serve({
       config: served,
+      reloadedAtMs,
       port,
       log,
       version: VERSION,
@@ -125,13 +133,19 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
     try {
       await restarter.serve(next);
     } catch (error) {
+      if (stopping.signal.aborted && error instanceof Error && error.name === 'AbortError') return;
       const listenError = listenErrorOutput(error, { ...next.listen, port: port ?? next.listen.port });
       if (listenError === null) throw error;
       print(listenError);
     }
   };
   // Register the handlers first, so that a signal during startup also causes a clean shutdown.
-  closeOnSignal(restarter);
+  closeOnSignal({
+    close() {
+      stopping.abort();
+      return restarter.close();
+    },
+  });
   await run(config);
 }
 

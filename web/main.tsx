@@ -50,7 +50,7 @@ const live = createLive({
     return new EventSource(url);
   },
   random: Math.random,
-  onPossibleLogout: (begun) => void leaveIfLoggedOut(begun),
+  onPossibleLogout: (begun): void => void leaveIfLoggedOut(begun, live.viewer() !== null),
   onOutdated: (unreadable) => (unreadable ? updates.apply() : updates.markAvailable()),
 });
 live.subscribe(() => {

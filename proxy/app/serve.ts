@@ -37,6 +37,8 @@ export type ServeDeps = {
   replace(read: ConfigResult): string | null;
   /** After a restart, the port of the previous service. It is reused so that browsers can reconnect. */
   port?: number | undefined;
+  /** When a reload stopped the previous service of this process. */
+  reloadedAtMs?: number | undefined;
   /** A null location selects an in-memory store, for the demo. The service closes the store. */
   openStore(place: StoreLocation | null): Promise<HistoryStore>;
   now(): number;
@@ -88,6 +90,7 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   const clusters = await openClusters(configured, {
     store,
     run,
+    reloadedAtMs: deps.reloadedAtMs,
     lastChangeId: await lastChangeId(store, now()),
     addresses: demo === null ? endpointCache : null,
     ...(demo === null ? { pins: createPinStore(config.dataDir) } : {}),
@@ -102,7 +105,9 @@ export async function serve(deps: ServeDeps): Promise<Service> {
 
   const auth = await startAuth({ config, store, peers, demo: demo !== null, log, now });
   const tls = config.tls === null ? null : createTlsServer(config.tls.pair, rejectPlainHttp);
+  let reloading: ConfigReloader | null = null;
   const app = await buildApp({
+    reloadProblem: () => reloading?.problem() ?? null,
     config,
     clusters,
     clusterConfigs: () => clusters.all().map((cluster) => cluster.config()),
@@ -121,7 +126,6 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   });
   const certificateWatcher =
     tls === null || config.tls === null ? null : watchCertificate(config.tls, tls, deps);
-  let reloading: ConfigReloader | null = null;
   let stopClockWatch: (() => void) | null = null;
   const stopPolling = async (): Promise<void> => {
     await (peers ?? clusters).stop();
@@ -151,6 +155,11 @@ export async function serve(deps: ServeDeps): Promise<Service> {
       readConfig: deps.readSettings,
       applyClusters: clusters.reconfigure,
       replace: deps.replace,
+      suspendAccounts(names) {
+        auth.passwords?.suspend(names);
+        auth.access.checkSessions();
+      },
+      now,
       log,
       everyMs: FILE_CHECK_INTERVAL_MS,
     });

@@ -15,7 +15,7 @@ import { type Throttle, createThrottle } from './throttle.ts';
 
 /** `why` is for the audit log only. Never send it to the client. */
 export type LoginRejection =
-  | { kind: 'wrong'; why: 'no such account' | 'wrong password' }
+  | { kind: 'wrong'; why: 'no such account' | 'wrong password' | 'locked by a configuration change' }
   | { kind: 'throttled'; waitMs: number }
   | { kind: 'busy' };
 
@@ -25,6 +25,8 @@ export type Passwords = {
    * Returns the session's current permissions, or null if the account was removed or its password changed.
    */
   standing(claims: SessionClaims): SessionGrant | null;
+  /** Denies the logins and sessions of these accounts. Replaces the previous list. */
+  suspend(names: readonly string[]): void;
 };
 
 /** The maximum number of queued login attempts. Each takes a few hundred milliseconds to verify. */
@@ -41,7 +43,11 @@ export function createPasswords(
     accounts.map((account) => [account.name, { ...account, hash: hashOf(account) }]),
   );
   const decoy = decoyOf([...accountsByName.values()].map(({ hash }) => hash));
+  let suspended: ReadonlySet<string> = new Set();
   return {
+    suspend(names) {
+      suspended = new Set(names);
+    },
     async logIn({ name: given, password }, address) {
       const name = given.normalize('NFC');
       const attempt = throttle.admit(name, address);
@@ -54,13 +60,14 @@ export function createPasswords(
       }
       if (account === undefined) return err({ kind: 'wrong', why: 'no such account' });
       if (!verified.value) return err({ kind: 'wrong', why: 'wrong password' });
+      if (suspended.has(name)) return err({ kind: 'wrong', why: 'locked by a configuration change' });
       attempt.value.succeeded();
       const { role, clusters = 'all' } = account;
       return ok({ by: 'account', name, role, clusters, mark: markOf(account) });
     },
     standing({ name, mark }) {
       const account = accountsByName.get(name);
-      if (account === undefined || markOf(account) !== mark) return null;
+      if (account === undefined || suspended.has(name) || markOf(account) !== mark) return null;
       return { role: account.role, clusters: account.clusters ?? 'all', limits };
     },
   };

@@ -65,6 +65,8 @@ export type ClusterDeps = {
   store: HistoryStore;
   /** The ID under which this proxy process writes history. */
   run: string;
+  /** When a configuration reload interrupted the recording, if it did. */
+  reloadedAtMs?: number | undefined;
   /** Stores discovered addresses. Null for a simulated cluster, whose addresses change with every run. */
   addresses: EndpointCache | null;
   /**
@@ -152,6 +154,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     operations: () => view().snapshot.operations,
     numberFrom: views.numberFrom,
     onReadable: (since) => void resumePolling(since, true),
+    reloadedAtMs: deps.reloadedAtMs,
     log,
     now,
   });

@@ -61,8 +61,8 @@ export async function openClusters(
     }
   };
 
-  const add = async (config: ClusterConfig): Promise<void> => {
-    const cluster = await openCluster(config, deps);
+  const add = async (config: ClusterConfig, reloadedAtMs: number | undefined): Promise<void> => {
+    const cluster = await openCluster(config, { ...deps, reloadedAtMs });
     open.set(config.key, cluster);
     startCluster?.(cluster);
   };
@@ -78,7 +78,7 @@ export async function openClusters(
     cluster.setOptions(next);
     if (haveEndpointsChanged(before, next)) {
       await remove(next.key);
-      await add(next);
+      await add(next, deps.now());
       log.info({ cluster: next.key, endpoints: next.endpoints }, 'cluster endpoints changed');
     } else if (haveCertificatesChanged(before, next)) {
       cluster.use(next);
@@ -86,7 +86,7 @@ export async function openClusters(
     }
   };
 
-  await Promise.all(first.map(add));
+  await Promise.all(first.map((config) => add(config, deps.reloadedAtMs)));
   arrange(first.map(({ key }) => key));
 
   return {
@@ -117,7 +117,7 @@ export async function openClusters(
         const cluster = open.get(config.key);
         if (cluster !== undefined) await change(cluster, config);
         else {
-          await add(config);
+          await add(config, deps.now());
           log.info({ cluster: config.key }, 'cluster added to the configuration');
         }
       }

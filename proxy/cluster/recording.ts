@@ -25,6 +25,7 @@ export type RecordingDeps = {
    * stored state.
    */
   onReadable(run: string): void;
+  reloadedAtMs?: number | undefined;
   log: FastifyBaseLogger;
   now(): number;
 };
@@ -111,6 +112,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         resumeState: recalled?.resumeState,
         startedAtMs,
         hasLostData,
+        reloadedAtMs: deps.reloadedAtMs,
         now,
         onLastChangeId: deps.numberFrom,
         onReadable: () => deps.onReadable(run),

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { cheapHash } from '../auth/testing/cheap-hash.ts';
 import type { ClusterConfig, Config } from '../config/config.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
 import { SECRETS, fileWith, own, parse } from '../config/testing/settings.ts';
@@ -23,6 +24,7 @@ let obstacle: string | null;
 let trouble: string | null;
 let logged: { level: number; msg: string }[];
 let reloading: ConfigReloader;
+let suspended: readonly string[];
 
 const configIn = (settings: ConfigResult): Config => {
   if (!settings.ok) throw new Error('these settings can not be used');
@@ -41,12 +43,15 @@ const begin = (everyMs = EVERY_MS): void => {
       return obstacle;
     },
     log: pino({ base: null }, { write: (line: string) => void logged.push(JSON.parse(line)) }),
+    suspendAccounts: (names) => void (suspended = names),
+    now: Date.now,
     everyMs,
   });
 };
 beforeEach(() => {
   vi.useFakeTimers();
   now = parse(OLD);
+  suspended = [];
   [taken, replaced, logged, obstacle, trouble] = [[], [], [], null, null];
 });
 afterEach(async () => {
@@ -176,6 +181,74 @@ it('reads the file as soon as another was put in its place', async () => {
   await rename(`${file}.new`, file);
   await expect.poll(certificates, { timeout: 60_000 }).toEqual([own.cert]);
   await rm(dir, { recursive: true });
+});
+
+it('reports a rejected configuration with its error and time until it is fixed', async () => {
+  begin();
+  await find(`intervals: { rollCall: soon }\n${OLD}`);
+  const atMs = Date.now();
+  await vi.advanceTimersByTimeAsync(3 * EVERY_MS);
+  expect(reloading.problem()).toEqual({
+    kind: 'rejected',
+    atMs,
+    errors: [expect.stringContaining('intervals.rollCall: "soon" is not a duration')],
+    errorCount: 1,
+    suspendedAccounts: 0,
+  });
+  await find(OLD);
+  expect(reloading.problem()).toBeNull();
+});
+
+it.each([
+  'access: { accounts: "ana:hunter2" }',
+  'access: { accounts: [{ name: ana, role: viewer, password: a,hunter2 }] }',
+  'access: { oidc: { issuer: "https://sso.example.org", clientId: a, clientSecretFile: hunter2 } }',
+  'store: hunter2',
+  'alerts: { channels: [{ type: slack, urlFile: "https://chat.example.org/hunter2" }] }',
+  'history: "https://chat.example.org/?token=hunter2"',
+  '"https://chat.example.org/hunter2": x',
+])('does not report the secret in %s', async (line) => {
+  begin();
+  await find(`${line}\n${OLD}`);
+  expect(reloading.problem()?.errors.join()).toContain('rollcall.yaml:1');
+  expect(reloading.problem()?.errors.join()).not.toContain('hunter2');
+});
+
+const HASH = cheapHash('one');
+const ANA = `{ name: ana, role: operator, password: '${HASH}' }`;
+const BEN = ANA.replace('ana', 'ben');
+const withAccounts = (...accounts: string[]): string => `access: { accounts: [${accounts.join()}] }\n${OLD}`;
+const INVALID = 'intervals: { rollCall: soon }\n';
+
+it.each([
+  ['is removed', withAccounts(ANA), ['ben']],
+  ['has another password', withAccounts(ANA, BEN.replace(HASH, cheapHash('two'))), ['ben']],
+  ['has another role', withAccounts(ANA, BEN.replace('operator', 'viewer')), ['ben']],
+  ['is limited to some clusters', withAccounts(ANA, BEN.replace('{', '{ clusters: [prod],')), ['ben']],
+  ['is removed with all others', OLD, ['ana', 'ben']],
+  ['is unchanged', withAccounts(BEN, ANA), []],
+  ['is in a misspelled section', withAccounts(ANA, BEN).replace('accounts', 'acounts'), []],
+  ['is in a file that is not YAML', `{{\n${withAccounts(ANA)}`, []],
+])('locks the right accounts if one %s in a rejected edit', async (_what, yaml, expected) => {
+  now = parse(withAccounts(ANA, BEN));
+  begin();
+  await find(INVALID + withAccounts(ANA, BEN));
+  await find(INVALID + yaml);
+  expect([suspended, reloading.problem()?.suspendedAccounts]).toEqual([expected, expected.length]);
+});
+
+it('keeps an account locked through later errors, and unlocks it when the edit is undone', async () => {
+  now = parse(withAccounts(ANA, BEN));
+  begin();
+  obstacle = 'listen was changed';
+  await find(`listen: 127.0.0.1:9999\n${withAccounts(ANA)}`);
+  expect(reloading.problem()).toMatchObject({ kind: 'restart-required', errors: [obstacle] });
+  for (const damaged of ['{{', '', null]) {
+    await find(damaged);
+    expect(suspended).toEqual(['ben']);
+  }
+  await find(withAccounts(ANA, BEN));
+  expect([suspended, reloading.problem()]).toEqual([[], null]);
 });
 
 it('looks no more once it is stopped', async () => {

@@ -4,9 +4,12 @@ import { basename, dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { ClusterConfig, Config } from '../config/config.ts';
+import { type DeclaredAccount, withdrawnAccounts } from '../config/declared-accounts.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
 import { formatProblem } from '../config/problems.ts';
+import { formatPublicProblem } from '../config/public-problem.ts';
 import { idFromName } from '../config/values.ts';
+import type { ReloadProblem } from '../wire/settings.ts';
 
 export type ReloadDeps = {
   running: Config;
@@ -17,7 +20,10 @@ export type ReloadDeps = {
    * Restarts the server with this configuration. Returns the reason if that is not possible, otherwise null.
    */
   replace(read: ConfigResult): string | null;
+  /** Receives the accounts to lock while a configuration that removes or changes them is not in use. */
+  suspendAccounts(names: readonly string[]): void;
   log: FastifyBaseLogger;
+  now(): number;
   /**
    * How often the configuration is read again. Polling is needed because the file watcher can miss a replaced
    * certificate file.
@@ -25,8 +31,15 @@ export type ReloadDeps = {
   everyMs: number;
 };
 
-/** `stop` resolves when a reload in progress has finished. */
-export type ConfigReloader = { stop(): Promise<void> };
+export type ConfigReloader = {
+  /** Returns why the configuration on disk is not in use, or null if it is. */
+  problem(): ReloadProblem | null;
+  /** Resolves when a reload in progress has finished. */
+  stop(): Promise<void>;
+};
+
+const MAX_REPORTED_ERRORS = 10;
+const NO_CLUSTER = 'no cluster is configured';
 
 /**
  * A change is applied only if a second read after this delay gives the same result, which skips partly
@@ -35,11 +48,17 @@ export type ConfigReloader = { stop(): Promise<void> };
 const SETTLED_AFTER_MS = 200;
 
 /** A configuration in comparable form. `others` contains everything except the clusters. */
-type ComparableConfig = { clusters: readonly ClusterConfig[]; others: object } | { problem: string };
+type ComparableConfig = { accounts: readonly DeclaredAccount[] | null } & (
+  | { clusters: readonly ClusterConfig[]; others: object }
+  | { problem: string }
+);
 
 export function watchConfig(deps: ReloadDeps): ConfigReloader {
   const { running, readConfig, applyClusters, replace, log, everyMs } = deps;
-  let applied = toComparable({ ok: true, config: running, warnings: [] });
+  const isDemo = running.clusters.length === 0;
+  let applied = toComparable({ ok: true, config: running, warnings: [] }, isDemo);
+  let problem: ReloadProblem | null = null;
+  let suspended: readonly string[] = [];
   let served: readonly ClusterConfig[] = running.clusters;
   let last = applied;
   let settleTimer: NodeJS.Timeout | undefined;
@@ -51,7 +70,7 @@ export function watchConfig(deps: ReloadDeps): ConfigReloader {
   };
   const check = (): void => {
     const read = readConfig();
-    const now = toComparable(read);
+    const now = toComparable(read, isDemo);
     const isSettled = isDeepStrictEqual(now, last);
     last = now;
     if (!isSettled) checkSoon();
@@ -60,19 +79,42 @@ export function watchConfig(deps: ReloadDeps): ConfigReloader {
       applyConfig(read, now);
     }
   };
+  /** A file that does not show its accounts leaves the locks as they are. */
+  const suspendWithdrawn = ({ accounts }: ComparableConfig): void => {
+    if (accounts === null) return;
+    suspended = withdrawnAccounts(running.access?.accounts ?? [], accounts);
+    deps.suspendAccounts(suspended);
+    if (suspended.length > 0)
+      log.warn({ accounts: suspended }, 'accounts that the new configuration removes or changes are locked');
+  };
+  const report = (kind: ReloadProblem['kind'], errors: readonly string[]): void => {
+    problem = {
+      kind,
+      atMs: deps.now(),
+      errors: errors.slice(0, MAX_REPORTED_ERRORS),
+      errorCount: errors.length,
+      suspendedAccounts: suspended.length,
+    };
+  };
   const applyConfig = (read: ConfigResult, now: ComparableConfig): void => {
     if ('problem' in now) {
       log.warn({ reason: now.problem }, INVALID_CONFIG_MESSAGE);
+      suspendWithdrawn(now);
+      report('rejected', read.ok ? [NO_CLUSTER] : read.problems.map(formatPublicProblem));
       return;
     }
+    problem = null;
     // Leaving demo mode requires a full restart, so that no demo data remains next to a real cluster.
-    const isDemo = running.clusters.length === 0;
-    if (isDemo || !isDeepStrictEqual(now.others, othersOf(running))) {
-      const obstacle = replace(read);
-      if (obstacle === null) return;
+    const endsDemo = isDemo && now.clusters.length > 0;
+    const needsRestart = endsDemo || !isDeepStrictEqual(now.others, othersOf(running));
+    const obstacle = needsRestart ? replace(read) : null;
+    if (needsRestart && obstacle === null) return;
+    suspendWithdrawn(now);
+    if (obstacle !== null) {
       log.warn({ reason: obstacle }, 'the configuration changed: restart Rollcall to apply it');
-      if (isDemo) return;
+      report('restart-required', [obstacle]);
     }
+    if (isDemo) return;
     warnIfRenamed(served, now.clusters, log);
     served = now.clusters;
     work = work.then(async () => {
@@ -90,6 +132,7 @@ export function watchConfig(deps: ReloadDeps): ConfigReloader {
   const timer = setInterval(check, everyMs);
   const stopWatching = running.file === null ? () => {} : watchFile(running.file, checkSoon);
   return {
+    problem: () => problem,
     stop() {
       clearInterval(timer);
       clearTimeout(settleTimer);
@@ -101,11 +144,13 @@ export function watchConfig(deps: ReloadDeps): ConfigReloader {
 
 const INVALID_CONFIG_MESSAGE = 'the new configuration is invalid; the previous one stays in use';
 
-function toComparable(read: ConfigResult): ComparableConfig {
-  if (!read.ok) return { problem: read.problems.map(formatProblem).join('; ') };
-  const { clusters } = read.config;
-  if (clusters.length === 0) return { problem: 'no cluster is configured' };
-  return { clusters, others: othersOf(read.config) };
+function toComparable(read: ConfigResult, isDemo: boolean): ComparableConfig {
+  if (!read.ok)
+    return { problem: read.problems.map(formatProblem).join('; '), accounts: read.declaredAccounts };
+  const { clusters, access, file } = read.config;
+  const accounts = file === null ? null : (access?.accounts ?? []);
+  if (clusters.length === 0 && !isDemo) return { problem: NO_CLUSTER, accounts };
+  return { clusters, others: othersOf(read.config), accounts };
 }
 
 /** Warns that a renamed cluster starts a new history unless its configuration sets `id`. */

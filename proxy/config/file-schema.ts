@@ -156,7 +156,7 @@ function reportIssue(issue: z.core.$ZodIssue, file: ConfigFile, findings: Config
       const known = keysAt(issue.path);
       const suggestion = suggest(key, known);
       const remedy = suggestion === undefined ? `use ${known.join(', ')}` : `did you mean ${suggestion}?`;
-      findings.problem(file.spot([...issue.path, key]), 'unknown option', remedy);
+      findings.problem(file.spot([...issue.path, key]), UNKNOWN_OPTION, remedy);
     }
     return;
   }
@@ -173,6 +173,7 @@ function reportIssue(issue: z.core.$ZodIssue, file: ConfigFile, findings: Config
   else findings.problem(spot, `is ${describe(value, issue.path)}`, `use ${expected}`);
 }
 
+export const UNKNOWN_OPTION = 'unknown option';
 const NO_CLUSTER = 'add a cluster, or remove the line to run the demo';
 const NO_ENDPOINT = 'list at least one member, such as https://10.0.0.1:8443';
 const EMPTY_LISTS = new Map([

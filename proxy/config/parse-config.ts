@@ -5,6 +5,7 @@ import { DEFAULT_ALERTS, readAlerts } from './alerts.ts';
 import { readCluster, type ClusterSection } from './cluster.ts';
 import { withStoredPin } from './stored-pin.ts';
 import { type ClusterConfig, type Config, type ListenAddress, LOG_LEVELS, type LogLevel } from './config.ts';
+import { type DeclaredAccount, readDeclaredAccounts } from './declared-accounts.ts';
 import * as environment from './environment.ts';
 import { reportShape, type Settings } from './file-schema.ts';
 import { type Files, readText } from './files.ts';
@@ -45,6 +46,8 @@ export type ConfigResult =
        * for diagnostics.
        */
       partial: Config;
+      /** Null if the file is too damaged to show its accounts. */
+      declaredAccounts: DeclaredAccount[] | null;
     };
 
 /** Relative to the working directory. */
@@ -129,7 +132,13 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
   };
   const { problems, warnings } = findings;
   return problems.length > 0
-    ? { ok: false, problems, warnings, partial: config }
+    ? {
+        ok: false,
+        problems,
+        warnings,
+        partial: config,
+        declaredAccounts: source && readDeclaredAccounts(source.settings),
+      }
     : { ok: true, config, warnings };
 }
 

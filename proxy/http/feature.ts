@@ -10,6 +10,7 @@ import type { ClusterConfig, Config } from '../config/config.ts';
 import type { StoreLocation } from '../history/location.ts';
 import type { HistoryStore } from '../history/store.ts';
 import type { Peers } from '../peers/peers.ts';
+import type { ReloadProblem } from '../wire/settings.ts';
 import type { Audit } from './audit.ts';
 import type { Enroller } from './enroller.ts';
 import type { TlsServer } from './tls/server.ts';
@@ -47,6 +48,8 @@ export type FeatureDeps = {
    * includes the demo cluster.
    */
   clusterConfigs(): readonly ClusterConfig[];
+  /** Returns why the configuration on disk is not in use, or null if it is. */
+  reloadProblem(): ReloadProblem | null;
   store: HistoryStore;
   /** Null for an in-memory store. */
   storeLocation: StoreLocation | null;

@@ -47,6 +47,7 @@ export const makeApp = ({
     storeLocation: null,
     config: { ...TEST_CONFIG, hosts: [...hosts], rollCallIntervalMs: beatMs, ...config },
     clusterConfigs: () => [],
+    reloadProblem: () => null,
     access: createOpenAuthenticator(),
     passwords: null,
     oidc: null,

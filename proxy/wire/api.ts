@@ -73,11 +73,13 @@ export const STREAM_EVENTS = {
     beatMs: z.number(),
     /** The logged-in user. Omitted if login is disabled. */
     viewer: z.optional(SessionViewer),
+    /** Set while the configuration on disk is not in use. `/api/settings` has the reason. */
+    reloadProblemAtMs: z.optional(z.number()),
   }),
   clusters: ClustersResponse,
   view: z.object({ nowMs: z.number(), cluster: z.string(), view: ClusterView }),
   delta: z.object({ nowMs: z.number(), cluster: z.string(), delta: Delta }),
-  beat: z.object({ nowMs: z.number() }),
+  beat: z.object({ nowMs: z.number(), reloadProblemAtMs: z.optional(z.number()) }),
 } as const;
 export type StreamEventName = keyof typeof STREAM_EVENTS;
 export type StreamEvents = { [Name in StreamEventName]: z.infer<(typeof STREAM_EVENTS)[Name]> };

@@ -7,12 +7,13 @@ import * as z from 'zod/mini';
  * - `asleep`: the proxy was suspended or hung.
  * - `not-recorded`: writing to the history store failed.
  */
-export const DataGapCause = z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded']);
+export const DataGapCause = z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded', 'reloading']);
 export type DataGapCause = z.infer<typeof DataGapCause>;
 
 /** A description of each cause, without final punctuation so that it can be embedded in a sentence. */
 export const DATA_GAP_LABELS: Readonly<Record<DataGapCause, string>> = {
   'not-running': 'Rollcall was stopped',
+  reloading: 'Rollcall was reloading its configuration',
   unanswered: 'the cluster returned no member list',
   asleep: "Rollcall's machine was asleep",
   'not-recorded': 'the history could not be written',

@@ -99,6 +99,18 @@ export const ProgramSettings = z.object({
 });
 export type ProgramSettings = z.infer<typeof ProgramSettings>;
 
+/** Why the configuration on disk is not in use. */
+export const ReloadProblem = z.object({
+  kind: z.enum(['rejected', 'restart-required']),
+  atMs: z.number(),
+  /** The first errors, without values that could be secrets. Empty for a user who is limited to some clusters. */
+  errors: z.array(z.string()),
+  errorCount: z.number(),
+  /** The number of accounts that are locked because the edit removed or changed them. */
+  suspendedAccounts: z.number(),
+});
+export type ReloadProblem = z.infer<typeof ReloadProblem>;
+
 /**
  * Response to `GET /api/settings`: the configuration in effect at `nowMs`, which may lag behind the files on
  * disk.
@@ -109,5 +121,6 @@ export const SettingsResponse = z.object({
   access: AccessSettings,
   record: HistoryStoreSettings,
   program: ProgramSettings,
+  reloadProblem: z.exactOptional(ReloadProblem),
 });
 export type SettingsResponse = z.infer<typeof SettingsResponse>;

@@ -56,6 +56,11 @@ export function useViewer(): SessionViewer | null {
   return useSyncExternalStore(live.subscribe, live.viewer, live.viewer);
 }
 
+export function useReloadProblemAtMs(): number | null {
+  const { live } = useSources();
+  return useSyncExternalStore(live.subscribe, live.reloadProblemAtMs, () => null);
+}
+
 /** Opens the stream after mount, when the page's clusters are known. */
 export function useStream(): void {
   const { live } = useSources();

@@ -128,10 +128,10 @@ describe('a stream that ends without a word', () => {
     expect(onPossibleLogout.mock.calls).toEqual([[false]]);
   });
 
-  it('has nothing to do with sessions where there are none', () => {
+  it('may mean that the login was enabled, where there was no session', () => {
     latest().send('hello', hello);
     latest().fail();
-    expect(onPossibleLogout).not.toHaveBeenCalled();
+    expect(onPossibleLogout.mock.calls).toEqual([[true]]);
     expect(live.viewer()).toBeNull();
   });
 });

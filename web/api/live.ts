@@ -28,6 +28,8 @@ export type Live = {
   connection(): Connection;
   /** The logged-in user. Null if login is disabled or the user is not known yet. */
   viewer(): SessionViewer | null;
+  /** When Rollcall failed to apply the configuration on disk. Null if that configuration is in use. */
+  reloadProblemAtMs(): number | null;
   subscribe(listener: () => void): () => void;
   /** Sets the clock from a timestamp in a fresh response, unless it is already synchronized. */
   initClock(proxyMs: number): void;
@@ -90,6 +92,7 @@ export function createLive(deps: LiveDeps): Live {
   let failures = 0;
   let build: string | null = null;
   let viewer = deps.viewer ?? null;
+  let reloadProblemAtMs: number | null = null;
   let isOutdated = false;
   let isClockSynced = false;
   let transport: StreamTransport = 'stream';
@@ -116,7 +119,8 @@ export function createLive(deps: LiveDeps): Live {
   const markLost = (cause: 'silent' | 'garbled'): void => {
     stop();
     const everConnected = lastFrameAtMs !== null;
-    if ((viewer !== null || !everConnected) && cause === 'silent') onPossibleLogout(everConnected);
+    // A page without a session must check too, because a reload can enable the login.
+    if (cause === 'silent') onPossibleLogout(everConnected);
     failures += 1;
     // If SSE failed before its first message, polling may still work.
     const next = transport === 'stream' && !hasFrames ? 'asked' : 'stream';
@@ -180,6 +184,7 @@ export function createLive(deps: LiveDeps): Live {
     on('hello', STREAM_EVENTS.hello, (frame) => {
       beatMs = frame.beatMs;
       viewer = frame.viewer ?? null;
+      reloadProblemAtMs = frame.reloadProblemAtMs ?? null;
       setClock(frame.nowMs);
       // After a proxy upgrade, this page may not be able to parse the proxy's messages.
       if (build !== null && frame.build !== null && frame.build !== build) {
@@ -203,6 +208,7 @@ export function createLive(deps: LiveDeps): Live {
     on('delta', STREAM_EVENTS.delta, (frame) => applyDeltaFrame({ queryClient, clock }, frame));
     on('beat', STREAM_EVENTS.beat, (frame) => {
       clock.sync(frame.nowMs);
+      reloadProblemAtMs = frame.reloadProblemAtMs ?? null;
       return true;
     });
     opened.addEventListener('error', () => {
@@ -238,6 +244,7 @@ export function createLive(deps: LiveDeps): Live {
     },
     connection: () => connection,
     viewer: () => viewer,
+    reloadProblemAtMs: () => reloadProblemAtMs,
     subscribe(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

@@ -23,19 +23,24 @@ const isWall = (): boolean => pagePath().startsWith('/wall');
  */
 export function redirectToLogin(): void {
   if (isWall()) location.reload();
-  else location.replace(withBasePath(logInPath(pagePath() + location.search)));
+  else openLoginForm();
 }
+
+const openLoginForm = (): void => location.replace(withBasePath(logInPath(pagePath() + location.search)));
 
 /**
  * Checks whether the stream failed because the session ended, and redirects if so. A wall that never
- * connected is skipped, because it already shows a login message and retries.
+ * connected is skipped, because it already shows a login message and retries. A page that was connected without
+ * a session goes to the login form even if it is a wall, because the login has just been enabled.
  */
-export async function leaveIfLoggedOut(everConnected: boolean): Promise<void> {
+export async function leaveIfLoggedOut(everConnected: boolean, hadSession: boolean): Promise<void> {
   if (!everConnected && isWall()) return;
   try {
     await get(ClustersResponse, apiPaths.clusters(), new AbortController().signal);
   } catch (error) {
     // Other errors are ignored: the next stream failure calls this function again.
-    if (isNotLoggedIn(error)) redirectToLogin();
+    if (!isNotLoggedIn(error)) return;
+    if (hadSession) redirectToLogin();
+    else openLoginForm();
   }
 }

@@ -1,6 +1,6 @@
 import { lazy, useLayoutEffect, useMemo } from 'react';
-import { Outlet, ScrollRestoration, useNavigation, useSearchParams } from 'react-router';
-import { useStream } from '../api/live-context.tsx';
+import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
+import { useReloadProblemAtMs, useStream, useViewer } from '../api/live-context.tsx';
 import { AppHeader } from '../components/AppHeader.tsx';
 import { Loading } from '../components/Toast.tsx';
 import { Menu } from '../components/Menu.tsx';
@@ -15,6 +15,10 @@ import { DisplayProvider, useDisplay } from '../url/display.tsx';
 /** Loaded lazily because live pages do not need it. */
 const MomentBanner = lazy(async () => ({
   default: (await import('../components/moment/HistoryBanner.tsx')).HistoryBanner,
+}));
+
+const ReloadBanner = lazy(async () => ({
+  default: (await import('../components/ReloadBanner.tsx')).ReloadBanner,
 }));
 
 /** Layout for all pages. Renders the header and provides the appearance and the time selected in the URL. */
@@ -50,6 +54,7 @@ function Page() {
             <MomentBanner />
           </Suspense>
         )}
+        <ReloadNotice />
         <Outlet />
         <ScrollRestoration />
       </div>
@@ -61,6 +66,19 @@ function Page() {
  * A separate component, so that typing in a filter, which navigates on each key, does not re-render the page.
  */
 const NavigationIndicator = () => useNavigation().state === 'loading' && <Loading />;
+
+/** The settings page shows the problem itself. */
+function ReloadNotice() {
+  const atMs = useReloadProblemAtMs();
+  const isOperator = useViewer()?.role !== 'viewer';
+  const isSettingsPage = useMatch('/settings') !== null;
+  if (atMs === null || !isOperator || isSettingsPage) return null;
+  return (
+    <Suspense fallback={null}>
+      <ReloadBanner key={atMs} />
+    </Suspense>
+  );
+}
 
 function Theme() {
   const { theme } = useDisplay();

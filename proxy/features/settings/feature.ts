@@ -1,11 +1,13 @@
 import { type StoreLocation, bytesOnDisk, formatLocation } from '../../history/location.ts';
 import type { Feature } from '../../http/feature.ts';
+import { reloadGauges } from './reload-gauges.ts';
 import { registerSettings } from './routes.ts';
 import { type RuntimeState, buildSettingsResponse } from './settings-response.ts';
 
 export const settingsFeature: Feature = (app, deps) => {
   const { config, clusters, clusterConfigs, storeLocation, tls, version, startedAtMs, now } = deps;
-  registerSettings(app, () => {
+  deps.gauges.push(...reloadGauges(deps.reloadProblem));
+  registerSettings(app, deps.reloadProblem, () => {
     const address = app.server.address();
     return buildSettingsResponse(config, {
       version,

@@ -1,9 +1,14 @@
 import type { FastifyInstance } from 'fastify';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { canSeeCluster } from '../../auth/viewer.ts';
-import { SettingsResponse } from '../../wire/settings.ts';
+import { type ReloadProblem, SettingsResponse } from '../../wire/settings.ts';
+import { visibleProblem } from './reload-gauges.ts';
 
-export function registerSettings(app: FastifyInstance, getSettings: () => SettingsResponse): void {
+export function registerSettings(
+  app: FastifyInstance,
+  getReloadProblem: () => ReloadProblem | null,
+  getSettings: () => SettingsResponse,
+): void {
   app.get(
     '/api/settings',
     {
@@ -17,10 +22,15 @@ export function registerSettings(app: FastifyInstance, getSettings: () => Settin
     },
     (request, reply) => {
       const settings = getSettings();
-      const { clusters } = viewerOf(request);
+      const viewer = viewerOf(request);
+      const reloadProblem = visibleProblem(getReloadProblem(), viewer);
       return reply
         .header('cache-control', 'no-store')
-        .send({ ...settings, clusters: settings.clusters.filter(({ key }) => canSeeCluster(clusters, key)) });
+        .send({
+          ...settings,
+          clusters: settings.clusters.filter(({ key }) => canSeeCluster(viewer.clusters, key)),
+          ...(reloadProblem && { reloadProblem }),
+        });
     },
   );
 }

@@ -7,9 +7,18 @@ import { registerStream } from './routes.ts';
 const MAX_STREAMS = 2000;
 const MAX_STREAMS_PER_ADDRESS = 100;
 
-export const streamFeature: Feature = (app, { config, clusters, access, staticDir, run, version, now }) => {
+export const streamFeature: Feature = (app, deps) => {
+  const { config, clusters, access, staticDir, run, version, reloadProblem, now } = deps;
   const beatMs = config.rollCallIntervalMs;
-  const hub = createHub({ clusters, run, version, build: readBuildId(staticDir), beatMs, now });
+  const hub = createHub({
+    clusters,
+    run,
+    version,
+    build: readBuildId(staticDir),
+    beatMs,
+    reloadProblemAtMs: () => reloadProblem()?.atMs,
+    now,
+  });
   const quota = createQuota(MAX_STREAMS_PER_ADDRESS);
   registerStream(app, { clusters, hub, access, maxReaders: MAX_STREAMS, quota });
   return { stop: hub.close };

@@ -29,6 +29,7 @@ export type HubDeps = {
   /** The build ID of the web app, or null if it is not served. */
   build: string | null;
   beatMs: number;
+  reloadProblemAtMs?: () => number | undefined;
   now(): number;
 };
 
@@ -87,7 +88,7 @@ type Reader = {
 type DeltaFrame = { from: number; frame: Buffer };
 type MissedDeltas = { key: string; steps: DeltaFrame[] };
 
-export function createHub({ clusters, run, version, build, beatMs, now }: HubDeps): Hub {
+export function createHub({ clusters, run, version, build, beatMs, reloadProblemAtMs, now }: HubDeps): Hub {
   const readers = new Set<Reader>();
   const steps = new Map<string, DeltaFrame[]>();
   const viewFrames = new Map<string, { seq: number; madeAtMs: number; frame: Buffer }>();
@@ -209,13 +210,20 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
   };
 
   const helloFrame = (viewer: SessionViewer | undefined): Buffer =>
-    sseFrame('hello', { nowMs: now(), version, build, beatMs, viewer });
+    sseFrame('hello', {
+      nowMs: now(),
+      version,
+      build,
+      beatMs,
+      viewer,
+      reloadProblemAtMs: reloadProblemAtMs?.(),
+    });
 
   const stopListening = clusters.listen(onView, onRemoved);
   const beatTimer = setInterval(
     () => {
       if (readers.size === 0) return;
-      const frame = sseFrame('beat', { nowMs: now() });
+      const frame = sseFrame('beat', { nowMs: now(), reloadProblemAtMs: reloadProblemAtMs?.() });
       for (const reader of readers) {
         if (reader.fullSinceMs !== null && now() - reader.fullSinceMs > STUCK_MS) drop(reader);
         else send(reader, frame);

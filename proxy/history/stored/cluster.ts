@@ -86,7 +86,7 @@ export const WatchFact = z.union([
   z.object({ state: z.literal('watching') }),
   z.object({
     state: z.literal('blind'),
-    cause: z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded']),
+    cause: z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded', 'reloading']),
   }),
 ]);
 export type WatchFact = z.infer<typeof WatchFact>;

@@ -2,6 +2,7 @@ import { type QueryClient, useQuery } from '@tanstack/react-query';
 import type { LoaderFunction } from 'react-router';
 import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../api/settings.ts';
+import { ReloadNote } from '../../components/ReloadNote.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { shellQuote } from '../../lib/cli.ts';
@@ -52,14 +53,15 @@ export function SettingsPage() {
             Rollcall is unreachable. This page may be out of date.
           </p>
         )}
-        <section aria-label="Problems">
-          {concerns.length === 0 ? (
+        <section aria-label="Problems" className="flex flex-col gap-2">
+          {data.reloadProblem && <ReloadNote problem={data.reloadProblem} maxErrors={Infinity} />}
+          {concerns.length === 0 && data.reloadProblem === undefined ? (
             <p className="flex items-baseline gap-2">
               <StatusShape shape="online" className="size-3.5 translate-y-0.5" />
               No problems found.
             </p>
           ) : (
-            <ul className="flex flex-col gap-1">
+            <ul className="flex flex-col gap-1 empty:hidden">
               {concerns.map(({ shape, text }) => (
                 <li key={text} className="flex items-baseline gap-2">
                   <StatusShape shape={shape} className="size-3.5 translate-y-0.5" />
