@@ -26,10 +26,14 @@ export function parsePemCertificate(
   spot: ConfigLocation,
   findings: ConfigDiagnostics,
 ): X509Certificate | null {
-  // X509Certificate also accepts DER, but the TLS layer does not.
   const isPem = pem.includes('-----BEGIN CERTIFICATE-----');
   const certificate = isPem ? attempt(() => new X509Certificate(pem)) : null;
   if (certificate !== null) return certificate;
+  const bundle = bundleProblem(pem, 'certificate');
+  if (bundle !== null) {
+    findings.problem(spot, bundle.what, bundle.remedy);
+    return null;
+  }
   const what = pem.includes('PRIVATE KEY-----')
     ? 'contains a private key, not a certificate'
     : 'is not a PEM certificate';
@@ -57,6 +61,11 @@ export function parsePrivateKey(
     return null;
   }
   const key = attempt(() => createPrivateKey(pem));
+  const bundle = key === null ? bundleProblem(pem, 'key') : null;
+  if (bundle !== null) {
+    findings.problem(spot, bundle.what, bundle.remedy);
+    return null;
+  }
   if (key === null) {
     const what = pem.includes('BEGIN CERTIFICATE-----')
       ? 'contains a certificate, not a key'
@@ -64,6 +73,28 @@ export function parsePrivateKey(
     findings.problem(spot, what, 'use the file that starts with -----BEGIN PRIVATE KEY-----');
   }
   return key;
+}
+
+/** Describes a bundle that must be converted before use. Returns null for any other content. */
+export function bundleProblem(
+  pem: string,
+  wanted: 'certificate' | 'key',
+): { what: string; remedy: string } | null {
+  if (pem.includes('-----BEGIN PKCS12-----')) {
+    const options = wanted === 'key' ? '-nocerts -nodes -out NEW.key' : '-nokeys -out NEW.crt';
+    return {
+      what: 'is a PFX (PKCS #12) file',
+      remedy: `extract the ${wanted}: openssl pkcs12 -in FILE.pfx ${options} (add -legacy for an older file)`,
+    };
+  }
+  if (wanted === 'certificate' && pem.includes('-----BEGIN PKCS7-----')) {
+    return {
+      what: 'is a PKCS #7 file',
+      remedy:
+        'convert it: openssl pkcs7 -print_certs -in FILE.p7b -out NEW.crt (add -inform der for a binary file)',
+    };
+  }
+  return null;
 }
 
 /** Formats a timestamp as a UTC date, such as `2026-11-23`. */

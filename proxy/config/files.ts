@@ -1,17 +1,24 @@
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { derToPem } from './der.ts';
 import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
 
 /** The file system operations that configuration parsing needs. Tests use an in-memory version. */
 export type Files = {
-  /** @throws An error with a `code`, such as ENOENT. */
+  /**
+   * Returns text. A DER certificate or key is converted to PEM.
+   * @throws An error with a `code`, such as ENOENT.
+   */
   read(path: string): string;
   /** Returns the permission bits, or null on Windows. Throws like `read`. */
   mode(path: string): number | null;
 };
 
 export const systemFiles: Files = {
-  read: (path) => decodeText(readFileSync(path)),
+  read(path) {
+    const bytes = readFileSync(path);
+    return derToPem(bytes) ?? decodeText(bytes);
+  },
   mode: (path) => (process.platform === 'win32' ? null : statSync(path).mode),
 };
 
@@ -19,7 +26,7 @@ export const systemFiles: Files = {
  * Decodes UTF-8 with or without a BOM and UTF-16 (written by PowerShell's `>`), and converts classic Mac line
  * endings.
  */
-export function decodeText(bytes: Uint8Array): string {
+function decodeText(bytes: Uint8Array): string {
   // TextDecoder strips the BOM.
   const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');

@@ -30,7 +30,7 @@ export type Scene = {
   /** Sends a request to the first member with this client certificate. */
   ask(
     client: PemPair,
-    method: 'GET' | 'POST',
+    method: 'GET' | 'POST' | 'DELETE',
     path: string,
     json?: object,
   ): Promise<{ status: number; json: unknown }>;

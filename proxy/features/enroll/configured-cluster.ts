@@ -1,6 +1,7 @@
 /** Looks up a configured cluster and its files, for `--renew`, `--accept` and `--actions`. */
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
+import { bundleProblem } from '../../config/certificates.ts';
 import { storedPinFile, effectivePin } from '../../config/stored-pin.ts';
 import { parseEndpoint, parseFingerprint } from '../../config/values.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
@@ -102,6 +103,12 @@ export function loadIdentity(
   if (!certPem.ok) return certPem;
   if (!keyPem.ok) return keyPem;
   if (!isMatchingPair(certPem.value, keyPem.value)) {
+    const certBundle = bundleProblem(certPem.value, 'certificate');
+    const bundle = certBundle ?? bundleProblem(keyPem.value, 'key');
+    if (bundle !== null)
+      return err(
+        configFailure(`${certBundle === null ? clientKey : clientCert} ${bundle.what}`, bundle.remedy),
+      );
     const what = `${clientCert} and ${clientKey} are not a matching certificate and key`;
     return err(configFailure(what, 'restore both files, or enroll again under another name'));
   }

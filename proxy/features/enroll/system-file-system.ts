@@ -3,14 +3,13 @@ import {
   fchmodSync,
   fsyncSync,
   openSync,
-  readFileSync,
   renameSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
-import { decodeText } from '../../config/files.ts';
+import { systemFiles } from '../../config/files.ts';
 import { inheritOwner } from '../../ownership.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 
@@ -26,7 +25,7 @@ const OTHERS_READ = 0o004;
 export const systemFileSystem: EnrollFileSystem = {
   read(path) {
     try {
-      return decodeText(readFileSync(path));
+      return systemFiles.read(path);
     } catch (error) {
       if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null;
       throw error;
