@@ -55,6 +55,8 @@ export function toOidcFailure(error: unknown): OidcFailure {
         : 'not-set-up';
     return { problem, reason: sanitizeErrorCode(error.error) };
   }
+  if (error instanceof ResponseBodyError && error.error === 'invalid_client')
+    return { problem: 'not-set-up', reason: 'the client ID or secret was rejected (invalid_client)' };
   if (error instanceof ResponseBodyError) {
     const problem =
       error.status >= 500 || UNAVAILABLE.includes(error.error)
