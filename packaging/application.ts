@@ -11,7 +11,7 @@ export const SQLITE_ADDON = `node_modules/better-sqlite3/prebuilds/linux-${proce
 
 /** Matches paths within a package. Nested packages are copied on their own. */
 const UNUSED =
-  /^(?:node_modules|tests?|docs?|examples?|benchmarks?|coverage)\/|(?:^|\/)\.|\.(?:map|[cm]?ts|md|sh)$/;
+  /^(?:node_modules|tests?|docs?|examples?|benchmarks?|coverage)\/|(?:^|\/)\.|\.(?:map|[cm]?ts|md|sh)$|^index\.html$/;
 /** The C sources of SQLite, and binaries for other platforms. */
 const UNUSED_BY_SQLITE = /^node_modules\/better-sqlite3\/(?:deps|src|prebuilds)\//;
 
@@ -33,6 +33,10 @@ export function assembleApplication(
         write(join(directory, file), readFileSync(source));
     }
   }
+  // Only bin/rollcall runs this file. Its first line would look for a system Node.
+  const program = join(directory, 'rollcall.mjs');
+  write(program, readFileSync(program, 'utf8').replace(/^#!.*\n/, ''));
+  chmodSync(program, 0o644);
   copyFileSync(runtime.path, join(directory, NODE));
   chmodSync(join(directory, NODE), EXECUTABLE);
 }

@@ -60,7 +60,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('a release
     await writeFile(join(debian, 'root/old.db'), readReleased('rollcall.db', '7a671a7c'));
     await execute('tar', ['--create', '--file', `${debian}.tar`, '--directory', debian, '.']);
     const instance = await launchInstance(cluster, name, `${debian}.tar`, config);
-    onTestFinished(async () => void (await cluster.deleteInstance({ name })));
+    onTestFinished(() => cluster.deleteInstance({ name }));
     await execute('rm', ['--recursive', debian, `${debian}.tar`]);
     const page = `127.0.0.1:${await freePort()}`;
     await instance.publishAt(page);
