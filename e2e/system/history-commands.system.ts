@@ -1,10 +1,12 @@
 // Tests the `rollcall history` commands: size, export, import, backup and check.
-import { mkdir, mkdtemp, open, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { chown, mkdir, mkdtemp, open, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
+import { readReleased } from '../../proxy/testing/released.ts';
 import { eventually } from '../contract/eventually.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
@@ -43,7 +45,8 @@ describe('the commands of the history', () => {
   }
   async function expectSuccess(args: string[], dataDir?: string): Promise<string> {
     const { exitCode, stdout, stderr } = await history(args, dataDir);
-    expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
+    const unexpected = stderr.replace(/^Not exported: .*\n/, '');
+    expect({ exitCode, stderr: unexpected }).toEqual({ exitCode: 0, stderr: '' });
     return stdout;
   }
   /** Expects a failure with a one-line error message. */
@@ -157,6 +160,76 @@ describe('the commands of the history', () => {
       expect(line).toMatch(/wrong\.ndjson could not be imported into .*: line 6: /);
       await expectSuccess(['import', 'all.ndjson'], 'wrong');
     });
+
+    it('imports a file with a BOM, CRLF and a trailing empty line', async () => {
+      await writeFile(inside('windows.ndjson'), `\uFEFF${exported.replaceAll('\n', '\r\n')}\r\n`);
+      await expectSuccess(['import', 'windows.ndjson'], 'windows');
+      expect(await expectSuccess(['export'], 'windows')).toBe(exported);
+    });
+
+    it('rejects 100 MB on one line', async () => {
+      await writeFile(inside('long.ndjson'), Buffer.alloc(100_000_000, 'x'));
+      expect((await expectFailure(['import', 'long.ndjson'], 'long')).line).toMatch(/line 1: longer than/);
+    });
+
+    it('keeps recording with damaged rows, which check finds', async () => {
+      await expectSuccess(['import', 'all.ndjson'], 'rows');
+      const database = new Database(inside('rows/rollcall.db'));
+      database.exec(
+        `update facts set value = '{"cut' where value is not null; update samples set data = x'ff'`,
+      );
+      database.close();
+      const { exitCode, stderr } = await history(['check'], 'rows');
+      expect(exitCode).toBe(1);
+      expect(stderr).toMatch(/damaged row \d+ in facts: .*invalid JSON[^]*restore a backup/);
+      const again = await startProxy({ cwd, env: { ROLLCALL_DATA: 'rows' } });
+      try {
+        const [member] = await sim.control.members();
+        await sim.control.setDescription(member?.name ?? '', 'after the damage');
+        await eventually(async () =>
+          expect(await expectSuccess(['export'], 'rows')).toContain('after the damage'),
+        );
+        expect(again.output()).toContain('a stored row is damaged');
+      } finally {
+        await again.stop();
+      }
+    });
+
+    it('warns about an empty database file', async () => {
+      await mkdir(inside('empty'));
+      await writeFile(inside('empty/rollcall.db'), '');
+      expect((await expectFailure(['check'], 'empty')).line).toContain('the file is empty');
+      const { stdout, stderr } = await runProxy({ cwd, env: { ROLLCALL_DATA: 'empty' } });
+      expect(stdout + stderr).toContain('exists but is empty');
+    });
+
+    it('reads a store of format 3 without changing it', async () => {
+      await mkdir(inside('older'));
+      const original = readReleased('rollcall.db');
+      await writeFile(inside('older/rollcall.db'), original);
+      for (const args of [['--size'], ['check'], ['export', 'older.ndjson'], ['backup', 'older.db']])
+        await expectSuccess(args, 'older');
+      expect((await readFile(inside('older/rollcall.db'))).equals(original)).toBe(true);
+    });
+
+    it.runIf(process.geteuid?.() === 0)(
+      'leaves no files of root in the directory of the service',
+      async () => {
+        const uid = 4242;
+        await mkdir(inside('service'));
+        await chown(inside('service'), uid, uid);
+        for (const args of [
+          ['import', 'all.ndjson'],
+          ['check'],
+          ['backup', 'service/b.db'],
+          ['export', 'service/e'],
+        ])
+          await expectSuccess(args, 'service');
+        const names = await readdir(inside('service'));
+        expect(names).toContain('rollcall.db-shm');
+        for (const name of names) expect((await stat(inside(`service/${name}`))).uid, name).toBe(uid);
+      },
+    );
 
     it('goes on after it was imported', async () => {
       const again = await startProxy({ cwd, env: { ROLLCALL_DATA: 'imported' } });

@@ -16,9 +16,9 @@ beforeEach(async () => {
   for (let hour = 1; hour <= 30; hour += 1) {
     const atMs = DAY_0 + hour * HOUR;
     const facts = [
-      fact('a', atMs, hour),
-      fact(`gone-${hour}`, atMs, 1),
-      fact(`gone-${hour - 1}`, atMs, null),
+      fact('a', atMs, hour, 'test'),
+      fact(`gone-${hour}`, atMs, 1, 'test'),
+      fact(`gone-${hour - 1}`, atMs, null, 'test'),
     ];
     const changes = [change(hour, atMs, { sinceMs: atMs - 1 })];
     valueOf(await store.write(batch(hour, atMs, { facts, changes, samples: [sample(atMs)] })));
@@ -38,7 +38,7 @@ test.each([
   ['DELETE FROM entities WHERE name = $a', 'fact refers to an unknown entity'],
   [
     'DELETE FROM facts WHERE entity = (SELECT id FROM entities WHERE name = $a)',
-    'entity has no facts: member a',
+    'entity has no facts: test a',
   ],
   ['UPDATE entities SET last_ms = last_ms + 1 WHERE name = $a', 'entity timestamps do not match its facts'],
   [

@@ -39,8 +39,8 @@ async function fill(): Promise<void> {
     const written = batch(isOther ? hour / 3 : hour, atMs, {
       cluster: isOther ? 'other' : 'prod',
       facts: [
-        fact('a', atMs, { text: 'ü "\\\u2028\n', list: [hour] }),
-        fact('b', atMs, hour % 2 === 0 ? null : 0),
+        fact('a', atMs, { text: 'ü "\\\u2028\n', list: [hour] }, 'test'),
+        fact('b', atMs, hour % 2 === 0 ? null : 0, 'test'),
       ],
       usage: hour % 20 === 0 ? [usageSample(atMs)] : [],
       changes: [change(hour, atMs, { note: '{"not":"json' })],
@@ -54,7 +54,9 @@ async function fill(): Promise<void> {
   valueOf(await store.reviseNote('prod', id, 1, { ...content, text: '', deleted: true }));
   const audited = { kind: 'note-written', name: 'ana', by: 'account', address: '192.0.2.1' } as const;
   valueOf(await store.addAudit({ ...audited, atMs: DAY_0, detail: 'note 1 of prod' }));
-  valueOf(await store.addEnding({ kind: 'session', subject: 'secret', atMs: DAY_0, untilMs: DAY_0 + DAY }));
+  valueOf(
+    await store.addEnding({ kind: 'session', subject: 'logged-out', atMs: DAY_0, untilMs: DAY_0 + DAY }),
+  );
   valueOf(await store.putToken({ ...DISPLAY, id: 'secret' }, 0));
   await runUpkeep(store, DAY_0 + 2 * DAY);
   await store.close();
@@ -67,7 +69,7 @@ async function textOf(path: string, cluster?: string): Promise<string> {
     async (lines) => {
       parts.push(lines);
     },
-    cluster,
+    { cluster },
   );
   const text = parts.join('');
   expect(text.split('\n')).toHaveLength(valueOf(rows) + 3);
@@ -84,6 +86,7 @@ test('what was exported and imported is exported as the same text', async () => 
   valueOf(await importHistory(copy, linesOf(text)));
   expect(await textOf(copy)).toBe(text);
   expect(text).toContain('note 1 of prod');
+  expect(text).toContain('logged-out');
   expect(text).not.toContain('secret');
   expect(valueOf(await checkHistory(copy))).toEqual([]);
   const [original, imported] = [valueOf(await openSqlite(file)), valueOf(await openSqlite(copy))];
@@ -158,6 +161,31 @@ test.each([
   const { rows } = valueOf(await store.size());
   expect(Object.values(rows).every((count) => count === 0)).toBe(true);
   await store.close();
+});
+
+test.each([
+  ['invalid JSON', /"value":"0"/, '"value":"{"', 'facts: test b: invalid JSON'],
+  ['the wrong shape', /"body":"\{\\"event/, '"body":"{\\"other', 'occurrences: event: '],
+  ['a broken chunk', /"data":"[^"]+"/, '"data":"/w=="', 'samples: prod, '],
+])('a row with %s is rejected by line, or kept on request', async (_title, pattern, damage, problem) => {
+  const lines = (await textOf(file)).split('\n');
+  const index = lines.findIndex((line) => pattern.test(line));
+  const text = lines.with(index, lines[index]?.replace(pattern, damage) ?? '').join('\n');
+  const copy = scratch.path('copy.db');
+  expect(await importHistory(copy, linesOf(text))).toMatchObject({
+    error: { message: expect.stringContaining(`line ${index + 1}: ${problem}`) },
+  });
+  expect(valueOf(await importHistory(copy, linesOf(text), { keepDamaged: true })).damaged).toBe(1);
+  expect(await textOf(copy)).toBe(text);
+});
+
+test('a duplicate row is reported with its own line', async () => {
+  const lines = (await textOf(file)).split('\n');
+  const index = lines.findIndex((line) => line.startsWith(FIRST_FACT));
+  const text = lines.with(index + 5, lines[index] ?? '').join('\n');
+  expect(await importHistory(scratch.path('copy.db'), linesOf(text))).toMatchObject({
+    error: { message: `line ${index + 6}: facts: duplicate row` },
+  });
 });
 
 test('a backup from outside, while the history is being written', async () => {

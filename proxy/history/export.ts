@@ -1,13 +1,12 @@
 /** Exports the history as JSON Lines: a header, one line per row, and a footer with the row count. */
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
+import { createRecordSelector } from './export-records.ts';
 import { readHistory } from './open.ts';
 import type { StoreLocation } from './location.ts';
-import { EXPORTED, type ExportedTable, isExportedTable } from './sql/exported.ts';
+import { type ExportedTable, TABLE_NAMES, encodeRow } from './sql/exported.ts';
 import { attempt } from './sql/store-error.ts';
-import { PRIMARY_KEYS, type Sql } from './sql/tables.ts';
+import { readPages } from './sql/table-pages.ts';
 import type { StoreResult } from './store.ts';
-
-const PAGE_SIZE = 1000;
 
 const CLUSTER_FILTERS: Record<ExportedTable, (cluster: string) => RawBuilder<SqlBool>> = {
   recorded: (cluster) => sql`cluster = ${cluster}`,
@@ -22,8 +21,18 @@ const CLUSTER_FILTERS: Record<ExportedTable, (cluster: string) => RawBuilder<Sql
   due: (cluster) => sql`series in (select id from series where cluster = ${cluster})`,
   notes: (cluster) => sql`cluster = ${cluster}`,
   note_revisions: (cluster) => sql`note in (select id from notes where cluster = ${cluster})`,
-  // Audit entries belong to no cluster, so only a full export includes them.
+  // Audit entries, logouts and tokens belong to no cluster, so only a full export includes them.
   audit: () => sql`1 = 0`,
+  access_endings: () => sql`1 = 0`,
+  displays: () => sql`1 = 0`,
+  // The cluster of a record is in its body. See `export-records.ts`.
+  records: () => sql`1 = 1`,
+};
+
+export type ExportScope = {
+  cluster?: string | undefined;
+  /** Includes tokens and display links. They grant access wherever the export is imported. */
+  withTokens?: boolean;
 };
 
 /**
@@ -33,48 +42,23 @@ const CLUSTER_FILTERS: Record<ExportedTable, (cluster: string) => RawBuilder<Sql
 export const exportHistory = (
   location: StoreLocation,
   write: (lines: string) => Promise<void>,
-  cluster?: string,
+  { cluster, withTokens = false }: ExportScope = {},
 ): StoreResult<number> =>
   attempt(() =>
-    readHistory(location, async (db) => {
+    readHistory(location, async (db, format) => {
       await write(`${JSON.stringify({ rollcall: 'history', format: 1 })}\n`);
-      let rows = 0;
-      for (const table of Object.keys(EXPORTED).filter(isExportedTable))
-        rows += await exportTable(db, table, write, cluster);
-      await write(`${JSON.stringify({ rows })}\n`);
-      return rows;
+      const selectRecords = await createRecordSelector({ db, format }, cluster);
+      let count = 0;
+      for (const table of TABLE_NAMES) {
+        if (table === 'displays' && !withTokens) continue;
+        const filter = cluster === undefined ? undefined : CLUSTER_FILTERS[table](cluster);
+        for await (const page of readPages({ db, format }, table, filter)) {
+          const rows = table === 'records' ? selectRecords(page) : page;
+          await write(rows.map((row) => `${JSON.stringify({ table, row: encodeRow(row) })}\n`).join(''));
+          count += rows.length;
+        }
+      }
+      await write(`${JSON.stringify({ rows: count })}\n`);
+      return count;
     }),
-  );
-
-async function exportTable(
-  db: Sql,
-  table: ExportedTable,
-  write: (lines: string) => Promise<void>,
-  cluster: string | undefined,
-): Promise<number> {
-  const columns = Object.keys(EXPORTED[table].shape);
-  const keyColumns = PRIMARY_KEYS[table];
-  const names = sql.join(columns.map((name) => sql.ref(name)));
-  const keys = sql.join(keyColumns.map((name) => sql.ref(name)));
-  const filter = cluster === undefined ? sql`1 = 1` : CLUSTER_FILTERS[table](cluster);
-  let count = 0;
-  let after: RawBuilder<SqlBool> = sql`1 = 1`;
-  for (;;) {
-    const { rows } = await sql<Record<string, unknown>>`
-      select ${names} from ${sql.table(table)} where ${filter} and ${after} order by ${keys} limit ${PAGE_SIZE}
-    `.execute(db);
-    const last = rows.at(-1);
-    if (last === undefined) return count;
-    await write(rows.map((row) => `${JSON.stringify({ table, row: encodeRow(row) })}\n`).join(''));
-    count += rows.length;
-    after = sql`(${keys}) > (${sql.join(keyColumns.map((name) => last[name]))})`;
-  }
-}
-
-const encodeRow = (row: Record<string, unknown>): Record<string, unknown> =>
-  Object.fromEntries(
-    Object.entries(row).map(([name, value]) => [
-      name,
-      Buffer.isBuffer(value) ? value.toString('base64') : value,
-    ]),
   );

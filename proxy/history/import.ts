@@ -8,30 +8,42 @@ import {
   ExportFooter,
   ExportHeader,
   ExportLine,
+  decodeRow,
   isExportedTable,
 } from './sql/exported.ts';
 import { resetSequences } from './sql/postgres-format.ts';
+import { createRowValidator } from './sql/row-validator.ts';
 import { slices } from './sql/slices.ts';
 import { StoreError, attempt } from './sql/store-error.ts';
+import type { TableRow } from './sql/table-pages.ts';
 import type { Sql } from './sql/tables.ts';
 import type { StoreResult } from './store.ts';
 
 const BATCH_SIZE = 500;
 
-export type TableRow = Record<string, unknown>;
+export type ImportOptions = {
+  /** Stores rows with unreadable content as they are, instead of failing. */
+  keepDamaged?: boolean;
+};
 
-/**
- * Imports the lines and returns the number of rows. Fails with `conflict` unless the target is new or empty.
- * Errors in the input include the line number.
- */
-export const importHistory = (location: StoreLocation, lines: AsyncIterable<string>): StoreResult<number> =>
+/** `tokens` counts the tokens and display links that are not revoked. */
+export type ImportResult = { rows: number; tokens: number; damaged: number };
+
+type NumberedRow = { lineNumber: number; row: TableRow };
+
+/** Fails with `conflict` unless the target is new or empty. Errors in the input include the line number. */
+export const importHistory = (
+  location: StoreLocation,
+  lines: AsyncIterable<string>,
+  { keepDamaged = false }: ImportOptions = {},
+): StoreResult<ImportResult> =>
   attempt(() =>
     writeHistory(location, (db) =>
       db.transaction().execute(async (trx) => {
         await requireEmpty(trx);
-        const count = await importLines(trx, lines);
+        const result = await importLines(trx, lines, keepDamaged);
         if (typeof location !== 'string') await resetSequences(trx);
-        return count;
+        return result;
       }),
     ),
   );
@@ -44,40 +56,56 @@ export async function requireEmpty(db: Sql): Promise<void> {
   }
 }
 
-async function importLines(db: Sql, lines: AsyncIterable<string>): Promise<number> {
-  let [lineNumber, count] = [0, 0];
-  let ended = false;
-  let pending: { table: ExportedTable; rows: TableRow[] } | undefined;
+async function importLines(
+  db: Sql,
+  lines: AsyncIterable<string>,
+  keepDamaged: boolean,
+): Promise<ImportResult> {
+  const result: ImportResult = { rows: 0, tokens: 0, damaged: 0 };
+  const validate = createRowValidator();
+  let lineNumber = 0;
+  let [started, ended] = [false, false];
+  let pending: { table: ExportedTable; rows: NumberedRow[] } | undefined;
   const flush = async (): Promise<void> => {
-    if (pending !== undefined) await insert(db, pending.table, pending.rows, lineNumber);
+    if (pending !== undefined) await insert(db, pending.table, pending.rows);
     pending = undefined;
   };
   for await (const line of lines) {
     lineNumber += 1;
+    if (line.trim() === '') continue;
     const value = parseJson(line, lineNumber);
-    if (lineNumber === 1) {
+    if (!started) {
       if (!ExportHeader.safeParse(value).success)
         throw lineError(lineNumber, 'not a history export, or exported by a newer Rollcall');
+      started = true;
       continue;
     }
     if (ended) throw lineError(lineNumber, 'unexpected data after the footer');
     const footer = ExportFooter.safeParse(value);
     if (footer.success) {
-      if (footer.data.rows !== count)
-        throw lineError(lineNumber, `expected ${footer.data.rows} rows, found ${count}`);
+      await flush();
+      if (footer.data.rows !== result.rows)
+        throw lineError(lineNumber, `expected ${footer.data.rows} rows, found ${result.rows}`);
       ended = true;
       continue;
     }
     const { table, row } = parseRow(value, lineNumber);
+    const problem = validate(table, row);
+    if (problem !== undefined && !keepDamaged)
+      throw lineError(
+        lineNumber,
+        `${table}: ${problem}; correct the row, or import it as it is with --keep-damaged`,
+      );
     if (pending !== undefined && (pending.table !== table || pending.rows.length >= BATCH_SIZE))
       await flush();
     pending ??= { table, rows: [] };
-    pending.rows.push(row);
-    count += 1;
+    pending.rows.push({ lineNumber, row });
+    result.rows += 1;
+    if (problem !== undefined) result.damaged += 1;
+    if (table === 'displays' && row['revoked_ms'] === null) result.tokens += 1;
   }
   if (!ended) throw lineError(lineNumber + 1, 'unexpected end of file');
-  await flush();
-  return count;
+  return result;
 }
 
 function parseJson(line: string, lineNumber: number): unknown {
@@ -99,25 +127,24 @@ function parseRow(value: unknown, lineNumber: number): { table: ExportedTable; r
   throw lineError(lineNumber, `${table}: ${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'invalid'}`);
 }
 
-const decodeRow = (row: TableRow): TableRow =>
-  typeof row['data'] === 'string' ? { ...row, data: Buffer.from(row['data'], 'base64') } : row;
-
-async function insert(
-  db: Sql,
-  table: ExportedTable,
-  rows: readonly TableRow[],
-  lineNumber: number,
-): Promise<void> {
+/** If the batch violates a constraint, inserts its rows one by one to find the line. */
+async function insert(db: Sql, table: ExportedTable, batch: readonly NumberedRow[]): Promise<void> {
+  await sql`savepoint batch`.execute(db);
   try {
-    await insertRows(db, table, rows);
+    await insertRows(
+      db,
+      table,
+      batch.map(({ row }) => row),
+    );
   } catch (error) {
-    if (isConstraintError(error))
-      throw lineError(
-        lineNumber,
-        `${table}: duplicate row on this line or in the ${BATCH_SIZE} lines before it`,
-      );
-    throw error;
+    if (!isConstraintError(error)) throw error;
+    const [first] = batch;
+    if (first !== undefined && batch.length === 1)
+      throw lineError(first.lineNumber, `${table}: duplicate row`);
+    await sql`rollback to savepoint batch`.execute(db);
+    for (const row of batch) await insert(db, table, [row]);
   }
+  await sql`release savepoint batch`.execute(db);
 }
 
 /** All rows must have the same columns. */

@@ -4,10 +4,11 @@
  * however the process exits.
  * A PID file would be unreliable, because it survives a power failure and containers reuse the same low PIDs.
  */
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
+import { makeDirectory } from '../ownership.ts';
 import { err, ok, type Result } from '../result.ts';
+import { createPrivateFile } from './create-file.ts';
 
 export type Lock = { release(): void };
 
@@ -22,7 +23,8 @@ const OPEN_LOCKS = new Set<Database.Database>();
 export function acquireLock(dataDir: string, pid: number): Result<Lock, LockError> {
   let file: Database.Database | undefined;
   try {
-    mkdirSync(dataDir, { recursive: true });
+    makeDirectory(dataDir);
+    createPrivateFile(lockFile(dataDir));
     file = new Database(lockFile(dataDir), { timeout: 0 });
     hold(file, pid);
     OPEN_LOCKS.add(file);

@@ -4,12 +4,15 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
-import { type TableRow, insertRows, requireEmpty } from './import.ts';
+import { insertRows, requireEmpty } from './import.ts';
 import { readHistory, writeHistory } from './open.ts';
 import type { PostgresLocation } from './location.ts';
+import { type ExportedTable, TABLE_NAMES } from './sql/exported.ts';
+import { SCHEMA_VERSION } from './sql/migrations.ts';
 import { withoutNul } from './sql/postgres.ts';
 import { resetSequences } from './sql/postgres-format.ts';
 import { StoreError, attempt } from './sql/store-error.ts';
+import { type Snapshot, type TableRow, readPage } from './sql/table-pages.ts';
 import { PRIMARY_KEYS, type Sql } from './sql/tables.ts';
 import type { StoreResult } from './store.ts';
 
@@ -28,10 +31,10 @@ export const moveHistory = (from: string, to: PostgresLocation, now: () => numbe
     writeHistory(to, async (copy) => {
       await markCopyStarted(copy);
       let atMs = now();
-      let rows = await readHistory(from, (original) => copyAll(original, copy));
+      let rows = await readHistory(from, (db, format) => copyAll({ db, format }, copy));
       if (now() - atMs > SECOND_PASS_AFTER_MS) {
         atMs = now();
-        rows = await readHistory(from, (original) => copyAll(original, copy));
+        rows = await readHistory(from, (db, format) => copyAll({ db, format }, copy));
       }
       await resetSequences(copy);
       await sql`update format set copy = 'whole'`.execute(copy);
@@ -45,29 +48,25 @@ async function markCopyStarted(copy: Sql): Promise<void> {
   await sql`update format set copy = 'begun'`.execute(copy);
 }
 
-async function copyAll(original: Sql, copy: Sql): Promise<number> {
+async function copyAll(original: Snapshot, copy: Sql): Promise<number> {
   let count = 0;
-  for (const [table, keys] of Object.entries(PRIMARY_KEYS))
-    count += await copyTable(original, copy, table, keys);
+  for (const table of TABLE_NAMES) count += await copyTable(original, copy, table);
   return count;
 }
 
-async function copyTable(original: Sql, copy: Sql, table: string, keys: readonly string[]): Promise<number> {
+async function copyTable(original: Snapshot, copy: Sql, table: ExportedTable): Promise<number> {
+  const keys = PRIMARY_KEYS[table];
   const columns = sql.join(keys.map((name) => sql.ref(name)));
   const valuesOf = (row: TableRow) => sql.join(keys.map((name) => row[name]));
-  const read = async (db: Sql, where: RawBuilder<SqlBool>, limit: number): Promise<TableRow[]> => {
-    const { rows } = await sql<TableRow>`
-      select * from ${sql.table(table)} where ${where} order by ${columns} limit ${limit}`.execute(db);
-    return rows;
-  };
+  const target = { db: copy, format: SCHEMA_VERSION };
   let count = 0;
   let after: RawBuilder<SqlBool> = sql`1 = 1`;
   for (;;) {
-    const rows = (await read(original, after, PAGE_SIZE)).map(toPostgresRow);
+    const rows = (await readPage(original, table, after, PAGE_SIZE)).map(toPostgresRow);
     const last = rows.length < PAGE_SIZE ? undefined : rows.at(-1);
     const page = last === undefined ? after : sql<SqlBool>`${after} and (${columns}) <= (${valuesOf(last)})`;
     // Read one extra row to detect surplus rows in the copy.
-    const isCopied = async () => isDeepStrictEqual(await read(copy, page, PAGE_SIZE + 1), rows);
+    const isCopied = async () => isDeepStrictEqual(await readPage(target, table, page, PAGE_SIZE + 1), rows);
     if (!(await isCopied())) {
       await copy.transaction().execute(async (trx) => {
         await sql`delete from ${sql.table(table)} where ${page}`.execute(trx);

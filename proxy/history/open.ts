@@ -1,8 +1,10 @@
 /** Opens a SQLite or PostgreSQL history for CLI commands, which run outside the proxy that records it. */
+import { sql as query } from 'kysely';
 import { ok } from '../result.ts';
 import type { StoreLocation, PostgresLocation } from './location.ts';
 import { openPostgres } from './postgres.ts';
 import { connect, connectToRead } from './sql/connect.ts';
+import { versionOf } from './sql/migrations.ts';
 import { connectPostgres } from './sql/postgres.ts';
 import { type ConnectionPurpose, prepare } from './sql/postgres-format.ts';
 import type { Sql } from './sql/tables.ts';
@@ -12,14 +14,28 @@ import type { HistoryStore, StoreResult } from './store.ts';
 export const openStore = async (location: StoreLocation): StoreResult<HistoryStore> =>
   typeof location === 'string' ? openSqlite(location) : ok(openPostgres(location));
 
-/** Runs `work` on a consistent snapshot. Throws if the history is missing or not in the current format. */
-export async function readHistory<T>(location: StoreLocation, work: (db: Sql) => Promise<T>): Promise<T> {
+/**
+ * Runs `work` on a consistent snapshot. An older store is not migrated, so `work` receives its format. Throws
+ * if the history is missing or in a newer format.
+ */
+export async function readHistory<T>(
+  location: StoreLocation,
+  work: (db: Sql, format: number) => Promise<T>,
+): Promise<T> {
   if (typeof location !== 'string')
-    return usePostgres(location, 'read', (db) => db.transaction().setAccessMode('read only').execute(work));
+    return usePostgres(location, 'read', (db) =>
+      db
+        .transaction()
+        .setAccessMode('read only')
+        .execute(async (trx) => {
+          const { rows } = await query<{ version: number }>`select version from format`.execute(trx);
+          return work(trx, rows[0]?.version ?? 0);
+        }),
+    );
   const { database, sql } = connectToRead(location);
   try {
     database.exec('BEGIN');
-    return await work(sql);
+    return await work(sql, versionOf(database));
   } finally {
     database.close();
   }

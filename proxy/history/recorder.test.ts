@@ -515,6 +515,56 @@ describe('a recorder', () => {
     expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
   });
 
+  const jump = (byMs: number): void => {
+    vi.setSystemTime(Date.now() + byMs);
+    // A poll can see the new time before the jump is reported.
+    see();
+    recorder.onClockJump(byMs);
+  };
+
+  it.each([-30_000, -90_000, -HOUR, -20 * 365 * 24 * HOUR, 30_000, HOUR, 400 * 24 * HOUR])(
+    'leaves earlier history unchanged when the clock is off by %i ms for 6 s',
+    async (byMs) => {
+      const offline = { members: threeHealthy().map((member) => ({ ...member, status: 'Offline' })) };
+      await watchFor(120_000);
+      const readEarlier = () =>
+        Promise.all(
+          [-1000, 1000, 40_000, 100_000, 117_000].map(async (ms) => {
+            const { view, moment } = await of(past.view(NOW_MS + ms));
+            return { moment, statuses: view.snapshot.members.map(({ status }) => status) };
+          }),
+        );
+      const earlier = await readEarlier();
+      jump(byMs);
+      await watchFor(6000, offline);
+      jump(-byMs);
+      await watchFor(10_000);
+      expect(await readEarlier()).toEqual(earlier);
+      expect(await momentAt(Date.now() - 3000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
+    },
+  );
+
+  it('keeps the start of the history when the clock is behind for minutes and returns in steps', async () => {
+    await watchFor(30_000);
+    jump(-2 * HOUR);
+    await watchFor(120_000);
+    jump(HOUR);
+    await watchFor(4000);
+    jump(HOUR);
+    await watchFor(10_000);
+    expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
+  });
+
+  it('keeps the history since a correction when the clock later moves ahead a little', async () => {
+    await watchFor(30_000);
+    jump(-24 * HOUR);
+    await watchFor(90_000);
+    const correctedMs = Date.now() - 10_000;
+    jump(8000);
+    await watchFor(10_000);
+    expect((await momentAt(correctedMs)).state).toBe('recorded');
+  });
+
   it('leaves nothing behind when it stops', async () => {
     see();
     await recorder.stop();

@@ -4,6 +4,7 @@ import type { RecordedChange } from '../wire/change.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { Recording } from '../wire/history-point.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import { createClockHold } from './clock-hold.ts';
 import { createGapTracker } from './gap-tracker.ts';
 import { type MemberDataSource, createRecordWriter } from './new-records.ts';
 import { type ResumeState, readResumeState } from './resume-state.ts';
@@ -88,12 +89,13 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   let firstMs: number | null = null;
   /** The start time of the history that already existed at startup. */
   let earlierMs: number | null = null;
+  /** The start of the history before the first clock jump, and the sum of all jumps since. */
+  let clock: { originMs: number; offsetMs: number } | null = null;
   /**
-   * Set if the clock jumps forward by more than the length of a history that this process created. The clock
-   * is then assumed to have been behind from the start, so the earlier timestamps are invalid. `firstMs` is
-   * the original start of the history.
+   * Set if the clock has moved ahead by more than the length of a history that this process created. The
+   * clock is then assumed to have been behind from the start, so the earlier timestamps are invalid.
    */
-  let behind: { byMs: number; firstMs: number } | null = null;
+  let behindMs: number | null = null;
   let failure: StoreFailure | null = null;
   let failingSinceMs: number | null = null;
   let snapshot: ClusterSnapshot | null = null;
@@ -114,6 +116,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
 
   let lastMs = Number.NEGATIVE_INFINITY;
   let latestMs = Number.NEGATIVE_INFINITY;
+  /** The time of the last view. Unlike `lastMs`, it is never taken from the store. */
+  let seenMs = Number.NEGATIVE_INFINITY;
   let sampledAtMs = startedAtMs;
   /**
    * History is looked up by time, so records written while the clock was ahead would hide newer ones. All
@@ -122,11 +126,12 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   const handleClockChange = (nowMs: number): void => {
     const isBack = nowMs < lastMs;
     const hasCaughtUp = lastMs < latestMs && nowMs >= latestMs;
-    lastMs = nowMs;
+    if (isBack && Number.isFinite(seenMs)) hold.add(seenMs, { samples: sampler.drainAll() });
+    [lastMs, seenMs] = [nowMs, nowMs];
     latestMs = Math.max(latestMs, nowMs);
     if (isBack || hasCaughtUp) writer.restore([]);
-    if (!isBack) return;
-    // Replace the sampler, because the old one would ignore samples until the clock had caught up.
+    if (!isBack && !hold.returnsAt(nowMs)) return;
+    // The old sampler would ignore samples until the clock had caught up, or add them to earlier history.
     sampler = createSampler();
     sampledAtMs = nowMs;
   };
@@ -166,6 +171,10 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     onOverflow() {
       isSynced = false;
     },
+  });
+
+  const hold = createClockHold(journal, (atMs) => {
+    firstMs = Math.min(firstMs ?? atMs, atMs);
   });
 
   const resume = (resumeState: ResumeState): void => {
@@ -220,7 +229,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     next = members.length === 0 ? 0 : (next + count) % members.length;
     const names = due.flatMap((member) => member?.server_name ?? []);
     const facts = writer.recordDetails(names, snapshot);
-    if (facts.length > 0) journal.add(snapshot.observedAtMs, { facts });
+    if (facts.length > 0) hold.add(snapshot.observedAtMs, { facts });
   };
 
   /** The history starts with the first member list, because there is no data to show before it. */
@@ -233,13 +242,14 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       return;
     }
     checkNextMembers();
-    if (snapshot !== null && hasStarted()) {
+    // Usage is stamped with the current time, which may have been set back since the last view.
+    if (snapshot !== null && hasStarted() && now() >= seenMs) {
       const usage = sampleUsage(now());
-      if (usage.length > 0) journal.add(snapshot.observedAtMs, { usage });
+      if (usage.length > 0) hold.add(snapshot.observedAtMs, { usage });
     }
     if (now() - sampledAtMs < SAMPLE_FLUSH_INTERVAL_MS || snapshot === null || !hasStarted()) return;
     sampledAtMs = now();
-    journal.add(snapshot.observedAtMs, { samples: sampler.ended(now()) });
+    hold.add(snapshot.observedAtMs, { samples: sampler.ended(now()) });
   };
   const ticking = setInterval(tick, TICK_MS);
 
@@ -265,21 +275,25 @@ export function createRecorder(deps: RecorderDeps): Recorder {
         sampler.add(member, nowMs, () => memberData.detail(member.server_name));
       }
       const changes = deferredChanges.length > 0 ? [] : detected;
-      journal.add(nowMs, { facts: [...gapFacts, ...facts], changes, occurrences });
+      hold.add(nowMs, { facts: [...gapFacts, ...facts], changes, occurrences });
     },
     recording,
     onClockJump(byMs) {
       if (firstMs === null) return;
-      if (earlierMs !== null) {
-        if (byMs > 0 && firstMs < earlierMs) setStart(earlierMs);
-      } else if (behind !== null) {
-        // If this reverts the forward jump, the clock was correct originally.
-        if (-byMs <= behind.byMs / 2) return;
-        setStart(behind.firstMs);
-        behind = null;
-      } else if (byMs > now() - byMs - firstMs) {
-        behind = { byMs, firstMs };
+      clock ??= { originMs: earlierMs ?? firstMs, offsetMs: 0 };
+      clock.offsetMs += byMs;
+      const { originMs, offsetMs } = clock;
+      if (behindMs !== null) {
+        // If the forward jump is reverted, the clock was correct originally.
+        if (offsetMs >= behindMs / 2) return;
+        behindMs = null;
+        setStart(originMs);
+      } else if (earlierMs === null && byMs > 0 && offsetMs > Math.abs(now() - offsetMs - originMs)) {
+        behindMs = offsetMs;
         setStart(now());
+      } else if (firstMs < originMs && now() - byMs < originMs && originMs <= now()) {
+        // The clock has returned from a time before the history.
+        setStart(originMs);
       }
     },
     async settled() {
@@ -290,7 +304,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       clearInterval(ticking);
       clearTimeout(readTimer);
       if (isSynced && snapshot !== null && hasStarted())
-        journal.add(snapshot.observedAtMs, { samples: sampler.drainAll() });
+        hold.add(snapshot.observedAtMs, { samples: sampler.drainAll() });
+      if (isSynced) hold.release();
       await journal.flush();
       journal.stop();
     },

@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -7,9 +7,12 @@ import { openTokens } from '../auth/tokens.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import { makeApp } from '../testing/app.ts';
 import { RELEASES, type Release, readReleased, readReleasedJson } from '../testing/released.ts';
+import { backUp } from './backup.ts';
+import { checkHistory } from './check.ts';
 import { exportHistory } from './export.ts';
 import { importHistory } from './import.ts';
 import { createHistoryReader } from './reader.ts';
+import { readSize } from './size.ts';
 import { openSqlite } from './sqlite.ts';
 import type { UnreadableRow } from './stored/read.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
@@ -139,13 +142,28 @@ describe.each(RELEASES)('%s', (release) => {
     await expectResponses(await open(release), historyResponses(release));
   });
 
-  it('exports the store unchanged', async () => {
+  it.each([false, true])('exports all rows of the released export (migrated: %s)', async (isMigrated) => {
     const path = await copyStore(release);
-    // Opening the store migrates it to the current format.
-    await valueOf(await openSqlite(path)).close();
+    if (isMigrated) await valueOf(await openSqlite(path)).close();
     const chunks: string[] = [];
-    valueOf(await exportHistory(path, async (lines) => void chunks.push(lines)));
-    expect(chunks.join('')).toBe(readReleased('history.jsonl', release).toString());
+    valueOf(await exportHistory(path, async (lines) => void chunks.push(lines), { withTokens: true }));
+    // Released exports lack these tables, so the row count in the footer differs too.
+    const comparable = (exported: string): string[] =>
+      exported
+        .split('\n')
+        .filter((line) => !/^\{"(?:rows"|table":"(?:access_endings|displays|records)")/.test(line));
+    expect(comparable(chunks.join(''))).toEqual(
+      comparable(readReleased('history.jsonl', release).toString()),
+    );
+  });
+
+  it('checks, measures and backs up the store without changing it', async () => {
+    const path = await copyStore(release);
+    expect(valueOf(await checkHistory(path))).toEqual([]);
+    const { rows: counts } = valueOf(await readSize(path));
+    valueOf(await backUp(path, `${path}.backup`));
+    expect(valueOf(await readSize(`${path}.backup`)).rows).toEqual(counts);
+    expect((await readFile(path)).equals(readReleased('rollcall.db', release))).toBe(true);
   });
 });
 

@@ -4,6 +4,7 @@
  */
 import { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
+import { reportDamagedRow } from './damaged-rows.ts';
 import type { StoreLocation } from './location.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from './store.ts';
 import type { Args, Method } from './worker/calls.ts';
@@ -39,8 +40,9 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
       worker = undefined;
       failAll({ kind: 'failed', message: `the history worker thread exited: ${reason}` });
     };
-    started.on('message', ({ id, result }) => {
-      settle(id, result);
+    started.on('message', ({ id, result, damaged }) => {
+      if (damaged === undefined) settle(id, result);
+      else reportDamagedRow(damaged);
     });
     started.on('error', (error) => {
       onExit(error instanceof Error ? error.message : String(error));

@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
 import { chmod, rename, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { inheritOwner } from '../../ownership.ts';
 import { EXIT, type Output, failureOutput, errorOutput } from '../output.ts';
 
 /**
@@ -19,6 +21,7 @@ export async function writeFileAtomically(
     const output = await write(tempPath);
     if (output.exitCode !== EXIT.ok) return output;
     await chmod(tempPath, 0o600);
+    inheritOwner(tempPath, file, dirname(file));
     await rename(tempPath, file);
     return output;
   } catch (error) {

@@ -3,14 +3,18 @@ import { type StoreLocation, formatLocation } from '../../history/location.ts';
 import { escapeControlCharacters } from '../../escape-control-characters.ts';
 import { EXIT, type Output, successOutput, failureOutput } from '../output.ts';
 
+const REMEDY =
+  'to recover the data, stop Rollcall and restore a backup (see docs/history.md). ' +
+  'A damaged row can also stay: Rollcall ignores it and keeps recording.';
+
 /** Runs `rollcall history check`. Errors go to stderr, one per line. */
 export async function checkHistoryCommand(place: StoreLocation): Promise<Output> {
   const problems = await checkHistory(place);
   const file = formatLocation(place);
   if (!problems.ok) return failureOutput(`${file} could not be checked`, problems.error);
   if (problems.value.length === 0) return successOutput(`${file}: no errors found\n`);
-  const stderr = problems.value
-    .map((problem) => `rollcall: ${escapeControlCharacters(`${file}: ${problem}`)}\n`)
+  const stderr = [...problems.value.map((problem) => `${file}: ${problem}`), REMEDY]
+    .map((line) => `rollcall: ${escapeControlCharacters(line)}\n`)
     .join('');
   return { exitCode: EXIT.failed, stdout: '', stderr };
 }

@@ -3,7 +3,7 @@ import { finished } from 'node:stream/promises';
 import type { Writable } from 'node:stream';
 import { quote } from '../../config/problems.ts';
 import { suggest } from '../../domain/suggest.ts';
-import { exportHistory } from '../../history/export.ts';
+import { type ExportScope, exportHistory } from '../../history/export.ts';
 import { type StoreLocation, formatLocation } from '../../history/location.ts';
 import { readSize } from '../../history/size.ts';
 import { EXIT, type Output, successOutput, failureOutput, errorOutput } from '../output.ts';
@@ -15,22 +15,33 @@ type ExportOptions = {
   /** Output file, or null to write to `out`. */
   to: string | null;
   force: boolean;
-  /** The cluster to export, or undefined for all. */
-  cluster: string | undefined;
+  scope: ExportScope;
   out: Writable;
 };
 
-export async function exportTo({ place, to, force, cluster, out }: ExportOptions): Promise<Output> {
+export async function exportTo({ place, to, force, scope, out }: ExportOptions): Promise<Output> {
+  const { cluster, withTokens = false } = scope;
+  if (cluster !== undefined && withTokens)
+    return errorOutput('--with-tokens: tokens belong to no cluster; remove --cluster or --with-tokens');
   const unknown = cluster === undefined ? null : await checkClusterExists(cluster, place);
   if (unknown !== null) return unknown;
-  if (to === null) return writeInto(out, place, cluster, () => '');
+  const note = `Not exported: ${omissions(scope)}.\n`;
+  if (to === null) return writeInto(out, place, scope, () => successOutput('', note));
   return writeFileAtomically(to, force, async (scratch) => {
     const stream = createWriteStream(scratch, { mode: 0o600 });
-    const output = await writeInto(stream, place, cluster, (rows) => `${to}: ${formatCount(rows)} rows\n`);
+    const output = await writeInto(stream, place, scope, (rows) =>
+      successOutput(`${to}: ${formatCount(rows)} rows\n${note}`),
+    );
     if (output.exitCode === EXIT.ok) await finished(stream.end());
     else stream.destroy();
     return output;
   });
+}
+
+function omissions({ cluster, withTokens }: ExportScope): string {
+  const always = 'queued notifications and the status of channels';
+  if (cluster !== undefined) return `the audit log, logouts, API tokens, display links, ${always}`;
+  return withTokens === true ? always : `API tokens and display links (add --with-tokens), ${always}`;
 }
 
 /** Returns an error if the history has no cluster with this name, otherwise null. */
@@ -48,8 +59,8 @@ async function checkClusterExists(cluster: string, place: StoreLocation): Promis
 async function writeInto(
   stream: Writable,
   place: StoreLocation,
-  cluster: string | undefined,
-  formatSummary: (rows: number) => string,
+  scope: ExportScope,
+  summarize: (rows: number) => Output,
 ): Promise<Output> {
   // Errors are handled in the write callback below.
   stream.on('error', () => {});
@@ -57,8 +68,8 @@ async function writeInto(
     new Promise((resolve, reject) => {
       stream.write(lines, (error) => (error ? reject(error) : resolve()));
     });
-  const rows = await exportHistory(place, write, cluster);
+  const rows = await exportHistory(place, write, scope);
   return rows.ok
-    ? successOutput(formatSummary(rows.value))
+    ? summarize(rows.value)
     : failureOutput(`${formatLocation(place)} could not be exported`, rows.error);
 }

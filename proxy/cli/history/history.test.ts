@@ -12,6 +12,7 @@ import { historyFile } from '../../history/location.ts';
 import { DEFAULT_RETENTION } from '../../history/retention.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import type { Batch } from '../../history/store.ts';
+import type { MemberFact } from '../../history/stored/member.ts';
 import { EXIT, type Output } from '../output.ts';
 import { parseCommandLine } from '../command-line.ts';
 import { history, isHistoryCommand } from './history.ts';
@@ -65,13 +66,37 @@ async function run(args: string[], data = 'data'): Promise<Output> {
   return { ...output, stdout: (await written) + output.stdout };
 }
 
+const SINCE = { atMs: NOW_MS, witnessed: false };
+const MEMBER: MemberFact = {
+  server_name: 'n1',
+  url: '',
+  database: true,
+  status: 'Online',
+  message: '',
+  architecture: '',
+  roles: [],
+  failure_domain: '',
+  description: '',
+  config: {},
+  groups: [],
+  statusSince: SINCE,
+  probe: { state: 'pending', version: null, failure: null, since: SINCE, observed: null },
+};
+
 const batch = (cluster: string, seq: number): Batch => ({
   cluster,
   run: 'run',
   seq,
   atMs: NOW_MS + seq * 1000,
   // Unicode line separators must not split a line of the export.
-  facts: [{ kind: 'member', name: 'n1', fromMs: NOW_MS + seq * 1000, value: { says: `${seq}\u2028\u0085` } }],
+  facts: [
+    {
+      kind: 'member',
+      name: 'n1',
+      fromMs: NOW_MS + seq * 1000,
+      value: { ...MEMBER, description: `${seq}\u2028\u0085` },
+    },
+  ],
   changes: [],
   occurrences: [],
   samples: [],
@@ -123,6 +148,13 @@ describe('of a history', () => {
     expect((await run(['export'])).stdout).toBe(exported);
     expect(await run(['import', inside('all.ndjson')], 'other')).toMatchObject({ exitCode: EXIT.ok });
     expect((await run(['export'], 'other')).stdout).toBe(exported);
+  });
+
+  test('export and import state what they leave out', async () => {
+    expect((await run(['export'])).stderr).toMatch(/^Not exported: API tokens.*--with-tokens/);
+    expect((await run(['export', '--with-tokens', inside('all')])).stdout).toMatch(/^Not exported: queued/m);
+    expect((await run(['import', inside('all')], 'other')).stdout).toContain('No active API tokens');
+    expect((await run(['export', '--with-tokens', '--cluster', 'lab'])).exitCode).toBe(EXIT.wrongSettings);
   });
 
   test('one cluster of it is exported, if it is there', async () => {

@@ -45,13 +45,20 @@ async function runOn(
   { config, given: commandArgs, pid, out }: HistoryCommandContext,
 ): Promise<Output> {
   const { values, switches, operand: named } = commandArgs;
-  if (command === 'history import') return importFrom(named ?? '', place, config.dataDir, pid);
+  if (command === 'history import')
+    return importFrom(named ?? '', place, config.dataDir, pid, { keepDamaged: switches.has('keep-damaged') });
   if (typeof place === 'string' && !existsSync(place)) return noHistory(place);
   switch (command) {
     case 'history':
       return sizeCommand(place, config.history.retention, switches.has('json'));
     case 'history export':
-      return exportTo({ place, to: named, force: switches.has('force'), cluster: values.cluster, out });
+      return exportTo({
+        place,
+        to: named,
+        force: switches.has('force'),
+        scope: { cluster: values.cluster, withTokens: switches.has('with-tokens') },
+        out,
+      });
     case 'history backup':
       return backupTo(named ?? '', place, switches.has('force'));
     case 'history check':

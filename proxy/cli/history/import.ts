@@ -1,9 +1,19 @@
-import { importHistory } from '../../history/import.ts';
+import { type ImportOptions, type ImportResult, importHistory } from '../../history/import.ts';
 import { acquireLock } from '../../history/lock.ts';
 import { type StoreLocation, formatLocation } from '../../history/location.ts';
 import { type Output, dataInUse, successOutput, failureOutput } from '../output.ts';
 import { formatCount } from './columns.ts';
 import { readLines } from './lines.ts';
+
+function formatNotes({ tokens, damaged }: ImportResult): string {
+  const access =
+    tokens === 0
+      ? 'No active API tokens or display links were imported. Create them again if you need them.\n'
+      : `API tokens and display links imported: ${formatCount(tokens)}. Any that were revoked after the export are valid again.\n`;
+  return damaged === 0
+    ? access
+    : `${access}Damaged rows imported: ${formatCount(damaged)}. Run rollcall history check to list them.\n`;
+}
 
 /**
  * Runs `rollcall history import FILE`. Locks the data directory, so that a running server cannot mix its rows
@@ -14,6 +24,7 @@ export async function importFrom(
   place: StoreLocation,
   dataDir: string,
   pid: number,
+  options: ImportOptions,
 ): Promise<Output> {
   const lock = acquireLock(dataDir, pid);
   if (!lock.ok) {
@@ -23,9 +34,9 @@ export async function importFrom(
   }
   try {
     const file = formatLocation(place);
-    const rows = await importHistory(place, readLines(from));
+    const rows = await importHistory(place, readLines(from), options);
     return rows.ok
-      ? successOutput(`${file}: ${formatCount(rows.value)} rows\n`)
+      ? successOutput(`${file}: ${formatCount(rows.value.rows)} rows\n${formatNotes(rows.value)}`)
       : failureOutput(`${from} could not be imported into ${file}`, rows.error);
   } finally {
     lock.value.release();

@@ -8,17 +8,30 @@ test.each([
   ['with an end to each', 'a\nb\n', ['a', 'b']],
   ['without one to the last', 'a\nb', ['a', 'b']],
   ['empty ones too', '\n\na\n', ['', '', 'a']],
+  ['with a BOM and CRLF', '\uFEFFa\r\nb\r\n', ['a', 'b']],
   ['none', '', []],
   ['with what ends a line elsewhere', 'a\u2028b\rc\u0085\nd\n', ['a\u2028b\rc\u0085', 'd']],
   ['longer than what is read at a time', `${'é'.repeat(200_000)}\nb\n`, ['é'.repeat(200_000), 'b']],
 ])('lines %s', async (_title, text, lines) => {
+  expect(await linesOf(text)).toEqual(lines);
+});
+
+test.each([
+  ['line 2: longer than 32 MiB', `a\n${'x'.repeat(33 * 2 ** 20)}`],
+  ['line 2: invalid UTF-8', Buffer.from('a\né\n', 'latin1')],
+  ['line 1: encoded as UTF-16', Buffer.from('\uFEFFa\n', 'utf16le')],
+])('rejects %s', async (message, content) => {
+  await expect(linesOf(content)).rejects.toThrow(message);
+});
+
+async function linesOf(content: string | Buffer): Promise<string[]> {
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-lines-'));
   try {
-    await writeFile(join(dir, 'file'), text);
-    const read: string[] = [];
-    for await (const line of readLines(join(dir, 'file'))) read.push(line);
-    expect(read).toEqual(lines);
+    await writeFile(join(dir, 'file'), content);
+    const lines: string[] = [];
+    for await (const line of readLines(join(dir, 'file'))) lines.push(line);
+    return lines;
   } finally {
     await rm(dir, { recursive: true });
   }
-});
+}

@@ -1,16 +1,48 @@
+import { isUtf8 } from 'node:buffer';
 import { createReadStream } from 'node:fs';
 
+const MAX_LINE_MIB = 32;
+const LINE_FEED = 0x0a;
+const UTF16_BOMS = ['fffe', 'feff'];
+
 /**
- * Yields the lines of a file without line endings. `node:readline` is unsuitable because it also splits at
- * U+2028, which is valid inside JSON.
- * @throws File system errors, such as ENOENT.
+ * Yields the lines of a UTF-8 file without line endings and byte order mark. `node:readline` is unsuitable
+ * because it has no length limit and also splits at U+2028, which is valid inside JSON.
+ * @throws File system errors, and errors with the number of a line that is too long or not UTF-8.
  */
 export async function* readLines(file: string): AsyncGenerator<string> {
-  let rest = '';
-  for await (const chunk of createReadStream(file, 'utf8')) {
-    const lines = `${rest}${String(chunk)}`.split('\n');
-    rest = lines.pop() ?? '';
-    yield* lines;
+  let parts: Buffer[] = [];
+  let [lineNumber, length] = [1, 0];
+  const append = (part: Buffer): void => {
+    parts.push(part);
+    length += part.length;
+    if (length > MAX_LINE_MIB * 2 ** 20)
+      throw new Error(`line ${lineNumber}: longer than ${MAX_LINE_MIB} MiB; an export has one row per line`);
+  };
+  const takeLine = (): string => {
+    const line = decode(Buffer.concat(parts), lineNumber);
+    [parts, length] = [[], 0];
+    lineNumber += 1;
+    return line;
+  };
+  const chunks: AsyncIterable<Buffer> = createReadStream(file);
+  for await (const chunk of chunks) {
+    let start = 0;
+    for (let end = chunk.indexOf(LINE_FEED); end >= 0; end = chunk.indexOf(LINE_FEED, start)) {
+      append(chunk.subarray(start, end));
+      yield takeLine();
+      start = end + 1;
+    }
+    append(chunk.subarray(start));
   }
-  if (rest !== '') yield rest;
+  if (length > 0) yield takeLine();
+}
+
+function decode(bytes: Buffer, lineNumber: number): string {
+  if (!isUtf8(bytes)) {
+    const problem = UTF16_BOMS.includes(bytes.toString('hex', 0, 2)) ? 'encoded as UTF-16' : 'invalid UTF-8';
+    throw new Error(`line ${lineNumber}: ${problem}; convert the file to UTF-8, or export it again`);
+  }
+  const line = bytes.toString('utf8').replace(/\r$/, '');
+  return lineNumber === 1 ? line.replace(/^\uFEFF/, '') : line;
 }

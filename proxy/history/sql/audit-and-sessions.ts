@@ -1,5 +1,7 @@
 import type { AuditEntry } from '../../wire/audit.ts';
+import { reportDamagedRow } from '../damaged-rows.ts';
 import type { AuditQuery, SessionRevocation, Page } from '../store.ts';
+import { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
 import type { Sql } from './tables.ts';
 
@@ -40,7 +42,14 @@ export async function listAudit(
     .execute();
   const items = rows.slice(0, limit);
   const last = items.at(-1);
-  return { items, next: rows.length > limit && last !== undefined ? formatCursor(last) : null };
+  const next = rows.length > limit && last !== undefined ? formatCursor(last) : null;
+  return { items: items.filter(isReadable), next };
+}
+
+function isReadable({ id, kind, by }: AuditEntry): boolean {
+  if (StoredAuditKind.safeParse(kind).success && StoredAuthMethod.safeParse(by).success) return true;
+  reportDamagedRow({ kind: 'audit', name: String(id), problem: 'unknown kind or login method' });
+  return false;
 }
 
 /** Deletes expired entries and failed logins above the cap. Returns true if more remain. */

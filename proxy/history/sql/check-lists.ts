@@ -4,10 +4,6 @@ import type { Sql } from './tables.ts';
 /** Each query returns the rows that violate the rule, identified by the `what` column. */
 const RULES: readonly { problem: string; rows: ReturnType<typeof sql<{ what: string }>> }[] = [
   {
-    problem: 'fact refers to an unknown entity',
-    rows: sql`select cast(id as text) as what from facts where entity not in (select id from entities)`,
-  },
-  {
     problem: 'entity has no facts',
     rows: sql`select kind || ' ' || name as what from entities where id not in (select entity from facts)`,
   },

@@ -1,24 +1,17 @@
-/** Checks that samples can be decoded and that each rollup matches the finer samples it was built from. */
+/** Checks that each rollup matches the finer samples it was built from. */
 import { type Point, rollUp } from './points.ts';
 import { readTierCutoffs, readChunks } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
 import { TIERS, type Tier, finerThan, floorTo } from './tiers.ts';
-import { checkUsage } from './usage-reads.ts';
 
 type Series = { id: number; cluster: string; member: string; metric: string };
 
 export async function checkSamples(db: Sql): Promise<string[]> {
-  const orphans = await db
-    .selectFrom('samples')
-    .select('samples.series')
-    .distinct()
-    .where('samples.series', 'not in', db.selectFrom('series').select('id'))
-    .execute();
-  const problems = orphans.map(({ series }) => `samples refer to an unknown series: ${series}`);
+  const problems: string[] = [];
   const tierStart = await readTierCutoffs(db);
   for (const series of await db.selectFrom('series').selectAll().orderBy('id').execute())
     problems.push(...(await checkSeries(db, series, tierStart)));
-  return [...problems, ...(await checkUsage(db))];
+  return problems;
 }
 
 async function checkSeries(db: Sql, series: Series, tierStart: (tier: Tier) => number): Promise<string[]> {
@@ -30,22 +23,8 @@ async function checkSeries(db: Sql, series: Series, tierStart: (tier: Tier) => n
   const due = await dueOf(db, id);
   const read = new Map<Tier, Point[]>();
   for (const tier of TIERS) {
-    const points: Point[] = [];
-    try {
-      for (const chunk of await readChunks(
-        db,
-        tier,
-        [id],
-        Number.MIN_SAFE_INTEGER,
-        Number.MAX_SAFE_INTEGER,
-      )) {
-        if (!isValidChunk(chunk.points, chunk.fromMs, tier)) report('invalid sample values', chunk.fromMs);
-        points.push(...chunk.points);
-      }
-    } catch (error) {
-      if (!(error instanceof RangeError)) throw error;
-      return [...problems, `${cluster}, ${member}, ${metric}: ${error.message}`];
-    }
+    const chunks = await readChunks(db, tier, [id], Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+    const points = chunks.flatMap((chunk) => chunk.points);
     read.set(tier, points);
     const finer = finerThan(tier);
     if (finer === undefined) continue;
@@ -54,16 +33,6 @@ async function checkSeries(db: Sql, series: Series, tierStart: (tier: Tier) => n
       report(`the ${tier.stepMs / 1000} s rollup does not match the finer samples`, atMs);
   }
   return problems;
-}
-
-function isValidChunk(points: readonly Point[], fromMs: number, { stepMs, chunkMs }: Tier): boolean {
-  let lastMs = fromMs - stepMs;
-  for (const { atMs, count, min, sum, max } of points) {
-    if (atMs <= lastMs || atMs % stepMs !== 0 || atMs >= fromMs + chunkMs) return false;
-    if (count < 1 || min > max || sum < min * count || sum > max * count) return false;
-    lastMs = atMs;
-  }
-  return fromMs % chunkMs === 0;
 }
 
 /**

@@ -1,8 +1,10 @@
 import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
-import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { migrate, olderVersionOf, requireSupported, requireCurrent } from './migrations.ts';
+import { makeDirectory } from '../../ownership.ts';
+import { createPrivateFile } from '../create-file.ts';
+import { migrate, olderVersionOf, requireSupported, requireReadable } from './migrations.ts';
 import type { Sql, Tables } from './tables.ts';
 import { rowSearchText } from './search-text.ts';
 
@@ -18,8 +20,8 @@ export type Connection = { sql: Sql; database: Database.Database };
 
 export function connect(path: string): Connection {
   if (path !== MEMORY) {
-    mkdirSync(dirname(path), { recursive: true });
-    makePrivate(path);
+    makeDirectory(dirname(path));
+    createPrivateFile(path);
   }
   const database = new Database(path, { timeout: BUSY_TIMEOUT_MS });
   try {
@@ -43,27 +45,18 @@ function backUpBeforeMigration(database: Database.Database, path: string): void 
   const copy = `${path}.format-${version}`;
   // Overwrite an existing backup, which is either incomplete or identical to the new one.
   rmSync(copy, { force: true });
-  makePrivate(copy);
+  createPrivateFile(copy);
   database.prepare('VACUUM INTO ?').run(copy);
 }
 
 /**
- * Creates the file with owner-only permissions, which SQLite also applies to `-wal` and `-shm`. An existing
- * file keeps its mode.
+ * Opens an existing file read-only, without migrating it. When run as root, SQLite gives the `-wal` and `-shm`
+ * files that it creates to the owner of the database.
  */
-function makePrivate(path: string): void {
-  try {
-    closeSync(openSync(path, 'wx', 0o600));
-  } catch {
-    // The file exists or cannot be created. Opening the database reports the second case.
-  }
-}
-
-/** Opens an existing file read-only. Throws unless it is in the current format. */
 export function connectToRead(path: string): Connection {
   const database = new Database(path, { readonly: true, fileMustExist: true, timeout: BUSY_TIMEOUT_MS });
   try {
-    requireCurrent(database);
+    requireReadable(database);
   } catch (error) {
     database.close();
     throw error;

@@ -75,11 +75,39 @@ export const EXPORTED = {
     address: text,
     detail: textOrNull,
   }),
-  // Sessions, tokens and alerts are not exported, because they are only valid in one installation.
-} satisfies { [Table in Exclude<keyof Tables, 'access_endings' | 'displays' | 'records'>]: z.core.$ZodType };
+  access_endings: z.strictObject({
+    kind: z.enum(['session', 'everywhere']),
+    subject: text,
+    at_ms: integer,
+    until_ms: integer,
+  }),
+  displays: z.strictObject({
+    id: text,
+    name: text,
+    clusters: textOrNull,
+    token_sha256: text,
+    made_ms: integer,
+    made_by: textOrNull,
+    first_used_ms: integerOrNull,
+    last_seen_ms: integerOrNull,
+    revoked_ms: integerOrNull,
+    role: textOrNull,
+    expires_ms: integerOrNull,
+  }),
+  records: z.strictObject({ kind: text, id: text, at_ms: integer, until_ms: integerOrNull, body: text }),
+} satisfies { [Table in keyof Tables]: z.core.$ZodType };
 
 export type ExportedTable = keyof typeof EXPORTED;
 export const isExportedTable = (name: string): name is ExportedTable => Object.hasOwn(EXPORTED, name);
+export const TABLE_NAMES = Object.keys(EXPORTED).filter(isExportedTable);
+
+type Row = Record<string, unknown>;
+
+export const encodeRow = (row: Row): Row =>
+  Buffer.isBuffer(row['data']) ? { ...row, data: row['data'].toString('base64') } : row;
+
+export const decodeRow = (row: Row): Row =>
+  typeof row['data'] === 'string' ? { ...row, data: Buffer.from(row['data'], 'base64') } : row;
 
 export const ExportHeader = z.strictObject({ rollcall: z.literal('history'), format: z.literal(1) });
 /** The last line of an export. If it is missing, the export is truncated. */

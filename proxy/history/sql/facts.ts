@@ -142,8 +142,17 @@ const toFact = ({ kind, name, from_ms, value }: Row): Fact => ({
   kind,
   name,
   fromMs: from_ms,
-  value: value === null ? null : JSON.parse(value),
+  value: value === null ? null : fromText(value),
 });
+
+/** Invalid JSON is returned as a string. It matches no schema, so readers count it as unreadable. */
+function fromText(text: string): Json {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}
 
 /** Sorts by UTF-16 code units, because databases differ in their collation. */
 function byKindNameTime(a: Fact, b: Fact): number {

@@ -5,7 +5,7 @@ import type { Occurrence, OccurrenceKind } from '../../wire/occurrence.ts';
 import type { ListQuery, NewOccurrence, Page, ParsedRows } from '../store.ts';
 import { StoredChange } from '../stored/change.ts';
 import { StoredOccurrence } from '../stored/occurrence.ts';
-import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { type UnreadableRow, parseJson, readRow } from '../stored/read.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
 import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
@@ -147,13 +147,11 @@ function pageOf<T extends { atMs: number; id: number }>(rows: T[], limit: number
 
 type OccurrenceRow = { id: number; at_ms: number; kind: string; member: string | null; body: string };
 
-const withBody = ({ id, at_ms, kind, member, body }: OccurrenceRow): { id: number; atMs: number } => ({
-  id,
-  atMs: at_ms,
-  kind,
-  member,
-  ...JSON.parse(body),
-});
+function withBody({ id, at_ms, kind, member, body }: OccurrenceRow): { id: number; atMs: number } {
+  const fields = parseJson(body);
+  const columns = { id, atMs: at_ms, kind, member };
+  return { ...(typeof fields === 'object' && fields), ...columns };
+}
 
 function readRows<T>(kind: string, schema: z.ZodMiniType<T>, rows: readonly { id: number }[]): ParsedRows<T> {
   const unreadable: UnreadableRow[] = [];

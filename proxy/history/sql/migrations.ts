@@ -93,7 +93,8 @@ export const MIGRATIONS: readonly string[] = [
 export const SCHEMA_VERSION = MIGRATIONS.length;
 
 /** Returns 0 for an empty file. */
-const versionOf = (database: Database): number => Number(database.pragma('user_version', { simple: true }));
+export const versionOf = (database: Database): number =>
+  Number(database.pragma('user_version', { simple: true }));
 
 /** Returns the version of a file that needs migrating, or null if the file is new or current. */
 export function olderVersionOf(database: Database): number | null {
@@ -112,11 +113,19 @@ export function requireSupported(database: Database): void {
   if (version === 0 && hasTables(database)) throw notRollcallError();
 }
 
-export function requireCurrent(database: Database): void {
+/** The first released format. */
+const OLDEST_READABLE_VERSION = 3;
+
+/** Throws unless the file can be read without migrating it. */
+export function requireReadable(database: Database): void {
   requireSupported(database);
   const version = versionOf(database);
-  if (version === 0) throw notRollcallError();
-  if (version < SCHEMA_VERSION)
+  if (version === 0)
+    throw new StoreError(
+      'cannot-open',
+      'the file is empty; restore a backup, or start Rollcall to record a new history',
+    );
+  if (version < OLDEST_READABLE_VERSION)
     throw new StoreError(
       'cannot-open',
       'the file was created by an older Rollcall; start this version once to migrate it',

@@ -2,6 +2,7 @@
  * Aggregates samples into the lower-resolution tiers. A row is always rebuilt from all its higher-resolution
  * rows, so rollups are idempotent and tolerate late samples.
  */
+import { reportDamagedRow } from '../damaged-rows.ts';
 import type { Point } from './points.ts';
 import { rollUp } from './points.ts';
 import { readChunks, writeChunks } from './sample-chunks.ts';
@@ -40,7 +41,8 @@ async function rollUpSome(db: Sql, finer: Tier, tier: Tier, nowMs: number): Prom
       fromMs,
       points: rollUp(all, tier.stepMs),
     }));
-    await writeChunks(trx, tier, chunks);
+    if (fromMs % tier.chunkMs === 0) await writeChunks(trx, tier, chunks);
+    else reportDamagedRow({ kind: 'due', name: `${tier.stepMs} ${fromMs}`, problem: 'invalid rollup range' });
     await trx
       .deleteFrom('due')
       .where('step_ms', '=', tier.stepMs)

@@ -1,3 +1,5 @@
+import { type Result, err, ok } from '../../result.ts';
+import { reportDamagedRow } from '../damaged-rows.ts';
 import { pack, unpack, unpackLast } from './packing.ts';
 import type { Point } from './points.ts';
 import { slices } from './slices.ts';
@@ -8,7 +10,57 @@ export type Chunk = { series: number; fromMs: number; points: Point[] };
 
 type Row = { series: number; from_ms: number; data: Uint8Array };
 
-/** Returns the chunks that start within the range, in time order for each series. */
+/** Returns the points of a chunk, or the reason why it is damaged. */
+export function decodeChunk(data: Uint8Array, fromMs: number, tier: Tier): Result<Point[], string> {
+  try {
+    const points = unpack(data, fromMs, tier.stepMs);
+    return isValidChunk(points, fromMs, tier) ? ok(points) : err('invalid sample values');
+  } catch (error) {
+    if (error instanceof RangeError) return err(error.message);
+    throw error;
+  }
+}
+
+const isValidPoint = ({ count, min, sum, max }: Point): boolean =>
+  count >= 1 &&
+  sum >= min * count &&
+  sum <= max * count &&
+  Number.isSafeInteger(count) &&
+  Number.isSafeInteger(sum) &&
+  Number.isSafeInteger(max - min);
+
+function isValidChunk(points: readonly Point[], fromMs: number, { stepMs, chunkMs }: Tier): boolean {
+  let lastMs = fromMs - stepMs;
+  for (const point of points) {
+    if (point.atMs <= lastMs || point.atMs >= fromMs + chunkMs || !isValidPoint(point)) return false;
+    lastMs = point.atMs;
+  }
+  return fromMs % chunkMs === 0;
+}
+
+/** Reports a damaged chunk and returns no points for it. */
+function pointsOf({ series, from_ms, data }: Row, tier: Tier): Point[] {
+  const points = decodeChunk(data, from_ms, tier);
+  if (points.ok) return points.value;
+  reportDamagedRow({ kind: 'samples', name: `${series} ${tier.stepMs} ${from_ms}`, problem: points.error });
+  return [];
+}
+
+/** Decodes the whole chunk only if the fast path finds damage. */
+function lastPointOf(row: Row, tier: Tier, untilMs: number): Point | undefined {
+  try {
+    const point = unpackLast(row.data, row.from_ms, tier.stepMs, untilMs);
+    if (point === undefined || isValidPoint(point)) return point;
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+  }
+  return pointsOf(row, tier).findLast(({ atMs }) => atMs <= untilMs);
+}
+
+/**
+ * Returns the chunks that start within the range, in time order for each series. A damaged chunk has no
+ * points, so the next write replaces it.
+ */
 export async function readChunks(
   db: Sql,
   tier: Tier,
@@ -20,7 +72,7 @@ export async function readChunks(
   return rows.map((row) => ({
     series: row.series,
     fromMs: row.from_ms,
-    points: unpack(row.data, row.from_ms, tier.stepMs),
+    points: pointsOf(row, tier),
   }));
 }
 
@@ -34,7 +86,7 @@ export async function readLastPoints(
 ): Promise<{ series: number; point: Point }[]> {
   const rows = await readRows(db, tier, series, fromMs, fromMs + 1);
   return rows.flatMap((row) => {
-    const point = unpackLast(row.data, row.from_ms, tier.stepMs, untilMs);
+    const point = lastPointOf(row, tier, untilMs);
     return point === undefined ? [] : [{ series: row.series, point }];
   });
 }

@@ -1,24 +1,34 @@
-import * as z from 'zod/mini';
+import { reportDamagedRow } from '../damaged-rows.ts';
 import type { StoredToken } from '../store.ts';
+import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { StoredGrant } from '../stored/token.ts';
 import type { Sql } from './tables.ts';
 
-const Keys = z.array(z.string());
-
+/** A damaged token is left out, so it grants no access. */
 export async function listTokens(db: Sql): Promise<StoredToken[]> {
   const rows = await db.selectFrom('displays').selectAll().orderBy('made_ms').orderBy('id').execute();
-  return rows.map((row) => ({
-    id: row.id,
-    name: row.name,
-    clusters: row.clusters === null ? 'all' : Keys.parse(JSON.parse(row.clusters)),
-    tokenSha256: row.token_sha256,
-    madeAtMs: row.made_ms,
-    madeBy: row.made_by,
-    firstUsedAtMs: row.first_used_ms,
-    lastSeenAtMs: row.last_seen_ms,
-    revokedAtMs: row.revoked_ms,
-    role: row.role,
-    expiresAtMs: row.expires_ms,
-  }));
+  const unreadable: UnreadableRow[] = [];
+  const tokens = rows.flatMap((row): StoredToken[] => {
+    const grant = readRow(StoredGrant, { kind: 'token', name: row.id, value: row }, unreadable);
+    if (grant === undefined) return [];
+    return [
+      {
+        id: row.id,
+        name: row.name,
+        clusters: grant.clusters ?? 'all',
+        tokenSha256: row.token_sha256,
+        madeAtMs: row.made_ms,
+        madeBy: row.made_by,
+        firstUsedAtMs: row.first_used_ms,
+        lastSeenAtMs: row.last_seen_ms,
+        revokedAtMs: row.revoked_ms,
+        role: grant.role,
+        expiresAtMs: row.expires_ms,
+      },
+    ];
+  });
+  for (const row of unreadable) reportDamagedRow(row);
+  return tokens;
 }
 
 export async function putToken(db: Sql, token: StoredToken, forgetBeforeMs: number): Promise<void> {

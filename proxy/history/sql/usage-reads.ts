@@ -1,4 +1,4 @@
-/** Reads and checks the stored usage of instances. */
+/** Reads the stored usage of instances. */
 import { instanceKey } from '../../domain/instance-events.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ParsedRows, UsagePoint, UsageQuery } from '../store.ts';
@@ -6,7 +6,7 @@ import type { UnreadableRow } from '../stored/read.ts';
 import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '../stored/usage.ts';
 import type { Sql } from './tables.ts';
 import { floorTo } from './tiers.ts';
-import { USAGE_CHUNKS_MS, USAGE_METRIC, USAGE_TIERS, shardOf, unpackUsage } from './usage-format.ts';
+import { USAGE_METRIC, USAGE_TIERS, shardOf, unpackUsage } from './usage-format.ts';
 
 const fromUnits = (value: number | null | undefined, unit: number): number | null =>
   value === null || value === undefined ? null : value * unit;
@@ -69,29 +69,4 @@ export async function countUsageInstances(db: Sql, cluster: string, atMs: number
     .where('from_ms', '>', atMs - 2 * chunkMs)
     .execute();
   return new Set(rows.flatMap(({ data }) => unpackUsage(data)?.map(instanceKey) ?? [])).size;
-}
-
-const CHECK_PAGE_SIZE = 200;
-
-/** Returns one message for each row that cannot be read. */
-export async function checkUsage(db: Sql): Promise<string[]> {
-  const problems: string[] = [];
-  for (let afterId: number | undefined = 0; afterId !== undefined;) {
-    const rows: { id: number; cluster: string; from_ms: number; data: Uint8Array }[] = await db
-      .selectFrom('samples')
-      .innerJoin('series', 'series.id', 'samples.series')
-      .select(['samples.id', 'cluster', 'from_ms', 'data'])
-      // The addition keeps the database from sorting all rows of the time index for each page.
-      .where((eb) => eb(eb('step_ms', '+', 0), 'in', USAGE_CHUNKS_MS))
-      .where('samples.id', '>', afterId)
-      .orderBy('samples.id')
-      .limit(CHECK_PAGE_SIZE)
-      .execute();
-    for (const { cluster, from_ms, data } of rows) {
-      if (unpackUsage(data) === null)
-        problems.push(`${cluster}, instance usage, ${new Date(from_ms).toISOString()}: invalid data`);
-    }
-    afterId = rows.at(-1)?.id;
-  }
-  return problems;
 }

@@ -1,4 +1,5 @@
 /** Writes instance usage, and moves expired rows to the next coarser tier. */
+import { reportDamagedRow } from '../damaged-rows.ts';
 import type { Retention, UsageSample } from '../store.ts';
 import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '../stored/usage.ts';
 import type { Sql } from './tables.ts';
@@ -62,6 +63,12 @@ async function writeTier(
 type TrackName = Omit<UsageTrack, 'columns'>;
 const keyOf = ({ project, name, member }: TrackName): string => JSON.stringify([project, name, member]);
 
+function readTracks({ id, data }: { id: number; data: Uint8Array }): UsageTrack[] | null {
+  const tracks = unpackUsage(data);
+  if (tracks === null) reportDamagedRow({ kind: USAGE_METRIC, name: String(id), problem: 'invalid data' });
+  return tracks;
+}
+
 /** A row that cannot be read is replaced, because a failed write would stop all recording. */
 async function editRow(
   db: Sql,
@@ -72,12 +79,12 @@ async function editRow(
 ): Promise<void> {
   const row = await db
     .selectFrom('samples')
-    .select('data')
+    .select(['id', 'data'])
     .where('series', '=', series)
     .where('step_ms', '=', chunkMs)
     .where('from_ms', '=', fromMs)
     .executeTakeFirst();
-  const stored = row === undefined ? null : unpackUsage(row.data);
+  const stored = row === undefined ? null : readTracks(row);
   const tracks = new Map(stored?.map((track) => [keyOf(track), track]));
   edit(({ project, name, member }) => {
     const key = keyOf({ project, name, member });
@@ -119,11 +126,11 @@ export async function expireUsage(db: Sql, retention: Retention, nowMs: number):
 
 async function rollUpRow(
   db: Sql,
-  row: { series: number; from_ms: number; data: Uint8Array },
+  row: { id: number; series: number; from_ms: number; data: Uint8Array },
   tier: Tier,
   coarser: Tier,
 ): Promise<void> {
-  const tracks = unpackUsage(row.data);
+  const tracks = readTracks(row);
   if (tracks === null) return;
   const fromMs = floorTo(row.from_ms, coarser.chunkMs);
   const firstStep = (row.from_ms - fromMs) / coarser.stepMs;

@@ -16,3 +16,12 @@ export function readRow<T>(
   unreadable.push({ kind, name, problem });
   return undefined;
 }
+
+/** Returns undefined if the text is not valid JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

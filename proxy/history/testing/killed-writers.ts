@@ -61,7 +61,7 @@ export async function expectNothingLost(location: StoreLocation, kills: readonly
   expect(changes.map(({ id }) => id).toReversed()).toEqual(expected);
   const occurrences = valueOf(await store.occurrences({ ...range, limit: 100_000 })).items;
   expect(occurrences.map(({ atMs }) => atMs).toReversed()).toEqual(expected.map(timeOf));
-  const facts = valueOf(await store.over('prod', ['member'], 0, range.toMs));
+  const facts = valueOf(await store.over('prod', ['test'], 0, range.toMs));
   expect(facts.map(({ value }) => value)).toEqual(expected);
   const samples = valueOf(await store.samples({ ...range, fromMs: DAY_0, stepMs: DAY }));
   expect(samples.reduce((sum, { count }) => sum + count, 0)).toBe(acknowledged);

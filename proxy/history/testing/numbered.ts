@@ -7,7 +7,7 @@ export const timeOf = (number: number): number => DAY_0 + number * 20 * MINUTE;
 
 const numberedBatch = (number: number): Batch =>
   batch(number, timeOf(number), {
-    facts: [fact('counter', timeOf(number), number)],
+    facts: [fact('counter', timeOf(number), number, 'test')],
     changes: [change(number, timeOf(number))],
     occurrences: [lifecycle(timeOf(number), `web-${number}`)],
     samples: [sample(timeOf(number))],

@@ -4,6 +4,7 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Result } from '../../result.ts';
+import { onDamagedRow } from '../damaged-rows.ts';
 import type { HistoryStore, StoreFailure } from '../store.ts';
 import type { StoreLocation } from '../location.ts';
 import { openPostgres } from '../postgres.ts';
@@ -33,6 +34,8 @@ function run<M extends Method>(
 ): Promise<Result<unknown, StoreFailure>> {
   return store[method](...args);
 }
+
+onDamagedRow((damaged) => parentPort?.postMessage({ damaged }));
 
 parentPort?.on('message', (call: Call) => {
   void handleCall(call).then((result) => {
