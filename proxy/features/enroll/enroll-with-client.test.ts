@@ -1,10 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ok } from '../../result.ts';
 import type { VersionName } from '../../sim/versions.ts';
 import { CONFIG, at, scene } from '../../testing/enrollment.ts';
 import { restrictedCertificate } from './admin/trust-store.ts';
+import { withToken } from './admin/with-token.ts';
 import { enrollWithClient, renewWithClient } from './enroll-with-client.ts';
-import { mockAdmin } from './testing/mock-admin.ts';
+import { mockAdmin } from '../../testing/mock-admin.ts';
 
 const VIEWER = { entity_type: 'server', url: '/1.0', entitlement: 'viewer' };
 const ADMIN = { ...VIEWER, entitlement: 'admin' };
@@ -78,6 +80,24 @@ it('revokes only its own certificate token after a failure', async () => {
   place.full.add(at('prod.crt'));
   expect(await run()).toMatchObject({ ok: false });
   expect(await restrictedCertificate.list(admin)).toMatchObject({ value: [{ name: 'rollcall' }] });
+});
+
+it('revokes the token before a signal ends the process', async () => {
+  const { admin } = await setUp('lxd-6');
+  const pendingAtExit = Promise.withResolvers<number>();
+  const kill = vi.spyOn(process, 'kill').mockImplementation(() => {
+    pendingAtExit.resolve(admin.trusted.length);
+    return true;
+  });
+  onTestFinished(() => kill.mockRestore());
+  const server = { fingerprint: '', hasIdentities: true, preferredAddresses: [] };
+  const outcome = await withToken(admin, server, async () => {
+    const before = admin.trusted.length;
+    process.emit('SIGHUP', 'SIGHUP');
+    return ok([before, await pendingAtExit.promise]);
+  });
+  expect(outcome).toEqual(ok([1, 0]));
+  expect(kill).toHaveBeenCalledWith(process.pid, 'SIGHUP');
 });
 
 it('names the command that revokes the token if that fails too', async () => {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { type Result, err, ok } from '../../../result.ts';
-import type { Scene } from '../../../testing/enrollment.ts';
-import type { AdminClient, AdminRequest } from '../admin/client.ts';
+import { type Result, err, ok } from '../result.ts';
+import type { Scene } from './enrollment.ts';
+import type { AdminClient, AdminRequest } from '../features/enroll/admin/client.ts';
 
 type Group = { name: string; permissions: object[] };
 

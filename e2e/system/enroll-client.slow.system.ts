@@ -1,6 +1,7 @@
 // Runs `enroll --local` and `--remote` with the real clients. The PATH contains only a wrapper for the client
 // under test, and both products' directories point into the test's own directory.
-import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
@@ -83,6 +84,22 @@ for (const [label, software] of products) {
         expect.arrayContaining(['rollcall', 'rollcall-2', 'rollcall-metrics-2']),
       );
     });
+
+    // The private copy of Incus runs only as root.
+    if (software.product === 'lxd')
+      it('--remote uses the remote of the user who ran sudo', async (context) => {
+        const home = await mkdtemp(join(tmpdir(), 'rollcall-home-'));
+        context.onTestFinished(() => rm(home, { recursive: true, force: true }));
+        await cp(`${server.member.dir}.client`, join(home, '.config/lxc'), { recursive: true });
+        await cp(join(server.dir, 'bin/lxc'), join(home, 'lxc'));
+        const getent = `#!/bin/sh\necho user:x:65534:65534::${home}:/bin/sh\n`;
+        await writeFile(join(home, 'getent'), getent, { mode: 0o755 });
+        await run(['chown', '--recursive', '65534:65534', home], process.env);
+        const sudo = { ...env, PATH: home, LXD_CONF: '', SUDO_UID: '65534' };
+        const args = ['enroll', '--client', 'lxc', '--remote', 'site'];
+        expect(await runProxy({ cwd: home, env: sudo, args })).toMatchObject({ code: 0, stderr: '' });
+        expect(await run(['find', home, '-user', 'root'], process.env)).toBe('');
+      });
 
     it('names the command that enables the network API, and the command works', async () => {
       await server.member.client(['config', 'unset', 'core.https_address']);
