@@ -41,7 +41,7 @@ export function formatEnrolled(
       ...details,
       ...(advice.better === null ? [] : ['', advice.better]),
       '',
-      'If Rollcall is running, the cluster appears within seconds. If not, start it: npx rollcall start',
+      'If Rollcall is running, the cluster appears within seconds. If not, start it: rollcall start',
     ),
     stderr: advice.warning === null ? '' : `rollcall: warning: ${escapeControlCharacters(advice.warning)}\n`,
   };
