@@ -195,13 +195,36 @@ test('a cluster is added beside one from the settings', { tag: '@slow' }, async 
   await expect(board.verdict).toContainText('OK');
 });
 
-test.describe('where somebody has to log in', () => {
-  test.use({ failedRequestsExpected: true, settings: accessSettings });
+test.describe('with a login', () => {
+  const [ana, ben] = accessSettings.access.accounts;
+  const limited = { ...ana, name: 'cleo', clusters: ['prod'] };
+  test.use({ failedRequestsExpected: true, settings: { access: { accounts: [ana, ben, limited] } } });
+  const menuOf = (page: Page) => page.getByRole('navigation', { name: 'Menu' });
 
-  test('clusters are added by command, and the page says how', { tag: '@slow' }, async ({ board }) => {
+  test(
+    'an operator adds a cluster, and the audit log records it',
+    { tag: '@slow' },
+    async ({ board, strange }) => {
+      const { page } = board;
+      await page.goto('/clusters/prod');
+      await logInPageOf(page).fill('ana', 'correct horse');
+      await menuOf(page).getByRole('link', { name: 'Add cluster' }).click();
+      await enroll(page, await strange.token([]));
+      await expectLiveDashboard(board);
+      await page.goto('/settings/audit');
+      await expect(page.getByRole('row').filter({ hasText: 'added a cluster' })).toContainText(
+        /ana.*prod-eu/,
+      );
+    },
+  );
+
+  test('an operator of some clusters is not offered the page', { tag: '@slow' }, async ({ board }) => {
     const { page } = board;
+    await page.goto('/clusters/prod');
+    await logInPageOf(page).fill('cleo', 'correct horse');
+    await expect(menuOf(page).getByRole('link', { name: 'Settings' })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Add cluster' })).toHaveCount(0);
     await page.goto('/enrol');
-    await logInPageOf(page).fill('ana', 'correct horse');
     await expect(
       page.getByRole('heading', { level: 1, name: 'Add clusters on the command line' }),
     ).toBeVisible();

@@ -28,9 +28,12 @@ test.each([
   [['strat'], 'unknown command strat; did you mean start?'],
   [
     ['evacuate'],
-    'unknown command evacuate; use start, check, doctor, enroll, passwd or history, or see rollcall --help',
+    'unknown command evacuate; use start, check, doctor, health, enroll, passwd or history, or see rollcall --help',
   ],
-  [['service'], 'unknown command service; use service install or service remove, or see rollcall --help'],
+  [
+    ['service'],
+    'unknown command service; use service install, service status or service remove, or see rollcall --help',
+  ],
   [['histroy', 'export'], 'unknown command histroy; did you mean history?'],
   [['history', 'exprt'], 'unknown command history exprt; did you mean history export?'],
   [

@@ -7,7 +7,7 @@ const COMMAND_NAMES = [
   'start|check|doctor|enroll|passwd|history|health|completion|help|--help|--version|COMMAND',
   'user (?:add|list|remove|passwd)',
   'token (?:create|list|revoke)',
-  'service (?:install|remove)',
+  'service (?:install|status|remove)',
   'alerts test',
 ].join('|');
 
