@@ -1,6 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { SettingsResponse } from '../../proxy/wire/settings.ts';
 import {
   accessSettings,
   expect,
@@ -15,8 +14,10 @@ test.use({ failedRequestsExpected: true });
 
 /** Returns a function that saves the original configuration with these top-level options replaced. */
 async function configEditor(page: Page): Promise<(options: object) => Promise<void>> {
-  const body: unknown = await page.evaluate(async () => (await fetch('/api/settings')).json());
-  const path = SettingsResponse.parse(body).program.configFile ?? '';
+  const settings: { program: { configFile: string } } = await page.evaluate(async () =>
+    (await fetch('/api/settings')).json(),
+  );
+  const path = settings.program.configFile;
   const original: object = JSON.parse(await readFile(path, 'utf8'));
   return (options) => writeFile(path, JSON.stringify({ ...original, ...options }));
 }
