@@ -13,7 +13,7 @@ const PROGRAM = `import(${JSON.stringify(FOLLOW_NPM)}).then(() => console.log('u
  * to that shell.
  */
 const NPM = `
-  process.title = 'npm exec rollcall start';
+  process.title = 'npm start';
   const shell = require('node:child_process').spawn('sh', ['-c', '"$NODE" -e "$PROGRAM"; true'], { stdio: 'inherit' });
   process.on('SIGTERM', () => shell.kill('SIGTERM'));
   shell.on('exit', () => process.exit());`;
