@@ -19,6 +19,8 @@ import { type ConfigResult, DEFAULT_FILE, parseConfig } from './config/parse-con
 import { cacheUntilFilesChange } from './config/file-cache.ts';
 import { waitForAddress } from './app/listen-address.ts';
 import { createRestarter } from './app/restart.ts';
+import { logDamagedRows } from './history/damaged-rows.ts';
+import { warnIfEmptyFile } from './history/empty-file.ts';
 import { type Lock, acquireLock } from './history/lock.ts';
 import { openInThread } from './history/worker.ts';
 import { escapeLines } from './escape-control-characters.ts';
@@ -66,6 +68,7 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
   });
   // By default, SIGUSR1 opens the Node.js inspector, which would expose private keys in memory.
   process.on('SIGUSR1', () => log.warn('ignoring SIGUSR1: the inspector is disabled'));
+  logDamagedRows(log);
   const dataLocks = createDataLocks(log);
   const inUse = dataLocks.acquire(config);
   if (inUse !== null) {
@@ -120,7 +123,10 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
         },
         ...succession,
       }),
-      openStore: async (place) => openInThread(place ?? IN_MEMORY),
+      async openStore(place) {
+        if (place !== null) warnIfEmptyFile(place, log);
+        return openInThread(place ?? IN_MEMORY);
+      },
       now: Date.now,
       random: Math.random,
     });

@@ -173,6 +173,18 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       }
     });
 
+    test('reads a history of format 3 without migrating it', async () => {
+      valueOf(await open().write(written(1)));
+      const exported = await textOf(place);
+      await server.query(place, 'drop table rollcall.records');
+      await server.query(place, 'alter table rollcall.displays drop column role, drop column expires_ms');
+      await server.query(place, 'update rollcall.format set version = 3');
+      expect(await textOf(place)).toBe(exported);
+      expect(valueOf(await checkHistory(place))).toEqual([]);
+      expect(valueOf(await readSize(place)).rows).toMatchObject({ changes: 1 });
+      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 3 }]);
+    });
+
     test('an empty database is none to read, and none is made of it', async () => {
       for (const refused of [await checkHistory(place), await readSize(place)])
         expect(refused).toMatchObject({ error: { kind: 'not-found' } });

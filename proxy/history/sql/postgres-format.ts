@@ -48,12 +48,7 @@ export async function prepare(client: ClientBase, use: ConnectionPurpose): Promi
   if (version < SCHEMA_VERSION) {
     if (version === 0 && use === 'read')
       throw new StoreError('not-found', 'the database has no history yet; start Rollcall');
-    if (use === 'read')
-      throw new StoreError(
-        'cannot-open',
-        'the history was created by an older Rollcall; start this version once to migrate it',
-      );
-    await migrate(client);
+    if (use !== 'read') await migrate(client);
   }
   if (use === 'replace') return;
   if (copy === 'begun')
