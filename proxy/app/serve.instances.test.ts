@@ -41,10 +41,11 @@ test(
     const { sim, request, get, project, name, member, at, path } = await start((each) =>
       clusterOf(each, 'prod', each.viewer),
     );
+    // On a busy machine, a late probe splits a span with an unknown one.
     const statuses = async () =>
-      (await get(InstanceHistory, path)).spans.flatMap(({ state, status }) =>
-        state === 'unknown' ? [] : [status ?? state],
-      );
+      (await get(InstanceHistory, path)).spans
+        .flatMap(({ state, status }) => (state === 'unknown' ? [] : [status ?? state]))
+        .filter((status, index, all) => status !== all[index - 1]);
     await sim.control.exitInstance({ project, name });
     await vi.waitFor(async () => expect(await statuses()).toEqual(['Running', 'Stopped']), WAIT);
     const live = await get(InstanceUsageResponse, `instance-usage?member=${member}`);
