@@ -31,6 +31,7 @@ export default {
   ignoreExportsUsedInFile: { interface: true, type: true },
   // Installed by the operating system, not by npm.
   ignoreBinaries: [
+    'openssl',
     'unshare',
     'taskset',
     'mount',

@@ -8,6 +8,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { streamPage } from './proxy/http/page/html-stream.ts';
 import { ClusterResponse, ClustersResponse } from './proxy/wire/api.ts';
 import type { FirstPage } from './proxy/wire/first-page.ts';
+import { Installation } from './proxy/wire/installation.ts';
 
 const proxyAddress = process.env['ROLLCALL_DEV_PROXY'] ?? 'http://127.0.0.1:8484';
 const proxyPaths = ['/api', '/1.0', '/lxd', '/healthz', '/readyz', '/metrics'];
@@ -170,6 +171,7 @@ function renderInDevelopment(): Plugin {
             clusters: ClustersResponse.parse(await getJson('/api/clusters')),
             cluster,
             viewer: null,
+            installation: Installation.parse(await getJson('/api/installation')),
             appearance: '',
           };
           const { attributesOf, renderPage } = await server.ssrLoadModule('/web/render.tsx');

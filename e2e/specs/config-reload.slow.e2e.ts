@@ -1,5 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import * as z from 'zod/mini';
 import {
   accessSettings,
   expect,
@@ -14,9 +15,8 @@ test.use({ failedRequestsExpected: true });
 
 /** Returns a function that saves the original configuration with these top-level options replaced. */
 async function configEditor(page: Page): Promise<(options: object) => Promise<void>> {
-  const settings: { program: { configFile: string } } = await page.evaluate(async () =>
-    (await fetch('/api/settings')).json(),
-  );
+  const response = await page.evaluate(async () => (await fetch('/api/settings')).json());
+  const settings = z.object({ program: z.object({ configFile: z.string() }) }).parse(response);
   const path = settings.program.configFile;
   const original: object = JSON.parse(await readFile(path, 'utf8'));
   return (options) => writeFile(path, JSON.stringify({ ...original, ...options }));

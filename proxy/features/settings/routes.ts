@@ -24,13 +24,11 @@ export function registerSettings(
       const settings = getSettings();
       const viewer = viewerOf(request);
       const reloadProblem = visibleProblem(getReloadProblem(), viewer);
-      return reply
-        .header('cache-control', 'no-store')
-        .send({
-          ...settings,
-          clusters: settings.clusters.filter(({ key }) => canSeeCluster(viewer.clusters, key)),
-          ...(reloadProblem && { reloadProblem }),
-        });
+      return reply.header('cache-control', 'no-store').send({
+        ...settings,
+        clusters: settings.clusters.filter(({ key }) => canSeeCluster(viewer.clusters, key)),
+        ...(reloadProblem && { reloadProblem }),
+      });
     },
   );
 }
