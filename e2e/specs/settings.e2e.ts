@@ -41,7 +41,7 @@ test('tells how it is set up, and is found by the palette and from the certifica
   await expect(access).toContainText(`${new URL(page.url()).host}, reachable only from this machine`);
   await expect(record).toContainText('Recording.');
   await expect(record).toContainText('rollcall.db');
-  await expect(program).toContainText(/rollcall\.mjs'? check --config .*rollcall\.yaml/);
+  await expect(program).toContainText(/rollcall check --config .*rollcall\.yaml/);
   await expect(concerns).toContainText('No problems found.');
 
   await board.open();
@@ -73,7 +73,7 @@ test.describe('with unrestricted certificates, at many clusters', () => {
       const one = clusters.getByRole('region', { name: first });
       await expect(one).toContainText('anyone with its key can change anything in the cluster.');
       await expect(one).toContainText('lxc auth identity create tls/rollcall --group viewers');
-      await expect(one).toContainText(` enroll --renew ${first} TOKEN --config `);
+      await expect(one).toContainText(`rollcall enroll --renew ${first} TOKEN --config `);
       for (const width of [390, 768, 1440]) {
         await page.setViewportSize({ width, height: 844 });
         await expectNoSidewaysScroll(page, `${width} wide`);
