@@ -21,7 +21,7 @@ export const DEBIAN_SKIP_REASON =
     : 'creating a Debian requires root on x86-64 Linux';
 
 /** The packages that each variant adds to the base system. Only `npm` contains Node. */
-const VARIANTS = { minimal: '', npm: 'npm', lxd: 'lxd lxd-client sudo' } as const;
+const VARIANTS = { minimal: '', npm: 'npm', lxd: 'lxd lxd-client iproute2 sudo' } as const;
 export type DebianVariant = keyof typeof VARIANTS;
 
 /** `path` must not exist yet. */

@@ -89,6 +89,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('a release
 
   test('gives a live dashboard on an LXD member with the first two commands of the manual', async () => {
     const host = await boot('member', 'lxd', ['security.nesting=true']);
+    await host.run('systemctl start --no-block lxd && lxd waitready --timeout=90');
     await host.run('lxc config set core.https_address 127.0.0.1:8443 && lxc cluster enable node-1');
     const commands = commandsUnder('Installation');
     expect(commands).toEqual(['sudo apt install ./rollcall_*.deb', 'sudo rollcall enroll --local']);
