@@ -10,8 +10,7 @@ import {
   withoutAccount,
 } from '../config/edit-accounts.ts';
 import type { Environment } from '../config/environment.ts';
-import { decodeText } from '../config/files.ts';
-import { readText, systemFiles } from '../config/files.ts';
+import { decodeText, readText, systemFiles } from '../config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
 import { type Problem, quote } from '../config/problems.ts';
 import { escapeControlCharacters } from '../escape-control-characters.ts';
