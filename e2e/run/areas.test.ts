@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { AREAS, testsOf } from './areas.ts';
 import { ROOT } from './program.ts';
 
-const files = globSync('{bench,bin,e2e,proxy,web}/**/*.{test,contract,system,e2e}.{ts,tsx}', { cwd: ROOT });
+const files = globSync('{bench,bin,e2e,packaging,proxy,web}/**/*.{test,contract,system,e2e}.{ts,tsx}', {
+  cwd: ROOT,
+});
 
 test('every area that has tests names some that are there', () => {
   const names = AREAS.flatMap(({ tests }) => tests);
