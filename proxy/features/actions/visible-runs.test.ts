@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { member, ok, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import { ActionRun } from '../../wire/action.ts';
+import type { PartState } from '../../wire/snapshot.ts';
 import type { StoredRun } from './stored-run.ts';
 import { createRunPublisher } from './visible-runs.ts';
 
@@ -25,7 +26,7 @@ const runOf = (id: string, overrides: Partial<ActionRun> = {}): StoredRun => ({
   memberStatus: 'Evacuated',
 });
 
-let visibleAt: (nowMs: number, runs: StoredRun[], status?: string, observedAtMs?: number) => string[];
+let visibleAt: (nowMs: number, runs: StoredRun[], status?: string, list?: Partial<PartState>) => string[];
 beforeEach(() => {
   let clockMs = 0;
   let snapshot = snapshotOf();
@@ -35,11 +36,11 @@ beforeEach(() => {
     view: () => ({ seq: 0, snapshot, changes: [], events: [], flapping: [] }),
     showActions: (runs) => void (shown = runs),
   };
-  visibleAt = (nowMs, runs, status = 'Evacuated', observedAtMs = nowMs) => {
+  visibleAt = (nowMs, runs, status = 'Evacuated', list = {}) => {
     clockMs = nowMs;
     snapshot = snapshotOf({
       members: [member('node-2', { status })],
-      parts: { members: { ...ok(), observedAtMs } },
+      parts: { members: { ...ok(), observedAtMs: nowMs, ...list } },
     });
     publish(cluster, runs);
     return shown.map(({ id }) => id);
@@ -68,7 +69,11 @@ it('hides a failure for good once the status of the member has changed', () => {
 });
 
 it('ignores a status that was observed before the failure', () => {
-  expect(visibleAt(MINUTE_MS, [runOf('a')], 'Online', 1500)).toEqual(['a']);
+  expect(visibleAt(MINUTE_MS, [runOf('a')], 'Online', { observedAtMs: 1500 })).toEqual(['a']);
+});
+
+it('ignores a status that was restored from history after a restart', () => {
+  expect(visibleAt(MINUTE_MS, [runOf('a')], 'Online', { status: 'pending' })).toEqual(['a']);
 });
 
 it('hides a failure when the server has accepted a later action on that member', () => {

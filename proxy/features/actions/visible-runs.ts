@@ -59,8 +59,9 @@ const supersedes = (later: ActionRun, run: ActionRun): boolean =>
   (later.operation !== null || later.state === 'done');
 
 function hasStatusChanged({ run, memberStatus }: StoredRun, { members, parts }: ClusterSnapshot): boolean {
-  // Ignore a member list that was fetched before the run ended, because its statuses are out of date.
-  if (memberStatus === null || (parts.members.observedAtMs ?? 0) <= (run.endedAtMs ?? 0)) return false;
+  // A member list that was restored from history, or fetched before the run ended, may be out of date.
+  const isCurrent = parts.members.status === 'ok' && (parts.members.observedAtMs ?? 0) > (run.endedAtMs ?? 0);
+  if (memberStatus === null || !isCurrent) return false;
   const name = memberOfAction(run.action);
   return members.find(({ server_name }) => server_name === name)?.status !== memberStatus;
 }
