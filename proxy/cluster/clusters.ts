@@ -4,7 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { systemClock } from '../clock.ts';
 import { toDay } from '../config/certificates.ts';
 import type { ClusterConfig } from '../config/config.ts';
-import { type Cluster, type ClusterDeps, type ManagedCluster, openCluster } from './cluster.ts';
+import type { Cluster, ManagedCluster } from './cluster.ts';
+import { type ClusterDeps, openCluster } from './open-cluster.ts';
 import { createSpacing } from './polling/spacing.ts';
 import { type ClusterViews, createClusterViews } from './state/cluster-views.ts';
 

@@ -9,7 +9,7 @@ import { storedPinFile, withStoredPin } from '../config/stored-pin.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { identityFor } from '../lxd/testing/connect.ts';
 import { startSim } from '../sim/sim.ts';
-import { openCluster } from './cluster.ts';
+import { openCluster } from './open-cluster.ts';
 import { createPinStore } from './pin-store.ts';
 import { createClusterViews } from './state/cluster-views.ts';
 

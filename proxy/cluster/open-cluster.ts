@@ -1,0 +1,329 @@
+/** Connects a cluster's current state, history, API client and polling. */
+import { isDeepStrictEqual } from 'node:util';
+import type { FastifyBaseLogger } from 'fastify';
+import { systemClock } from '../clock.ts';
+import type { ClusterConfig } from '../config/config.ts';
+import { withPin } from '../config/stored-pin.ts';
+import { withoutDismissed } from '../domain/instance-problems.ts';
+import { savedInstances } from '../history/saved-instances.ts';
+import {
+  type SavedClusterState,
+  withReadTimeout,
+  restoreSnapshot,
+  lastVerdict,
+  readSavedState,
+  loadSavedState,
+} from '../history/saved-state.ts';
+import type { HistoryStore } from '../history/store.ts';
+import { createLxdClient } from '../lxd/client.ts';
+import { createEndpoints } from '../lxd/endpoints.ts';
+import type { ClusterView } from '../wire/delta.ts';
+import type { LifecycleEvent } from '../wire/event.ts';
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import type { ActionRun } from '../wire/action.ts';
+import type { IncidentSummary } from '../wire/incident.ts';
+import { createActionClient, createClusterCalls } from './calls.ts';
+import type { EndpointCache } from './endpoint-cache.ts';
+import { createEventFrames } from './event-frames.ts';
+import { createMetricsClient } from './metrics-client.ts';
+import type { PinStore } from './pin-store.ts';
+import { type ClusterPolling, pollCluster } from './polling/poll-cluster.ts';
+import type { Spacing } from './polling/spacing.ts';
+import type { RotatedCertificate } from './polling/certificate-rotation.ts';
+import { recordCluster } from './recording.ts';
+import type { ClusterViews } from './state/cluster-views.ts';
+import { createMemberDetails } from './state/member-details.ts';
+import { shiftTimestamps } from './state/shift-timestamps.ts';
+import { firstSnapshot } from './state/snapshot.ts';
+import type { ManagedCluster } from './cluster.ts';
+
+export type ClusterDeps = {
+  views: ClusterViews;
+  spacing: Spacing;
+  store: HistoryStore;
+  /** The ID under which this proxy process writes history. */
+  run: string;
+  /** When a configuration reload interrupted the recording, if it did. */
+  reloadedAtMs?: number | undefined;
+  /** Stores discovered addresses. Null for a simulated cluster, whose addresses change with every run. */
+  addresses: EndpointCache | null;
+  /**
+   * Stores the fingerprint of a renewed cluster certificate. Without this store, the renewed certificate is
+   * reported again after a restart.
+   */
+  pins?: PinStore;
+  rollCallIntervalMs: number;
+  probeIntervalMs: number;
+  log: FastifyBaseLogger;
+  now(): number;
+  random(): number;
+};
+
+/** Creates the cluster with its last stored state. */
+export async function openCluster(configured: ClusterConfig, deps: ClusterDeps): Promise<ManagedCluster> {
+  const { views, store, run, addresses, rollCallIntervalMs, probeIntervalMs, log, now } = deps;
+  const { key, name } = configured;
+  const watched = { key, name, demo: addresses === null, rollCallIntervalMs, probeIntervalMs };
+  const learned = (await addresses?.load(key)) ?? [];
+  let recalled = await loadSavedState(store, key);
+  const holding = recalled?.resumeState ?? null;
+  const first = restoreSnapshot(firstSnapshot(watched, now()), holding, recalled?.samples);
+  const client = createLxdClient(configured);
+  const endpoints = createEndpoints(
+    configured.endpoints,
+    learned,
+    new Map(Object.entries(configured.members ?? {})),
+  );
+  const members = createMemberDetails();
+  members.instances.restore(savedInstances(holding));
+  const dismissed = new Set<string>();
+  const events = createEventFrames();
+  const view = (): ClusterView => views.view(key);
+  const routing = { endpoints, members: () => view().snapshot.members };
+  const actor = createActionClient(configured, routing);
+  const metrics = createMetricsClient(configured);
+  let actions: ActionRun[] = [];
+  let incident: IncidentSummary | null = null;
+  views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
+  const recording = recordCluster({
+    store,
+    watched,
+    members,
+    operations: () => view().snapshot.operations,
+    numberFrom: views.numberFrom,
+    onReadable: (since) => void resumePolling(since, true),
+    reloadedAtMs: deps.reloadedAtMs,
+    log,
+    now,
+  });
+  let config = configured;
+  let polling: ClusterPolling | undefined;
+  /** True while another proxy polls the cluster and shares its state. */
+  let isFollower = false;
+  /** Incremented whenever polling stops, so that a pending takeover can detect that it is obsolete. */
+  let generation = 0;
+  /** True if a published change may not be in history yet. */
+  let hasUnsavedChanges = false;
+
+  const use = (next: ClusterConfig): void => {
+    config = next;
+    client.use(next);
+    actor.use(next);
+    metrics.use(next);
+    polling?.reconnect();
+  };
+  const adoptCertificate = async ({ fingerprint, by }: RotatedCertificate): Promise<void> => {
+    const before = config;
+    const next = withPin(before, fingerprint);
+    const logged = { cluster: key, before: before.serverFingerprint, after: fingerprint, by };
+    log.warn(logged, 'pinned the new cluster certificate');
+    const savedPin = { insteadOf: next.settingsFingerprint ?? fingerprint, fingerprint };
+    await deps.pins?.save(key, savedPin).catch((error: unknown) => {
+      log.error(
+        { err: error, cluster: key },
+        'could not save the new cluster certificate: accept it again after the next restart',
+      );
+    });
+    // A configuration that was reloaded in the meantime takes precedence.
+    if (config === before) use(next);
+  };
+  /** Adds the parts of a snapshot that come from features instead of polling. */
+  const annotate = ({
+    actions: _actions,
+    incident: _incident,
+    ...rest
+  }: ClusterSnapshot): ClusterSnapshot => ({
+    ...rest,
+    ...(actions.length > 0 && { actions }),
+    ...(incident !== null && { incident }),
+  });
+  const publish = (snapshot: ClusterSnapshot, newEvents: readonly LifecycleEvent[] = []): void => {
+    const { view: next, delta } = views.publish(annotate(snapshot), newEvents);
+    hasUnsavedChanges ||= delta.changes.length > 0 || delta.events.length > 0;
+    recording.add(next, delta);
+  };
+  const show = (next: ClusterView): void =>
+    views.show({ ...next, snapshot: annotate(withoutDismissed(next.snapshot, dismissed)) });
+  const stopPolling = (): void => {
+    polling?.stop();
+    polling = undefined;
+    generation += 1;
+  };
+  const poll = (from: ClusterSnapshot): void => {
+    polling = pollCluster({
+      cluster: watched,
+      first: from,
+      recording: () => recording.state() ?? view().snapshot.recording,
+      client,
+      endpoints,
+      validity: () => ({
+        clientNotAfterMs: config.clientCertNotAfterMs,
+        serverNotAfterMs: config.serverCertNotAfterMs,
+        ...(config.metrics && { metricsNotAfterMs: config.metrics.clientCertNotAfterMs }),
+      }),
+      metricsClient: metrics.current,
+      details: members,
+      runs: () => actions,
+      dismissed: () => dismissed,
+      monitoring: () => config.monitoring,
+      publish,
+      onFrame: events.publish,
+      onLearned: (found) => void addresses?.save(key, found),
+      onMismatch: logMismatch(key, log),
+      authority: () => config.authority ?? null,
+      onSuccessor: (next) => void adoptCertificate(next),
+      spacing: deps.spacing,
+      countMembers: views.countMembers,
+      countClusters: views.countClusters,
+      clock: { ...systemClock, nowMs: now },
+      random: deps.random,
+    });
+  };
+  /** Loads the last stored state, and ensures that new changes get higher IDs than the stored ones. */
+  const readRecorded = async (): Promise<SavedClusterState | undefined> => {
+    const [latest, lastId] = await Promise.all([readSavedState(store, key, view()), store.lastChangeId()]);
+    if (!lastId.ok) return undefined;
+    views.numberFrom(lastId.value);
+    return latest;
+  };
+  /** Restarts polling and recording. Resumes from the stored state if it can be read. */
+  const resumePolling = async (next: string, canRead: boolean): Promise<void> => {
+    stopPolling();
+    void recording.stop();
+    const startGeneration = generation;
+    const reading = canRead ? readRecorded() : Promise.resolve(undefined);
+    let latest = await withReadTimeout(reading);
+    if (startGeneration !== generation) return;
+    if (canRead && latest === undefined) {
+      // Poll while a slow store loads, so that users are not blocked. Changes in that interval are detected
+      // again and recorded afterwards.
+      poll(view().snapshot);
+      latest = await reading;
+      if (startGeneration !== generation) return;
+      stopPolling();
+    }
+    let from = view().snapshot;
+    if (latest !== undefined) {
+      from = restoreSnapshot(firstSnapshot(watched, now()), latest.resumeState, latest.samples);
+      members.instances.restore(savedInstances(latest.resumeState));
+      views.resume(from, { ...latest, judged: lastVerdict(latest.resumeState) });
+    }
+    recording.start(next, latest);
+    poll(from);
+  };
+
+  return {
+    key,
+    labels: () => config.labels,
+    monitoring: () => config.monitoring,
+    view,
+    members,
+    history: recording.history,
+    events,
+    get: createClusterCalls({ ...routing, client }).get,
+    actor: actor.calls,
+    showActions(runs) {
+      actions = [...runs];
+      if (isFollower) show(view());
+      else publish(view().snapshot);
+    },
+    showIncident(next) {
+      if (isDeepStrictEqual(incident, next)) return;
+      incident = next;
+      if (isFollower) show(view());
+      // Otherwise the first snapshot from polling includes the incident.
+      else if (polling !== undefined && view().snapshot.parts.members.status !== 'pending')
+        publish(view().snapshot);
+    },
+    dismissProblems(ids) {
+      for (const id of ids) dismissed.add(id);
+      const snapshot = withoutDismissed(view().snapshot, dismissed);
+      if (snapshot === view().snapshot) return;
+      if (isFollower) show(view());
+      // Otherwise the first snapshot after polling starts applies the dismissal.
+      else if (polling !== undefined) publish({ ...snapshot, observedAtMs: now() });
+    },
+    requests: client.requests,
+    config: () => config,
+    start() {
+      recording.start(run, recalled);
+      recalled = undefined;
+      poll(view().snapshot);
+    },
+    takeOver(next, canRead) {
+      isFollower = false;
+      return resumePolling(next, canRead);
+    },
+    follow() {
+      isFollower = true;
+      stopPolling();
+      void recording.stop();
+    },
+    pollWithoutRecording() {
+      isFollower = false;
+      stopPolling();
+      poll(view().snapshot);
+    },
+    *share() {
+      yield { kind: 'events', value: events.recent() };
+      yield* members.share();
+      yield { kind: 'view', value: view() };
+    },
+    applyShared(part) {
+      if (part.kind === 'events') events.relay(part.value);
+      else if (part.kind !== 'view') members.applyShared(part);
+      else {
+        show(part.value);
+        const { snapshot } = view();
+        members.record(snapshot);
+        endpoints.learn(snapshot.members.map(({ url }) => url));
+      }
+    },
+    async recorded() {
+      if (!hasUnsavedChanges) return;
+      hasUnsavedChanges = false;
+      await recording.settled();
+    },
+    onClockJump(byMs) {
+      if (polling === undefined) return;
+      polling.stop();
+      members.onClockJump(byMs);
+      recording.onClockJump(byMs);
+      // Restart polling, because its timers were scheduled by the old clock.
+      const moved = shiftTimestamps(view().snapshot, byMs, now());
+      views.redate(moved);
+      poll(moved);
+    },
+    use,
+    setOptions({ labels, monitoring }) {
+      const { labels: _labels, monitoring: _monitoring, ...rest } = config;
+      config = { ...rest, ...(labels && { labels }), ...(monitoring && { monitoring }) };
+    },
+    async stop() {
+      stopPolling();
+      await recording.stop();
+    },
+    async close() {
+      await Promise.all([client.close(), actor.close(), metrics.close()]);
+    },
+    async remove() {
+      stopPolling();
+      views.remove(key);
+      events.end();
+      await Promise.all([recording.stop(), client.close(), actor.close(), metrics.close()]);
+    },
+  };
+}
+
+/** Logs a pin mismatch once per server and certificate. */
+function logMismatch(cluster: string, log: FastifyBaseLogger): (origin: string, message: string) => void {
+  const logged = new Set<string>();
+  return (origin, message) => {
+    if (logged.has(`${origin} ${message}`)) return;
+    logged.add(`${origin} ${message}`);
+    log.error(
+      { cluster, origin, reason: message },
+      'certificate does not match the pin: Rollcall sends no requests to this server',
+    );
+  };
+}
