@@ -111,7 +111,7 @@ function readLabels(section: ClusterSection): Record<string, string> | undefined
   );
 }
 
-/** A client key must not be accessible to the group or to other users. */
+/** A client key is for its owner only, unless Rollcall reads it through its group. */
 const OWNER_ONLY = 0;
 
 type PairSettings = { clientCert: string; clientKey: string };

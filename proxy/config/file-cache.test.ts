@@ -8,6 +8,7 @@ it('reads again when a file says something else, comes, goes or has other permis
   const files = {
     read: (path: string) => texts.get(path) ?? fail(),
     mode: () => mode,
+    accessClass: () => 'owner' as const,
   };
   const look = cacheUntilFilesChange(
     (noted) => {

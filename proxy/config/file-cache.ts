@@ -7,7 +7,7 @@ const CACHE_TTL_MS = HOUR_MS;
 type FileCheck = { check(): unknown; found: unknown };
 
 /**
- * Caches the result of `read` until the content or mode of a file that it used changes. Validating the
+ * Caches the result of `read` until the content or permissions of a file that it used change. Validating the
  * certificates and keys of 100 clusters every few seconds would use significant CPU.
  */
 export function cacheUntilFilesChange<T>(
@@ -28,7 +28,11 @@ export function cacheUntilFilesChange<T>(
         checks.push({ check: recheck, found: recheck() });
         return check(path);
       };
-    const value = read({ read: tracked(files.read), mode: tracked(files.mode) });
+    const value = read({
+      read: tracked(files.read),
+      mode: tracked(files.mode),
+      accessClass: tracked(files.accessClass),
+    });
     last = { value, atMs: nowMs, checks };
     return value;
   };

@@ -66,6 +66,23 @@ it('reads certificates and keys copied from a page, with its Markdown fence and 
   await expectRead((pem) => `\`\`\`\n${pem.replaceAll(/^(?=.)/gm, '\u00a0\u00a0')}\`\`\`\n`, asItIs);
 });
 
+it.each([
+  ['owner', 0o640, ['chmod 600 the file']],
+  ['group', 0o640, []],
+  ['group', 0o644, ['chmod 640 the file']],
+  ['group', 0o660, ['chmod 640 the file']],
+  ['others', 0o644, ['make the user that runs Rollcall its owner, then chmod 600 the file']],
+] as const)('advises a mode that keeps a key readable as %s (%i)', async (accessClass, mode, remedies) => {
+  await writeFile(join(dir, 'rollcall.yaml'), fileWith());
+  const pems = { 'client.crt': client.cert, 'client.key': client.key, 'cluster.crt': server.cert };
+  for (const [name, pem] of Object.entries(pems)) await writeFile(join(dir, name), pem);
+  const files: Files = { ...systemFiles, mode: () => mode, accessClass: () => accessClass };
+  expect(parseConfig({ env: {}, flags: {}, cwd: dir, files, nowMs: NOW_MS })).toMatchObject({
+    ok: true,
+    warnings: remedies.map((remedy) => ({ remedy })),
+  });
+});
+
 it('goes on with a key whose file is gone as soon as it was read', async () => {
   await writeFile(join(dir, 'rollcall.yaml'), fileWith());
   const pems = { 'client.crt': client.cert, 'client.key': client.key, 'cluster.crt': server.cert };
@@ -77,6 +94,7 @@ it('goes on with a key whose file is gone as soon as it was read', async () => {
       return text;
     },
     mode: systemFiles.mode,
+    accessClass: systemFiles.accessClass,
   };
   const read = () => parseConfig({ env: {}, flags: {}, cwd: dir, files, nowMs: NOW_MS });
   expect(read()).toMatchObject({ ok: true, warnings: [] });

@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { derToPem } from './der.ts';
+import { type AccessClass, accessClassOf, currentUser } from './key-access.ts';
 import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
 
 /** The file system operations that configuration parsing needs. Tests use an in-memory version. */
@@ -12,6 +13,8 @@ export type Files = {
   read(path: string): string;
   /** Returns the permission bits, or null on Windows. Throws like `read`. */
   mode(path: string): number | null;
+  /** Returns the class of users whose permission bits apply to Rollcall. Throws like `read`. */
+  accessClass(path: string): AccessClass;
 };
 
 export const systemFiles: Files = {
@@ -20,6 +23,7 @@ export const systemFiles: Files = {
     return derToPem(bytes) ?? decodeText(bytes);
   },
   mode: (path) => (process.platform === 'win32' ? null : statSync(path).mode),
+  accessClass: (path) => accessClassOf(statSync(path), currentUser()),
 };
 
 /**
@@ -123,18 +127,22 @@ export function readSecretFile(
 }
 
 /**
- * Returns the permission bits, or null if they are unavailable. If the file was just deleted, the next read
+ * Returns the permissions, or null if they are unavailable. If the file was just deleted, the next read
  * reports the error.
  */
-function modeOf(files: Files, path: string): number | null {
+function permissionsOf(files: Files, path: string): { mode: number; accessClass: AccessClass } | null {
   try {
-    return files.mode(path);
+    const mode = files.mode(path);
+    return mode === null ? null : { mode, accessClass: files.accessClass(path) };
   } catch {
     return null;
   }
 }
 
-/** Warns if a key or secret file has group or other permission bits beyond `allowed`. */
+/**
+ * Warns if a key or secret file has group or other permission bits beyond `allowed`. Its group may always read
+ * it if Rollcall depends on that.
+ */
 export function warnIfKeyExposed(
   { path, directory, spot }: ConfiguredPath,
   allowed: number,
@@ -142,8 +150,12 @@ export function warnIfKeyExposed(
   findings: ConfigDiagnostics,
   kind: 'key' | 'secret' = 'key',
 ): void {
-  const mode = modeOf(files, resolve(directory, path));
-  if (mode === null || (mode & 0o077 & ~allowed) === 0) return;
+  const permissions = permissionsOf(files, resolve(directory, path));
+  if (permissions === null) return;
+  const { mode, accessClass } = permissions;
+  const safeMode = 0o600 | allowed | (accessClass === 'group' ? OWNER_AND_GROUP : 0);
+  if ((mode & 0o077 & ~safeMode) === 0) return;
   const what = `the ${kind} can be read by others (mode ${(mode & 0o777).toString(8).padStart(4, '0')})`;
-  findings.warning(spot, what, `chmod ${(0o600 | allowed).toString(8)} the file`);
+  const chown = accessClass === 'others' ? 'make the user that runs Rollcall its owner, then ' : '';
+  findings.warning(spot, what, `${chown}chmod ${safeMode.toString(8)} the file`);
 }

@@ -12,6 +12,7 @@ function reachedWith(kept: string | null): ClusterConfig {
   if (cluster === undefined) throw new Error('the settings name no cluster');
   const files: Files = {
     mode: () => null,
+    accessClass: () => 'owner',
     read(path) {
       if (kept === null || path !== storedPinFile('/data', 'prod')) throw new Error('ENOENT');
       return kept;

@@ -112,6 +112,7 @@ export function parse(
   const text = new Map(Object.entries(contents));
   const files: Files = {
     read: (path) => text.get(path) ?? fail(path === '/etc/rollcall/locked.crt' ? 'EACCES' : 'ENOENT'),
+    accessClass: () => 'owner',
     mode: (path) =>
       /open\.(?:key|secret)$/.test(path) ? 0o100_644 : path.endsWith('group.key') ? 0o100_640 : 0o100_600,
   };

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { chmod, mkdir } from 'node:fs/promises';
+import { chmod, chown, mkdir } from 'node:fs/promises';
 import { makePair } from '../../config/testing/certificates.ts';
 import {
   type TestInstallation,
@@ -26,6 +26,19 @@ test('a key that is its owner alone', async () => {
     `ok ${ward.path('client.key')}: only its owner can read the key, and it matches the certificate`,
   ]);
 });
+
+test.runIf(process.geteuid?.() === 0)(
+  'accepts a key that root shares with the group of a service',
+  async () => {
+    await chown(ward.path('client.key'), 0, 4322);
+    await chmod(ward.path('client.key'), 0o640);
+    const findings = await ward.examine();
+    expect(messagesOf(findings, 'settings').join('\n')).not.toContain('can be read by others');
+    expect(messagesOf(findings, 'files')).toEqual([
+      `ok ${ward.path('client.key')}: only its owner and a group can read the key, and it matches the certificate`,
+    ]);
+  },
+);
 
 test('a key that others can read is said once', async () => {
   await chmod(ward.path('client.key'), 0o640);

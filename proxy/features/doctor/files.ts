@@ -5,6 +5,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
+import { accessClassOf, currentUser } from '../../config/key-access.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const OPEN_TO_OTHERS = 0o077;
@@ -43,13 +44,16 @@ async function checkTlsFiles({ written: { directory, cert, key } }: TlsConfig): 
 }
 
 /**
- * Checks a key file. Keys with group or other permissions beyond `allowed` are skipped, because the
- * configuration check already warns about them.
+ * Checks a key file. Keys with group or other permissions beyond `allowed`, and beyond what Rollcall needs to
+ * read them, are skipped, because the configuration check already warns about them.
  */
 async function checkKeyFile(path: string, cluster: string | null, allowed = 0): Promise<Finding[]> {
   const mode = await modeOf(path);
-  if (mode === null || (mode & OPEN_TO_OTHERS & ~allowed) !== 0) return [];
-  const who = (mode & allowed) === 0 ? 'its owner' : 'its owner and a group';
+  const owner = await stat(path).catch(() => null);
+  if (mode === null || owner === null) return [];
+  const needed = accessClassOf(owner, currentUser()) === 'group' ? READ_BY_GROUP : 0;
+  if ((mode & OPEN_TO_OTHERS & ~(allowed | needed)) !== 0) return [];
+  const who = (mode & READ_BY_GROUP) === 0 ? 'its owner' : 'its owner and a group';
   return [
     reporterFor(path, cluster).ok('files', `only ${who} can read the key, and it matches the certificate`),
   ];

@@ -45,6 +45,7 @@ function keep(pair = old): void {
     tls: { written: { cert: 'tls.crt', key: 'tls.key', directory: dir, spot }, pair },
     files: {
       mode: systemFiles.mode,
+      accessClass: systemFiles.accessClass,
       read(path) {
         if (path.endsWith('.crt')) looks += 1;
         return systemFiles.read(path);
