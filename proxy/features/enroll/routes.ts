@@ -1,11 +1,13 @@
 /** The `/api/enrolment` routes, which add a cluster from the browser. */
 import { finished } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
+import { withInvocation } from '../../domain/invocation.ts';
 import type { Audit } from '../../http/audit.ts';
 import type { Enroller } from '../../http/enroller.ts';
 import { mayAddCluster } from '../../http/installation.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
+import { INVOCATION } from '../../invocation.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Enrollment, EnrollmentDraft, EnrollmentOffer } from '../../wire/enrollment.ts';
 import { sentence } from './response.ts';
@@ -96,7 +98,9 @@ export function registerEnrollment(
         const { kind, what, remedy } = outcome.error;
         return await reply
           .code(kind === 'settings' ? 400 : 502)
-          .send(apiError('not-enrolled', sentence(what), sentence(remedy)));
+          .send(
+            apiError('not-enrolled', sentence(what), withInvocation(sentence(remedy), INVOCATION.command)),
+          );
       } finally {
         // Keep rejecting requests if the service is about to restart, so that a second single-use token is
         // not wasted.
@@ -106,8 +110,7 @@ export function registerEnrollment(
   );
 }
 
-const USE_COMMAND =
-  'Run this on the Rollcall host: rollcall enroll TOKEN. The new cluster then appears automatically.';
+const USE_COMMAND = `Run this on the Rollcall host: ${INVOCATION.command} enroll TOKEN. The new cluster then appears automatically.`;
 const LIMITED_OPERATOR = apiError(
   'not-allowed',
   'Only an operator with access to all clusters can add a cluster.',

@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
 import { type RouteAccess, type Viewer, allows, canSeeCluster } from '../../auth/viewer.ts';
+import { INVOCATION } from '../../invocation.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { HeaderAuthRejection } from '../../wire/login.ts';
 import { apiError, isLxdPath, isPagePath, sendError, unknownCluster } from './errors.ts';
@@ -26,17 +27,20 @@ export function viewerOf({ viewer }: FastifyRequest): Viewer {
   return viewer;
 }
 
+/** Unauthenticated clients must not see paths on the host. */
+const CREATE_TOKEN = `${INVOCATION.publicCommand} token create NAME`;
+
 const NOT_LOGGED_IN = apiError(
   'not-logged-in',
   'You are not logged in.',
-  'Log in at /login. A program must send an API token in the header "Authorization: Bearer TOKEN". An operator can create one with rollcall token create or at /settings.',
+  `Log in at /login. A program must send an API token in the header "Authorization: Bearer TOKEN". An operator can create one with ${CREATE_TOKEN} or at /settings.`,
 );
 /** LXD's error format has no field for the remedy. */
 const NOT_LOGGED_IN_LXD = { ...NOT_LOGGED_IN, message: `${NOT_LOGGED_IN.message} ${NOT_LOGGED_IN.remedy}` };
 export const TOKEN_REFUSED = apiError(
   'token-refused',
   'This token is not valid: it is unknown, revoked or expired.',
-  'An operator can create a new one with rollcall token create or at /settings.',
+  `An operator can create a new one with ${CREATE_TOKEN} or at /settings.`,
 );
 export const NOT_ALLOWED = apiError(
   'not-allowed',

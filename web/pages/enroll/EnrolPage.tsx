@@ -3,7 +3,6 @@ import { type FormEvent, useRef, useState } from 'react';
 import type { Enrollment } from '~wire/enrollment.ts';
 import { ProxyFailure } from '../../api/client.ts';
 import { enrollCluster, enrollmentOfferQuery } from '../../api/enrollment.ts';
-import { useCommands } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/read-only-certificate.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
@@ -39,11 +38,10 @@ export function EnrolPage() {
 
 function EnrollmentUnavailable({ failure }: { failure: Error }) {
   const remedy = failure instanceof ProxyFailure ? failure.remedy : null;
-  const adapt = useCommands();
   return (
     <Prose title="Add clusters on the command line">
       <p>{failure.message}</p>
-      {remedy !== null && <p>{adapt(remedy)}</p>}
+      {remedy !== null && <p>{remedy}</p>}
     </Prose>
   );
 }
@@ -78,7 +76,6 @@ function Steps({ onDone }: { onDone(enrolment: Enrollment): void }) {
 function TokenForm({ onDone }: { onDone(enrolment: Enrollment): void }) {
   const [token, setToken] = useState('');
   const [name, setName] = useState('');
-  const adapt = useCommands();
   const field = useRef<HTMLTextAreaElement>(null);
   const { mutate, isPending, error } = useMutation({ ...enrollCluster(), onSuccess: onDone });
   const submit = (event: FormEvent): void => {
@@ -136,7 +133,7 @@ function TokenForm({ onDone }: { onDone(enrolment: Enrollment): void }) {
             <span className="text-ink">
               <UntrustedText text={error.message} full className="break-words" />{' '}
               {error instanceof ProxyFailure && error.remedy !== null && (
-                <UntrustedText text={adapt(error.remedy)} full className="text-soft" />
+                <UntrustedText text={error.remedy} full className="text-soft" />
               )}
             </span>
           </p>
