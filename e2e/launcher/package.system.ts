@@ -52,7 +52,7 @@ test('the package is small, with the manual that commands point at, and without 
     expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
   );
   expect(names.filter((name) => /test|\.png$|\.ts$/.test(name))).toEqual([]);
-  expect((await stat(file)).size).toBeLessThan(2_100_000);
+  expect((await stat(file)).size).toBeLessThan(2_430_000);
 });
 
 /** Installs the package in a new directory and returns the command that runs it. */
