@@ -79,6 +79,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const dismissed = new Set<string>();
   const events = createEventFrames();
   const view = (): ClusterView => views.view(key);
+  const baseline = (): ClusterSnapshot => views.baseline(key);
   const routing = { endpoints, members: () => view().snapshot.members };
   const actor = createActionClient(configured, routing);
   const metrics = createMetricsClient(configured);
@@ -225,20 +226,19 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     showActions(runs) {
       actions = [...runs];
       if (isFollower) show(view());
-      else publish(view().snapshot);
+      else publish(baseline());
     },
     showIncident(next) {
       if (isDeepStrictEqual(incident, next)) return;
       incident = next;
       if (isFollower) show(view());
       // Otherwise the first snapshot from polling includes the incident.
-      else if (polling !== undefined && view().snapshot.parts.members.status !== 'pending')
-        publish(view().snapshot);
+      else if (polling !== undefined && baseline().parts.members.status !== 'pending') publish(baseline());
     },
     dismissProblems(ids) {
       for (const id of ids) dismissed.add(id);
-      const snapshot = withoutDismissed(view().snapshot, dismissed);
-      if (snapshot === view().snapshot) return;
+      const snapshot = withoutDismissed(baseline(), dismissed);
+      if (snapshot === baseline()) return;
       if (isFollower) show(view());
       // Otherwise the first snapshot after polling starts applies the dismissal.
       else if (polling !== undefined) publish({ ...snapshot, observedAtMs: now() });
@@ -290,7 +290,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       members.onClockJump(byMs);
       recording.onClockJump(byMs);
       // Restart polling, because its timers were scheduled by the old clock.
-      const moved = shiftTimestamps(view().snapshot, byMs, now());
+      const moved = shiftTimestamps(baseline(), byMs, now());
       views.redate(moved);
       poll(moved);
     },

@@ -1,5 +1,6 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { ManagedCluster } from '../cluster/cluster.ts';
 import { type ManagedClusters, openClusters } from '../cluster/clusters.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { valueOf } from '../history/testing/store-suite.ts';
@@ -7,6 +8,7 @@ import { openMemory } from '../history/testing/memory-store.ts';
 import { err, ok } from '../result.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf } from '../testing/service.ts';
+import type { IncidentSummary } from '../wire/incident.ts';
 import type { LivePart, PeerDatabase } from './database.ts';
 import { type LiveParts, createLiveParts } from './live-parts.ts';
 
@@ -230,4 +232,44 @@ it.each([
   read.resolve();
   await done;
   await expect.poll(recorded, patience).toEqual(['not read yet', 'seen by the first']);
+});
+
+const INCIDENT: IncidentSummary = {
+  id: 'incident-1',
+  cluster: 'prod',
+  title: 'node-3 is offline',
+  severity: 'critical',
+  currentSeverity: 'critical',
+  startedAtMs: 0,
+  endedAtMs: null,
+  acknowledgment: null,
+};
+
+it.each<[string, (cluster: ManagedCluster) => void]>([
+  ['an incident is shown', (cluster) => cluster.showIncident(INCIDENT)],
+  ['actions are shown', (cluster) => cluster.showActions([])],
+  ['the clock jumps', (cluster) => cluster.onClockJump(1)],
+])('does not record the outdated shared view if %s during a takeover', async (_title, interrupt) => {
+  const [first, second] = [await start(), await start()];
+  const range = { cluster: 'prod', fromMs: 0, toMs: Number.MAX_SAFE_INTEGER, limit: 100 };
+  const changes = async () => valueOf(await store.changes({ ...range, kinds: ['description'] })).items;
+  const recorded = async () => (await changes()).map(({ after }) => after);
+  first.parts.lead('run-1');
+  await first.clusters.takeOver('run-1', true);
+  second.clusters.follow();
+  await expect.poll(() => clusterIn(first).view().snapshot.members.length, patience).toBe(3);
+  await first.parts.write();
+  await second.parts.read();
+  await sim.control.setDescription('node-2', 'recorded but not shared');
+  await expect.poll(recorded, patience).toEqual(['recorded but not shared']);
+  first.clusters.follow();
+
+  await second.clusters.takeOver('run-2', true);
+  interrupt(clusterIn(second));
+  await sim.control.setDescription('node-2', 'after the takeover');
+  await expect.poll(recorded, patience).toContain('after the takeover');
+  expect(await changes()).toMatchObject([
+    { before: 'recorded but not shared', after: 'after the takeover' },
+    { after: 'recorded but not shared' },
+  ]);
 });

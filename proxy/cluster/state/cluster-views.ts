@@ -33,6 +33,11 @@ export type ClusterViews = {
   remove(key: string): void;
   /** Returns the latest view, also for a removed cluster. */
   view(key: string): ClusterView;
+  /**
+   * Returns the snapshot that the next `publish` is compared with. During a takeover, `view` can be older, and
+   * publishing it would record changes that never happened.
+   */
+  baseline(key: string): ClusterSnapshot;
   countMembers(): number;
   countClusters(): number;
   /** Publishes a snapshot with the events received since the previous one, oldest first. */
@@ -93,6 +98,7 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       const { shown, view } = entryOf(key);
       return shown ?? view;
     },
+    baseline: (key) => entryOf(key).view.snapshot,
     add(snapshot, restored = EMPTY_STATE) {
       clusters.set(snapshot.cluster.key, begin(snapshot, restored));
     },
