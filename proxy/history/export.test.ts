@@ -123,7 +123,12 @@ const FIRST_FACT = '{"table":"facts","row":{"id":1,';
 test.each([
   ['no JSON', (text: string) => text.replace(FIRST_FACT, '{'), /^line \d+: invalid JSON$/],
   ['no export', () => '{"some":"file"}\n', /^line 1: not a history export/],
-  ['nothing', () => '', /^line 1: unexpected end of file$/],
+  ['nothing', () => '', /^the file is empty; /],
+  [
+    'a comment before the header',
+    (text: string) => `// prod\n${text}`,
+    /^line 1: .*the first line must be \{/,
+  ],
   [
     'cut short',
     (text: string) => text.slice(0, text.lastIndexOf('\n', text.length - 2) + 1),
@@ -144,7 +149,7 @@ test.each([
     (text: string) => text.replace(FIRST_FACT, '{"table":"facts","row":{"id":"1",'),
     /: facts: id: /,
   ],
-  ['a wrong column', (text: string) => text.replace(FIRST_FACT, `${FIRST_FACT}"x":1,`), /: facts: /],
+  ['a wrong column', (text: string) => text.replace(FIRST_FACT, `${FIRST_FACT}"x":1,`), /: facts: \w/],
   [
     'a row twice',
     (text: string) => text.replace('"facts","row":{"id":2,', '"facts","row":{"id":1,'),

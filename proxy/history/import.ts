@@ -4,6 +4,7 @@ import { writeHistory } from './open.ts';
 import type { StoreLocation } from './location.ts';
 import {
   EXPORTED,
+  HEADER_LINE,
   type ExportedTable,
   ExportFooter,
   ExportHeader,
@@ -18,6 +19,7 @@ import { StoreError, attempt } from './sql/store-error.ts';
 import type { TableRow } from './sql/table-pages.ts';
 import type { Sql } from './sql/tables.ts';
 import type { StoreResult } from './store.ts';
+import { parseJson } from './stored/read.ts';
 
 const BATCH_SIZE = 500;
 
@@ -73,13 +75,17 @@ async function importLines(
   for await (const line of lines) {
     lineNumber += 1;
     if (line.trim() === '') continue;
-    const value = parseJson(line, lineNumber);
+    const value = parseJson(line);
     if (!started) {
       if (!ExportHeader.safeParse(value).success)
-        throw lineError(lineNumber, 'not a history export, or exported by a newer Rollcall');
+        throw lineError(
+          lineNumber,
+          `not a history export, or exported by a newer Rollcall; the first line must be ${HEADER_LINE}`,
+        );
       started = true;
       continue;
     }
+    if (value === undefined) throw lineError(lineNumber, 'invalid JSON');
     if (ended) throw lineError(lineNumber, 'unexpected data after the footer');
     const footer = ExportFooter.safeParse(value);
     if (footer.success) {
@@ -104,16 +110,9 @@ async function importLines(
     if (problem !== undefined) result.damaged += 1;
     if (table === 'displays' && row['revoked_ms'] === null) result.tokens += 1;
   }
+  if (!started) throw new StoreError('failed', 'the file is empty; export the history again');
   if (!ended) throw lineError(lineNumber + 1, 'unexpected end of file');
   return result;
-}
-
-function parseJson(line: string, lineNumber: number): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    throw lineError(lineNumber, 'invalid JSON');
-  }
 }
 
 function parseRow(value: unknown, lineNumber: number): { table: ExportedTable; row: TableRow } {
@@ -124,7 +123,7 @@ function parseRow(value: unknown, lineNumber: number): { table: ExportedTable; r
   const row = EXPORTED[table].safeParse(line.data.row);
   if (row.success) return { table, row: decodeRow(row.data) };
   const [issue] = row.error.issues;
-  throw lineError(lineNumber, `${table}: ${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'invalid'}`);
+  throw lineError(lineNumber, [table, ...(issue?.path ?? []), issue?.message ?? 'invalid'].join(': '));
 }
 
 /** If the batch violates a constraint, inserts its rows one by one to find the line. */

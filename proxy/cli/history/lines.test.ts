@@ -1,7 +1,9 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { readReleased } from '../../testing/released.ts';
 import { readLines } from './lines.ts';
 
 test.each([
@@ -20,6 +22,8 @@ test.each([
   ['line 2: longer than 32 MiB', `a\n${'x'.repeat(33 * 2 ** 20)}`],
   ['line 2: invalid UTF-8', Buffer.from('a\né\n', 'latin1')],
   ['line 1: encoded as UTF-16', Buffer.from('\uFEFFa\n', 'utf16le')],
+  ['this is a backup, not an export', readReleased('rollcall.db')],
+  ['the file is compressed', gzipSync('a\n')],
 ])('rejects %s', async (message, content) => {
   await expect(linesOf(content)).rejects.toThrow(message);
 });

@@ -4,6 +4,14 @@ import { createReadStream } from 'node:fs';
 const MAX_LINE_MIB = 32;
 const LINE_FEED = 0x0a;
 const UTF16_BOMS = ['fffe', 'feff'];
+/** Files that are easily mistaken for an export, by their first bytes. */
+const OTHER_FORMATS: readonly [signature: string, problem: string][] = [
+  [
+    'SQLite format 3\0',
+    'this is a backup, not an export; to restore it, follow the steps in docs/history.md',
+  ],
+  ['\u001F\u008B', 'the file is compressed; decompress it with gunzip'],
+];
 
 /**
  * Yields the lines of a UTF-8 file without line endings and byte order mark. `node:readline` is unsuitable
@@ -39,6 +47,9 @@ export async function* readLines(file: string): AsyncGenerator<string> {
 }
 
 function decode(bytes: Buffer, lineNumber: number): string {
+  if (lineNumber === 1)
+    for (const [signature, problem] of OTHER_FORMATS)
+      if (bytes.toString('latin1', 0, signature.length) === signature) throw new Error(problem);
   if (!isUtf8(bytes)) {
     const problem = UTF16_BOMS.includes(bytes.toString('hex', 0, 2)) ? 'encoded as UTF-16' : 'invalid UTF-8';
     throw new Error(`line ${lineNumber}: ${problem}; convert the file to UTF-8, or export it again`);

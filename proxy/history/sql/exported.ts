@@ -109,6 +109,7 @@ export const encodeRow = (row: Row): Row =>
 export const decodeRow = (row: Row): Row =>
   typeof row['data'] === 'string' ? { ...row, data: Buffer.from(row['data'], 'base64') } : row;
 
+export const HEADER_LINE = JSON.stringify({ rollcall: 'history', format: 1 });
 export const ExportHeader = z.strictObject({ rollcall: z.literal('history'), format: z.literal(1) });
 /** The last line of an export. If it is missing, the export is truncated. */
 export const ExportFooter = z.strictObject({ rows: integer });
