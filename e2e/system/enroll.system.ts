@@ -1,7 +1,7 @@
 // Tests enrollment with a real cluster's trust token. Product-specific behavior is tested on both LXD and
 // Incus.
 import { once } from 'node:events';
-import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
+import { chmod, chown, mkdir, readFile, readdir, stat, writeFile } from 'node:fs/promises';
 import { type Server, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -10,7 +10,7 @@ import { ClustersResponse } from '../../proxy/wire/api.ts';
 import { Enrollment } from '../../proxy/wire/enrollment.ts';
 import { eventually } from '../contract/eventually.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
-import { startProxy } from '../proxy-process.ts';
+import { runProxy, startProxy } from '../proxy-process.ts';
 import { type EnrollFixture, prodAt, useEnrollFixture } from './enroll-fixture.ts';
 import { getJson } from './http.ts';
 
@@ -42,6 +42,18 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       return;
     }
     const fixture = useEnrollFixture(target);
+
+    it('shares the key with the group of a root-owned configuration, without a warning', async () => {
+      const { dir, enroll, modeOf } = fixture;
+      const config = join(dir, 'rollcall.yaml');
+      await writeFile(config, 'listen: 127.0.0.1:0\n');
+      await chown(config, 0, 4322);
+      await chmod(config, 0o640);
+      expect(await enroll('--name', 'prod', await fixture.token())).toMatchObject({ code: 0, stderr: '' });
+      expect(await stat(join(dir, 'prod.key'))).toMatchObject({ uid: 0, gid: 4322 });
+      expect(await modeOf('prod.key')).toBe(0o640);
+      expect(await runProxy({ cwd: dir, args: ['check'] })).toMatchObject({ code: 0, stderr: '' });
+    });
 
     it('enrolls with a token and shows the cluster', async () => {
       const { cluster, dir, enroll, modeOf } = fixture;
