@@ -265,7 +265,7 @@ it.each<[string, (cluster: ManagedCluster) => void]>([
   first.clusters.follow();
 
   await second.clusters.takeOver('run-2', true);
-  interrupt(clusterIn(second));
+  for (const cluster of second.clusters.all()) interrupt(cluster);
   await sim.control.setDescription('node-2', 'after the takeover');
   await expect.poll(recorded, patience).toContain('after the takeover');
   expect(await changes()).toMatchObject([
