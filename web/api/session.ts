@@ -28,6 +28,16 @@ export function redirectToLogin(): void {
 
 const openLoginForm = (): void => location.replace(withBasePath(logInPath(pagePath() + location.search)));
 
+let isRedirectSuspended = false;
+
+/** Keeps a page that handles a newly enabled login itself from being redirected. Returns the undo function. */
+export function suspendLoginRedirect(): () => void {
+  isRedirectSuspended = true;
+  return () => {
+    isRedirectSuspended = false;
+  };
+}
+
 /**
  * Checks whether the stream failed because the session ended, and redirects if so. A wall that never
  * connected is skipped, because it already shows a login message and retries. A page that was connected without
@@ -41,6 +51,6 @@ export async function leaveIfLoggedOut(everConnected: boolean, hadSession: boole
     // Other errors are ignored: the next stream failure calls this function again.
     if (!isNotLoggedIn(error)) return;
     if (hadSession) redirectToLogin();
-    else openLoginForm();
+    else if (!isRedirectSuspended) openLoginForm();
   }
 }

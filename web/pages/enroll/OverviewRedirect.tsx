@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import { servedQuery } from '../../api/enrollment.ts';
+import { suspendLoginRedirect } from '../../api/session.ts';
 import { usePaths } from '../../url/paths.ts';
 import { RestartInstructions } from './RestartInstructions.tsx';
 import { withBasePath } from '../../url/base-path.ts';
@@ -26,6 +27,8 @@ export function OverviewRedirect({ cluster, stay, endsDemo }: OverviewRedirectPr
   const overviewUrl = withBasePath(usePaths().cluster(cluster));
   const { data: served = false } = useQuery(servedQuery(cluster));
   const [overdue, setOverdue] = useState(false);
+  // If the reload also enables the login, the user must still see any warning and end on the new cluster.
+  useEffect(() => suspendLoginRedirect(), []);
   useEffect(() => {
     const timer = setTimeout(() => setOverdue(true), OVERDUE_AFTER_MS);
     return () => clearTimeout(timer);
