@@ -2,14 +2,32 @@
 import { type ComponentProps, type ReactNode, useId } from 'react';
 
 const CONTROL =
-  'h-8 max-w-full min-w-0 rounded-sm border border-control bg-surface px-2 aria-invalid:border-offline';
+  'max-w-full min-w-0 rounded-sm border border-control bg-surface px-2 placeholder:text-faint aria-invalid:border-offline';
 
-export const Input = ({ className = '', ...rest }: ComponentProps<'input'>) => (
-  <input autoComplete="off" {...rest} className={`${CONTROL} ${className}`} />
+/** A compact control has the height of the buttons in a toolbar. */
+type Size = { compact?: boolean };
+const heightOf = (compact: boolean): string => (compact ? 'h-7 text-sm' : 'h-8');
+
+export const Input = ({ compact = false, className = '', ...rest }: ComponentProps<'input'> & Size) => (
+  <input autoComplete="off" {...rest} className={`${CONTROL} ${heightOf(compact)} ${className}`} />
 );
 
-export const Select = ({ className = '', ...rest }: ComponentProps<'select'>) => (
-  <select {...rest} className={`${CONTROL} ${className}`} />
+export const Select = ({ compact = false, className = '', ...rest }: ComponentProps<'select'> & Size) => (
+  <select {...rest} className={`${CONTROL} ${heightOf(compact)} ${className}`} />
+);
+
+export const Textarea = ({ className = '', ...rest }: ComponentProps<'textarea'>) => (
+  <textarea {...rest} className={`${CONTROL} py-1.5 ${className}`} />
+);
+
+type CheckboxProps = Omit<ComponentProps<'input'>, 'type'> & { type?: 'checkbox' | 'radio' };
+
+/** A checkbox or radio button with `children` as its label. Without children, it needs an `aria-label`. */
+export const Checkbox = ({ type = 'checkbox', className = '', children, ...rest }: CheckboxProps) => (
+  <label className={`flex min-h-6 min-w-6 items-center gap-2 has-disabled:text-faint ${className}`}>
+    <input type={type} {...rest} className="size-4 shrink-0 accent-accent" />
+    {children}
+  </label>
 );
 
 type ControlProps = { id: string; 'aria-describedby': string; 'aria-invalid': boolean };

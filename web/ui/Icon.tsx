@@ -20,6 +20,10 @@ const PATHS = {
   timeline: 'M2 4h7M5 8h9M3.5 12h5',
   incidents: 'M2.5 11.5h11L12 9.5v-3a4 4 0 0 0-8 0v3ZM6.7 14h2.6',
   add: 'M8 3v10M3 8h10',
+  close: 'm4 4 8 8M12 4l-8 8',
+  more: 'M3 8h.1M8 8h.1M13 8h.1',
+  user: 'M8 8a2.7 2.7 0 1 0 0-5.4A2.7 2.7 0 0 0 8 8ZM2.8 13.5a5.5 4.2 0 0 1 10.4 0',
+  download: 'M8 2.5V10M5 7l3 3 3-3M3 13h10',
   settings: 'M2.5 5h5M11 5h2.5M9.2 3.2v3.6M2.5 11H5M8.5 11h5M6.8 9.2v3.6',
   help: 'M5.7 6A2.3 2.3 0 1 1 9 8c-.7.4-1 .8-1 1.7M8 12.4h.1',
 } as const;

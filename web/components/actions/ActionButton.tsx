@@ -4,7 +4,7 @@ import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer } from './offers.ts';
 
 /** A button that opens the dialog for one action. Render it only if `useCanAct` returns true. */
-export function ActionButton({ offer, look = 'link' }: { offer: Offer; look?: 'link' | 'plain' }) {
+export function ActionButton({ offer, look = 'link' }: { offer: Offer; look?: 'link' | 'secondary' }) {
   // Store a copy of the offer, so that a cluster update cannot change the action while its dialog is open.
   const [opened, setOpened] = useState<Offer | null>(null);
   return (

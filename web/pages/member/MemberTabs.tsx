@@ -1,6 +1,7 @@
-import { Link, useLocation } from 'react-router';
+import { useLocation } from 'react-router';
 import { totalInstances } from '~domain/instance.ts';
 import { formatCount } from '../../lib/units.ts';
+import { Tab, Tabs } from '../../ui/Tabs.tsx';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '../../url/paths.ts';
 import { useMember } from './member-context.tsx';
 
@@ -19,21 +20,19 @@ export function MemberTabs() {
   const current = memberTabOf(useLocation().pathname);
   const { instances } = member.vitals;
   return (
-    <nav aria-label="About this member" className="flex flex-wrap gap-x-1 border-b border-line">
+    <Tabs label="About this member">
       {MEMBER_TABS.map((tab) => (
-        <Link
+        <Tab
           key={tab}
           to={paths.member(cluster, member.server_name, tab)}
-          preventScrollReset
-          aria-current={tab === current ? 'page' : undefined}
-          className="-mb-px rounded-t-sm border-b-2 border-transparent px-3 py-2 text-soft hover:bg-hover hover:text-ink max-sm:px-2 aria-[current]:border-accent aria-[current]:font-semibold aria-[current]:text-ink"
+          isCurrent={tab === current}
+          count={
+            tab === 'instances' && instances !== null ? formatCount(totalInstances(instances)) : undefined
+          }
         >
           {LABELS[tab]}
-          {tab === 'instances' && instances !== null && (
-            <span className="ml-1.5 font-normal text-faint">{formatCount(totalInstances(instances))}</span>
-          )}
-        </Link>
+        </Tab>
       ))}
-    </nav>
+    </Tabs>
   );
 }

@@ -65,7 +65,7 @@ export function RunFailure({ run }: { run: ActionRun }) {
       {offers.length > 0 && (
         <div className="flex flex-wrap gap-2">
           {offers.map((offer) => (
-            <ActionButton key={offer.label} offer={offer} look="plain" />
+            <ActionButton key={offer.label} offer={offer} look="secondary" />
           ))}
         </div>
       )}
