@@ -8,10 +8,10 @@ const AcknowledgeDialog = lazy(async () => ({
   default: (await import('./AcknowledgeDialog.tsx')).AcknowledgeDialog,
 }));
 
-type AcknowledgeButtonProps = { incident: IncidentSummary; look?: 'plain' | 'tool' };
+type AcknowledgeButtonProps = { incident: IncidentSummary; look?: 'secondary' | 'tool' };
 
 /** Shows no button for an incident that is resolved or already acknowledged. */
-export function AcknowledgeButton({ incident, look = 'plain' }: AcknowledgeButtonProps) {
+export function AcknowledgeButton({ incident, look = 'secondary' }: AcknowledgeButtonProps) {
   const isOperator = useIsOperator();
   // Store a copy, so that an update cannot switch the open dialog to another incident or discard the comment.
   const [opened, setOpened] = useState<IncidentSummary | null>(null);

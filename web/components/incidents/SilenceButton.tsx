@@ -6,9 +6,9 @@ import { useIsOperator } from './useIsOperator.ts';
 
 const SilenceDialog = lazy(async () => ({ default: (await import('./SilenceDialog.tsx')).SilenceDialog }));
 
-type SilenceButtonProps = SilenceScope & { look?: 'plain' | 'tool' | 'small'; label?: string };
+type SilenceButtonProps = SilenceScope & { look?: 'secondary' | 'tool' | 'small'; label?: string };
 
-export function SilenceButton({ look = 'plain', label = 'Silence', ...scope }: SilenceButtonProps) {
+export function SilenceButton({ look = 'secondary', label = 'Silence', ...scope }: SilenceButtonProps) {
   const isOperator = useIsOperator();
   const [opened, setOpened] = useState<SilenceScope | null>(null);
   return (
