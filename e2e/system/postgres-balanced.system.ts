@@ -2,8 +2,9 @@
 // hangs, or the database restarts.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFailed } from 'vitest';
 import { makePair } from '../../proxy/config/testing/certificates.ts';
 import { accessSettings, loginPageOf } from '../fixtures/login.ts';
 import { type Dashboard, dashboardOf } from '../fixtures/dashboard.ts';
@@ -18,6 +19,8 @@ const BEAT_MS = 1000;
 const DAY_MS = 86_400_000;
 const MEMBER = 'node-3';
 const POLL_OPTIONS = { timeout: 240_000, interval: 50 };
+/** nginx skips a server for 10 s after a failure (`fail_timeout`), and counts in whole seconds. */
+const NGINX_SKIPS_MS = 11_000;
 /** The upstream addresses in `docs/scale.md`. */
 const DOCUMENTED = ['10.0.0.11:8484', '10.0.0.12:8484', '10.0.0.13:8484'];
 
@@ -100,7 +103,10 @@ describe.skipIf(missing !== undefined)(
     });
 
     it('they come back by themselves while any of them hangs, and others can be opened', async () => {
+      // After the restarts above, nginx may still skip both of the proxies that do not hang.
+      await sleep(NGINX_SKIPS_MS);
       for (const { watch } of all.proxies) {
+        onTestFailed(() => watch.thaw());
         watch.freeze();
         await untilLive();
         // Sequential requests reach each proxy in turn.
