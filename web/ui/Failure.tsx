@@ -1,7 +1,9 @@
+import { Message } from './Message.tsx';
+
 /** Shows the error of a failed request. Renders nothing if there is none. */
 export const Failure = ({ of, className = '' }: { of: Error | null; className?: string }) =>
   of !== null && (
     <p role="alert" className={`font-semibold text-offline ${className}`}>
-      {of.message}
+      <Message text={of.message} />
     </p>
   );

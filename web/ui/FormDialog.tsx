@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { Button } from './Button.tsx';
 import { Failure } from './Failure.tsx';
+import { Message } from './Message.tsx';
 import { Modal } from './Modal.tsx';
 
 type FormDialogProps = {
@@ -32,7 +33,9 @@ export function FormDialog({ title, submitLabel, request, onSubmit, onClose, chi
           {request.error !== null && (
             <div className="wrap-anywhere">
               <Failure of={request.error} />
-              <p className="text-soft">{request.error.remedy}</p>
+              <p className="text-soft">
+                <Message text={request.error.remedy} />
+              </p>
             </div>
           )}
           <div className="ml-auto flex gap-2">

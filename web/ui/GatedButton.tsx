@@ -1,4 +1,5 @@
 import { type ComponentProps, useId } from 'react';
+import { withoutReferences } from '../lib/manual.ts';
 import { Button } from './Button.tsx';
 
 type GatedButtonProps = ComponentProps<typeof Button> & { disabledReason: string | null };
@@ -7,8 +8,9 @@ type GatedButtonProps = ComponentProps<typeof Button> & { disabledReason: string
 export function GatedButton({ disabledReason, className = '', ...rest }: GatedButtonProps) {
   const reasonId = useId();
   if (disabledReason === null) return <Button {...rest} className={className} />;
+  const reason = withoutReferences(disabledReason);
   const show = ({ currentTarget }: { currentTarget: HTMLElement }): void =>
-    void import('./hint.ts').then(({ showHint }) => showHint(currentTarget, disabledReason), console.warn);
+    void import('./hint.ts').then(({ showHint }) => showHint(currentTarget, reason), console.warn);
   return (
     <>
       <Button
@@ -21,7 +23,7 @@ export function GatedButton({ disabledReason, className = '', ...rest }: GatedBu
         className={`${className} cursor-not-allowed border-dashed aria-disabled:text-faint`}
       />
       <span id={reasonId} hidden>
-        {disabledReason}
+        {reason}
       </span>
     </>
   );
