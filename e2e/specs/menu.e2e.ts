@@ -219,7 +219,7 @@ test.describe('with a certificate that may see instances', () => {
       // The cluster overview shows the same advice and links to the member.
       await menuOf(page).getByRole('link', { name: 'Overview' }).click();
       await expect(help).toContainText(`${running.length} running`);
-      await expect(help).toContainText('systemctl status');
+      await expect(help).toContainText('systemctl start');
       await help.getByRole('link', { name: 'node-3' }).click();
       const lastKnown = help.getByRole('link', { name: `${running.length} running` });
       await expect(lastKnown).toBeVisible();
