@@ -11,6 +11,7 @@ const BUILDS = [
     outDir: 'dist',
     inputs: [
       'web',
+      'docs',
       'proxy/wire',
       'proxy/domain',
       'index.html',
@@ -64,7 +65,7 @@ export async function ensureBuilds(root, { node, env }) {
   }
 }
 
-/** Hashes the names and contents of the input files, excluding tests. */
+/** Hashes the names and contents of the input files, excluding tests and screenshots. */
 function hashInputs(root, inputs) {
   const hash = createHash('sha256');
   for (const input of inputs) {
@@ -79,7 +80,7 @@ function hashInputs(root, inputs) {
 
 function listFiles(root, path) {
   const stats = statSync(join(root, path), { throwIfNoEntry: false });
-  if (stats === undefined || /\.test\.tsx?$/.test(path)) return [];
+  if (stats === undefined || /\.test\.tsx?$|^docs\/screenshots$/.test(path)) return [];
   if (!stats.isDirectory()) return [path];
   return readdirSync(join(root, path))
     .sort()

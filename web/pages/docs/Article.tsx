@@ -1,0 +1,179 @@
+import type { MarkedToken, Token, Tokens } from 'marked';
+import { Fragment, type ReactNode } from 'react';
+import { Link } from 'react-router';
+import { CopyButton } from '../../ui/CopyButton.tsx';
+import { type ParsedPage, plainText } from './parse-page.ts';
+
+type ArticleProps = {
+  parsed: ParsedPage;
+  /** Adapts the commands in a shell script to the installation. */
+  adapt(script: string): string;
+};
+
+/** Renders a page of the manual as React elements. It never inserts HTML. */
+export function Article(props: ArticleProps) {
+  const { tokens, files } = props.parsed;
+  return (
+    <>
+      {renderAll(tokens, props)}
+      {files.map(({ name, anchor, text }) => (
+        <Fragment key={anchor}>
+          <Heading depth={2} anchor={anchor}>
+            {name}
+          </Heading>
+          <CodeBlock text={text.trimEnd()} />
+        </Fragment>
+      ))}
+    </>
+  );
+}
+
+const renderAll = (tokens: readonly Token[], props: ArticleProps): ReactNode =>
+  tokens.map((token, index) => <Fragment key={index}>{isKnown(token) && render(token, props)}</Fragment>);
+
+/** Only extensions add other token types, and none are registered. */
+const isKnown = (_token: Token): _token is MarkedToken => true;
+
+const LINK = 'text-accent underline underline-offset-3';
+
+const ELEMENTS = {
+  paragraph: ['p', ''],
+  blockquote: ['blockquote', 'border-l-2 border-edge pl-4 text-soft'],
+  strong: ['strong', 'font-semibold'],
+  em: ['em', ''],
+  del: ['del', ''],
+  list_item: ['li', 'space-y-2 pl-1'],
+} as const;
+
+function render(token: MarkedToken, props: ArticleProps): ReactNode {
+  const { parsed, adapt } = props;
+  switch (token.type) {
+    case 'paragraph':
+    case 'blockquote':
+    case 'strong':
+    case 'em':
+    case 'del':
+    case 'list_item': {
+      const [Element, className] = ELEMENTS[token.type];
+      return <Element className={className}>{renderAll(token.tokens, props)}</Element>;
+    }
+    case 'heading':
+      return (
+        <Heading depth={token.depth} anchor={parsed.anchors.get(token) ?? ''}>
+          {renderAll(token.tokens, props)}
+        </Heading>
+      );
+    case 'list':
+      return token.ordered ? (
+        <ol start={token.start || 1} className="list-decimal space-y-1.5 pl-6 marker:text-faint">
+          {renderAll(token.items, props)}
+        </ol>
+      ) : (
+        <ul className="list-disc space-y-1.5 pl-5 marker:text-faint">{renderAll(token.items, props)}</ul>
+      );
+    case 'table':
+      return <Table table={token} {...props} />;
+    case 'code':
+      return <CodeBlock text={token.lang === 'sh' ? adapt(token.text) : token.text} />;
+    case 'codespan':
+      return <code className="rounded-sm bg-hover px-1 font-mono text-[0.9em]">{adapt(token.text)}</code>;
+    case 'link': {
+      const target = parsed.links.get(token);
+      const label = renderAll(token.tokens, props);
+      if (target === undefined) return label;
+      return (
+        <Link to={target} rel="noreferrer" className={LINK}>
+          {label}
+        </Link>
+      );
+    }
+    case 'text':
+      return token.tokens === undefined ? token.text : renderAll(token.tokens, props);
+    case 'escape':
+      return token.text;
+    case 'br':
+      return <br />;
+    case 'hr':
+      return <hr className="border-line" />;
+    case 'space':
+    case 'def':
+    case 'image':
+      return null;
+    default:
+      return token.raw;
+  }
+}
+
+function Heading({ depth, anchor, children }: { depth: number; anchor: string; children: ReactNode }) {
+  const [Element, look] =
+    depth === 2
+      ? (['h2', 'mt-5 border-t border-line pt-6 text-xl'] as const)
+      : depth === 3
+        ? (['h3', 'mt-3 text-lg'] as const)
+        : (['h4', 'mt-2'] as const);
+  return (
+    <Element id={anchor} className={`scroll-mt-28 font-semibold ${look}`}>
+      <Link to={{ hash: anchor }} className="underline-offset-3 hover:underline">
+        {children}
+      </Link>
+    </Element>
+  );
+}
+
+const CodeBlock = ({ text }: { text: string }) => (
+  <div className="flex items-start rounded-md border border-line bg-surface">
+    <pre
+      tabIndex={0}
+      role="group"
+      aria-label="Code"
+      className="min-w-0 flex-1 overflow-x-auto px-4 py-3 font-mono text-sm leading-relaxed"
+    >
+      {text}
+    </pre>
+    <div className="shrink-0 p-2 print:hidden">
+      <CopyButton text={text} label="Copy code" />
+    </div>
+  </div>
+);
+
+/** A cell with more characters than this gets a minimum width, so that a phone scrolls instead of wrapping each word. */
+const LONG_CELL = 40;
+
+function Table({ table: { header, rows }, ...props }: ArticleProps & { table: Tokens.Table }) {
+  const textOf = (cell: Tokens.TableCell): string => cell.tokens.map(plainText).join('');
+  return (
+    <div
+      tabIndex={0}
+      role="group"
+      aria-label={`Table: ${header.map(textOf).join(', ')}`}
+      className="overflow-x-auto rounded-md border border-line bg-surface"
+    >
+      <table className="w-full text-left leading-normal">
+        <thead className="text-sm text-soft">
+          <tr>
+            {header.map((cell, column) =>
+              cell.text === '' ? (
+                <td key={column} />
+              ) : (
+                <th key={column} scope="col" className="px-3 py-2 font-medium">
+                  {renderAll(cell.tokens, props)}
+                </th>
+              ),
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((cells, row) => (
+            <tr key={row} className="border-t border-line align-baseline">
+              {cells.map((cell, column) => (
+                <td key={column} className={`px-3 py-2 ${textOf(cell).length > LONG_CELL ? 'min-w-56' : ''}`}>
+                  {renderAll(cell.tokens, props)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
