@@ -178,6 +178,7 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                   (await import('./pages/incident/IncidentPage.tsx')).IncidentPage,
                 ]),
                 page('help', async () => [(await import('./pages/help/HelpPage.tsx')).HelpPage]),
+                page('docs/:page?', async () => [(await import('./pages/docs/DocsPage.tsx')).DocsPage]),
                 page('help/wall', async () => [
                   (await import('./pages/wall/help/WallHelpPage.tsx')).WallHelpPage,
                 ]),

@@ -27,6 +27,7 @@ const PAGE_PATHS = [
   /^\/incidents(?:\/[^/]+)?$/,
   /^\/wall(?:\/[^/]+)?$/,
   /^\/help(?:\/wall)?$/,
+  /^\/docs(?:\/[a-z-]+)?$/,
   /^\/enrol$/,
   /^\/settings(?:\/audit)?$/,
   /^\/login$/,
