@@ -1,7 +1,7 @@
 import { Suspense, lazy, useState } from 'react';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { GatedButton } from '../../ui/GatedButton.tsx';
-import { Loading } from '../Toast.tsx';
+import { Loading } from '../../ui/Toast.tsx';
 import { useIsOperator } from './useIsOperator.ts';
 
 const AcknowledgeDialog = lazy(async () => ({

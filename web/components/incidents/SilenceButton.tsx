@@ -1,6 +1,6 @@
 import { Suspense, lazy, useState } from 'react';
 import { GatedButton } from '../../ui/GatedButton.tsx';
-import { Loading } from '../Toast.tsx';
+import { Loading } from '../../ui/Toast.tsx';
 import type { SilenceScope } from './silence-form.ts';
 import { useIsOperator } from './useIsOperator.ts';
 

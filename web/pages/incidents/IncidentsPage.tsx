@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import { INCIDENTS_KEY } from '../../api/incidents.ts';
+import { INCIDENTS_KEY } from '../../api/queries.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
