@@ -6,6 +6,7 @@ import { withBasePath } from '../url/base-path.ts';
 import { suffixOf } from '../url/paths.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
+import { INCIDENTS_KEY, incidentKey } from './queries.ts';
 
 const PAGE_SIZE = 25;
 const MAX_FOLLOWED = 100;
@@ -18,8 +19,6 @@ const POLLED = {
   gcTime: 0,
   structuralSharing: true,
 } as const;
-
-export const INCIDENTS_KEY = ['incidents'];
 
 const pathOf = (id: string): string => withBasePath(`/api/incidents/${encodeURIComponent(id)}`);
 
@@ -53,7 +52,7 @@ export const incidentsQuery = (selection: IncidentSelection) =>
 
 export const incidentQuery = (id: string) =>
   queryOptions({
-    queryKey: [...INCIDENTS_KEY, 'one', id],
+    queryKey: incidentKey(id),
     queryFn: ({ signal }) => get(IncidentResponse, pathOf(id), signal),
     ...POLLED,
   });

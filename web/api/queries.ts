@@ -52,3 +52,6 @@ export const cachedView = (client: QueryClient, key: string): ClusterView | unde
 /** The stream may have delivered a newer view while the request was in flight. */
 const newer = (cached: ClusterView | undefined, fetched: ClusterView): ClusterView =>
   cached !== undefined && cached.snapshot.observedAtMs >= fetched.snapshot.observedAtMs ? cached : fetched;
+
+export const INCIDENTS_KEY = ['incidents'];
+export const incidentKey = (id: string): string[] => [...INCIDENTS_KEY, 'one', id];

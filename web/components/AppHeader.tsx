@@ -1,23 +1,20 @@
-import { lazy } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
-import { useConnection, useNow, useViewer } from '../api/live-context.tsx';
+import { useConnection, useNow } from '../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../api/queries.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
 import { pageSummary, pageVerdict } from '../lib/page-verdict.ts';
-import { Suspense } from '../ui/Suspense.tsx';
+import { Button } from '../ui/Button.tsx';
 import { useAt } from '../url/at.tsx';
 import { usePaths } from '../url/paths.ts';
 import { ClusterMenu } from './ClusterMenu.tsx';
 import { ConnectionNote } from './ConnectionNote.tsx';
-import { DisplaySwitches } from './DisplaySwitches.tsx';
 import { StatusShape } from './StatusShape.tsx';
 import { useCluster } from './useCluster.tsx';
+import { useIncidentCluster } from './useIncidentCluster.ts';
+import { UserMenu } from './UserMenu.tsx';
 import { Icon } from '../ui/Icon.tsx';
-
-/** Loaded only for logged-in users. */
-const SessionMenu = lazy(async () => ({ default: (await import('./SessionMenu.tsx')).SessionMenu }));
 
 /** Shows the current cluster, its live status and the age of the data. */
 export function AppHeader() {
@@ -25,8 +22,10 @@ export function AppHeader() {
   const nowMs = useNow('live');
   const at = useAt();
   const proxyLost = useConnection().state === 'lost';
-  const viewer = useViewer();
   const key = useCluster();
+  const incidentCluster = useIncidentCluster();
+  // While an incident loads, or if its cluster has been removed, the current cluster is a different one.
+  const showsCluster = key !== undefined && (incidentCluster === null || incidentCluster === key);
   // The stream updates the full view only for the page's own cluster. Other clusters use the summary list.
   const pageCluster = useParams().cluster === key ? (key ?? '') : '';
   // Reads data that the stream or a loader has cached. The header sends no requests.
@@ -46,20 +45,27 @@ export function AppHeader() {
   const listIsFresh =
     snapshot === undefined || membersPart === undefined || isFresh(membersPart, snapshot, nowMs);
   const freshness = listIsFresh ? 'live' : level === 'unknown' ? 'old' : 'probes';
+  // A phone has room for one state, and a warning about the data matters more than the cluster's level.
+  const isLive = at === 'live' && !proxyLost && freshness !== 'old';
   return (
-    <header className="sticky top-0 z-20 flex min-h-12 flex-wrap items-center gap-x-4 gap-y-1 border-b border-line bg-surface px-4 py-1.5 md:px-6">
-      <Link to={paths.home} className="flex items-center gap-2 rounded-sm font-semibold tracking-tight">
+    <header className="sticky top-0 z-20 flex h-12 shrink-0 items-center gap-2 border-b border-line bg-surface px-3 whitespace-nowrap md:gap-4 md:px-6">
+      <Link
+        to={paths.home}
+        className="flex min-h-6 min-w-6 shrink-0 items-center gap-2 rounded-sm font-semibold tracking-tight"
+      >
         <Logo />
-        Rollcall
+        <span className={showsCluster ? 'max-sm:sr-only' : ''}>Rollcall</span>
       </Link>
-      {key !== undefined && name !== undefined && (
-        <div className="flex min-w-0 items-center gap-2">
-          <span aria-hidden="true" className="text-edge">
+      {showsCluster && name !== undefined && (
+        <div className="flex min-w-0 items-center gap-1 max-sm:-ml-1.5 md:gap-2">
+          <span aria-hidden="true" className="text-edge max-sm:hidden">
             /
           </span>
           <ClusterMenu current={key} name={name} clusters={clusters} />
           {level !== undefined && (
-            <span className="flex items-center gap-1.5 text-sm text-soft">
+            <span
+              className={`flex shrink-0 items-center gap-1.5 text-sm text-soft ${isLive ? 'max-[22rem]:sr-only' : 'max-sm:sr-only'}`}
+            >
               {at !== 'live' && 'now '}
               <StatusShape shape={LEVEL_STYLES[level].shape} />
               {LEVEL_STYLES[level].label}
@@ -68,17 +74,17 @@ export function AppHeader() {
         </div>
       )}
       {demo && (
-        <p className="flex items-center gap-2 text-sm text-soft">
+        <p className="flex shrink-0 items-center gap-2 text-sm text-soft">
           <strong className="rounded-sm border border-accent px-1.5 text-xs leading-5 font-semibold tracking-wide text-accent">
             DEMO
           </strong>
-          <span className="max-md:sr-only">simulated cluster with sample data</span>
-          <Link to={paths.enrol} className="text-accent underline-offset-3 hover:underline">
+          <span className="max-xl:sr-only">simulated cluster with sample data</span>
+          <Link to={paths.enrol} className="text-accent underline-offset-3 hover:underline max-md:hidden">
             Add your own
           </Link>
         </p>
       )}
-      <div className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-1">
+      <div className="ml-auto flex shrink-0 items-center gap-1.5 md:gap-2">
         <ConnectionNote
           observedAtMs={
             at !== 'live'
@@ -90,14 +96,26 @@ export function AppHeader() {
           freshness={at === 'live' ? freshness : 'past'}
           nowMs={nowMs}
         />
-        <GoToTimeButton />
-        <FindButton />
-        <DisplaySwitches />
-        {viewer !== null && (
-          <Suspense>
-            <SessionMenu viewer={viewer} />
-          </Suspense>
-        )}
+        {/* These buttons have no click handler: `Keyboard` handles them through `data-shortcut`. */}
+        <Button
+          look="tool"
+          data-shortcut="moment"
+          title="View this page at an earlier time (g m)"
+          className="max-md:hidden"
+        >
+          <Icon name="clock" className="size-3.5" />
+          <span className="sr-only">Go to time</span>
+        </Button>
+        <Button
+          look="tool"
+          data-shortcut="palette"
+          aria-keyshortcuts="Control+K Meta+K"
+          title="Ctrl+K. Press ? for all shortcuts"
+        >
+          <Icon name="search" className="size-3.5" />
+          <span className="max-md:sr-only">Find</span>
+        </Button>
+        <UserMenu />
       </div>
     </header>
   );
@@ -116,39 +134,5 @@ function Logo() {
         <rect x="7" y="10.7" width="5.6" height="1.4" rx=".7" opacity=".5" />
       </g>
     </svg>
-  );
-}
-
-/** These buttons have no click handler: `Keyboard` handles them through `data-shortcut`. */
-
-const button =
-  'flex h-7 items-center gap-2 rounded-sm border border-line px-1.5 text-sm text-soft hover:bg-hover hover:text-ink';
-
-function FindButton() {
-  return (
-    <button
-      type="button"
-      data-shortcut="palette"
-      aria-keyshortcuts="Control+K Meta+K"
-      title="Ctrl+K. Press ? for all shortcuts"
-      className={button}
-    >
-      <Icon name="search" className="size-3.5" />
-      <span className="max-md:sr-only">Find</span>
-    </button>
-  );
-}
-
-function GoToTimeButton() {
-  return (
-    <button
-      type="button"
-      data-shortcut="moment"
-      title="View this page at an earlier time (g m)"
-      className={button}
-    >
-      <Icon name="clock" className="size-3.5" />
-      <span className="sr-only">Go to time</span>
-    </button>
   );
 }

@@ -15,19 +15,24 @@ type ConnectionNoteProps = {
 
 const FRESHNESS_LABELS = {
   live: 'live',
-  probes: 'probes live · member list',
+  probes: 'probes live',
   old: 'not live',
   past: 'history',
 } as const;
 
-/** Shows the age of the data and the state of the connection to the proxy. */
+const NOTE = 'mr-1 flex items-center gap-1.5 text-sm md:mr-2 md:gap-2';
+
+/** Shows the state of the connection to the proxy and, if there is room, the age of the data. */
 export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNoteProps) {
   const connection = useConnection();
   if (connection.state === 'lost') {
     return (
-      <p className="flex items-center gap-2 text-sm font-medium">
+      <p className={`${NOTE} font-medium`}>
         <StatusShape shape="attention" />
-        <span>
+        <span aria-hidden="true" className="md:hidden">
+          disconnected
+        </span>
+        <span className="max-md:sr-only">
           Rollcall unreachable <SinceWhen of={{ sinceMs: connection.sinceMs }} nowMs={nowMs} />
           {' · retrying'}
         </span>
@@ -37,7 +42,7 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
   // Show an absolute time: without JavaScript the page never updates, and a relative age would soon be wrong.
   if (connection.state === 'opening' && observedAtMs !== null && freshness !== 'past') {
     return (
-      <p className="text-sm text-soft">
+      <p className="mr-1 text-sm text-soft md:mr-2">
         as of <Timestamp atMs={observedAtMs} nowMs={nowMs} />
       </p>
     );
@@ -45,13 +50,19 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
   const age = observedAtMs === null ? null : `${formatDuration(nowMs - observedAtMs)} ago`;
   const live = connection.state === 'live' && (freshness === 'live' || freshness === 'probes');
   return (
-    <p className="flex items-center gap-2 text-sm text-soft">
+    <p className={`${NOTE} ${freshness === 'old' ? 'font-medium' : 'text-soft'}`}>
       <span
         aria-hidden="true"
         className={`size-1.5 rounded-full ${live ? 'bg-accent' : 'border border-faint'}`}
       />
-      {connection.state === 'opening' ? 'connecting' : FRESHNESS_LABELS[freshness]}
-      {age !== null && (freshness === 'probes' ? ` ${age}` : ` · ${age}`)}
+      <span>
+        {connection.state === 'opening' ? 'connecting' : FRESHNESS_LABELS[freshness]}
+        {age !== null && (
+          <span className="max-md:sr-only">
+            {freshness === 'probes' ? ` · member list ${age}` : ` · ${age}`}
+          </span>
+        )}
+      </span>
     </p>
   );
 }

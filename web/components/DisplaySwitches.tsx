@@ -1,55 +1,43 @@
-import { zoneTitle, zoneLabel } from '../lib/zone-labels.ts';
+import { zoneLabel } from '../lib/zone-labels.ts';
+import { Button } from '../ui/Button.tsx';
+import { Choice } from '../ui/Choice.tsx';
+import { closePopover } from '../ui/Popover.tsx';
 import { THEMES, ZONES, useDisplay } from '../url/display.tsx';
-import { Icon } from '../ui/Icon.tsx';
 
-const THEME_NAMES = {
-  system: 'System theme',
-  light: 'Light theme',
-  dark: 'Dark theme',
-} as const;
+const THEME_LABELS = { system: 'System', light: 'Light', dark: 'Dark' } as const;
 
-const group = 'flex items-center rounded-sm border border-line p-px text-sm';
-const choice =
-  'flex h-6 items-center rounded-[2px] px-1.5 text-soft hover:bg-hover hover:text-ink aria-pressed:bg-accent-tint aria-pressed:text-accent';
+const ROW = 'flex flex-wrap items-center justify-between gap-x-3 gap-y-1 px-2.5 py-1.5';
 
-/** Lets the user choose the time zone and the theme. */
+/** The entries of the user menu that select the theme and the time zone. */
 export function DisplaySwitches() {
   const display = useDisplay();
+  const zones = [...new Set([...ZONES, display.zone])];
   return (
-    <div role="group" aria-label="Display" className="flex items-center gap-2">
-      <div className={group}>
-        {[...new Set([...ZONES, display.zone])].map((zone) => (
-          <button
-            key={zone}
-            type="button"
-            onClick={() => display.choose({ zone })}
-            title={zoneTitle(zone)}
-            aria-pressed={display.zone === zone}
-            className={choice}
-          >
-            {zoneLabel(zone)}
-          </button>
-        ))}
-        <button type="button" data-shortcut="zones" title="Choose time zone" className={choice}>
-          <span aria-hidden="true">…</span>
-          <span className="sr-only">Choose time zone</span>
-        </button>
+    <>
+      <div className={ROW}>
+        Theme
+        <Choice
+          label="Theme"
+          options={THEMES}
+          labels={THEME_LABELS}
+          selected={display.theme}
+          onSelect={(theme) => display.choose({ theme })}
+        />
       </div>
-      <div className={group}>
-        {THEMES.map((theme) => (
-          <button
-            key={theme}
-            type="button"
-            onClick={() => display.choose({ theme })}
-            aria-label={THEME_NAMES[theme]}
-            title={THEME_NAMES[theme]}
-            aria-pressed={display.theme === theme}
-            className={choice}
-          >
-            <Icon name={theme} className="size-3.5" />
-          </button>
-        ))}
+      <div className={ROW}>
+        Time zone
+        <Choice
+          label="Time zone"
+          options={zones}
+          labels={{ [display.zone]: zoneLabel(display.zone), utc: 'UTC', local: 'Local' }}
+          selected={display.zone}
+          onSelect={(zone) => display.choose({ zone })}
+        />
       </div>
-    </div>
+      {/* `Keyboard` opens the dialog through `data-shortcut`. */}
+      <Button look="menu" data-shortcut="zones" onClick={closePopover}>
+        Choose time zone…
+      </Button>
+    </>
   );
 }

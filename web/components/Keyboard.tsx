@@ -5,7 +5,7 @@ import { type ShortcutAction, type PendingSequence, matchKeystroke } from '../li
 import { stepRow } from '../ui/row-focus.ts';
 import { useAt, withAt } from '../url/at.tsx';
 import { usePaths } from '../url/paths.ts';
-import { Loading, Toast } from './Toast.tsx';
+import { Loading, Toast } from '../ui/Toast.tsx';
 import { preloadIcons } from './useLevelIcon.ts';
 import { useNotifications } from './useNotifications.ts';
 import { useNavItems } from './useNavItems.ts';
@@ -66,7 +66,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
     };
     const onLoadError = (): void => {
       pendingDialog.current = null;
-      const note: OpenDialog = { which: null, element: <Toast text={LOAD_ERROR} /> };
+      const note: OpenDialog = { which: null, element: <Toast kind="error">{LOAD_ERROR}</Toast> };
       setDialog(note);
       setTimeout(() => setDialog((current) => (current === note ? null : current)), NOTICE_DURATION_MS);
     };

@@ -2,30 +2,69 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from 'react-router';
 import { useConnection } from '../api/live-context.tsx';
 import { clustersQuery } from '../api/queries.ts';
+import { currentNavItem } from '../lib/current-nav-item.ts';
+import { Button, ButtonLink } from '../ui/Button.tsx';
 import { Icon } from '../ui/Icon.tsx';
-import { useNavItems } from './useNavItems.ts';
+import { Popover, closePopover } from '../ui/Popover.tsx';
+import { type NavItemName, useNavItems } from './useNavItems.ts';
 
-/** The main navigation. On narrow screens it is a bottom bar, and "Add cluster" is only in the cluster menu. */
+/** The items of the bottom bar. All other items are under "More". */
+const IN_BOTTOM_BAR: ReadonlySet<NavItemName> = new Set(['overview', 'instances', 'timeline', 'incidents']);
+
+/** The main navigation. On narrow screens it is a bottom bar. */
 export function Menu() {
   const { clusterItems, globalItems } = useNavItems();
-  const { pathname } = useLocation();
+  const items = [...clusterItems, ...globalItems];
+  const current = currentNavItem(items, useLocation().pathname)?.name;
+  const isMoreCurrent = current !== undefined && !IN_BOTTOM_BAR.has(current);
   return (
     <nav
       aria-label="Menu"
-      className="menu flex gap-x-1 border-line bg-surface px-2 text-sm max-md:sticky max-md:bottom-0 max-md:z-20 max-md:order-last max-md:mt-auto max-md:border-t md:h-9 md:border-b md:px-4 print:hidden"
+      className="flex shrink-0 gap-x-1 border-line bg-surface px-2 text-sm max-md:sticky max-md:bottom-0 max-md:z-20 max-md:order-last max-md:mt-auto max-md:h-(--bottom-bar) max-md:border-t md:h-9 md:border-b md:px-4 print:hidden"
     >
-      {[...clusterItems, ...globalItems].map(({ name, label, icon, to }) => (
+      {items.map(({ name, label, icon, to }) => (
         <Link
           key={name}
           to={to}
-          aria-current={to.split('?')[0] === pathname ? 'page' : undefined}
-          className={`relative flex items-center gap-1 border-transparent text-soft hover:text-ink aria-[current]:border-accent aria-[current]:text-ink max-md:min-w-0 max-md:flex-1 max-md:flex-col max-md:border-t-2 max-md:py-1.5 max-md:text-[0.6875rem] md:border-b-2 md:px-2 ${name === 'incidents' ? 'md:mr-auto' : ''} ${name === 'add' ? 'max-md:hidden' : ''}`}
+          aria-current={name === current ? 'page' : undefined}
+          className={`nav-item ${name === 'incidents' ? 'md:mr-auto' : ''} ${IN_BOTTOM_BAR.has(name) ? '' : 'max-md:hidden'}`}
         >
           <Icon name={icon} className="md:hidden" />
           {label}
           {name === 'incidents' && <OpenCount />}
         </Link>
       ))}
+      <Button
+        look="ghost"
+        popoverTarget="more"
+        aria-current={isMoreCurrent || undefined}
+        className="nav-item md:hidden"
+      >
+        <Icon name="more" />
+        More
+      </Button>
+      <Popover id="more" label="More" className="popover-above-bar w-56 text-base md:hidden">
+        {items
+          .filter(({ name }) => !IN_BOTTOM_BAR.has(name))
+          .map(({ name, label, icon, to }) => (
+            <ButtonLink
+              key={name}
+              look="menu"
+              to={to}
+              aria-current={name === current ? 'page' : undefined}
+              onClick={closePopover}
+              className="h-11"
+            >
+              <Icon name={icon} className="text-soft" />
+              {label}
+            </ButtonLink>
+          ))}
+        {/* `Keyboard` opens the dialog through `data-shortcut`. */}
+        <Button look="menu" data-shortcut="moment" onClick={closePopover} className="h-11">
+          <Icon name="clock" className="text-soft" />
+          Go to time…
+        </Button>
+      </Popover>
     </nav>
   );
 }

@@ -24,12 +24,12 @@ export function RevokeDialog<T>({ of, revoke, onClose, children }: RevokeDialogP
         </p>
         <p className="text-soft">{children}</p>
         <Failure of={revoking.error} />
-        <p className="flex gap-3">
+        <p className="flex justify-end gap-2">
           <Button onClick={onClose}>Cancel</Button>
           <Button
             disabled={revoking.isPending}
             onClick={() => revoking.mutate(of, { onSuccess: onClose })}
-            className="font-semibold"
+            look="destructive"
           >
             Revoke
           </Button>

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { LEVEL_RANK } from '~domain/assess.ts';
 import { clustersQuery } from '../api/queries.ts';
+import { useIncidentCluster } from './useIncidentCluster.ts';
 
 const ClusterContext = createContext<string | undefined>(undefined);
 
@@ -13,10 +14,12 @@ const ClusterContext = createContext<string | undefined>(undefined);
 export const useCluster = (): string | undefined => use(ClusterContext);
 
 /**
- * The current cluster is the one in the URL, else the last one visited, else the one with the worst status.
+ * The current cluster is the one in the URL or of the incident in the URL, else the last one visited, else
+ * the one with the worst status.
  */
 export function ClusterProvider({ children }: { children: ReactNode }) {
-  const { cluster } = useParams();
+  const incidentCluster = useIncidentCluster();
+  const cluster = useParams().cluster ?? incidentCluster ?? undefined;
   const { data: list } = useQuery({ ...clustersQuery(), enabled: false });
   const [last, setLast] = useState(cluster);
   const worstFirst = list?.clusters.toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);

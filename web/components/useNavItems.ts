@@ -2,50 +2,56 @@ import { useLocation } from 'react-router';
 import { useInstallation } from '../api/installation.ts';
 import { useViewer } from '../api/live-context.tsx';
 import type { IconName } from '../ui/Icon.tsx';
-import { usePaths } from '../url/paths.ts';
+import { type PagePaths, usePaths } from '../url/paths.ts';
 import { useCluster } from './useCluster.tsx';
 
-export type NavItemName =
-  | 'overview'
-  | 'instances'
-  | 'timeline'
-  | 'wall'
-  | 'incidents'
-  | 'add'
-  | 'settings'
-  | 'help';
+/** An item is current on `to`, on the pages below it, and on the paths that match `alsoOn`. */
+const item = <Name extends string>(
+  name: Name,
+  label: string,
+  icon: IconName,
+  to: string,
+  alsoOn?: RegExp,
+) => ({
+  name,
+  label,
+  icon,
+  to,
+  alsoOn,
+});
 
-export type NavItem = { name: NavItemName; label: string; icon: IconName; to: string };
+/** `scope` is undefined on pages that cover all clusters. */
+const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined) => [
+  item('overview', 'Overview', 'overview', paths.cluster(key)),
+  item('instances', 'Instances', 'instances', paths.instances(key)),
+  item('timeline', 'Timeline', 'timeline', paths.timeline(scope), /^\/clusters\/[^/]+\/compare$/),
+  item('wall', 'Wall', 'system', paths.wall(scope)),
+];
+
+const globalItemsOf = (paths: PagePaths) => [
+  item('incidents', 'Incidents', 'incidents', paths.incidents),
+  item('add', 'Add cluster', 'add', paths.enrol),
+  item('settings', 'Settings', 'settings', paths.settings),
+  item('help', 'Help', 'help', paths.help, /^\/docs(\/|$)/),
+];
+
+export type NavItem = ReturnType<typeof clusterItemsOf | typeof globalItemsOf>[number];
+export type NavItemName = NavItem['name'];
 
 /** The navigation items: pages of the current cluster and global pages. */
 export function useNavItems(): { clusterItems: NavItem[]; globalItems: NavItem[] } {
   const paths = usePaths();
   const key = useCluster();
-  const viewer = useViewer();
+  const isViewer = useViewer()?.role === 'viewer';
   const { canAddCluster } = useInstallation();
-  const isAllClustersPage = /^\/(timeline|wall)?$/.test(useLocation().pathname);
-  const navItem = (name: NavItemName, label: string, icon: IconName, to: string): NavItem => ({
-    name,
-    label,
-    icon,
-    to,
-  });
+  const scope = /^\/(timeline|wall)?$/.test(useLocation().pathname) ? undefined : key;
   return {
-    clusterItems: [
-      ...(key === undefined
-        ? []
-        : [
-            navItem('overview', 'Overview', 'overview', paths.cluster(key)),
-            navItem('instances', 'Instances', 'instances', paths.instances(key)),
-            navItem('timeline', 'Timeline', 'timeline', paths.timeline(isAllClustersPage ? undefined : key)),
-          ]),
-      navItem('wall', 'Wall', 'system', paths.wall(isAllClustersPage ? undefined : key)),
-    ],
-    globalItems: [
-      navItem('incidents', 'Incidents', 'incidents', paths.incidents),
-      ...(canAddCluster ? [navItem('add', 'Add cluster', 'add', paths.enrol)] : []),
-      ...(viewer?.role === 'viewer' ? [] : [navItem('settings', 'Settings', 'settings', paths.settings)]),
-      navItem('help', 'Help', 'help', paths.help),
-    ],
+    // The wall also works without a cluster.
+    clusterItems: clusterItemsOf(paths, key ?? '', scope).filter(
+      ({ name }) => key !== undefined || name === 'wall',
+    ),
+    globalItems: globalItemsOf(paths).filter(
+      ({ name }) => (name !== 'add' || canAddCluster) && (name !== 'settings' || !isViewer),
+    ),
   };
 }

@@ -2,12 +2,14 @@ import { lazy, useLayoutEffect, useMemo } from 'react';
 import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
 import { useReloadProblemAtMs, useStream, useViewer } from '../api/live-context.tsx';
 import { AppHeader } from '../components/AppHeader.tsx';
-import { Loading } from '../components/Toast.tsx';
 import { Menu } from '../components/Menu.tsx';
 import { Shortcuts } from '../components/Shortcuts.tsx';
 import { ClusterProvider } from '../components/useCluster.tsx';
 import { formatFull } from '../lib/instant.ts';
+import { Button } from '../ui/Button.tsx';
+import { focusMain } from '../lib/focus-main.ts';
 import { Suspense } from '../ui/Suspense.tsx';
+import { Loading } from '../ui/Toast.tsx';
 import { TitleContext } from '../ui/usePageTitle.ts';
 import { AtProvider, useAt } from '../url/at.tsx';
 import { DisplayProvider, useDisplay } from '../url/display.tsx';
@@ -90,20 +92,12 @@ function Theme() {
 }
 
 /** Lets keyboard users skip the header and menu. First in tab order, and visible only while focused. */
-function SkipLink() {
-  const skip = (): void => {
-    const main = document.querySelector('main');
-    if (main === null) return;
-    main.tabIndex = -1;
-    main.focus();
-  };
-  return (
-    <button
-      type="button"
-      onClick={skip}
-      className="sr-only focus:not-sr-only focus:fixed focus:z-30 focus:bg-surface focus:p-3"
-    >
-      Skip to content
-    </button>
-  );
-}
+const SkipLink = () => (
+  <Button
+    look="link"
+    onClick={() => focusMain()}
+    className="sr-only focus:not-sr-only focus:fixed focus:z-30 focus:bg-surface focus:p-3"
+  >
+    Skip to content
+  </Button>
+);

@@ -12,12 +12,10 @@ type ActionDialogProps = {
   cluster: string;
   offer: Offer;
   onClose(): void;
-  /** The element to focus on close, if another dialog opened this one. */
-  from?: Element | null;
 };
 
 /** Previews an action and starts it. */
-export function ActionDialog({ cluster, offer, onClose, from }: ActionDialogProps) {
+export function ActionDialog({ cluster, offer, onClose }: ActionDialogProps) {
   const [result, setResult] = useState<ActionStarted | null>(null);
   const onStarted = (run: ActionStarted): void => {
     if (run.action.kind === 'add-member' || run.state === 'failed') setResult(run);
@@ -25,14 +23,12 @@ export function ActionDialog({ cluster, offer, onClose, from }: ActionDialogProp
   };
   const Form = isEdit(offer) ? EditForm : ActionForm;
   return (
-    <Modal label={`${offer.label} ${offer.name}`.trim()} onClose={onClose} from={from}>
+    <Modal label={`${offer.label} ${offer.name}`.trim()} onClose={onClose}>
       <header className="flex items-center justify-between gap-3 border-b border-line px-5 py-2.5">
         <h2 className="min-w-0 text-lg font-semibold break-words">
           {offer.label} <UntrustedText text={offer.name} />
         </h2>
-        <span className="shrink-0">
-          <ModalClose />
-        </span>
+        <ModalClose />
       </header>
       {result === null ? (
         <Form cluster={cluster} offer={offer} onStarted={onStarted} onCancel={onClose} />

@@ -1,49 +1,57 @@
+import { useState } from 'react';
+import { useParams } from 'react-router';
+import type { ActionRun } from '~wire/action.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { runPieces } from '../../lib/action-run.ts';
 import { Button } from '../../ui/Button.tsx';
+import { ToastPanel } from '../../ui/ToastPanel.tsx';
+import { useDashboard } from '../useDashboard.ts';
+import { RunCounts } from './runs/RunCounts.tsx';
 import { RunFailure } from './runs/RunFailure.tsx';
 import { RunSummary } from './runs/RunSummary.tsx';
 import { useDismissedRuns } from './runs/useDismissedRuns.ts';
 
-/** Running and recently ended actions, shown to every user. The panel is sticky, so it does not shift the page. */
+const needsAttention = ({ state }: ActionRun): boolean => state === 'failed' || state === 'unknown';
+
+const sentenceOf = (run: ActionRun): string =>
+  runPieces(run)
+    .map(({ text }) => text)
+    .join('');
+
+/** Running and recently ended actions, shown to every user. */
 export function ActionRuns({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
+  const { cluster = '' } = useParams();
+  const { stale } = useDashboard(cluster);
   const { dismissed, dismiss } = useDismissedRuns();
+  // The failures that the user had seen when collapsing the panel. A new failure expands it again.
+  const [seenFailures, setSeenFailures] = useState<readonly string[] | null>(null);
   const runs = (snapshot.actions ?? []).filter(({ id }) => !dismissed.includes(id));
   if (runs.length === 0) return null;
+  const failures = runs.filter(needsAttention).map(({ id }) => id);
+  const collapsed = seenFailures !== null && failures.every((id) => seenFailures.includes(id));
   return (
-    <section
-      aria-label="Actions"
-      className="action-runs panel sticky bottom-3 z-10 max-h-[50dvh] shrink-0 overflow-y-auto rounded-md border border-edge bg-surface px-5 py-2.5 shadow-[0_0_20px_rgb(0_0_0/0.22)] max-md:bottom-16"
+    <ToastPanel
+      title="Actions"
+      summary={<RunCounts runs={runs} stale={stale} />}
+      announcement={runs.map((run) => `${sentenceOf(run)}. `).join('')}
+      collapsed={collapsed}
+      onToggle={() => setSeenFailures(collapsed ? null : failures)}
     >
-      {/* This live region omits progress updates, so that screen readers announce only the start and end
-          of an action. */}
-      <p role="status" className="sr-only">
-        {runs.map(
-          (run) =>
-            `${runPieces(run)
-              .map(({ text }) => text)
-              .join('')}. `,
-        )}
-      </p>
-      <ul className="flex flex-col gap-1.5">
+      <ul className={`divide-y divide-line ${stale ? 'hatched text-soft' : ''}`}>
         {runs.map((run) => (
-          <li key={run.id}>
-            {run.state === 'failed' || run.state === 'unknown' ? (
-              <>
-                <div className="flex items-start justify-between gap-3">
-                  <RunSummary run={run} nowMs={nowMs} />
-                  <Button look="small" onClick={() => dismiss(run.id)} className="shrink-0">
-                    Dismiss
-                  </Button>
-                </div>
-                <RunFailure run={run} />
-              </>
-            ) : (
+          <li key={run.id} className="px-4 py-2.5">
+            <div className="flex items-start justify-between gap-3">
               <RunSummary run={run} nowMs={nowMs} />
-            )}
+              {needsAttention(run) && (
+                <Button look="small" onClick={() => dismiss(run.id)} className="shrink-0">
+                  Dismiss
+                </Button>
+              )}
+            </div>
+            {needsAttention(run) && <RunFailure run={run} />}
           </li>
         ))}
       </ul>
-    </section>
+    </ToastPanel>
   );
 }

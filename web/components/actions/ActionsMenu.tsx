@@ -1,5 +1,7 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { useParams } from 'react-router';
+import { Button } from '../../ui/Button.tsx';
+import { Popover } from '../../ui/Popover.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useDashboard } from '../useDashboard.ts';
 import { LazyActionDialog } from './LazyActionDialog.tsx';
@@ -26,28 +28,27 @@ export function ActionsMenu({ about, getOffers, footer, small = false }: Actions
   const label = `Actions on ${about}`;
   return (
     <>
-      <button
-        type="button"
+      <Button
+        look={small ? 'ghost' : 'tool'}
         popoverTarget={id}
         aria-label={label}
         title={label}
-        className={`flex h-6 shrink-0 items-center rounded-sm text-sm text-soft hover:bg-hover hover:text-ink ${small ? 'w-6 justify-center' : 'gap-1 border border-control bg-surface px-1.5'}`}
+        className={small ? 'w-6 shrink-0 justify-center text-soft' : 'shrink-0 bg-surface pr-1'}
       >
         {!small && 'Actions'}
-        <svg aria-hidden="true" viewBox="0 0 16 16" className="size-4 fill-current">
+        <svg aria-hidden="true" viewBox="0 0 16 16" className="size-4 shrink-0 fill-current">
           <circle cx="8" cy="3.5" r="1.2" />
           <circle cx="8" cy="8" r="1.2" />
           <circle cx="8" cy="12.5" r="1.2" />
         </svg>
-      </button>
-      <div
+      </Button>
+      <Popover
         ref={menu}
         id={id}
-        popover="auto"
-        role="group"
-        aria-label={label}
+        label={label}
+        align="end"
         onToggle={({ newState }) => setOpen(newState === 'open')}
-        className="popover-menu popover-menu-left w-64 text-left font-normal whitespace-normal"
+        className="w-64 text-left font-normal whitespace-normal"
       >
         {open && (
           <MenuItems
@@ -61,7 +62,7 @@ export function ActionsMenu({ about, getOffers, footer, small = false }: Actions
           />
         )}
         {open && footer}
-      </div>
+      </Popover>
       {selected !== null && <LazyActionDialog offer={selected} onClose={() => setSelected(null)} />}
     </>
   );
@@ -77,14 +78,9 @@ function MenuItems({ cluster, getOffers, onSelect }: MenuItemsProps) {
     const { label, disabledReason } = offer;
     if (disabledReason === null) {
       return (
-        <button
-          key={label}
-          type="button"
-          onClick={() => onSelect(offer)}
-          className="block w-full rounded-sm px-2.5 py-1.5 text-left hover:bg-hover"
-        >
+        <Button key={label} look="menu" onClick={() => onSelect(offer)}>
           {label} …
-        </button>
+        </Button>
       );
     }
     // Actions that are unavailable for the same reason share one menu entry.

@@ -1,6 +1,6 @@
 import { Suspense, lazy } from 'react';
 import { useParams } from 'react-router';
-import { Loading } from '../Toast.tsx';
+import { Loading } from '../../ui/Toast.tsx';
 import type { Offer } from './offers.ts';
 
 const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));

@@ -1,6 +1,7 @@
 import { useLocation, useNavigate, useSearchParams } from 'react-router';
 import { useNow, useReadClock } from '../../api/live-context.tsx';
 import { formatFull } from '../../lib/instant.ts';
+import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
@@ -39,18 +40,17 @@ export function GoToTimeDialog({ onClose }: { onClose(): void }) {
         <p className="text-soft">
           View this page at an earlier time. Enter a time or a date and time, or paste a timestamp from a log.
         </p>
-        <TimeField autoFocus onGo={go} {...(at !== 'live' && { atMs: at })} />
+        <TimeField inDialog onGo={go} {...(at !== 'live' && { atMs: at })} />
         <ul className="flex flex-wrap gap-2 pt-1">
           {PRESETS.map(({ label, agoMs }) => (
             <li key={label}>
-              <button
-                type="button"
+              <Button
+                look="tool"
                 title={formatFull(presentMs - agoMs, zone)}
                 onClick={() => go(toSecond(presentMs - agoMs))}
-                className="h-8 rounded-sm border border-line px-2.5 text-sm text-soft hover:bg-hover hover:text-ink"
               >
                 {label}
-              </button>
+              </Button>
             </li>
           ))}
         </ul>

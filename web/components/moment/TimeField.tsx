@@ -3,24 +3,26 @@ import { useNow } from '../../api/live-context.tsx';
 import { formatFull, zoneName } from '../../lib/instant.ts';
 import { type ParsedTime, parseTimeInput, formatTimeInput } from '../../lib/time-input.ts';
 import { zoneLabel } from '../../lib/zone-labels.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DateTimeField } from '../../ui/DateTimeField.tsx';
+import { Input } from '../../ui/Field.tsx';
 import { useZone } from '../../url/display.tsx';
 
 type TimeFieldProps = {
   /** The selected time. Defaults to now. */
   atMs?: number;
-  autoFocus?: boolean;
+  /** In a dialog, the field takes the focus and has a calendar picker. */
+  inDialog?: boolean;
   onGo(atMs: number): void;
 };
 
-const button =
-  'h-8 rounded-sm border border-current/45 px-2.5 text-sm font-medium whitespace-nowrap hover:bg-current/10';
-
-/** A text input for a time in the display time zone. */
-export function TimeField({ atMs, autoFocus = false, onGo }: TimeFieldProps) {
+/** An input for a time in the display time zone. It is a text input, so that it accepts pasted timestamps. */
+export function TimeField({ atMs, inDialog = false, onGo }: TimeFieldProps) {
   const zone = useZone();
   const presentMs = useNow('live');
   const field = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState<ParsedTime | null>(null);
+  const [picked, setPicked] = useState('');
   const problemId = useId();
   const shownMs = atMs ?? presentMs;
   const submit = (event: FormEvent): void => {
@@ -30,42 +32,54 @@ export function TimeField({ atMs, autoFocus = false, onGo }: TimeFieldProps) {
     if (parsed.kind === 'at') onGo(parsed.atMs);
     else field.current?.select();
   };
+  const pick = (value: string): void => {
+    setPicked(value);
+    if (field.current !== null && value !== '') field.current.value = value.replace('T', ' ');
+  };
   const problem = typed === null ? null : validationMessage(typed, zoneLabel(zone));
   return (
-    <form onSubmit={submit} className="flex flex-wrap items-center gap-x-2 gap-y-1">
+    <form noValidate onSubmit={submit} className="flex flex-wrap items-center gap-x-2 gap-y-1">
       <label className="flex items-center gap-2">
         <span className="sr-only">Go to time, in {zoneName(shownMs, zone)}</span>
-        <input
+        <Input
           ref={field}
           key={zone}
           data-shortcut="moment"
           aria-keyshortcuts="g m"
           aria-invalid={problem !== null}
           aria-describedby={problemId}
-          autoFocus={autoFocus}
+          autoFocus={inDialog}
           defaultValue={formatTimeInput(atMs ?? presentMs - (presentMs % 1000), zone)}
           onFocus={(event) => event.currentTarget.select()}
           spellCheck={false}
-          autoComplete="off"
           enterKeyHint="go"
-          className="h-8 w-52 rounded-sm border border-current/45 bg-transparent px-2"
+          className="w-52 text-ink"
         />
         <span aria-hidden="true" className="text-sm">
           {zoneName(shownMs, zone)}
         </span>
       </label>
-      <button type="submit" className={button}>
+      <Button
+        type="submit"
+        look={inDialog ? 'primary' : 'secondary'}
+        className={inDialog ? '' : 'bg-surface'}
+      >
         Go
-      </button>
+      </Button>
       <div id={problemId} role="status" className="flex flex-wrap items-center gap-2 text-sm empty:hidden">
         {problem}
         {typed?.kind === 'twice' &&
           typed.atMs.map((each) => (
-            <button key={each} type="button" onClick={() => onGo(each)} className={button}>
+            <Button key={each} onClick={() => onGo(each)} className="bg-surface">
               {formatFull(each, zone)}
-            </button>
+            </Button>
           ))}
       </div>
+      {inDialog && (
+        <div className="mt-2 flex basis-full">
+          <DateTimeField label="Or pick from the calendar" zone={zone} value={picked} onChange={pick} />
+        </div>
+      )}
     </form>
   );
 }

@@ -33,12 +33,11 @@ export function CommandPalette({ initialQuery, onClose, onCommand }: CommandPale
   const [typed, setTyped] = useState(initialQuery);
   const [message, setMessage] = useState('');
   const [offer, setOffer] = useState<Offer | null>(null);
-  const [from] = useState(() => document.activeElement);
   const { cluster = '' } = useParams();
   const { index, search } = useEntries(typed);
   const act = useRunCommand(onClose, onCommand, setMessage, setOffer);
   const results = find(typed, index);
-  if (offer !== null) return <ActionDialog cluster={cluster} offer={offer} onClose={onClose} from={from} />;
+  if (offer !== null) return <ActionDialog cluster={cluster} offer={offer} onClose={onClose} />;
   return (
     <Modal label="Find" onClose={onClose}>
       <Autocomplete.Root

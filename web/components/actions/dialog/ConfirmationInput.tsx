@@ -1,3 +1,4 @@
+import { Checkbox, Input } from '../../../ui/Field.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { Confirmation } from './confirmation.ts';
 
@@ -15,30 +16,27 @@ export function ConfirmationInput({ toType, value, readOnly, onChange }: Confirm
         <span>
           Type <UntrustedText text={toType} className="font-semibold" /> to confirm
         </span>
-        <input
+        <Input
           value={value.typed}
           readOnly={readOnly}
           onChange={(event) => onChange({ ...value, typed: event.target.value })}
           spellCheck={false}
-          autoComplete="off"
           autoCapitalize="none"
-          className="h-8 w-32 grow rounded-sm border border-control bg-surface px-2 sm:w-48"
+          className="w-32 grow sm:w-48"
         />
       </label>
     );
   }
   return (
     value.worsened && (
-      <label className="flex min-h-8 items-center gap-2">
-        <input
-          type="checkbox"
-          checked={value.reviewed}
-          disabled={readOnly}
-          onChange={(event) => onChange({ ...value, reviewed: event.target.checked })}
-          className="accent-accent"
-        />
+      <Checkbox
+        checked={value.reviewed}
+        disabled={readOnly}
+        onChange={(event) => onChange({ ...value, reviewed: event.target.checked })}
+        className="py-1"
+      >
         I have reviewed the new preview
-      </label>
+      </Checkbox>
     )
   );
 }

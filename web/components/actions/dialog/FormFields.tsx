@@ -1,9 +1,8 @@
 import { type ReactNode, useId } from 'react';
+import { Checkbox, Field as Labeled, Input, Select, Textarea } from '../../../ui/Field.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { Field, FieldOption } from '../offers/offer.ts';
 import { type FieldValue, type FormValues, asNames } from './form-values.ts';
-
-const CONTROL = 'rounded-sm border border-control bg-surface px-2';
 
 /** A field with more options than this is rendered as a dropdown instead of radio buttons. */
 const MAX_RADIOS = 6;
@@ -37,18 +36,21 @@ function FormField({ field, value, onChange }: FormFieldProps) {
     case 'choice':
       return field.options.length > MAX_RADIOS ? (
         <Labeled label={field.label}>
-          <select
-            value={String(value)}
-            onChange={(event) => onChange(event.target.value)}
-            className={`${CONTROL} h-8 max-w-full self-start`}
-          >
-            <option value="">Select…</option>
-            {field.options.map((option) => (
-              <option key={option.value} value={option.value}>
-                {option.label}
-              </option>
-            ))}
-          </select>
+          {(props) => (
+            <Select
+              {...props}
+              value={String(value)}
+              onChange={(event) => onChange(event.target.value)}
+              className="self-start"
+            >
+              <option value="">Select…</option>
+              {field.options.map((option) => (
+                <option key={option.value} value={option.value}>
+                  {option.label}
+                </option>
+              ))}
+            </Select>
+          )}
         </Labeled>
       ) : (
         <FieldGroup label={field.label} className="grid gap-1.5 sm:grid-cols-2">
@@ -65,32 +67,36 @@ function FormField({ field, value, onChange }: FormFieldProps) {
       );
     case 'checkbox':
       return (
-        <Checkbox checked={value === true} onChange={onChange}>
+        <Checkbox checked={value === true} onChange={({ target }) => onChange(target.checked)}>
           {field.label}
         </Checkbox>
       );
     case 'text':
       return (
         <Labeled label={field.label}>
-          <input
-            value={String(value)}
-            onChange={(event) => onChange(event.target.value)}
-            spellCheck={false}
-            autoComplete="off"
-            className={`${CONTROL} h-8 w-full`}
-          />
+          {(props) => (
+            <Input
+              {...props}
+              value={String(value)}
+              onChange={(event) => onChange(event.target.value)}
+              spellCheck={false}
+            />
+          )}
         </Labeled>
       );
     case 'config':
       return (
         <Labeled label={field.label}>
-          <textarea
-            value={String(value)}
-            onChange={(event) => onChange(event.target.value)}
-            rows={3}
-            spellCheck={false}
-            className={`${CONTROL} w-full py-1 font-mono text-sm`}
-          />
+          {(props) => (
+            <Textarea
+              {...props}
+              value={String(value)}
+              onChange={(event) => onChange(event.target.value)}
+              rows={3}
+              spellCheck={false}
+              className="font-mono text-sm"
+            />
+          )}
         </Labeled>
       );
     case 'names': {
@@ -101,7 +107,7 @@ function FormField({ field, value, onChange }: FormFieldProps) {
             <Checkbox
               key={name}
               checked={selected.includes(name)}
-              onChange={(checked) =>
+              onChange={({ target: { checked } }) =>
                 onChange(checked ? [...selected, name] : selected.filter((each) => each !== name))
               }
             >
@@ -114,13 +120,6 @@ function FormField({ field, value, onChange }: FormFieldProps) {
   }
 }
 
-const Labeled = ({ label, children }: { label: string; children: ReactNode }) => (
-  <label className="flex flex-col gap-1">
-    <span className="font-medium">{label}</span>
-    {children}
-  </label>
-);
-
 const FieldGroup = ({
   label,
   className,
@@ -131,23 +130,9 @@ const FieldGroup = ({
   children: ReactNode;
 }) => (
   <fieldset className="min-w-0">
-    <legend className="mb-1 font-medium">{label}</legend>
+    <legend className="mb-1 text-sm font-medium text-soft">{label}</legend>
     <div className={className}>{children}</div>
   </fieldset>
-);
-
-type CheckboxProps = { checked: boolean; onChange(checked: boolean): void; children: ReactNode };
-
-const Checkbox = ({ checked, onChange, children }: CheckboxProps) => (
-  <label className="flex min-w-0 items-center gap-2">
-    <input
-      type="checkbox"
-      checked={checked}
-      onChange={(event) => onChange(event.target.checked)}
-      className="accent-accent"
-    />
-    {children}
-  </label>
 );
 
 type RadioCardProps = { name: string; option: FieldOption; checked: boolean; onSelect(): void };
@@ -155,16 +140,15 @@ type RadioCardProps = { name: string; option: FieldOption; checked: boolean; onS
 function RadioCard({ name, option, checked, onSelect }: RadioCardProps) {
   const id = useId();
   return (
-    <label className="flex items-start gap-2.5 rounded-sm border border-line px-3 py-1.5 hover:bg-hover has-checked:border-accent has-checked:bg-accent-tint">
-      <input
-        type="radio"
-        name={name}
-        checked={checked}
-        onChange={onSelect}
-        aria-labelledby={`${id}-label`}
-        aria-describedby={option.description === undefined ? undefined : `${id}-description`}
-        className="mt-1 accent-accent"
-      />
+    <Checkbox
+      type="radio"
+      name={name}
+      checked={checked}
+      onChange={onSelect}
+      aria-labelledby={`${id}-label`}
+      aria-describedby={option.description === undefined ? undefined : `${id}-description`}
+      className="rounded-sm border border-line px-3 py-1.5 hover:bg-hover has-checked:border-accent has-checked:bg-accent-tint"
+    >
       <span className="flex min-w-0 flex-col gap-x-2.5 md:flex-row md:flex-wrap md:items-baseline">
         <span id={`${id}-label`} className="font-medium">
           <UntrustedText text={option.label} />
@@ -175,6 +159,6 @@ function RadioCard({ name, option, checked, onSelect }: RadioCardProps) {
           </span>
         )}
       </span>
-    </label>
+    </Checkbox>
   );
 }

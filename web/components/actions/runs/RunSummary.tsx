@@ -11,10 +11,10 @@ export function RunSummary({ run, nowMs }: { run: ActionRun; nowMs: number }) {
   const { state, progress, startedAtMs, endedAtMs } = run;
   const shape = SHAPES[state];
   return (
-    <div className="flex min-w-0 gap-2.5">
+    <div className="flex min-w-0 flex-1 gap-2.5">
       {shape !== null && <StatusShape shape={shape} className="mt-[3px] size-3.5" />}
-      <p className="flex min-w-0 flex-wrap items-center gap-x-2.5 gap-y-1">
-        <span className="min-w-0 break-words">
+      <p className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2.5 gap-y-1">
+        <span className="w-full break-words">
           {[...runPieces(run), ...progressPieces(run)].map((piece, index) =>
             piece.name ? (
               <UntrustedText key={index} text={piece.text} className="inline-block max-w-full font-medium" />
@@ -24,7 +24,7 @@ export function RunSummary({ run, nowMs }: { run: ActionRun; nowMs: number }) {
           )}
         </span>
         {state === 'running' && progress !== null && progress.total > 0 && (
-          <Meter share={progress.done / progress.total} className="w-40 max-w-full" />
+          <Meter share={progress.done / progress.total} className="min-w-24 flex-1" />
         )}
         <span className="text-sm text-faint">
           {endedAtMs === null ? 'since ' : 'ended at '}
