@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { checkedStep, expect, expectAccessible, pasted, test } from '../fixtures.ts';
+import { chooseDisplay } from '../fixtures/user-menu.ts';
 
 const member = (name: string, tab = ''): string => `/clusters/prod/members/${name}${tab}`;
 
@@ -208,7 +209,7 @@ test('charts can be read in every way', { tag: '@slow' }, async ({ page }) => {
       await page.emulateMedia({ colorScheme: 'light' });
       await expect(picture).toBeVisible();
       const light = await ink();
-      await page.getByRole('button', { name: 'Dark theme' }).click();
+      await chooseDisplay(page, 'Dark');
       await expect.poll(ink).not.toBe(light);
     },
   );

@@ -11,6 +11,8 @@ const NAV_ITEMS = [
   ['Help', 'Help'],
 ] as const;
 
+const UNDER_MORE = new Set(['Wall', 'Add cluster', 'Settings', 'Help']);
+
 const PHONE = { width: 390, height: 844 };
 
 /** The links on the help page and the headings of their pages. */
@@ -30,10 +32,7 @@ const HELP_LINKS = {
 
 const menuOf = (page: Page): Locator => page.getByRole('navigation', { name: 'Menu' });
 
-test('every page is one press away from every other, in every width, and from the help', async ({
-  board,
-  page,
-}) => {
+test('the menu and the help page lead to every page at every width', async ({ board, page }) => {
   const menu = menuOf(page);
   await board.open();
 
@@ -48,18 +47,22 @@ test('every page is one press away from every other, in every width, and from th
 
   for (const size of [{ width: 1440, height: 900 }, PHONE]) {
     await page.setViewportSize(size);
-    await expect(menu.getByRole('link')).toHaveCount(size === PHONE ? 7 : 8);
-    // The phone's bottom bar omits "Add cluster", which is also in the cluster menu.
-    for (const [word, title] of NAV_ITEMS.filter(([label]) => size !== PHONE || label !== 'Add cluster')) {
-      await menu.getByRole('link', { name: word }).click();
+    await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 8);
+    const reveal = async (label: string): Promise<Locator> => {
+      if (size === PHONE && UNDER_MORE.has(label)) await menu.getByRole('button', { name: 'More' }).click();
+      return menu.getByRole('link', { name: label });
+    };
+    for (const [word, title] of NAV_ITEMS) {
+      await (await reveal(word)).click();
       await expect(board.title).toHaveText(title);
-      await expect(menu.getByRole('link', { name: word })).toHaveAttribute('aria-current', 'page');
+      await expect(await reveal(word)).toHaveAttribute('aria-current', 'page');
+      await page.keyboard.press('Escape');
       await expect(menu).toBeInViewport();
     }
     if (size === PHONE) await expectAtTheBottom(page);
     await menu.getByRole('link', { name: 'Overview' }).click();
     await expect(board.rows).toHaveCount(3);
-    await menu.getByRole('link', { name: 'Wall' }).click();
+    await (await reveal('Wall')).click();
     await expect(page).toHaveURL(/\/wall\/prod$/);
     await page.goBack();
   }

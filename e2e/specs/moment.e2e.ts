@@ -237,7 +237,7 @@ test('keys lead to a moment and back', { tag: '@slow' }, async ({ board, page, r
 
   await pressAll(page, 'g m');
   const dialog = page.getByRole('dialog', { name: 'Go to time' });
-  await expect(dialog.getByRole('textbox')).toBeFocused();
+  await expect(dialog.getByRole('textbox', { name: 'Go to time' })).toBeFocused();
   await expectAccessible(page, 'a moment to choose');
   await page.keyboard.type('2020-01-01 03:12:07');
   await page.keyboard.press('Enter');

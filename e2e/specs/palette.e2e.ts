@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { awaitKeyboard, checkedStep, expect, expectAccessible, recordRequests, test } from '../fixtures.ts';
+import { openUserMenu } from '../fixtures/user-menu.ts';
 
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Find' });
 const options = (page: Page) => palette(page).getByRole('option');
@@ -183,10 +184,9 @@ test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, contex
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await expect(board.header.getByRole('button', { name: 'local', exact: true })).toHaveAttribute(
-      'aria-pressed',
-      'true',
-    );
+    const menu = await openUserMenu(page);
+    await expect(menu.getByRole('button', { name: 'Local' })).toHaveAttribute('aria-pressed', 'true');
+    await page.keyboard.press('Escape');
 
     await openPalette(page);
     await page.keyboard.type('copy');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
+import { openUserMenu } from '../fixtures/user-menu.ts';
 import { waitUntilHealthy } from '../fixtures/healthy.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
@@ -88,6 +89,7 @@ for (const [button, tag] of [
       const loadKeyboard = await delayChunk(page, 'common');
       const loadDialogs = await delayChunk(page, 'dialogs');
       await board.open('/clusters/prod');
+      if (button === 'Choose time zone') await openUserMenu(page);
       await board.header.getByRole('button', { name: button }).click();
       await loadKeyboard();
       await expect(loadingOn(page)).toBeVisible();

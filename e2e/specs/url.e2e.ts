@@ -1,5 +1,7 @@
 import type { Board } from '../fixtures.ts';
+import { chooseDisplay } from '../fixtures/user-menu.ts';
 import { expect, test } from '../fixtures.ts';
+import { chooseDisplay } from '../fixtures/user-menu.ts';
 
 test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 2 } } });
 
@@ -53,8 +55,8 @@ test.describe('somebody in Tokyo', () => {
     await page.getByRole('checkbox', { name: 'URL' }).click();
     await expect(page.getByRole('checkbox', { name: 'URL' })).toBeChecked();
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Dark theme' }).click();
-    await page.getByRole('button', { name: 'local', exact: true }).click();
+    await chooseDisplay(page, 'Dark');
+    await chooseDisplay(page, 'Local');
     await expectSelectedView(board);
     await expectDisplay(board, 'dark', 'GMT\\+9');
 
@@ -92,7 +94,7 @@ test(
     const { page } = board;
     await board.columnHeader('Name').click();
     await board.columnHeader('Name').click();
-    await page.getByRole('button', { name: 'Dark theme' }).click();
+    await chooseDisplay(page, 'Dark');
     await board.row('node-4').click();
     await expect(page).toHaveURL(/\/members\/node-4$/);
     await page.getByRole('link', { name: /^Next member/ }).click();

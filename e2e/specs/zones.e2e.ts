@@ -7,15 +7,17 @@ import {
   pressAll,
   test,
 } from '../fixtures.ts';
+import { chooseDisplay, openUserMenu } from '../fixtures/user-menu.ts';
 
 /** A time before recording started, so the tests need no history. */
 const AT = 'at=2026-07-01T12:00:00Z';
 
 test('any zone is found by a city in it, and is kept for every page', async ({ board }) => {
-  const { page, header } = board;
+  const { page } = board;
   await board.open('/clusters/prod');
   await awaitKeyboard(page);
-  await header.getByRole('button', { name: 'Choose time zone' }).click();
+  const menu = await openUserMenu(page);
+  await menu.getByRole('button', { name: 'Choose time zone' }).click();
   const dialog = page.getByRole('dialog', { name: 'Choose time zone' });
   await dialog.getByRole('combobox', { name: 'Find a time zone' }).fill('new york');
   await expect(dialog.getByRole('option')).toHaveText([/^America\/New York/]);
@@ -23,7 +25,11 @@ test('any zone is found by a city in it, and is kept for every page', async ({ b
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();
   await expect(page).toHaveURL('/clusters/prod');
-  await expect(header.getByRole('button', { name: 'New York' })).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByRole('button', { name: 'User menu' })).toBeFocused();
+  await openUserMenu(page);
+  await expect(menu.getByRole('button', { name: 'New York' })).toHaveAttribute('aria-pressed', 'true');
+  await expectAccessible(page, 'the user menu');
+  await page.keyboard.press('Escape');
   await expect(page.getByRole('region', { name: 'Activity' })).toContainText(
     /since .*\d\d:\d\d:\d\d GMT-[45]/,
   );
@@ -37,7 +43,7 @@ test('any zone is found by a city in it, and is kept for every page', async ({ b
   await page.keyboard.type('nowhere');
   await expect(dialog).toContainText('No matching time zone.');
   await page.keyboard.press('Escape');
-  await header.getByRole('button', { name: 'UTC' }).click();
+  await chooseDisplay(page, 'UTC');
   await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText('UTC');
 });
 
@@ -87,7 +93,7 @@ test('an address names the zone of all times', { tag: '@slow' }, async ({ board,
     await expect(page).toHaveTitle(/^1 Jul 2026, 14:00:00 CEST · /);
     await page.goto('/clusters/prod?zone=Europe/Berlin&at=2026-01-01T12:00:00Z');
     await expect(band).toContainText('Viewing 1 Jan 2026, 13:00:00 CET');
-    await board.header.getByRole('button', { name: 'UTC' }).click();
+    await chooseDisplay(page, 'UTC');
     await expect(band).toContainText('Viewing 1 Jan 2026, 12:00:00 UTC');
   });
 });
