@@ -62,12 +62,7 @@ test.describe('with a certificate that is told of operations', () => {
       /Cluster: prod/,
       'Go to time',
       'Find',
-      'UTC',
-      'local',
-      'Choose time zone',
-      /System theme/,
-      /Light theme/,
-      /Dark theme/,
+      'User menu',
       ...['Overview', 'Instances', 'Timeline', 'Wall', 'Incidents', 'Add cluster', 'Settings', 'Help'],
     ];
     const voters = [/Online: node-1 leader/, /Evacuated: node-2/, /Offline: node-3/];
