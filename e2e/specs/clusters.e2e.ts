@@ -35,7 +35,7 @@ test('the switcher leads from one cluster to another', { tag: '@slow' }, async (
   await expect(page).toHaveURL(/\/clusters\/lab$/);
   await expect(menu).toBeHidden();
   await expect(board.rows).toHaveCount(1);
-  await expect(board.voters).toContainText('node-1');
+  await expect(board.names).toHaveText(['node-1']);
 
   await page.getByRole('button', { name: 'Cluster: lab' }).click();
   await menu.getByRole('link', { name: 'All clusters' }).click();

@@ -8,7 +8,7 @@ test.use({ plans: { prod: { members: 4, speed: 2 } } });
 
 test('an election is called an election, and no outage', { tag: '@slow' }, async ({ board, sim }) => {
   await board.open();
-  await expect(board.voters.getByRole('listitem').filter({ hasText: 'leader' })).toContainText('node-1');
+  await expect(board.rows.filter({ hasText: 'leader' })).toContainText('node-1');
   const survivors = ['node-2', 'node-3', 'node-4'];
   for (const name of survivors) await expect(board.probeCell(name)).toContainText(LATENCY);
   const records = await Promise.all(survivors.map((name) => recordText(board.row(name))));
@@ -17,12 +17,12 @@ test('an election is called an election, and no outage', { tag: '@slow' }, async
 
   await sim.control.kill('node-1');
   await expect(board.probeCell('node-1')).toContainText('connection refused');
-  await expect(board.voters).toContainText('QuorumUnknown');
+  await expect(board.verdict).not.toContainText('Quorum holds');
   await expect
     .poll(async () => (await titles()).join('\n'))
     .toContain('The cluster database is electing a leader');
 
-  const newLeader = board.voters.getByRole('listitem').filter({ hasText: 'leader' });
+  const newLeader = board.rows.filter({ hasText: 'leader' });
   await expect(newLeader).toContainText(/node-[23]/);
   await expect(board.title).toContainText('node-1 has been offline');
   await sim.control.mend();
@@ -55,9 +55,8 @@ test.describe('quicker', () => {
 
     await expect(board.page).toHaveTitle('✕ Critical · prod · Rollcall');
     await expect(board.title).toContainText('Quorum is lost: 1 of 3 voters reachable, 2 needed.');
-    await expect(board.voters).toContainText('QuorumLost');
     const help = board.page.getByRole('region', { name: 'What to do' });
-    await expect(help).toContainText('2 of 3 voters');
+    await expect(help.getByRole('listitem').first()).toContainText('2 of 3 voters');
     // Recovery is harmful unless the members are permanently lost, so the page only links to the
     // documentation.
     await expect(help.getByRole('link', { name: /recover/ })).toHaveAttribute('href', /\/cluster_recover\/$/);

@@ -82,7 +82,7 @@ async function checkTable(board: Board): Promise<void> {
     expect(box?.height, 'a row keeps to its one line').toBeLessThan(60);
     await expectInside(row.getByRole('cell'), row);
   }
-  await expectInside(board.voters.getByRole('link'), board.voters);
+  await expectInside(board.totals.getByRole('definition'), board.totals);
   await expectAccessible(board.page, 'hostile text');
   await expectOnlyText(board, 'all columns');
 }

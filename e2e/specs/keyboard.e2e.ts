@@ -65,7 +65,6 @@ test.describe('with a certificate that is told of operations', () => {
       'User menu',
       ...['Overview', 'Instances', 'Timeline', 'Wall', 'Incidents', 'Add cluster', 'Settings', 'Help'],
     ];
-    const voters = [/Online: node-1 leader/, /Evacuated: node-2/, /Offline: node-3/];
     const totals = [/Rollcall’s certificate: /];
     const arrangements = [/Table/, /Failure domains/, /Groups/];
     const tools = [
@@ -81,14 +80,14 @@ test.describe('with a certificate that is told of operations', () => {
     const heads = [/Name/, /Status/, /Reachable/, /Database/, ...numbers, /Version/];
     const rows = ['node-3', 'node-2', 'node-1'];
     const lists = ['Timeline', /"All"/, /"Changes"/, /"Events"/, /Activity, newest first/, /node-/];
-    const below = [...voters, ...totals, ...tools, ...heads, ...rows, ...lists];
+    const below = [...tools, ...heads, ...rows, ...totals, ...lists];
     const stops = await tabThrough(page);
     expectStops(stops.slice(0, header.length), header);
     // The number of links in the verdict and the activity list varies with member state and events.
-    const first = stops.findIndex((stop) => stop.includes('node-1 leader'));
+    const first = stops.findIndex((stop) => stop.includes('Filter members'));
     const named = stops.slice(header.length, first);
     expect(named).toEqual(expect.arrayContaining([expect.stringContaining('link "node-3"')]));
-    expect(named.filter((stop) => !stop.startsWith('link'))).toEqual([]);
+    expect(named.filter((stop) => !/^link|Copy command|Show details/.test(stop))).toEqual([]);
     expectStops(stops.slice(first, first + below.length), below);
     expect(stops).toContainEqual(expect.stringContaining('group "Operations"'));
     clock.go();

@@ -18,11 +18,9 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
   await expect(board.verdict).toContainText('3 of 3 voters up: can lose 1');
   await expect(board.header).toContainText(/live · \d s ago/);
 
-  const voters = board.voters.getByRole('listitem');
-  await expect(voters).toHaveCount(5);
-  await expect(voters.filter({ hasText: 'leader' })).toHaveText(/^LXD reports Online:.*node-1.*leader.*ms$/);
-  await expect(board.voters).toContainText('Voters, 2 of 3 needed');
-  await expect(board.voters).toContainText('Can lose 1 more voter');
+  await expect(page.getByRole('main').getByText(/quorum/i)).toHaveCount(1);
+  await expect(board.cell('node-1', 'Database')).toHaveText('leader');
+  await expect(board.rows.filter({ hasText: 'voter' })).toHaveCount(2);
 
   await expect(board.table).toHaveAttribute('aria-rowcount', '6');
   for (const { name } of await sim.control.members()) {
@@ -34,7 +32,9 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
 
   const notice = page.getByRole('note', { name: 'Limited access' });
   await expect(notice).toContainText(/cannot read instances.* or warnings/);
-  await expect(notice).toContainText('rollcall enroll --renew prod TOKEN');
+  await notice.getByRole('button', { name: 'Get read access' }).click();
+  await expect(notice.getByText('rollcall enroll --renew prod TOKEN')).toBeVisible();
+  await page.keyboard.press('Escape');
   await expect(page.getByText('No access to')).toHaveCount(0);
   await expect(board.cell('node-1', 'Instances')).toHaveText('–');
   await expect(board.totals).toContainText(/Running instances\s*–/);
@@ -81,7 +81,7 @@ test.describe('the numbers', () => {
     const total = (counts?.containers ?? 0) + (counts?.virtualMachines ?? 0);
     await expect(board.cell('node-2', 'Instances')).toHaveText(new RegExp(`^${counts?.running} of ${total}`));
 
-    await expect(board.totals).toContainText(/Members\s*5 Online/);
+    await expect(board.statusFilter).toContainText(/Online\s*5/);
     await expect(board.totals).toContainText(/Load\s*\d+\.\d\d on \d+ threads/);
     await expect(board.totals).toContainText(/Memory\s*\d+%\s*of \d+\sGiB/);
     await expect(board.totals).toContainText(/Fullest pool\s*83%\s*local on node-2/);

@@ -6,8 +6,10 @@ import { MIGRATED, foldMoves, instanceOf, instancesIn } from '~domain/instance-e
 import { nameList } from '~domain/reasons/phrases.ts';
 import { type Activity, mergeActivity, rendersSame } from '../lib/activity.ts';
 import { type NearbyInstances, actorOf, describeEvents, nameOf } from '../lib/format-event.ts';
+import { EmptyState } from '../ui/EmptyState.tsx';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';
+import { DocLink } from '../ui/DocLink.tsx';
 import { InstanceLink } from './InstanceLink.tsx';
 import { MaintenanceEntry } from './MaintenanceEntry.tsx';
 import { MemberLink } from './MemberLink.tsx';
@@ -33,7 +35,13 @@ export function ActivityFeed({ changes, events = NONE, nowMs, member, className 
   );
   const nearby = useMemo(() => instancesIn(shown), [shown]);
   const lines = useDeferredList(useMemo(() => mergeActivity(changes, shown), [changes, shown]));
-  if (lines.length === 0) return <p className="px-5 py-4 text-soft">No activity yet.</p>;
+  if (lines.length === 0)
+    return (
+      <EmptyState title="No activity yet.">
+        Status changes and events appear here as they happen.{' '}
+        <DocLink page="dashboard#activity-operations-and-warnings">Learn more</DocLink>
+      </EmptyState>
+    );
   return (
     <ActivityLines className={className}>
       {lines.map((line) => (

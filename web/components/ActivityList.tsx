@@ -6,6 +6,7 @@ import { plainMessage } from '~domain/plain-message.ts';
 import { instanceOfChange } from '../lib/instance-of-change.ts';
 import { formatBetween, formatClock, formatDay, zoneName } from '../lib/instant.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
+import { hideCutRow } from '../ui/whole-rows.ts';
 import { useZone } from '../url/display.tsx';
 import { InstanceLink } from './InstanceLink.tsx';
 import { MemberLink } from './MemberLink.tsx';
@@ -13,9 +14,10 @@ import { MemberLink } from './MemberLink.tsx';
 /** Focusable, so that a long list can be scrolled with the keyboard. */
 export const ActivityLines = ({ className, children }: { className: string; children: ReactNode }) => (
   <ol
+    ref={hideCutRow}
     tabIndex={0}
     aria-label="Activity, newest first"
-    className={`activity overflow-y-auto py-1.5 ${className}`}
+    className={`activity overflow-y-auto py-1 -outline-offset-2 ${className}`}
   >
     {children}
   </ol>
@@ -26,7 +28,7 @@ type ActivityLineProps = { atMs: number; nowMs: number; children: ReactNode };
 export function ActivityLine({ atMs, nowMs, children }: ActivityLineProps) {
   const zone = useZone();
   return (
-    <li className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 px-5 py-1.5">
+    <li className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 px-5 py-1">
       <time
         dateTime={new Date(atMs).toISOString()}
         title={`${formatDuration(nowMs - atMs)} ago`}
@@ -35,7 +37,9 @@ export function ActivityLine({ atMs, nowMs, children }: ActivityLineProps) {
         {formatClock(atMs, zone)} <span className="text-xs text-faint">{zoneName(atMs, zone)}</span>
         <span className="block text-xs text-faint">{formatDay(atMs, zone, nowMs)}</span>
       </time>
-      <div className="min-w-0">{children}</div>
+      <div className="flex min-w-0 flex-wrap items-baseline gap-x-3 *:min-w-0 *:not-[p]:basis-full">
+        {children}
+      </div>
     </li>
   );
 }

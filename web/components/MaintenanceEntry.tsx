@@ -55,7 +55,7 @@ export function MaintenanceEntry({ group: { first, last, events }, nearby, membe
 
 function Steps({ steps }: { steps: readonly InstanceStep[] }) {
   return steps.map(({ key, instance, label, outcome }) => (
-    <p key={key} className="border-l border-edge pl-2.5 text-sm break-words text-soft">
+    <p key={key} className="basis-full border-l border-edge pl-2.5 text-sm break-words text-soft">
       <InstanceLink instance={instance} label={label} className="font-medium" />{' '}
       <UntrustedText text={outcome} />
     </p>

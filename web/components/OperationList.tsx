@@ -1,6 +1,7 @@
 import { formatDuration } from '~domain/duration.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal, moveTarget } from '~domain/operation.ts';
+import { requestorLabel } from '../lib/format-event.ts';
 import { progressShare, subjectLabels } from '../lib/progress.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { Meter } from '../ui/Meter.tsx';
@@ -29,7 +30,7 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
         const share = isFinal(operation) ? null : progressShare(progress);
         const target = moveTarget(operation, operations);
         return (
-          <li key={id} className="flex flex-col gap-1 border-t border-line px-5 py-2.5 first:border-t-0">
+          <li key={id} className="flex flex-col gap-0.5 border-t border-line px-5 py-2 first:border-t-0">
             <p className="flex flex-wrap items-center gap-x-2.5">
               <span className="flex min-w-0 items-baseline gap-x-2.5">
                 <OperationShape operation={operation} />
@@ -64,8 +65,8 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
                 </span>
               )}
               {operation.requestor !== null && (
-                <span>
-                  by <UntrustedText text={operation.requestor} />
+                <span title={operation.requestor}>
+                  by <UntrustedText text={requestorLabel(operation.requestor)} />
                 </span>
               )}
               {!isFinal(operation) &&

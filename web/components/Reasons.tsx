@@ -12,6 +12,9 @@ type ReasonsProps = {
   className: string;
 };
 
+const statesItsTime = ({ code, subjects }: Reason): boolean =>
+  code === 'instance-stopped' || (code === 'instance-restart-loop' && subjects?.length === 1);
+
 /** Lists the reasons for a health verdict. Informational reasons are shown in a muted color. */
 export function Reasons({ reasons, nowMs, ofMember = false, className }: ReasonsProps) {
   if (reasons.length === 0) return null;
@@ -39,9 +42,14 @@ export function Reasons({ reasons, nowMs, ofMember = false, className }: Reasons
               subjects={reason.subjects}
               unlinked={ofMember}
             />
-            <span className="ml-2 text-sm whitespace-nowrap text-faint">
-              <SinceWhen of={reason} nowMs={nowMs} />
-            </span>
+            {!statesItsTime(reason) && (
+              <>
+                {' '}
+                <span className="text-sm whitespace-nowrap text-faint">
+                  <SinceWhen of={reason} nowMs={nowMs} />
+                </span>
+              </>
+            )}
           </p>
         </li>
       ))}

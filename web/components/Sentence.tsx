@@ -12,6 +12,8 @@ type SentenceProps = {
   unlinked?: boolean;
 };
 
+const PUNCTUATION = /^[.,:;)]+/;
+
 /** A status sentence in which member and instance names link to their pages. */
 export function Sentence({ text, members, subjects = [], unlinked = false }: SentenceProps) {
   const paths = usePaths();
@@ -26,23 +28,32 @@ export function Sentence({ text, members, subjects = [], unlinked = false }: Sen
   }
   for (const name of members)
     if (text.includes(name)) links.set(name, unlinked ? null : paths.member(cluster, name));
-  return splitAtNames(text, [...links.keys()]).map((piece, index) =>
-    piece.name ? (
-      // Avoids a line break at a hyphen in the name.
-      <bdi key={index} className="inline-block max-w-full">
-        {links.get(piece.text) === null ? (
-          piece.text
-        ) : (
-          <Link
-            to={links.get(piece.text) ?? ''}
-            className="underline decoration-1 underline-offset-[0.18em] decoration-edge hover:decoration-current"
-          >
-            {piece.text}
-          </Link>
-        )}
-      </bdi>
-    ) : (
-      keepUnits(piece.text)
-    ),
-  );
+  const pieces = splitAtNames(text, [...links.keys()]);
+  const punctuationAt = (index: number): string => {
+    const piece = pieces[index];
+    const followsName = piece?.name === false && pieces[index - 1]?.name === true;
+    return followsName ? (PUNCTUATION.exec(piece.text)?.[0] ?? '') : '';
+  };
+  return pieces.map((piece, index) => {
+    if (!piece.name) return keepUnits(piece.text.slice(punctuationAt(index).length));
+    const path = links.get(piece.text) ?? null;
+    return (
+      // Avoids a line break at a hyphen in the name, or before the punctuation that follows it.
+      <span key={index} className="inline-block max-w-full">
+        <bdi>
+          {path === null ? (
+            piece.text
+          ) : (
+            <Link
+              to={path}
+              className="underline decoration-1 underline-offset-[0.18em] decoration-edge hover:decoration-current"
+            >
+              {piece.text}
+            </Link>
+          )}
+        </bdi>
+        {punctuationAt(index + 1)}
+      </span>
+    );
+  });
 }

@@ -45,7 +45,7 @@ export function WarningList({ warnings, members, cluster, nowMs, member }: Warni
         const about = memberOfWarning(warning, members);
         const subject = subjectName(entity_url) || (about === location ? '' : (about ?? ''));
         return (
-          <li key={uuid} className="flex flex-col gap-1 border-t border-line px-5 py-2.5 first:border-t-0">
+          <li key={uuid} className="flex flex-col gap-0.5 border-t border-line px-5 py-2 first:border-t-0">
             <p className="flex items-baseline gap-x-2.5">
               <SeverityShape severity={severity} />
               <span className="flex min-w-0 flex-1 flex-wrap gap-x-2.5">

@@ -91,6 +91,10 @@ const SHORT_FINGERPRINT_LENGTH = 12;
 const shortName = (name: string): string =>
   FINGERPRINT.test(name) ? name.slice(0, SHORT_FINGERPRINT_LENGTH) : name;
 
+/** The server identifies a TLS client only by the fingerprint of its certificate. */
+export const requestorLabel = (username: string): string =>
+  FINGERPRINT.test(username) ? `certificate ${shortName(username)}` : username;
+
 function parseAction(action: string): { verb: string; noun: string } | null {
   const cut = action.lastIndexOf('-');
   const verb = VERBS.get(action.slice(cut + 1));

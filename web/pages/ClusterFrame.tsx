@@ -29,7 +29,7 @@ export function ClusterFrame() {
   return (
     <div
       data-stale={dashboard.stale || undefined}
-      className="cluster-frame flex w-full flex-1 flex-col gap-4 px-3 py-4 md:px-6 md:py-5"
+      className="cluster-frame flex w-full flex-1 flex-col gap-4 px-3 py-3 md:px-6 md:py-4"
     >
       <p role="status" className="sr-only">
         {`Cluster ${identity.name}: ${LEVEL_STYLES[dashboard.verdict.level].label}`}

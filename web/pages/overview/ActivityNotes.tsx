@@ -3,23 +3,26 @@ import { RecordedSince } from '../../components/RecordedSince.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { UptimeSummary } from '../../components/UptimeSummary.tsx';
 import { isInAccessNotice } from '../../lib/access-topics.ts';
-import { AccessNotice } from './AccessNotice.tsx';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 
-/**
- * Shows when recording started, the cluster's availability, and any activity sources that are unavailable.
- */
-export const ActivityNotes = ({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) => (
-  <>
-    <p className="flex flex-wrap gap-x-4">
-      <span>
-        <RecordedSince snapshot={snapshot} nowMs={nowMs} />
-      </span>
-      <span>
-        <UptimeSummary snapshot={snapshot} />
-      </span>
-    </p>
+type NotesProps = { snapshot: ClusterSnapshot; nowMs: number };
+
+/** Shows when recording started, and the cluster's availability since then. */
+export const RecordingSummary = ({ snapshot, nowMs }: NotesProps) => (
+  <p className="flex flex-wrap gap-x-4">
+    <span>
+      <RecordedSince snapshot={snapshot} nowMs={nowMs} />
+    </span>
+    <span>
+      <UptimeSummary snapshot={snapshot} />
+    </span>
+  </p>
+);
+
+/** Lists the activity sources that are unavailable. Empty if there are none. */
+export const SourceNotes = ({ snapshot, nowMs }: NotesProps) => (
+  <footer className="shrink-0 border-t border-line px-5 py-2 text-sm text-faint empty:hidden">
     {TOPICS.filter(
       (topic) =>
         snapshot.rings[topic].status !== 'pending' && !isInAccessNotice(topic, snapshot.rings[topic]),
@@ -33,6 +36,5 @@ export const ActivityNotes = ({ snapshot, nowMs }: { snapshot: ClusterSnapshot; 
         className=""
       />
     ))}
-    <AccessNotice snapshot={snapshot} />
-  </>
+  </footer>
 );

@@ -14,7 +14,10 @@ const ActivityFeed = lazy(async () => ({
 }));
 
 /** Loaded lazily because it queries the history and must not block the first render. */
-const ActivityNotes = lazy(async () => ({ default: (await import('./ActivityNotes.tsx')).ActivityNotes }));
+const RecordingSummary = lazy(async () => ({
+  default: (await import('./ActivityNotes.tsx')).RecordingSummary,
+}));
+const SourceNotes = lazy(async () => ({ default: (await import('./ActivityNotes.tsx')).SourceNotes }));
 
 type ActivityPanelProps = { view: ClusterView; nowMs: number };
 
@@ -31,7 +34,7 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
   return (
     <Panel
       title="Activity"
-      className="xl:max-h-full"
+      className="@container"
       tools={
         <>
           <Link
@@ -40,6 +43,11 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
           >
             Timeline
           </Link>
+          <div className="order-last basis-full text-xs text-faint @2xl:order-none @2xl:flex-1 @2xl:basis-0">
+            <Suspense fallback={<p>&nbsp;</p>}>
+              <RecordingSummary snapshot={snapshot} nowMs={nowMs} />
+            </Suspense>
+          </div>
           {showFilter && (
             <Choice
               label="Activity type"
@@ -58,14 +66,12 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
           changes={changes}
           events={events}
           nowMs={nowMs}
-          className="max-h-[75dvh] min-h-0 flex-1 xl:max-h-none"
+          className="max-h-[60dvh] min-h-0 flex-1 xl:max-h-none"
         />
       </Suspense>
-      <footer className="shrink-0 border-t border-line px-5 py-2 text-sm text-faint">
-        <Suspense fallback={<p>&nbsp;</p>}>
-          <ActivityNotes snapshot={snapshot} nowMs={nowMs} />
-        </Suspense>
-      </footer>
+      <Suspense>
+        <SourceNotes snapshot={snapshot} nowMs={nowMs} />
+      </Suspense>
     </Panel>
   );
 }

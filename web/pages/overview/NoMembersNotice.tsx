@@ -1,10 +1,13 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
+import { CommandLine } from '../../components/CommandLine.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** Replaces the overview when there are no members to show, and explains why. */
 export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapshot; verdict: Verdict }) {
   const failure = snapshot.parts.members.failure ?? snapshot.parts.server.failure;
+  const code = verdict.reasons[0]?.code;
   return (
     <div className="flex max-w-[44rem] flex-col gap-2 px-5 text-soft">
       <p>{explain(verdict)}</p>
@@ -15,6 +18,14 @@ export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapsh
             <UntrustedText text={failure.message} />
           </span>
         </p>
+      )}
+      {code !== 'waiting' && code !== 'not-clustered' && (
+        <>
+          <CommandLine description="To find the cause, run on the Rollcall host" command="rollcall doctor" />
+          <p>
+            <DocLink page="troubleshooting">Troubleshooting</DocLink>
+          </p>
+        </>
       )}
     </div>
   );

@@ -13,7 +13,7 @@ export function OpenIncident({ incident, stale, nowMs }: OpenIncidentProps) {
     <div
       role="group"
       aria-label="Incident"
-      className="mt-1 flex min-h-7 flex-wrap items-center gap-x-3 gap-y-1"
+      className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1 text-sm"
     >
       <Link to={usePaths().incident(id)} className="font-medium text-accent underline underline-offset-3">
         View incident

@@ -3,6 +3,7 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { OperationList } from '../../components/OperationList.tsx';
 import { WarningList } from '../../components/WarningList.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { hideCutRow } from '../../ui/whole-rows.ts';
 
 /** Shows the current operations and warnings. Each panel is hidden when empty. */
 export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
@@ -13,8 +14,9 @@ export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSn
   return (
     <>
       {operations.length > 0 && (
-        <Panel title="Operations" count={counts.filter(Boolean).join(', ')} className="xl:max-h-full">
+        <Panel title="Operations" count={counts.filter(Boolean).join(', ')}>
           <div
+            ref={hideCutRow}
             className="max-h-96 min-h-0 overflow-y-auto xl:max-h-none"
             tabIndex={0}
             role="group"
@@ -25,8 +27,9 @@ export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSn
         </Panel>
       )}
       {warnings.length > 0 && (
-        <Panel title="Warnings" count={String(warnings.length)} className="xl:max-h-full">
+        <Panel title="Warnings" count={String(warnings.length)}>
           <div
+            ref={hideCutRow}
             className="max-h-96 min-h-0 overflow-y-auto xl:max-h-none"
             tabIndex={0}
             role="group"

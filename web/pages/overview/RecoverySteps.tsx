@@ -1,19 +1,10 @@
-import { Fragment } from 'react';
-import { Link } from 'react-router';
-import { isDown } from '~domain/down.ts';
-import { isEvacuationIncomplete } from '~domain/maintenance.ts';
-import { reportedStatusOf } from '~domain/member-status.ts';
-import { diagnoseUnreachable } from '~domain/unreachable.ts';
+import { useState } from 'react';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { LastKnownInstances } from '../../components/LastKnownInstances.tsx';
-import { Sentence } from '../../components/Sentence.tsx';
-import { daemonServices } from '../../lib/cli.ts';
 import { formatCount } from '../../lib/units.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { Button } from '../../ui/Button.tsx';
 import { NextStepItem } from './NextStepItem.tsx';
-import { QuorumHelp } from './QuorumHelp.tsx';
+import { downSteps } from './down-steps.ts';
 import { nextSteps } from './next-steps.ts';
 
 /** Larger outages usually have a common cause, so listing every member or instance would not help. */
@@ -21,65 +12,47 @@ const MAX_LISTED = 3;
 
 type RecoveryStepsProps = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: number };
 
-/** Shows what is known about each problem's impact, and the next step. */
+/**
+ * Lists the next steps, most urgent first. To keep the members in view, only the first step shows its details
+ * at first, and on a phone none does.
+ */
 export function RecoverySteps({ snapshot, verdict: { quorum, reasons }, nowMs }: RecoveryStepsProps) {
-  const paths = usePaths();
-  const { cluster, members } = snapshot;
-  const down = members.filter((member) => isDown(member, snapshot, nowMs));
-  const isLost = quorum.state === 'lost';
-  const incomplete = members.filter(
-    (member) =>
-      isEvacuationIncomplete(member) &&
-      !reportedStatusOf(member, snapshot, nowMs).stale &&
-      !down.includes(member),
-  );
-  const { steps, more } = nextSteps(reasons, snapshot, MAX_LISTED);
-  if (!isLost && down.length === 0 && incomplete.length === 0 && steps.length === 0) return null;
+  const [expanded, setExpanded] = useState(false);
+  const urgent = downSteps(snapshot, quorum, nowMs, MAX_LISTED);
+  const others = nextSteps(reasons, snapshot, MAX_LISTED);
+  const steps = [...urgent.steps, ...others.steps];
+  const more = urgent.more + others.more;
+  if (steps.length === 0) return null;
+  // The commands that restore quorum are in the second step.
+  const detailed = quorum.state === 'lost' ? 2 : 1;
   return (
     <section
       aria-label="What to do"
-      className="divide-y divide-line rounded-md border border-line bg-surface px-5"
+      className="panel flex min-w-0 flex-col gap-1.5 rounded-md border border-line bg-surface px-5 py-3 xl:w-[46%] xl:shrink-0"
     >
-      {(isLost || down.length > 0) && (
-        <div className="py-3">
-          {isLost && <QuorumHelp cluster={cluster} quorum={quorum} />}
-          {diagnoseUnreachable(down, snapshot, nowMs).map(({ cause, members: group, finding, advice }) => (
-            <p key={cause}>
-              <Sentence text={`${finding} ${advice}`} members={group.map(({ server_name }) => server_name)} />
-            </p>
-          ))}
-          {down.slice(0, MAX_LISTED).map((member) => (
-            <LastKnownInstances key={member.server_name} {...{ member, snapshot, nowMs }} />
-          ))}
-          {down.length > 0 && (
-            <p className="text-soft">
-              To check the daemon, run on the host:{' '}
-              {daemonServices(cluster.product).map(({ status, installation }, index) => (
-                <Fragment key={status}>
-                  {index > 0 && ' or '}
-                  <code className="font-mono text-sm text-ink">{status}</code>
-                  {installation !== null && ` (${installation})`}
-                </Fragment>
-              ))}
-            </p>
-          )}
-        </div>
-      )}
-      {incomplete.slice(0, MAX_LISTED).map(({ server_name: name, maintenance }) => (
-        <p key={name} className="py-3 break-words">
-          Retry the evacuation of{' '}
-          <Link to={paths.member(cluster.key, name)} className="font-semibold underline underline-offset-3">
-            <UntrustedText text={name} />
-          </Link>
-          , or restore the member to bring its instances back.
-          <UntrustedText text={maintenance?.error ?? null} prefix=" The server reported: " />
-        </p>
-      ))}
-      {steps.map((step) => (
-        <NextStepItem key={step.key} cluster={cluster.key} step={step} />
-      ))}
+      <header className="flex items-center justify-between gap-4">
+        <h2 className="font-semibold">What to do</h2>
+        <Button
+          look="link"
+          aria-expanded={expanded}
+          onClick={() => setExpanded(!expanded)}
+          className={`-my-0.5 min-h-6 text-sm ${steps.length > detailed ? '' : 'md:hidden'}`}
+        >
+          {expanded ? 'Hide details' : 'Show details'}
+        </Button>
+      </header>
+      <ol className="flex flex-col gap-2">
+        {steps.map((step, index) => (
+          <NextStepItem
+            key={step.key}
+            {...{ step, snapshot, nowMs }}
+            number={index + 1}
+            detailsClassName={expanded ? '' : index < detailed ? 'max-md:hidden' : 'hidden'}
+          />
+        ))}
+      </ol>
       {more > 0 && (
-        <p className="py-3 text-soft">
+        <p className="pl-7 text-sm text-soft">
           {formatCount(more)} more {more === 1 ? 'problem is' : 'problems are'} not shown here.
         </p>
       )}

@@ -10,6 +10,7 @@ import { Timestamp } from '../../components/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { hideCutRow } from '../../ui/whole-rows.ts';
 
 /** LXD enables control plane mode once this many members have the `control-plane` role. */
 const MIN_CONTROL_PLANE_MEMBERS = 3;
@@ -27,19 +28,27 @@ export function ServicesPanel({ snapshot, nowMs }: { snapshot: ClusterSnapshot; 
     });
   return (
     <Panel title="Placement and replication">
-      <ul className="flex flex-col gap-2 px-5 py-3">
-        {lines.map(({ key, shape, words }) => (
-          <li key={key} className={`${TONES[shape]} flex items-baseline gap-2.5`}>
-            <StatusShape shape={shape} className="size-3 shrink-0 translate-y-px" />
-            <span className="min-w-0">{words}</span>
-          </li>
-        ))}
-      </ul>
-      {data !== undefined && (
-        <p className="border-t border-line px-5 py-2 text-sm text-faint">
-          As of <Timestamp atMs={data.nowMs} nowMs={nowMs} />
-        </p>
-      )}
+      <div
+        ref={hideCutRow}
+        tabIndex={0}
+        role="group"
+        aria-label="Placement and replication"
+        className="min-h-0 overflow-y-auto"
+      >
+        <ul className="flex flex-col gap-2 px-5 py-3">
+          {lines.map(({ key, shape, words }) => (
+            <li key={key} className={`${TONES[shape]} flex items-baseline gap-2.5`}>
+              <StatusShape shape={shape} className="size-3 shrink-0 translate-y-px" />
+              <span className="min-w-0">{words}</span>
+            </li>
+          ))}
+        </ul>
+        {data !== undefined && (
+          <p className="px-5 pb-2 text-sm text-faint">
+            As of <Timestamp atMs={data.nowMs} nowMs={nowMs} />
+          </p>
+        )}
+      </div>
     </Panel>
   );
 }

@@ -3,6 +3,7 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { type ClusterTotals as Numbers, totalsOf } from './totals.ts';
 import { share } from '~domain/usage.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
+import { ACCESS_TOPICS, isInAccessNotice } from '../../lib/access-topics.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../lib/units.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Meter } from '../../ui/Meter.tsx';
@@ -10,23 +11,19 @@ import { Suspense } from '../../ui/Suspense.tsx';
 
 /** Loaded lazily to keep the certificate labels out of the initial bundle. */
 const Certificates = lazy(async () => ({ default: (await import('./Certificates.tsx')).Certificates }));
+const AccessNotice = lazy(async () => ({ default: (await import('./AccessNotice.tsx')).AccessNotice }));
 
 /** Shows cluster-wide totals. A total that excludes some members shows how many it covers. */
 export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const totals = totalsOf(snapshot, nowMs);
-  const { members, statuses, cpu, load, memory, storage, fullest, instances } = totals;
+  const { members, cpu, load, memory, storage, fullest, instances } = totals;
   return (
-    <section aria-label="Totals" className="px-5 py-3">
+    <section
+      aria-label="Totals"
+      className="panel flex shrink-0 flex-wrap items-center justify-between gap-x-6 gap-y-2 rounded-md border border-line bg-surface px-5 py-2"
+    >
       <h2 className="sr-only">Totals</h2>
-      <dl className="flex flex-wrap items-start gap-x-6 gap-y-3 max-sm:grid max-sm:grid-cols-2 max-sm:gap-x-4">
-        <Figure label="Members" of={null} members={members}>
-          {statuses.map(({ word, shape, count }) => (
-            <span key={word} className="flex items-center gap-1.5">
-              <StatusShape shape={shape} className="size-3" />
-              {formatCount(count)} <UntrustedText text={word} className="text-soft" />
-            </span>
-          ))}
-        </Figure>
+      <dl className="flex flex-wrap only:grow xl:justify-between items-start gap-x-8 gap-y-2 max-sm:grid max-sm:w-full max-sm:grid-cols-2 max-sm:gap-x-4">
         {load === null ? (
           <Figure label="CPU" of={cpu} members={members}>
             {cpu !== null && <Suffix text={`${formatCount(cpu.threads)} threads`} />}
@@ -69,10 +66,15 @@ export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: 
             </>
           )}
         </Figure>
-        <Suspense fallback={<div className="h-11" />}>
+        <Suspense fallback={<div className="h-10.5" />}>
           <Certificates snapshot={snapshot} nowMs={nowMs} />
         </Suspense>
       </dl>
+      {ACCESS_TOPICS.some((topic) => isInAccessNotice(topic, snapshot.rings[topic])) && (
+        <Suspense>
+          <AccessNotice snapshot={snapshot} />
+        </Suspense>
+      )}
     </section>
   );
 }
@@ -90,7 +92,7 @@ type FigureProps = {
 function Figure({ label, of, members, children }: FigureProps) {
   const missing = of !== null && of.of < members;
   return (
-    <div className="flex min-w-0 flex-col gap-0.5">
+    <div className="flex min-w-0 flex-col">
       <dt className="text-sm text-faint">
         {label}
         {missing && `, ${formatCount(of.of)} of ${formatCount(members)} members`}

@@ -2,7 +2,7 @@
 import { instanceLabel } from '~domain/instance.ts';
 import { isStandalone } from '~domain/standalone.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Reason, ReasonCode, ReasonSubject } from '~wire/verdict.ts';
 import { commandsOf } from '../../lib/cli.ts';
 
@@ -12,6 +12,13 @@ export type NextStep = {
   /** The members and instances that `text` names. */
   members: string[];
   subjects: ReasonSubject[];
+  /** The evidence or background for the step. */
+  detail?: string;
+  /** A link that completes the last sentence of `detail`. */
+  manual?: { label: string; url: string };
+  serverError?: string | null;
+  /** The unreachable members whose last known instances are shown. */
+  down?: readonly Member[];
   /** The instances that depend on a pool or network. `names` may be truncated. */
   dependents?: { count: number; names: readonly InstanceRef[] };
   /** A command is null if a name cannot be entered in a terminal. */

@@ -2,17 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Member, PoolTotal } from '~wire/snapshot.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
-import {
-  GIB,
-  NOW_MS,
-  SECOND,
-  failed,
-  offline,
-  online,
-  ring,
-  snapshotOf,
-  vitals,
-} from '~domain/testing/snapshots.ts';
+import { GIB, NOW_MS, SECOND, offline, online, ring, snapshotOf, vitals } from '~domain/testing/snapshots.ts';
 import { totalsOf } from './totals.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
 
@@ -37,7 +27,6 @@ describe('the numbers of a whole cluster', () => {
     const totals = totalsOf(snapshotOf({ members, pools: [pool('local', false, 400)] }), NOW_MS);
     expect(totals).toEqual({
       members: 2,
-      statuses: [{ word: 'Online', shape: 'online', count: 2 }],
       cpu: { threads: 16, of: 2 },
       load: { load: 3, threads: 16, of: 2 },
       memory: { usedBytes: 32 * GIB, totalBytes: 128 * GIB, of: 2 },
@@ -83,23 +72,17 @@ describe('the numbers of a whole cluster', () => {
     expect(of([pool('ceph', true, 70)])).toEqual({ pool: 'ceph', share: 0.7, member: null });
     expect(of([pool('ceph', null, 70)])).toEqual({ pool: 'ceph', share: 0.7, member: 'node-2' });
   });
-
-  it('call a member Unknown whose list is old', () => {
-    const snapshot = snapshotOf({ parts: { members: failed('blocked', 60 * SECOND) } });
-    expect(totalsOf(snapshot, NOW_MS).statuses).toEqual([{ word: 'Unknown', shape: 'unknown', count: 3 }]);
-  });
 });
 
-it('no sum is of more members than there are, and each member has one status', () => {
+it('no sum is of more members than there are', () => {
   fc.assert(
     fc.property(snapshots, (snapshot) => {
-      const { members, statuses, load, memory, storage, instances } = totalsOf(snapshot, NOW_MS);
+      const { members, load, memory, storage, instances } = totalsOf(snapshot, NOW_MS);
       for (const total of [load, memory, storage, instances]) {
         if (total === null) continue;
         expect(total.of).toBeGreaterThan(0);
         expect(total.of).toBeLessThanOrEqual(members);
       }
-      expect(statuses.reduce((total, { count }) => total + count, 0)).toBe(members);
     }),
   );
 });

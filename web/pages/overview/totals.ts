@@ -6,7 +6,6 @@ import { isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { share } from '~domain/usage.ts';
-import { type StatusShapeKind, reportedStatusOf } from '~domain/member-status.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */
 type Sum<T> = T & { of: number };
@@ -14,8 +13,6 @@ type Sum<T> = T & { of: number };
 /** A total is null if no member has data for it. */
 export type ClusterTotals = {
   members: number;
-  /** Member count per displayed status, most frequent first. */
-  statuses: { word: string; shape: StatusShapeKind; count: number }[];
   /** The number of logical CPUs. Old readings are included, because this count does not become stale. */
   cpu: Sum<{ threads: number }> | null;
   /** One-minute load average. Includes only members with a known CPU count. */
@@ -31,7 +28,6 @@ export type ClusterTotals = {
 export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals {
   return {
     members: snapshot.members.length,
-    statuses: statusesOf(snapshot, nowMs),
     cpu: cpuOf(snapshot),
     load: loadOf(snapshot, nowMs),
     memory: memoryOf(snapshot, nowMs),
@@ -42,13 +38,6 @@ export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotal
 
 const sum = <T>(rows: readonly T[], of: (row: T) => number): number =>
   rows.reduce((total, row) => total + of(row), 0);
-
-function statusesOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals['statuses'] {
-  const statuses = snapshot.members.map((member) => reportedStatusOf(member, snapshot, nowMs));
-  return [...Map.groupBy(statuses, ({ word }) => word)]
-    .map(([word, group]) => ({ word, shape: group[0]?.shape ?? 'unknown', count: group.length }))
-    .toSorted((a, b) => b.count - a.count || (a.word < b.word ? -1 : 1));
-}
 
 function cpuOf({ members }: ClusterSnapshot): ClusterTotals['cpu'] {
   const reported = members.flatMap(({ vitals }) => vitals.cpuThreads ?? []);

@@ -1,0 +1,67 @@
+import type { Locator } from '@playwright/test';
+import { type Board, expect, expectAccessible, test } from '../fixtures.ts';
+
+test.use({ plans: { prod: { members: 7, speed: 10 } }, certificate: 'admin' });
+
+const stepsOf = ({ page }: Board): Locator => page.getByRole('region', { name: 'What to do' });
+
+async function expectInView(...parts: Locator[]): Promise<void> {
+  // Fractional heights can put a fraction of a pixel outside a scroll container.
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+}
+
+/** Counts the visible rows that the bottom edge of a list cuts. */
+async function countCutRows(list: Locator): Promise<number> {
+  const { y = 0, height = 0 } = (await list.boundingBox()) ?? {};
+  const rows = await list.locator('> li:not([data-cut])').all();
+  const boxes = await Promise.all(rows.map((row) => row.boundingBox()));
+  return boxes.filter((box) => box !== null && box.y < y + height && box.y + box.height > y + height + 1)
+    .length;
+}
+
+test('fits the verdict, the next step, 7 members and the latest activity in 1440x900', async ({
+  board,
+  page,
+  sim,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await board.open();
+  await board.started();
+  for (const { name } of await sim.control.members()) await sim.control.setDescription(name, 'rack 2');
+  const latest = board.activity.getByRole('listitem').first();
+  await expect(board.rows).toHaveCount(7);
+  await expectInView(board.verdict, ...(await board.rows.all()), board.totals, latest);
+
+  await sim.control.kill('node-3');
+  await expect(board.statusCell('node-3')).toContainText('Offline');
+  await expect(
+    stepsOf(board)
+      .getByRole('button', { name: /^Copy command/ })
+      .first(),
+  ).toBeVisible();
+  await expectInView(board.verdict, stepsOf(board), ...(await board.rows.all()), board.totals, latest);
+  expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(900);
+  await expect.poll(() => countCutRows(board.activity)).toBe(0);
+});
+
+test('shows the first members on the first screen of a phone', async ({ board, page, sim }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const expectMembersInView = async (): Promise<void> => {
+    await expectInView(board.title, board.rows.first(), board.names.nth(1));
+    // A trial click fails if the bottom bar covers the name, unless it scrolls the page.
+    await board.names.nth(1).getByRole('link').click({ trial: true });
+    expect(await page.evaluate('scrollY')).toBe(0);
+  };
+  await board.open();
+  await board.started();
+  await expectMembersInView();
+
+  await sim.control.kill('node-3');
+  await expect(board.statusCell('node-3')).toContainText('Offline');
+  await expectInView(stepsOf(board).getByRole('listitem').first());
+  await expectMembersInView();
+
+  await stepsOf(board).getByRole('button', { name: 'Show details' }).click();
+  await expect(stepsOf(board).getByText('sudo systemctl start lxd')).toBeVisible();
+  await expectAccessible(page, 'next steps on a phone');
+});

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { assess } from '~domain/assess.ts';
+import { MINUTE, NOW_MS, offline, silent, snapshotOf, threeHealthy } from '~domain/testing/snapshots.ts';
+import type { Member } from '~wire/snapshot.ts';
+import type { Quorum } from '~wire/verdict.ts';
+import { downSteps } from './down-steps.ts';
+
+function stepsFor(members: Member[], state: Quorum['state'] = 'holds') {
+  const snapshot = snapshotOf({ members: [...threeHealthy(), ...members] });
+  return downSteps(snapshot, { ...assess(snapshot, NOW_MS).quorum, state }, NOW_MS, 3).steps;
+}
+const down = (name: string, kind: 'refused' | 'timeout'): Member =>
+  offline(name, MINUTE, { probe: silent({}, kind) });
+
+it('has no step for a healthy cluster', () => {
+  expect(stepsFor([])).toEqual([]);
+});
+
+it('offers to start the daemon only if the host is known to be up', () => {
+  const steps = stepsFor([down('node-4', 'refused'), down('node-5', 'timeout')]);
+  expect(steps.map(({ members, commands }) => [members, commands[0]?.command])).toEqual([
+    [['node-4'], 'sudo systemctl start snap.lxd.daemon'],
+    [['node-5'], 'systemctl status snap.lxd.daemon'],
+  ]);
+});
+
+it('puts lost quorum first', () => {
+  const steps = stepsFor([down('node-4', 'timeout')], 'lost');
+  expect(steps.map(({ key }) => key)).toEqual(['quorum', 'down/no-response']);
+});

@@ -1,0 +1,85 @@
+/** Chooses the next steps for lost quorum, members that are down and failed evacuations, in that order. */
+import { isDown } from '~domain/down.ts';
+import { isEvacuationIncomplete } from '~domain/maintenance.ts';
+import { productName, reportedStatusOf } from '~domain/member-status.ts';
+import { namesOf } from '~domain/reasons/phrases.ts';
+import { type Diagnosis, diagnoseUnreachable } from '~domain/unreachable.ts';
+import type { ClusterIdentity, ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import type { Quorum } from '~wire/verdict.ts';
+import { daemonServices } from '../../lib/cli.ts';
+import type { NextStep } from './next-steps.ts';
+
+const MANUALS = {
+  lxd: 'https://documentation.ubuntu.com/lxd/latest/howto/cluster_recover/',
+  incus: 'https://linuxcontainers.org/incus/docs/main/howto/cluster_recover/',
+} as const;
+
+/**
+ * For permanently lost voters this only links to the manual, because the recovery commands depend on how many
+ * voters remain and are harmful while the others are running.
+ */
+const quorumStep = (cluster: ClusterIdentity, { voters, needed }: Quorum): NextStep => ({
+  key: 'quorum',
+  text: 'Start the members that are down.',
+  detail: `The database recovers automatically once ${needed} of ${voters} voters are up. Only if they are permanently lost, see`,
+  manual: {
+    label: `How to recover a cluster (${productName(cluster)} documentation)`,
+    url: MANUALS[cluster.product ?? 'lxd'],
+  },
+  members: [],
+  subjects: [],
+  commands: [],
+});
+
+function daemonStep(diagnosis: Diagnosis, cluster: ClusterIdentity, limit: number): NextStep {
+  const { cause, members, finding, advice } = diagnosis;
+  const isHostUp = cause === 'daemon-down' || cause === 'daemon-down-idle';
+  return {
+    key: `down/${cause}`,
+    text: `${namesOf(members)}: ${advice}`,
+    detail: finding,
+    down: members.slice(0, limit),
+    members: members.map(({ server_name }) => server_name),
+    subjects: [],
+    commands: daemonServices(cluster.product).map(({ installation, start, status }) => ({
+      description: installation === null ? 'On the host' : `On the host (${installation})`,
+      command: isHostUp ? start : status,
+    })),
+  };
+}
+
+function evacuationStep({ server_name: name, maintenance }: Member): NextStep {
+  return {
+    key: `evacuation/${name}`,
+    text: `Retry the evacuation of ${name}, or restore the member to bring its instances back.`,
+    serverError: maintenance?.error ?? null,
+    members: [name],
+    subjects: [],
+    commands: [],
+  };
+}
+
+/** `limit` applies to the failed evacuations, and to the members whose instances a step lists. */
+export function downSteps(
+  snapshot: ClusterSnapshot,
+  quorum: Quorum,
+  nowMs: number,
+  limit: number,
+): { steps: NextStep[]; more: number } {
+  const { cluster, members } = snapshot;
+  const down = members.filter((member) => isDown(member, snapshot, nowMs));
+  const incomplete = members.filter(
+    (member) =>
+      isEvacuationIncomplete(member) &&
+      !reportedStatusOf(member, snapshot, nowMs).stale &&
+      !down.includes(member),
+  );
+  return {
+    steps: [
+      ...(quorum.state === 'lost' ? [quorumStep(cluster, quorum)] : []),
+      ...diagnoseUnreachable(down, snapshot, nowMs).map((each) => daemonStep(each, cluster, limit)),
+      ...incomplete.slice(0, limit).map(evacuationStep),
+    ],
+    more: Math.max(0, incomplete.length - limit),
+  };
+}
