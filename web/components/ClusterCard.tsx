@@ -14,6 +14,7 @@ type ClusterCardProps = { summary: ClusterSummary; nowMs: number; heading: 'h2' 
 export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardProps) {
   const paths = usePaths();
   const look = LEVEL_STYLES[summary.level];
+  const statesQuorum = summary.sentence.includes(summary.quorumSentence.replace(/\..*/s, ''));
   return (
     <article
       className={`${TONES[look.shape]} tint-tone relative flex min-w-0 flex-1 flex-col gap-2 rounded-md border border-line border-l-4 border-l-(--glow) px-4 py-3.5 hover:border-edge hover:border-l-(--glow) ${summary.level === 'unknown' ? 'hatched' : ''}`}
@@ -27,10 +28,10 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
         </Heading>
         <span className="text-sm font-medium text-tone">{look.label}</span>
       </header>
-      <p className="line-clamp-3 text-lg leading-snug">
+      <p className="line-clamp-4 text-lg leading-snug">
         <bdi>{keepUnits(summary.sentence)}</bdi>
       </p>
-      <p className="line-clamp-2 text-soft">{summary.quorumSentence}</p>
+      {!statesQuorum && <p className="line-clamp-2 text-soft">{summary.quorumSentence}</p>}
       <footer className="mt-auto flex flex-wrap items-center gap-x-4 gap-y-1 pt-2 text-sm text-soft">
         {Object.entries(summary.statuses)
           .toSorted(([a], [b]) => compareNatural(a, b))

@@ -3,6 +3,7 @@ import { useCommands } from '../api/installation.ts';
 import { describeGrant } from '../lib/certificate-labels.ts';
 import { type GrantServer, explainGrant } from '../lib/explain-grant.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
+import { DocLink } from '../ui/DocLink.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
 /** Describes the permissions of Rollcall's certificate, with a warning icon if they need attention. */
@@ -14,7 +15,8 @@ export function GrantNote({ grant, server }: { grant: Grant | null; server: Gran
       {needsAttention && <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />}
       <span className="min-w-0 break-words">
         <UntrustedText text={label} className="font-medium" />.{' '}
-        <span className="text-soft">{adapt(explainGrant(grant, server))}</span>
+        <span className="text-soft">{adapt(explainGrant(grant, server))}</span>{' '}
+        <DocLink page="enrollment#which-token">Compare permissions</DocLink>
       </span>
     </p>
   );

@@ -18,7 +18,7 @@ export function KnownClusters() {
   }
   return (
     <>
-      <p>{clusters.length === 1 ? 'Cluster:' : `${clusters.length} clusters:`}</p>
+      <p>{clusters.length === 1 ? 'Go to the cluster:' : 'Go to a cluster:'}</p>
       <ul className="flex flex-wrap gap-x-5 gap-y-1">
         {clusters.map((cluster) => (
           <li key={cluster.key} className="min-w-0">

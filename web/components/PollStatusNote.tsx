@@ -1,6 +1,7 @@
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
 import { useCommands } from '../api/installation.ts';
 import { type PollTopic, pollStatusMessage } from '../lib/poll-messages.ts';
+import { DocLink } from '../ui/DocLink.tsx';
 import { Timestamp } from './Timestamp.tsx';
 
 type PollStatusNoteProps = {
@@ -32,6 +33,16 @@ export function PollStatusNote({
         <>
           {' '}
           Last updated at <Timestamp atMs={part.observedAtMs} nowMs={nowMs} />.
+        </>
+      )}
+      {part.status === 'refused' && (
+        <>
+          {' '}
+          {part.failure?.kind === 'untrusted' ? (
+            <DocLink page="troubleshooting#common-problems">Troubleshoot</DocLink>
+          ) : (
+            <DocLink page="enrollment#which-token">How to grant access</DocLink>
+          )}
         </>
       )}
     </p>

@@ -1,6 +1,8 @@
 import { Suspense, lazy, useEffect } from 'react';
 import { useRevalidator } from 'react-router';
 import { redirectToLogin, isNotLoggedIn } from '../api/session.ts';
+import { Button } from '../ui/Button.tsx';
+import { Message } from '../ui/Message.tsx';
 import { Prose } from '../ui/Prose.tsx';
 import { usePageFailure } from './usePageFailure.ts';
 
@@ -22,24 +24,27 @@ export function ErrorPage() {
   return (
     <Prose title={title}>
       <p>
-        <bdi>{message}</bdi>
+        <Message text={message} />
       </p>
-      {remedy !== null && <p>{remedy}</p>}
-      {thrown !== null && <pre className="text-sm">{thrown}</pre>}
+      {remedy !== null && (
+        <p>
+          <Message text={remedy} />
+        </p>
+      )}
+      {thrown !== null && <pre className="text-sm wrap-anywhere whitespace-pre-wrap">{thrown}</pre>}
       {unknownCluster ? (
         <Suspense>
           <KnownClusters />
         </Suspense>
       ) : (
-        <p>
-          <button
-            type="button"
+        <p className="text-base">
+          <Button
+            look="primary"
             disabled={revalidator.state === 'loading'}
             onClick={() => void revalidator.revalidate()}
-            className="rounded-sm border border-control px-3 py-1 text-base text-ink hover:bg-hover"
           >
             {revalidator.state === 'loading' ? 'Retrying …' : 'Try again'}
-          </button>
+          </Button>
         </p>
       )}
     </Prose>

@@ -1,13 +1,15 @@
 import { formatCount } from '../lib/units.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
 import { clustersSentence } from '../lib/clusters-sentence.ts';
+import { Button } from '../ui/Button.tsx';
+import { Select } from '../ui/Field.tsx';
 import { Icon } from '../ui/Icon.tsx';
-import { Prose } from '../ui/Prose.tsx';
 import { useLevelIcon } from '../components/useLevelIcon.ts';
 import { usePageTitle } from '../ui/usePageTitle.ts';
 import { useAt } from '../url/at.tsx';
 import { useGrouping } from '../url/fleet.ts';
 import { ClusterGroups } from './fleet/ClusterGroups.tsx';
+import { NoClusters } from './fleet/NoClusters.tsx';
 import { labelNames } from './fleet/labels.ts';
 import { useClusters } from './fleet/useClusters.ts';
 
@@ -22,13 +24,7 @@ export function HomePage() {
   usePageTitle(...(worst === undefined ? [] : [`${levelStyle.glyph} ${levelStyle.label}`]), 'Clusters');
   useLevelIcon(worst?.level ?? 'ok');
 
-  if (worst === undefined) {
-    return (
-      <Prose title="No clusters yet">
-        <p>Add a cluster to rollcall.yaml. It appears here when you save the file.</p>
-      </Prose>
-    );
-  }
+  if (worst === undefined) return <NoClusters />;
   const members = clusters.reduce((sum, { memberCount }) => sum + memberCount, 0);
   return (
     <main className="flex flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
@@ -44,27 +40,23 @@ export function HomePage() {
             {formatCount(clusters.length)} clusters, {formatCount(members)} members
           </p>
         </div>
-        <button
-          type="button"
-          data-shortcut="palette"
-          className="flex h-9 items-center gap-2 rounded-sm border border-control bg-surface px-3 text-faint hover:text-ink max-sm:w-full sm:w-72"
-        >
+        <Button data-shortcut="palette" className="max-sm:flex-1">
           <Icon name="search" className="size-3.5" />
           Find a member or instance
-        </button>
+        </Button>
         {labels.length > 0 && (
           <label className="flex items-center gap-2 text-sm text-soft">
             Group by
-            <select
+            <Select
               value={label}
               onChange={({ target }) => setGrouping(target.value)}
-              className="h-9 max-w-40 rounded-sm border border-control bg-surface px-1.5 text-base text-ink"
+              className="w-36 text-base text-ink"
             >
               <option value="">None</option>
               {labels.map((name) => (
                 <option key={name}>{name}</option>
               ))}
-            </select>
+            </Select>
           </label>
         )}
       </header>

@@ -2,6 +2,7 @@ import { type ReactNode, Suspense, lazy, useState } from 'react';
 import { formatInstant } from '../../lib/instant.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
+import { Input } from '../../ui/Field.tsx';
 import { ChartTable } from './ChartTable.tsx';
 import { TableSwitch } from './TableSwitch.tsx';
 import { type ChartData, hasValues, readingOf } from './chart-data.ts';
@@ -54,7 +55,7 @@ export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartF
           </p>
           <div className="relative rounded-sm outline-offset-2 outline-accent has-focus-visible:outline-2">
             {/* This slider lets keyboard and screen reader users move the chart's crosshair. */}
-            <input
+            <Input
               type="range"
               aria-label={`${chart.title} over time`}
               max={last}
@@ -62,7 +63,7 @@ export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartF
               aria-valuetext={[when, ...readings.map(({ label, text }) => `${label} ${text}`)].join(', ')}
               onChange={({ target }) => onMove(Number(target.value))}
               onBlur={() => onMove(null)}
-              className="sr-only"
+              className="sr-only size-px! p-0!"
             />
             <Suspense fallback={<div className="h-42" />}>
               <Chart

@@ -8,10 +8,10 @@ const AcknowledgeDialog = lazy(async () => ({
   default: (await import('./AcknowledgeDialog.tsx')).AcknowledgeDialog,
 }));
 
-type AcknowledgeButtonProps = { incident: IncidentSummary; look?: 'secondary' | 'tool' };
+type AcknowledgeButtonProps = { incident: IncidentSummary; look?: 'primary' | 'tool' };
 
 /** Shows no button for an incident that is resolved or already acknowledged. */
-export function AcknowledgeButton({ incident, look = 'secondary' }: AcknowledgeButtonProps) {
+export function AcknowledgeButton({ incident, look = 'primary' }: AcknowledgeButtonProps) {
   const isOperator = useIsOperator();
   // Store a copy, so that an update cannot switch the open dialog to another incident or discard the comment.
   const [opened, setOpened] = useState<IncidentSummary | null>(null);
@@ -19,10 +19,10 @@ export function AcknowledgeButton({ incident, look = 'secondary' }: AcknowledgeB
     <>
       {incident.endedAtMs === null && incident.acknowledgment === null && (
         <GatedButton
-          look={look}
+          look={look === 'primary' && !isOperator ? 'secondary' : look}
           disabledReason={isOperator ? null : 'Only operators can acknowledge incidents.'}
           onClick={() => setOpened(incident)}
-          className="shrink-0 bg-surface"
+          className="shrink-0"
         >
           Acknowledge
         </GatedButton>

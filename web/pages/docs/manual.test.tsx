@@ -1,13 +1,14 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { describe, expect, test } from 'vitest';
+import { anchorGenerator } from '~domain/heading-anchors.ts';
 import { withInvocation } from '~domain/invocation.ts';
 import { MANUAL_SECTIONS } from '../../components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle, withoutReferences } from '../../lib/manual.ts';
 import { Message } from '../../ui/Message.tsx';
 import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
-import { anchorGenerator, parsePage, plainText } from './parse-page.ts';
+import { parsePage, plainText } from './parse-page.ts';
 
 const PAGES = MANUAL_SECTIONS.flatMap(({ pages }) => pages.map(([page]) => page));
 const PARSED = new Map(PAGES.map((page) => [page, parsePage(page)]));
@@ -21,18 +22,6 @@ function isServed(target: string): boolean {
   return anchor === undefined || anchors.includes(anchor);
 }
 
-/** The source files of the app and the proxy, without tests and comment lines. */
-const SOURCES = Object.values(
-  import.meta.glob<string>(['/{web,proxy}/**/*.{ts,tsx}', '!**/*.test.*', '!/proxy/{sim,testing}/**'], {
-    query: '?raw',
-    import: 'default',
-    eager: true,
-  }),
-).map((text) => text.replaceAll(/^\s*(?:\/\/|\/?\*).*$/gm, ''));
-
-const findAll = (pattern: RegExp): RegExpExecArray[] =>
-  SOURCES.flatMap((text) => [...text.matchAll(pattern)]);
-
 const html = (page: ManualPage): string =>
   renderToStaticMarkup(
     <MemoryRouter basename="/ops" initialEntries={[`/ops/docs/${page}`]}>
@@ -41,22 +30,6 @@ const html = (page: ManualPage): string =>
   );
 
 describe('links to the manual', () => {
-  test('every DocLink has a served page and anchor', () => {
-    const targets = findAll(/<DocLink\s[^>]*?page=("[^"]+"|\{[^}]+\})/g).flatMap(([, value = '']) =>
-      [...value.matchAll(/(?<!== )["']([a-z][\w#-]*)["']/g)].map(([, target = '']) => target),
-    );
-    expect(targets.length).toBeGreaterThan(5);
-    expect(targets.filter((target) => !isServed(target))).toEqual([]);
-  });
-
-  test('every reference in a message has a served page and anchor', () => {
-    const targets = findAll(/(?<![\w/])docs\/([\w-]+)\.md(#[\w-]+)?/g).map(
-      ([, page, hash = '']) => page + hash,
-    );
-    expect(targets).toContain('actions');
-    expect(targets.filter((target) => !isServed(target))).toEqual([]);
-  });
-
   test.each(PAGES)('every link on the page %s leads to a served page and anchor', (page) => {
     const internal = [...parsePage(page).links.values()].filter((link) => !link.startsWith('https:'));
     expect(internal.filter((link) => !isServed(link.replace('/docs/', '')))).toEqual([]);

@@ -1,5 +1,6 @@
 /** Parses a page of the manual, and rewrites its links for the app. */
 import { type Token, type Tokens, lexer, walkTokens } from 'marked';
+import { anchorGenerator } from '~domain/heading-anchors.ts';
 import { type ManualPage, isManualPage } from '../../lib/manual.ts';
 import { readSource } from './sources.ts';
 
@@ -49,21 +50,6 @@ function resolveLink(href: string, from: string): string | { name: string; text:
   }
   const text = readSource(path);
   return text === undefined ? null : { name: path.slice(path.lastIndexOf('/') + 1), text };
-}
-
-/** Returns a function that converts the headings of one page to the anchors that GitHub gives them. */
-export function anchorGenerator(): (heading: string) => string {
-  const used = new Set<string>();
-  return (heading) => {
-    const base = heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{M}\p{N}_ -]/gu, '')
-      .replaceAll(' ', '-');
-    let anchor = base;
-    for (let count = 1; used.has(anchor); count += 1) anchor = `${base}-${count}`;
-    used.add(anchor);
-    return anchor;
-  };
 }
 
 export function plainText(token: Token): string {

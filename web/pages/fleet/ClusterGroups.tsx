@@ -71,7 +71,7 @@ function ClusterList({ clusters, cards, nowMs, heading }: ClusterListProps) {
   return (
     <>
       {large.length > 0 && (
-        <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(24rem,100%),1fr))] gap-3">
+        <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(21rem,100%),1fr))] gap-3">
           {large.map((cluster) => (
             <li key={cluster.key} className="flex min-w-0">
               <ClusterCard summary={cluster} nowMs={nowMs} heading={heading} />

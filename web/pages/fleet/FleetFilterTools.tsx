@@ -2,6 +2,7 @@ import type { ClusterSummary } from '~wire/api.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import type { FleetFilter } from '../../url/fleet.ts';
+import { Select } from '../../ui/Field.tsx';
 import { labelsOf } from './labels.ts';
 
 /** Most severe first. */
@@ -17,14 +18,14 @@ export function FleetFilterTools({ clusters, filter, onChange }: FleetFilterTool
   const labels = labelsOf(clusters);
   return (
     <div role="group" aria-label="Filter" className="ml-auto flex min-w-0 flex-wrap items-center gap-2">
-      <Select
+      <FilterSelect
         label="Changes"
         value={filter.level}
         all="All changes"
         options={LEVELS.map((level) => [level, `Status changed to ${LEVEL_STYLES[level].label}`])}
         onChange={(value) => onChange({ ...filter, level: LEVELS.find((level) => level === value) ?? '' })}
       />
-      <Select
+      <FilterSelect
         label="Cluster"
         value={filter.cluster}
         all="All clusters"
@@ -34,7 +35,7 @@ export function FleetFilterTools({ clusters, filter, onChange }: FleetFilterTool
         onChange={(cluster) => onChange({ ...filter, cluster })}
       />
       {(labels.length > 0 || filter.label !== '') && (
-        <Select
+        <FilterSelect
           label="Label"
           value={filter.label}
           all="All labels"
@@ -46,7 +47,7 @@ export function FleetFilterTools({ clusters, filter, onChange }: FleetFilterTool
   );
 }
 
-type SelectProps = {
+type FilterSelectProps = {
   label: string;
   value: string;
   /** Label of the first option, which clears the filter. */
@@ -55,15 +56,16 @@ type SelectProps = {
   onChange(value: string): void;
 };
 
-function Select({ label, value, all, options, onChange }: SelectProps) {
+function FilterSelect({ label, value, all, options, onChange }: FilterSelectProps) {
   // The URL may contain a value that no longer exists. Add an option for it so that the user can clear it.
   const isKnown = value === '' || options.some(([each]) => each === value);
   return (
-    <select
+    <Select
+      compact
       aria-label={label}
       value={value}
       onChange={({ target }) => onChange(target.value)}
-      className="h-7 max-w-52 min-w-0 rounded-sm border border-control bg-surface px-1.5"
+      className="sm:max-w-52"
     >
       <option value="">{all}</option>
       {!isKnown && <option value={value}>{value}</option>}
@@ -72,6 +74,6 @@ function Select({ label, value, all, options, onChange }: SelectProps) {
           {words}
         </option>
       ))}
-    </select>
+    </Select>
   );
 }

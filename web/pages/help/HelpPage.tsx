@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { useCommands } from '../../api/installation.ts';
+import { ManualIndex } from '../../components/ManualIndex.tsx';
 import { ShortcutList } from '../../components/ShortcutList.tsx';
 import { useCluster } from '../../components/useCluster.tsx';
 import { type NavItem, type NavItemName, useNavItems } from '../../components/useNavItems.ts';
@@ -35,6 +36,9 @@ export function HelpPage() {
   return (
     <main className="mx-auto flex w-full max-w-[64rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
       <h1 className="text-verdict font-medium">Help</h1>
+      <Panel title="Manual">
+        <ManualIndex />
+      </Panel>
       <Panel title="Pages">
         <dl className="grid gap-x-6 gap-y-2.5 px-5 py-4 sm:grid-cols-[12rem_minmax(0,1fr)]">
           {clusterItems.map(item)}

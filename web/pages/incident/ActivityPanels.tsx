@@ -7,6 +7,7 @@ import { keepUnits } from '../../lib/keep-units.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { Rows } from './Rows.tsx';
 import type { LoadedReview } from './useReview.ts';
 
@@ -50,7 +51,10 @@ export function NotificationsPanel({
   return (
     <Panel title="Notifications" {...(deliveries.length > 0 && { count })}>
       {deliveries.length === 0 ? (
-        <EmptyState title="No notifications were sent">
+        <EmptyState
+          title="No notifications were sent"
+          action={<DocLink page="alerts">Set up a channel</DocLink>}
+        >
           Notifications need a channel whose filters match, and a problem that is not silenced.
         </EmptyState>
       ) : (

@@ -6,6 +6,7 @@ import { InstanceLink } from '../../components/InstanceLink.tsx';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { Rows } from './Rows.tsx';
 import type { LoadedReview } from './useReview.ts';
 
@@ -23,7 +24,12 @@ export function ImpactPanel({ cluster, review: { data, error } }: { cluster: str
         </Rows>
       )}
       {data?.instanceAccess === 'none' ? (
-        <EmptyState title="Impact unknown">Rollcall could not read the instances of this cluster.</EmptyState>
+        <EmptyState
+          title="Impact unknown"
+          action={<DocLink page="enrollment#which-token">How to grant access</DocLink>}
+        >
+          Rollcall could not read the instances of this cluster.
+        </EmptyState>
       ) : (
         data?.instances.length === 0 && <EmptyState title="No affected instances were observed" />
       )}

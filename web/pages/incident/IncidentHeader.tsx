@@ -11,6 +11,7 @@ import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { useClusterName } from '../../components/incidents/useClusterName.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { Badge } from '../../ui/Badge.tsx';
+import { ButtonAnchor } from '../../ui/Button.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { useDisplay } from '../../url/display.tsx';
@@ -54,13 +55,9 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
         <div className="flex flex-wrap items-center gap-2">
           <AcknowledgeButton incident={incident} />
           {isOpen && <SilenceButton cluster={cluster} members={[...new Set(members)]} />}
-          <a
-            href={reviewApiPaths.export(cluster, { incident: id }, 'md', display.zone)}
-            download
-            className="flex h-8 items-center rounded-sm border border-control px-3 hover:bg-hover"
-          >
+          <ButtonAnchor href={reviewApiPaths.export(cluster, { incident: id }, 'md', display.zone)} download>
             Download report
-          </a>
+          </ButtonAnchor>
         </div>
       </div>
       <div className="flex flex-wrap items-center gap-x-4 gap-y-1.5 text-soft">

@@ -1,4 +1,5 @@
 import { Link } from 'react-router';
+import { LEVEL_RANK } from '~domain/assess.ts';
 import { formatPreciseDuration } from '~domain/duration.ts';
 import { inPastTense } from '~domain/summary/past-tense.ts';
 import type { Incident, Problem } from '~wire/incident.ts';
@@ -11,10 +12,12 @@ import { useDisplay } from '../../url/display.tsx';
 import { pagePaths } from '../../url/paths.ts';
 import { Rows } from './Rows.tsx';
 
-/** Lists the open problems first, so that a long list never hides one behind those that have ended. */
+/** Lists the open problems first, by severity, so that a long list never hides one behind those that have ended. */
 export function ProblemsPanel({ incident, nowMs }: { incident: Incident; nowMs: number }) {
   const { cluster, problems, omittedProblems = 0 } = incident;
-  const open = problems.filter(({ endedAtMs }) => endedAtMs === null);
+  const open = problems
+    .filter(({ endedAtMs }) => endedAtMs === null)
+    .toSorted((a, b) => LEVEL_RANK[b.severity] - LEVEL_RANK[a.severity]);
   const total = problems.length + omittedProblems;
   return (
     <Panel title="Problems" count={open.length === 0 ? String(total) : `${open.length} of ${total} open`}>

@@ -12,6 +12,7 @@ import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Failure } from '../../ui/Failure.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { NotifySwitch } from './NotifySwitch.tsx';
 import { useStaleness } from './useStaleness.tsx';
 
@@ -26,12 +27,17 @@ export function ChannelsPanel() {
       {note}
       {channels?.length === 0 &&
         (isOperator ? (
-          <EmptyState title="No channels are configured">
-            Add an email, chat or paging channel under <code>alerts</code> in the configuration. See
-            docs/alerts.md for examples.
+          <EmptyState
+            title="No channels are configured"
+            action={<DocLink page="alerts">Set up a channel</DocLink>}
+          >
+            Rollcall can notify you by email, chat or pager.
           </EmptyState>
         ) : (
-          <EmptyState title="Only operators can see channels" />
+          <EmptyState
+            title="Only operators can see channels"
+            action={<DocLink page="access#roles">About roles</DocLink>}
+          />
         ))}
       {channels !== undefined && channels.length > 0 && (
         <ul className="divide-y divide-line">

@@ -6,6 +6,7 @@ import { formatCount } from '../../lib/units.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { IncidentRow } from './IncidentRow.tsx';
 import { useStaleness } from './useStaleness.tsx';
 
@@ -22,7 +23,9 @@ const TEXTS = {
   },
 } as const;
 
-export function IncidentList({ selection, filtered }: { selection: IncidentSelection; filtered: boolean }) {
+type IncidentListProps = { selection: IncidentSelection; filtered: boolean; onShowAll(): void };
+
+export function IncidentList({ selection, filtered, onShowAll }: IncidentListProps) {
   const nowMs = useNow('live');
   const query = useInfiniteQuery(incidentsQuery(selection));
   const { stale, asOfMs, note } = useStaleness(query);
@@ -32,11 +35,23 @@ export function IncidentList({ selection, filtered }: { selection: IncidentSelec
     (a, b) => LEVEL_RANK[b.currentSeverity ?? 'ok'] - LEVEL_RANK[a.currentSeverity ?? 'ok'],
   );
   const count = `${formatCount(incidents.length)}${query.hasNextPage ? '+' : ''}`;
+  const nextStep = filtered ? (
+    <Button look="tool" onClick={onShowAll}>
+      Show all
+    </Button>
+  ) : selection.state === 'open' ? (
+    <DocLink page="incidents#problems">What opens an incident</DocLink>
+  ) : (
+    <DocLink page="incident-review">How to review an incident</DocLink>
+  );
   return (
     <Panel title={title} {...(incidents.length > 0 && { count })}>
       {note}
       {query.data !== undefined && incidents.length === 0 && (
-        <EmptyState title={`${empty}${filtered ? ' match the filters' : ''}${stale ? ' at that time' : ''}`}>
+        <EmptyState
+          title={`${empty}${filtered ? ' match the filters' : ''}${stale ? ' at that time' : ''}`}
+          action={nextStep}
+        >
           {filtered ? undefined : hint}
         </EmptyState>
       )}

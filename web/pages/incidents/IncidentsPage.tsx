@@ -4,7 +4,7 @@ import { INCIDENTS_KEY } from '../../api/queries.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import { INCIDENT_FILTER, isFiltered } from '../../url/incident-filter.ts';
+import { INCIDENT_FILTER, NO_FILTER, isFiltered } from '../../url/incident-filter.ts';
 import { useParam } from '../../url/param.ts';
 import { ChannelsPanel } from './ChannelsPanel.tsx';
 import { IncidentFilters } from './IncidentFilters.tsx';
@@ -21,8 +21,9 @@ export function IncidentsPage() {
   const { range, ...rest } = filter;
   const selection = { ...rest, fromMs: range === null ? rest.fromMs : openedMs - range.ms };
   const filtered = isFiltered(filter);
+  const showAll = (): void => setFilter(NO_FILTER);
   return (
-    <main className="mx-auto flex w-full max-w-[80rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
+    <main className="flex w-full max-w-[120rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
       <header className="flex flex-col gap-3">
         <div className="flex items-baseline justify-between gap-4">
           <h1 className="text-verdict font-medium">Incidents</h1>
@@ -34,8 +35,12 @@ export function IncidentsPage() {
       </header>
       <div className="grid items-start gap-5 xl:grid-cols-[minmax(0,1fr)_24rem]">
         <div className="flex min-w-0 flex-col gap-5">
-          <IncidentList selection={{ ...selection, state: 'open' }} filtered={filtered} />
-          <IncidentList selection={{ ...selection, state: 'resolved' }} filtered={filtered} />
+          <IncidentList selection={{ ...selection, state: 'open' }} filtered={filtered} onShowAll={showAll} />
+          <IncidentList
+            selection={{ ...selection, state: 'resolved' }}
+            filtered={filtered}
+            onShowAll={showAll}
+          />
         </div>
         <div id="silences" className="flex min-w-0 scroll-mt-28 flex-col gap-5">
           <SilencesPanel />

@@ -1,4 +1,5 @@
 import { setNotificationsEnabled, useNotificationState } from '../../components/useNotifications.ts';
+import { Checkbox } from '../../ui/Field.tsx';
 
 const UNAVAILABLE_MESSAGES = {
   blocked: 'Browser notifications are blocked for this site. Allow them in your browser settings.',
@@ -13,14 +14,11 @@ export function NotifySwitch() {
   if (notifying === 'blocked' || notifying === 'impossible')
     return <p className="text-soft">{UNAVAILABLE_MESSAGES[notifying]}</p>;
   return (
-    <label className="flex items-center gap-2.5">
-      <input
-        type="checkbox"
-        checked={notifying === 'on'}
-        onChange={({ target }) => void setNotificationsEnabled(target.checked)}
-        className="accent-accent"
-      />
+    <Checkbox
+      checked={notifying === 'on'}
+      onChange={({ target }) => void setNotificationsEnabled(target.checked)}
+    >
       Notify me in this browser while Rollcall is open
-    </label>
+    </Checkbox>
   );
 }

@@ -8,6 +8,7 @@ import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { useStaleness } from './useStaleness.tsx';
 
 export function SilencesPanel() {
@@ -28,7 +29,10 @@ export function SilencesPanel() {
         (isOperator ? (
           <EmptyState title="No silences">A silence pauses notifications during planned work.</EmptyState>
         ) : (
-          <EmptyState title="Only operators can see silences" />
+          <EmptyState
+            title="Only operators can see silences"
+            action={<DocLink page="access#roles">About roles</DocLink>}
+          />
         ))}
       {silences !== undefined && silences.length > 0 && (
         <ul className="divide-y divide-line">

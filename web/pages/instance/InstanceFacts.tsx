@@ -36,7 +36,7 @@ export function InstanceFacts({ instance, usage, watched, nowMs }: InstanceFacts
     instance.stateful ? 'with saved state' : '',
   ];
   return (
-    <Panel title="Details">
+    <Panel title="Details" {...(instance.status === 'Unknown' && { count: 'last known' })}>
       <FactList>
         <Fact label="Member">{location === '' ? null : <MemberLink name={location} />}</Fact>
         {evacuatedFrom !== undefined && (

@@ -1,4 +1,3 @@
-import { Link } from 'react-router';
 import { isReadingFresh } from '~domain/freshness.ts';
 import { type StatusShapeKind, productName } from '~domain/member-status.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
@@ -11,7 +10,7 @@ import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
-import { TONES } from '../../components/StatusShape.tsx';
+import { SubjectHeader } from '../../components/SubjectHeader.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
@@ -45,15 +44,20 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
   const tone =
     problem?.watched === true && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
   return (
-    <section
-      aria-label="State"
-      className={`${TONES[tone]} tint-tone flex flex-col gap-1.5 rounded-md border border-line border-l-[6px] border-l-(--glow) py-3.5 pr-5 pl-[0.9375rem] [--tint:5%]`}
-    >
-      <div className="flex flex-wrap justify-between gap-x-6 gap-y-1 pt-1 text-sm text-soft">
-        <Link to={paths.instances(cluster.key)} className="min-w-0 hover:text-accent hover:underline">
-          <UntrustedText text={cluster.name} />, all instances
-        </Link>
-        {cluster.uiUrl !== undefined && (value !== null || usage !== undefined) && (
+    <SubjectHeader
+      label="State"
+      shape={tone}
+      back={{
+        to: paths.instances(cluster.key),
+        label: (
+          <>
+            <UntrustedText text={cluster.name} />, all instances
+          </>
+        ),
+      }}
+      links={
+        cluster.uiUrl !== undefined &&
+        (value !== null || usage !== undefined) && (
           <a
             href={serverUiInstanceUrl(cluster.uiUrl, history)}
             target="_blank"
@@ -62,10 +66,10 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
           >
             Open in the {productName(cluster)} UI
           </a>
-        )}
-      </div>
-      <div className="flex flex-wrap items-center gap-x-4 gap-y-1">
-        <h1 className="flex min-w-0 items-center gap-3 text-verdict font-medium tracking-[-0.012em]">
+        )
+      }
+      title={
+        <>
           {value !== null && <InstanceShape status={status} className="size-6" />}
           <span className="line-clamp-3 min-w-0">
             {project !== 'default' && (
@@ -75,15 +79,18 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
             )}
             <UntrustedText text={name} />
           </span>
-        </h1>
-        <div className="flex gap-2">
+        </>
+      }
+      actions={
+        <>
           <CopyButton text={name} label="Copy name" caption="Name" />
           <SilenceButton cluster={cluster.key} instance={{ project, name }} look="small" />
           {canAct && value !== null && (
             <ActionsMenu about={name} getOffers={(context) => instanceOffers([value], context)} />
           )}
-        </div>
-      </div>
+        </>
+      }
+    >
       <p className="text-lg text-pretty">
         <InstanceState history={history} usage={usage} stale={stale} nowMs={nowMs} />
       </p>
@@ -98,6 +105,6 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
         />
       )}
       <SilenceNote cluster={cluster.key} member={value?.location ?? null} instance={{ project, name }} />
-    </section>
+    </SubjectHeader>
   );
 }

@@ -119,6 +119,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             instance={instance}
             range={range}
             unavailable={whyNoUsage(readings, at === 'live')}
+            isDenied={readings.data?.part.status === 'refused'}
             nowMs={nowMs}
           />
 

@@ -7,6 +7,7 @@ import { ChartFigure } from '../../components/charts/ChartFigure.tsx';
 import { hasValues } from '../../components/charts/chart-data.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { useAt } from '../../url/at.tsx';
+import { MissingUsage } from '../../components/charts/MissingUsage.tsx';
 import { instanceCharts } from './instance-charts.ts';
 
 type UsagePanelProps = {
@@ -15,13 +16,14 @@ type UsagePanelProps = {
   range: SeriesRange;
   /** Explains why usage cannot be read. Null if it can. */
   unavailable: string | null;
+  isDenied: boolean;
   nowMs: number;
 };
 
 const NO_DATA = 'No data for this time range.';
 
 /** Shows the CPU and memory charts, which share one crosshair. */
-export function UsagePanel({ cluster, instance, range, unavailable, nowMs }: UsagePanelProps) {
+export function UsagePanel({ cluster, instance, range, unavailable, isDenied, nowMs }: UsagePanelProps) {
   const { data, error } = useQuery(instanceSeriesQuery(cluster, instance, range, useAt()));
   const [crosshair, setCrosshair] = useState<number | null>(null);
   const content = useMemo(() => (data === undefined ? undefined : instanceCharts(data)), [data]);
@@ -46,7 +48,9 @@ export function UsagePanel({ cluster, instance, range, unavailable, nowMs }: Usa
           ))}
         </div>
       ) : (
-        <p className="px-5 py-3 text-soft">{unavailable ?? NO_DATA}</p>
+        <p className="px-5 py-3 text-soft">
+          <MissingUsage reason={unavailable ?? NO_DATA} isDenied={isDenied} />
+        </p>
       )}
     </Panel>
   );

@@ -1,4 +1,3 @@
-import { Link } from 'react-router';
 import { assessMember } from '~domain/member-verdict.ts';
 import { reportedStatusOf } from '~domain/member-status.ts';
 import { isStandalone } from '~domain/standalone.ts';
@@ -7,7 +6,8 @@ import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { Reasons } from '../../components/Reasons.tsx';
 import { Sentence } from '../../components/Sentence.tsx';
-import { StatusShape, TONES } from '../../components/StatusShape.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { SubjectHeader } from '../../components/SubjectHeader.tsx';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
@@ -30,35 +30,38 @@ export function MemberHeader() {
     lxd.shape === 'online' || isStandalone(snapshot) ? LEVEL_STYLES[verdict.level].shape : lxd.shape;
   const otherReasons = verdict.reasons.filter(({ text }) => !sentence.includes(text.replace(/\.$/, '')));
   return (
-    <section
-      aria-label="Verdict"
-      className={`${TONES[shape]} tint-tone flex flex-col gap-1.5 rounded-md border border-line border-l-[6px] border-l-(--glow) py-3.5 pr-5 pl-[0.9375rem] [--tint:5%]`}
-    >
-      <div className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2">
-        <p className="min-w-0 pt-1 text-sm text-soft">
-          <Link to={paths.cluster(cluster)} className="hover:text-accent hover:underline">
+    <SubjectHeader
+      label="Verdict"
+      shape={shape}
+      back={{
+        to: paths.cluster(cluster),
+        label: (
+          <>
             <UntrustedText text={snapshot.cluster.name} />, all members
-          </Link>
-        </p>
-        <NeighborLinks members={snapshot.members} current={member.server_name} cluster={cluster} />
-      </div>
-      <div className="flex flex-wrap items-center gap-x-4 gap-y-1">
-        <h1 className="flex min-w-0 items-center gap-3 text-verdict font-medium tracking-[-0.012em]">
+          </>
+        ),
+      }}
+      links={<NeighborLinks members={snapshot.members} current={member.server_name} cluster={cluster} />}
+      title={
+        <>
           <StatusShape shape={lxd.shape} className="size-6" />
           <UntrustedText text={member.server_name} className="line-clamp-3 min-w-0" />
-        </h1>
-        <div className="flex flex-wrap gap-2">
+        </>
+      }
+      actions={
+        <>
           <CopyButton text={member.server_name} label="Copy name" caption="Name" />
           <CopyButton text={member.url} label="Copy URL" caption="URL" />
           <SilenceButton cluster={cluster} member={member.server_name} look="small" />
           <MemberActions member={member.server_name} />
-        </div>
-      </div>
+        </>
+      }
+    >
       <p className="text-lg text-pretty">
         <Sentence text={sentence} members={[member.server_name]} unlinked />
       </p>
       <Reasons reasons={otherReasons} nowMs={nowMs} ofMember className="gap-1" />
       <SilenceNote cluster={cluster} member={member.server_name} />
-    </section>
+    </SubjectHeader>
   );
 }

@@ -1,14 +1,14 @@
-import { Link, useLocation } from 'react-router';
+import { useLocation } from 'react-router';
 import type { Member } from '~wire/snapshot.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { memberTabOf, usePaths } from '../../url/paths.ts';
+import { ButtonLink } from '../../ui/Button.tsx';
 
 type NeighborLinksProps = { members: readonly Member[]; current: string; cluster: string };
 
-const link =
-  'flex h-8 max-w-56 min-w-0 items-center gap-1.5 rounded-sm border border-line bg-surface px-2 text-sm text-soft hover:border-edge hover:bg-hover hover:text-ink';
+const LINK = 'max-w-56 min-w-0';
 
 /** Links to the previous and next member in name order, preserving the current tab and query string. */
 export function NeighborLinks({ members, current, cluster }: NeighborLinksProps) {
@@ -22,20 +22,20 @@ export function NeighborLinks({ members, current, cluster }: NeighborLinksProps)
   const at = names.indexOf(current);
   const [before, after] = [names[at - 1], names[at + 1]];
   return (
-    <nav aria-label="Other members" className="flex min-w-0 gap-2">
+    <nav aria-label="Other members" className="-mr-1.5 flex min-w-0 gap-1">
       {before !== undefined && (
-        <Link to={to(before)} rel="prev" className={link}>
+        <ButtonLink look="ghost" to={to(before)} rel="prev" className={LINK}>
           <Icon name="left" />
           <span className="sr-only">Previous member: </span>
           <UntrustedText text={before} className="one-line" />
-        </Link>
+        </ButtonLink>
       )}
       {after !== undefined && (
-        <Link to={to(after)} rel="next" className={link}>
+        <ButtonLink look="ghost" to={to(after)} rel="next" className={LINK}>
           <span className="sr-only">Next member: </span>
           <UntrustedText text={after} className="one-line" />
           <Icon name="right" />
-        </Link>
+        </ButtonLink>
       )}
     </nav>
   );

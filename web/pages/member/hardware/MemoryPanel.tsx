@@ -1,30 +1,30 @@
 import type { Hardware } from '~wire/hardware.ts';
 import { share } from '~domain/usage.ts';
-import { DatedValue } from '../../../components/DatedValue.tsx';
 import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
-import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
-import { useMember } from '../member-context.tsx';
+import { LastKnownNote, MemberValue } from '../last-known.tsx';
+import { UsageBar } from '../UsageBar.tsx';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 
 /** Shows memory and huge pages, in total and per NUMA node. Used memory excludes the page cache. */
 export function MemoryPanel({ memory, atMs }: { memory: Hardware['memory']; atMs: number | null }) {
-  const { view, nowMs } = useMember();
   if (memory === null || memory.total === null) return <EmptyHardwarePanel title="Memory" />;
   const { total, used, nodes } = memory;
   return (
     <Panel title="Memory" count={formatBytes(total)}>
+      <LastKnownNote atMs={atMs} />
       <FactList>
         <Fact label="Used">
           {used === null ? (
             <Unknown />
           ) : (
-            <DatedValue atMs={atMs} ring={view.snapshot.rings.resources} nowMs={nowMs}>
-              {formatBytes(used)}, {formatShare(share(used, total))}
-              <Meter share={share(used, total)} className="mt-1 w-full" />
-            </DatedValue>
+            <MemberValue atMs={atMs} poll="resources">
+              <UsageBar share={share(used, total)}>
+                {formatBytes(used)}, {formatShare(share(used, total))}
+              </UsageBar>
+            </MemberValue>
           )}
         </Fact>
         <Fact label="Huge pages">

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Input } from '../../../ui/Field.tsx';
 
 /** Servers have hundreds of API extensions, so the list is rendered only when expanded. */
 export function ApiExtensions({ extensions }: { extensions: readonly string[] }) {
@@ -17,15 +18,15 @@ function ExtensionList({ extensions }: { extensions: readonly string[] }) {
   const matches = extensions.filter((name) => name.includes(text.trim().toLowerCase())).toSorted();
   return (
     <div className="flex flex-col gap-2 px-5 pb-3">
-      <input
+      <Input
+        compact
         type="search"
         aria-label="Filter API extensions"
         placeholder="Filter"
         value={text}
         onChange={(event) => setText(event.target.value)}
         spellCheck={false}
-        autoComplete="off"
-        className="h-7 w-56 max-w-full rounded-sm border border-control bg-surface px-2 placeholder:text-faint"
+        className="w-56"
       />
       {matches.length === 0 ? (
         <p className="text-soft">No matching extensions.</p>

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { isDown } from '~domain/down.ts';
 import { reportedStatusOf } from '~domain/member-status.ts';
 import { isStandalone } from '~domain/standalone.ts';
@@ -9,7 +10,8 @@ import { whyNotItself } from '../../../components/actions/offers.ts';
 import { LastKnownInstances } from '../../../components/LastKnownInstances.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { commandsOf, daemonServices } from '../../../lib/cli.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Choice } from '../../../ui/Choice.tsx';
+import { Message } from '../../../ui/Message.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { useMember } from '../member-context.tsx';
 
@@ -39,7 +41,7 @@ export function Commands() {
             )}
             {typeof actions?.refusal === 'string' && (
               <p className="text-sm text-soft">
-                <UntrustedText text={actions.refusal} full />
+                <Message text={actions.refusal} />
               </p>
             )}
             <CommandLine description="List its instances" command={commands.instances(name)} />
@@ -66,11 +68,25 @@ export function Commands() {
 export function MemberDownHelp() {
   const { at, member, view, nowMs } = useMember();
   const { snapshot } = view;
+  const [installation, setInstallation] = useState<string | null>(null);
   const [diagnosis] = diagnoseUnreachable([member], snapshot, nowMs);
   if (at !== 'live' || diagnosis === undefined || !isDown(member, snapshot, nowMs)) return null;
   const { cause, finding, advice } = diagnosis;
+  const services = daemonServices(snapshot.cluster.product);
+  const service = services.find((each) => each.installation === installation) ?? services[0];
+  const installations = services.flatMap((each) => each.installation ?? []);
+  const tools = installations.length > 1 && (
+    <Choice
+      label="Installed as"
+      options={installations}
+      labels={Object.fromEntries(installations.map((name) => [name, name]))}
+      selected={service?.installation ?? ''}
+      onSelect={setInstallation}
+      className="ml-auto"
+    />
+  );
   return (
-    <Panel title="What to do">
+    <Panel title="What to do" tools={tools}>
       <div className="flex flex-col gap-2.5 px-5 py-3">
         <div>
           <p>
@@ -78,20 +94,17 @@ export function MemberDownHelp() {
           </p>
           <LastKnownInstances member={member} snapshot={snapshot} nowMs={nowMs} />
         </div>
-        {daemonServices(snapshot.cluster.product).map(({ installation, status, log, start, restart }) => {
-          const suffix = installation === null ? '' : ` (${installation})`;
-          return (
-            <div key={status} className="grid gap-x-8 gap-y-2.5 xl:grid-cols-3">
-              <CommandLine description={`Check the daemon${suffix}`} command={status} />
-              <CommandLine description={`Show the daemon’s log${suffix}`} command={log} />
-              {cause === 'daemon-down' || cause === 'daemon-down-idle' ? (
-                <CommandLine description={`Start the daemon${suffix}`} command={start} />
-              ) : (
-                <CommandLine description={`Restart the daemon${suffix}`} command={restart} />
-              )}
-            </div>
-          );
-        })}
+        {service !== undefined && (
+          <div className="grid gap-x-8 gap-y-2.5 xl:grid-cols-3">
+            <CommandLine description="Check the daemon" command={service.status} />
+            <CommandLine description="Show the daemon’s log" command={service.log} />
+            {cause === 'daemon-down' || cause === 'daemon-down-idle' ? (
+              <CommandLine description="Start the daemon" command={service.start} />
+            ) : (
+              <CommandLine description="Restart the daemon" command={service.restart} />
+            )}
+          </div>
+        )}
       </div>
     </Panel>
   );

@@ -10,6 +10,8 @@ import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { usePaths } from '../../../url/paths.ts';
 import { useMember } from '../member-context.tsx';
+import { MissingUsage } from '../../../components/charts/MissingUsage.tsx';
+import { LastKnownNote, useIsDown } from '../last-known.tsx';
 
 const MAX_CONSUMERS = 5;
 
@@ -18,6 +20,7 @@ export function TopConsumers() {
   const { cluster, member, at } = useMember();
   const paths = usePaths();
   const query = useQuery(usageQuery(cluster, member.server_name, at));
+  const isDown = useIsDown();
   const readings = query.data?.value ?? [];
   const fallback = query.data === undefined ? 'Loading…' : 'No instance on this member has a recent reading.';
   return (
@@ -34,12 +37,16 @@ export function TopConsumers() {
         )
       }
     >
+      <LastKnownNote atMs={readings[0]?.observedAtMs ?? null} />
       {readings.length === 0 ? (
         <p data-awaited={query.isPending || undefined} className="px-5 py-3 text-soft">
-          {whyNoUsage(query, at === 'live') ?? fallback}
+          <MissingUsage
+            reason={whyNoUsage(query, at === 'live') ?? fallback}
+            isDenied={query.data?.part.status === 'refused'}
+          />
         </p>
       ) : (
-        <div className="grid gap-x-8 gap-y-4 px-5 py-3 md:grid-cols-2">
+        <div className={`grid gap-x-8 gap-y-4 px-5 py-3 md:grid-cols-2 ${isDown ? 'reading-old' : ''}`}>
           <Ranking title="CPU" note="100% is one core" metric="cpu" readings={readings} />
           <Ranking title="Memory" metric="memory" readings={readings} />
         </div>

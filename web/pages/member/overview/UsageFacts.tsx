@@ -4,13 +4,13 @@ import type { MemberState } from '~wire/detail.ts';
 import { share } from '~domain/usage.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
-import { DatedValue } from '../../../components/DatedValue.tsx';
 import { formatBytes, formatCount, formatLoad, formatShare, formatUptime } from '../../../lib/units.ts';
-import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-context.tsx';
+import { LastKnownNote, MemberValue } from '../last-known.tsx';
+import { UsageBar } from '../UsageBar.tsx';
 
 export function UsageFacts() {
   const { cluster, member, at } = useMember();
@@ -18,6 +18,7 @@ export function UsageFacts() {
   const state = query.data?.state;
   return (
     <Panel title="Load and memory">
+      <LastKnownNote atMs={state?.part.observedAtMs ?? member.vitals.resourcesAtMs} />
       <FactList>
         <MemoryUsed />
         {state !== undefined && state.value !== null && (
@@ -36,12 +37,12 @@ export function UsageFacts() {
 
 /** Shows the CPU count and used memory, which all server versions report. */
 function MemoryUsed() {
-  const { member, view, nowMs } = useMember();
+  const { member } = useMember();
   const { memory, cpuThreads, resourcesAtMs } = member.vitals;
   const dated = (children: ReactNode) => (
-    <DatedValue atMs={resourcesAtMs} ring={view.snapshot.rings.resources} nowMs={nowMs}>
+    <MemberValue atMs={resourcesAtMs} poll="resources">
       {children}
-    </DatedValue>
+    </MemberValue>
   );
   return (
     <>
@@ -52,9 +53,10 @@ function MemoryUsed() {
         ) : (
           dated(
             <>
-              {formatBytes(memory.usedBytes)} of {formatBytes(memory.totalBytes)},{' '}
-              {formatShare(share(memory.usedBytes, memory.totalBytes))}
-              <Meter share={share(memory.usedBytes, memory.totalBytes)} className="mt-1 w-full" />
+              <UsageBar share={share(memory.usedBytes, memory.totalBytes)}>
+                {formatBytes(memory.usedBytes)} of {formatBytes(memory.totalBytes)},{' '}
+                {formatShare(share(memory.usedBytes, memory.totalBytes))}
+              </UsageBar>
               <span className="block text-sm text-faint">excludes page cache</span>
             </>,
           )
@@ -68,11 +70,11 @@ type StateFactsProps = { sysinfo: MemberState['sysinfo']; atMs: number | null };
 
 /** Shows the metrics that require the `cluster_member_state` API extension. */
 function StateFacts({ sysinfo, atMs }: StateFactsProps) {
-  const { view, nowMs } = useMember();
+  const { nowMs } = useMember();
   const dated = (children: ReactNode) => (
-    <DatedValue atMs={atMs} ring={view.snapshot.rings.state} nowMs={nowMs}>
+    <MemberValue atMs={atMs} poll="state">
       {children}
-    </DatedValue>
+    </MemberValue>
   );
   const datedOrUnknown = <T,>(value: T | null, format: (value: T) => ReactNode) =>
     value === null ? <Unknown /> : dated(format(value));

@@ -6,23 +6,25 @@ import { isNearlyFull, poolLimits } from '~domain/thresholds.ts';
 import { currentUnavailable } from '~domain/unavailable.ts';
 import { share } from '~domain/usage.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
-import { DatedValue } from '../../../components/DatedValue.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-context.tsx';
+import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
+import { UsageBar } from '../UsageBar.tsx';
 
 export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   const { view, nowMs } = useMember();
   const { part, value } = query.data?.pools ?? { part: undefined, value: null };
   const { observedAtMs } = part ?? { observedAtMs: null };
+  const isDown = useIsDown();
   const totals = new Map(view.snapshot.pools.map((pool) => [pool.name, pool]));
   return (
     <Panel title="Storage pools" count={value === null ? '' : formatCount(value.length)}>
+      <LastKnownNote atMs={observedAtMs} />
       <MemberQueryNote query={query} part={part} topic="pools" />
       {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">No storage pools.</p>}
       {value !== null && value.length > 0 && (
@@ -32,7 +34,7 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
           ))}
         </ul>
       )}
-      {part?.status === 'ok' && observedAtMs !== null && (
+      {!isDown && part?.status === 'ok' && observedAtMs !== null && (
         <p className="border-t border-line px-5 py-2 text-sm text-faint">
           Updated at <Timestamp atMs={observedAtMs} nowMs={nowMs} />
         </p>
@@ -69,12 +71,12 @@ function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: Pool
         )}
         <p className="text-sm text-faint">{describePoolScope(shared, total)}</p>
       </div>
-      <DatedValue atMs={atMs} ring={view.snapshot.rings.pools} nowMs={nowMs}>
+      <MemberValue atMs={atMs} poll="pools">
         <Usage title="Space" limits={limits} usage={space} format={formatBytes} />
-      </DatedValue>
-      <DatedValue atMs={atMs} ring={view.snapshot.rings.pools} nowMs={nowMs}>
+      </MemberValue>
+      <MemberValue atMs={atMs} poll="pools">
         <Usage title="Inodes" limits={limits} usage={inodes} format={formatCount} />
-      </DatedValue>
+      </MemberValue>
     </li>
   );
 }
@@ -108,25 +110,22 @@ type UsageProps = {
 
 /** Shows usage as text and a bar. Drivers without inodes report a total of 0. */
 function Usage({ title, limits, usage, format }: UsageProps) {
-  const label = <span className="text-sm text-faint">{title}</span>;
+  const label = <span className="block text-sm text-faint">{title}</span>;
   if (usage === null || usage.total === 0) {
     return (
-      <p className="flex justify-between gap-3">
+      <p>
         {label} <Unknown />
       </p>
     );
   }
   const used = share(usage.used, usage.total);
   return (
-    <div className="flex flex-col gap-1">
-      <p className="flex flex-wrap justify-between gap-x-3">
-        {label}
-        <span className="flex items-center gap-1.5">
-          {isNearlyFull(used, limits) && <StatusShape shape="attention" className="size-3" />}
-          {format(usage.used)} of {format(usage.total)}, {formatShare(used)}
-        </span>
-      </p>
-      <Meter share={used} className="w-full" />
-    </div>
+    <p>
+      {label}
+      <UsageBar share={used}>
+        {isNearlyFull(used, limits) && <StatusShape shape="attention" className="mr-1.5 inline size-3" />}
+        {format(usage.used)} of {format(usage.total)}, {formatShare(used)}
+      </UsageBar>
+    </p>
   );
 }
