@@ -182,13 +182,14 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                 page('help/wall', async () => [
                   (await import('./pages/wall/help/WallHelpPage.tsx')).WallHelpPage,
                 ]),
-                page('settings', async () => {
-                  const { SettingsPage, loadSettings } = await import('./pages/settings/SettingsPage.tsx');
-                  return [SettingsPage, loadSettings];
-                }),
-                page('settings/audit', async () => [
-                  (await import('./pages/settings/AuditPage.tsx')).AuditPage,
-                ]),
+                {
+                  ...page('settings/:section?', async () => {
+                    const { SettingsPage, loadSettings } = await import('./pages/settings/SettingsPage.tsx');
+                    return [SettingsPage, loadSettings];
+                  }),
+                  // All sections share one query, which refreshes itself.
+                  shouldRevalidate: () => false,
+                },
                 page('enrol', async () => [(await import('./pages/enroll/EnrolPage.tsx')).EnrolPage]),
               ],
             },

@@ -73,7 +73,7 @@ const NavigationIndicator = () => useNavigation().state === 'loading' && <Loadin
 function ReloadNotice() {
   const atMs = useReloadProblemAtMs();
   const isOperator = useViewer()?.role !== 'viewer';
-  const isSettingsPage = useMatch('/settings') !== null;
+  const isSettingsPage = useMatch('/settings/*') !== null;
   if (atMs === null || !isOperator || isSettingsPage) return null;
   return (
     <Suspense fallback={null}>

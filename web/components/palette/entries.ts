@@ -121,12 +121,11 @@ function pageEntries({
     page('Incidents', 'silences, channels', paths.incidents, 'alerts notifications acknowledge outages'),
     page('Set up a wall display', 'settings, QR code', paths.wallHelp, 'tv kiosk screen alert sound'),
     ...(canAddCluster ? [page('Add cluster', '', paths.enrol, 'token enrol enroll new connect')] : []),
-    page(
-      'Settings',
-      'clusters, access, history',
-      paths.settings,
-      'log in login users accounts certificates record tokens',
-    ),
+    page('Settings', 'clusters, access, storage', paths.settings, 'certificates endpoints actions rights'),
+    page('Access', 'settings', '/settings/access', 'log in login users accounts sso https tls'),
+    page('Tokens and displays', 'settings', '/settings/tokens', 'api links revoke'),
+    page('Storage', 'settings', '/settings/storage', 'database retention record history'),
+    page('About', 'settings', '/settings/about', 'version configuration'),
     page('Audit log', 'user activity', paths.audit),
     page('Help', '', paths.help, 'docs manual'),
   );
