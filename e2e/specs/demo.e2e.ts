@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { checkedStep, expect, expectAccessible, pasted, test } from '../fixtures.ts';
+import { openExportMenu } from '../fixtures/timeline.ts';
 
 test.use({ plans: {}, failedRequestsExpected: true });
 
@@ -42,16 +43,18 @@ test(
       await page.goto('/clusters/demo/timeline?range=all');
       const summary = page.getByRole('list', { name: 'Summary of events' });
       await expect(summary.first()).toContainText('Quorum');
-      await page.getByRole('button', { name: 'Copy summary as Markdown' }).click();
+      const menu = await openExportMenu(page);
+      await menu.getByRole('button', { name: 'Copy summary as Markdown' }).click();
       await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
       expect(await pasted(page)).toMatch(/^\*\*demo \(DEMO\), /);
       await page.emulateMedia({ media: 'print' });
       await expect(page.getByRole('article')).toContainText('Incident report: demo (DEMO)');
       await page.emulateMedia({ media: 'screen' });
 
+      await openExportMenu(page);
       const [file] = await Promise.all([
         page.waitForEvent('download'),
-        page.getByRole('link', { name: 'Markdown', exact: true }).click(),
+        menu.getByRole('link', { name: 'Download Markdown' }).click(),
       ]);
       const text = await readFile(await file.path(), 'utf8');
       expect(text).toContain('This cluster is simulated');

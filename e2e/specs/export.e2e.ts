@@ -1,17 +1,18 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from '../fixtures.ts';
+import { openExportMenu } from '../fixtures/timeline.ts';
 
 test('the range in view is exported in each form', async ({ board, page, sim }) => {
   await board.open();
   await sim.control.setDescription('node-2', 'rack B2');
   await expect(board.activity).toContainText('rack B2');
   await page.goto('/clusters/prod/timeline?range=all&zone=Europe/Berlin');
-  const linkTo = (format: string) =>
-    page.getByRole('group', { name: 'Export all as' }).getByRole('link', { name: format, exact: true });
+  const linkTo = async (format: string) =>
+    (await openExportMenu(page)).getByRole('link', { name: `Download ${format}` });
   // Retry until the range, which advances with the clock, includes the change.
   await expect(async () => {
     const download = page.waitForEvent('download');
-    await linkTo('Markdown').click();
+    await (await linkTo('Markdown')).click();
     const file = await download;
     expect(file.suggestedFilename()).toMatch(/^[\w.-]*prod[\w.-]*\.md$/);
     const text = await readFile(await file.path(), 'utf8');
@@ -21,7 +22,7 @@ test('the range in view is exported in each form', async ({ board, page, sim }) 
   }).toPass();
   // The other formats use the same kind of link, so fetch them directly.
   for (const format of ['CSV', 'JSON']) {
-    const response = await page.request.get((await linkTo(format).getAttribute('href')) ?? '');
+    const response = await page.request.get((await (await linkTo(format)).getAttribute('href')) ?? '');
     const kind = format.toLowerCase();
     expect(response.headers()['content-disposition']).toMatch(
       new RegExp(`^attachment; filename="[\\w.-]*prod[\\w.-]*\\.${kind}"$`),
@@ -30,4 +31,16 @@ test('the range in view is exported in each form', async ({ board, page, sim }) 
     expect(text).toContain('rack B2');
     if (format === 'JSON') expect(() => JSON.parse(text) as unknown).not.toThrow();
   }
+});
+
+test('the Export menu uses the selection and says so', async ({ page }) => {
+  const [from, to] = ['2026-01-05T03:00:00Z', '2026-01-05T03:10:00Z'];
+  await page.goto(`/clusters/prod/timeline?sel=${from}..${to}`);
+  const menu = await openExportMenu(page);
+  await expect(menu).toContainText('Selection, 10 min');
+  const href = await menu.getByRole('link', { name: 'Download CSV' }).getAttribute('href');
+  const { searchParams } = new URL(href ?? '', page.url());
+  expect(['from', 'to'].map((name) => Date.parse(searchParams.get(name) ?? ''))).toEqual(
+    [from, to].map((time) => Date.parse(time)),
+  );
 });

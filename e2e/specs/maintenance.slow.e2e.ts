@@ -85,9 +85,10 @@ async function exportedActionsParagraph(page: Page, { press }: Hand): Promise<st
   await press(
     page.getByRole('navigation', { name: 'Time range' }).getByRole('link', { name: '1 h', exact: true }),
   );
+  await press(page.getByRole('button', { name: 'Export', exact: true }));
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    press(page.getByRole('group', { name: 'Export all as' }).getByRole('link', { name: 'Markdown' })),
+    press(page.getByRole('link', { name: 'Download Markdown' })),
   ]);
   const paragraphs = (await readFile(await file.path(), 'utf8')).split('\n\n');
   return paragraphs.find((each) => each.includes('ana evacuated'));

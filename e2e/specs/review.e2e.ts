@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, goAndComeBack, pasted, test } from '../fixtures.ts';
+import { openExportMenu } from '../fixtures/timeline.ts';
 
 const reviewOf = (page: Page) => ({
   summary: page.getByRole('region', { name: 'Summary' }),
@@ -24,12 +25,13 @@ test(
     await expect(lines).toContainText(/node-3 offline once/);
 
     const clipboard = (): Promise<string> => pasted(page);
-    await summary.getByRole('button', { name: 'Copy summary as Markdown' }).click();
-    await expect(summary).toContainText('Copied');
+    const menu = await openExportMenu(page);
+    await menu.getByRole('button', { name: 'Copy summary as Markdown' }).click();
+    await expect(menu).toContainText('Copied');
     const text = await clipboard();
     expect(text).toMatch(/^\*\*prod, .* UTC to .* UTC\*\*\n\n/);
     expect(text).toMatch(/\n- node-3 offline once, .* s(?:, ongoing at the end)?\n/);
-    await summary.getByRole('button', { name: 'Copy link to this view' }).click();
+    await menu.getByRole('button', { name: 'Copy link to this view' }).click();
     await expect(async () => expect(await clipboard()).toMatch(/^http/)).toPass();
     const link = await clipboard();
     expect(link).toMatch(/[?&]from=.*&to=/);

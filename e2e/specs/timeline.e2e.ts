@@ -93,6 +93,16 @@ test(
   },
 );
 
+test('the legend lists only what the range contains', async ({ page, sim }) => {
+  await openTimeline(page);
+  const legend = page.getByRole('group', { name: 'Legend' });
+  await expect(legend.getByRole('list', { name: 'Members' })).toContainText('Online');
+  await expect(legend).not.toContainText(/Offline|Degraded|Evacuated/);
+  await sim.control.kill('node-3');
+  await expect(legend.getByRole('list', { name: 'Cluster' })).toContainText('Degraded');
+  await expect(legend.getByRole('list', { name: 'Members' })).toContainText('Unreachable');
+});
+
 test('a pointer reads what it is at', async ({ page }) => {
   const { lanes, cursorDetails } = await openTimeline(page);
   await expect(cursorDetails).toContainText('Hover for details');

@@ -108,9 +108,9 @@ describe('members', () => {
     };
     expect(texts({ members })).toEqual([
       'd offline once, 2 min',
-      'c offline once, less than 1 s',
       'b blocked once, 1 min',
       'b sleeping once, 1 min',
+      'c offline once, less than 1 s',
       'a evacuated once, 1 min',
     ]);
   });
@@ -313,6 +313,30 @@ it('tells of operations, warnings, events and notes', () => {
     '1 lifecycle event',
     '2 notes',
   ]);
+});
+
+describe('ranking', () => {
+  it('puts the longest outage first and keeps the lines of a member together', () => {
+    const members = {
+      a: [span(0), span(MINUTE, 'Offline', 'silent'), span(2 * MINUTE)],
+      b: [span(0), span(MINUTE, 'Online', 'silent'), span(30 * MINUTE)],
+    };
+    expect(summary({ members }).map((line) => `${line.members.join()} ${line.kind}`)).toEqual([
+      'b silent',
+      'a offline',
+      'a silent',
+    ]);
+  });
+
+  it('lists a high-severity warning before the minor lines, which include other warnings', () => {
+    const severe = warned(2, 'began');
+    if (severe.kind === 'warning') severe.warning = { ...severe.warning, severity: 'high', type: 'No pool' };
+    const lines = summary({}, { occurrences: [warned(1, 'began'), severe] });
+    expect(lines.map(({ text, minor }) => [text, minor])).toEqual([
+      ['1 high-severity warning began: No pool', undefined],
+      ['1 warning began: Offline cluster member', true],
+    ]);
+  });
 });
 
 it('agrees with availability on every time, and never counts without time', () => {

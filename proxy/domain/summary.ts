@@ -10,6 +10,7 @@ import { problemPeriods } from './problem-periods.ts';
 import { changeLines, evacuationLines, membershipLines, restartLines } from './summary/change-lines.ts';
 import type { EventCount } from './summary/event-counts.ts';
 import { actionLines, eventLines, noteLines } from './summary/event-lines.ts';
+import { asMinor, rankOutages } from './summary/rank.ts';
 import { dataGapLines, leaderLines, levelLines, memberLines, problemLines } from './summary/status-lines.ts';
 
 /** The history to summarize. Items outside the range are ignored. */
@@ -44,27 +45,35 @@ export function summarize(history: RangeHistory, fromMs: number, toMs: number): 
   const members = memberLines(trails, fromMs, toMs);
   const levels = levelLines(trails, changes, fromMs, toMs);
   const events = eventLines(occurred, unlisted);
+  const problems = problemLines(problemsIn(history, fromMs, toMs), fromMs, Math.min(toMs, trails.nowMs));
   return [
     ...levels.critical,
-    ...members.offline,
-    ...members.wrong,
-    ...members.silent,
-    ...members.other,
-    ...problemLines(problemsIn(history, fromMs, toMs), fromMs, Math.min(toMs, trails.nowMs)),
+    ...rankOutages([
+      ...members.offline,
+      ...members.wrong,
+      ...members.silent,
+      ...members.other,
+      ...problems.filter(({ kind }) => kind === 'unavailable'),
+    ]),
+    ...problems.filter(({ kind }) => kind !== 'unavailable'),
+    ...events.severeWarnings,
+    ...events.failures,
     ...dataGapLines(trails, fromMs, toMs),
     ...levels.unknown,
     ...levels.degraded,
     ...leaderLines(trails, changed, fromMs, toMs),
     ...members.evacuated,
     ...actionLines(occurred),
-    ...evacuationLines(changed),
-    ...events.moves,
     ...restartLines(changed),
     ...membershipLines(changed),
-    ...events.operations,
-    ...events.warnings,
-    ...changeLines(changed),
-    ...events.other,
-    ...noteLines(notes, fromMs, toMs),
+    ...asMinor([
+      ...evacuationLines(changed),
+      ...events.moves,
+      ...changeLines(changed),
+      ...events.operations,
+      ...events.warnings,
+      ...events.other,
+      ...noteLines(notes, fromMs, toMs),
+    ]),
   ];
 }

@@ -41,6 +41,8 @@ export const SummaryEntry = z.object({
   ms: z.nullable(z.number()),
   /** Set for a pool, network or instance problem. The times span all of its occurrences. */
   period: z.exactOptional(ProblemPeriod),
+  /** True for routine activity. These lines come last, and pages collapse them. */
+  minor: z.exactOptional(z.boolean()),
 });
 export type SummaryEntry = z.infer<typeof SummaryEntry>;
 
@@ -67,7 +69,7 @@ export const ReviewResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   opening: z.array(Passage),
-  /** Counts cover the whole range, however many events it has. */
+  /** Most important first. Counts cover the whole range, however many events it has. */
   summary: z.array(SummaryEntry),
   instances: z.array(AffectedInstance),
   /** The instances that Rollcall could see. Others may have been affected too. */

@@ -31,8 +31,12 @@ export function actionLines(occurrences: readonly Occurrence[]): SummaryEntry[] 
 export function eventLines(
   occurrences: readonly Occurrence[],
   unlisted: readonly EventCount[],
-): Record<'moves' | 'operations' | 'warnings' | 'other', SummaryEntry[]> {
-  const groups = Map.groupBy(occurrences, categoryOf);
+): Record<'severeWarnings' | 'failures' | 'moves' | 'operations' | 'warnings' | 'other', SummaryEntry[]> {
+  const groups = Map.groupBy(occurrences, (each) =>
+    each.kind === 'warning' && each.phase === 'began' && each.warning.severity === 'high'
+      ? 'severe-warning'
+      : categoryOf(each),
+  );
   const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
   const nameOf = (each: Occurrence): string | null => {
     if (each.kind === 'operation') return each.operation.description;
@@ -42,7 +46,7 @@ export function eventLines(
   };
   const line = (
     kind: SummaryLineKind,
-    category: EventCategory,
+    category: EventCategory | 'severe-warning',
     label: (count: number) => string,
     isNamed = false,
   ): SummaryEntry[] => {
@@ -57,13 +61,19 @@ export function eventLines(
   };
   return {
     moves: line('events', 'move', (count) => counted(count, 'instance move'), true),
+    severeWarnings: line(
+      'warnings',
+      'severe-warning',
+      (count) => `${counted(count, 'high-severity warning')} began`,
+      true,
+    ),
+    failures: line(
+      'failed-operations',
+      'operation-failed',
+      (count) => `${counted(count, 'operation')} failed`,
+      true,
+    ),
     operations: [
-      ...line(
-        'failed-operations',
-        'operation-failed',
-        (count) => `${counted(count, 'operation')} failed`,
-        true,
-      ),
       ...line(
         'operations',
         'operation-canceled',

@@ -146,10 +146,13 @@ it('is a document that says what happened, when, and how that is known', async (
 
 - node-3 offline once, 7 min
 - node-3 unreachable once, 7 min
-- no data for 3 min: Rollcall was stopped
 - 1 operation failed: Migrating instance
-- 1 warning began: Offline cluster member
+- no data for 3 min: Rollcall was stopped
+
+Minor items:
+
 - node-2: is no longer database voter
+- 1 warning began: Offline cluster member
 - 1 lifecycle event
 - 1 note
 

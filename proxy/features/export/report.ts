@@ -10,6 +10,7 @@ import { formatPreciseDuration } from '../../domain/duration.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import type { ClusterIdentity } from '../../wire/snapshot.ts';
 import { type RangeHistory, problemsIn, summarize } from '../../domain/summary.ts';
+import { summaryList } from '../../domain/summary/rank.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { productName } from '../../domain/member-status.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
@@ -112,7 +113,7 @@ export const summaryOf = ({ happenings, fromMs, toMs, incident }: Report): Summa
 function summary(report: Report): string {
   const lines = summaryOf(report);
   if (lines.length === 0) return report.incident === null ? 'Nothing happened, and no data is missing.' : '';
-  return lines.map(({ text }) => `- ${markdownText(text)}`).join('\n');
+  return summaryList(lines, ({ text }) => markdownText(text));
 }
 
 function problems({ happenings, fromMs, toMs }: Report, clock: Clock): string {

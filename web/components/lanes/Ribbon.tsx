@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { type Bounds, indexAt, toMs, toPx } from '../../lib/intervals.ts';
+import { Input } from '../../ui/Field.tsx';
 import { useSize } from '../../ui/useSize.ts';
 import { useAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
@@ -50,16 +51,17 @@ export function Ribbon<Span extends Bounds>({ label, spans, bounds, describe, dr
         className="relative cursor-crosshair rounded-sm bg-sunken outline-offset-2 outline-accent has-focus-visible:outline-2"
       >
         {/* This slider lets keyboard and screen reader users step through the intervals. */}
-        <input
-          type="range"
-          aria-label={label}
-          max={last}
-          value={index}
-          aria-valuetext={reading}
-          onChange={({ target }) => setSelected(Number(target.value))}
-          onBlur={() => setSelected(null)}
-          className="sr-only"
-        />
+        <span className="sr-only">
+          <Input
+            type="range"
+            aria-label={label}
+            max={last}
+            value={index}
+            aria-valuetext={reading}
+            onChange={({ target }) => setSelected(Number(target.value))}
+            onBlur={() => setSelected(null)}
+          />
+        </span>
         <TrackTextures />
         {draw(widthPx)}
         {selected !== null && (

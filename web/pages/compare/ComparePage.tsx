@@ -2,10 +2,13 @@ import { type QueryClient, useSuspenseQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { type LoaderFunction, Link, useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/duration.ts';
+import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { compare } from './compare.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
+import { Button, ButtonLink } from '../../ui/Button.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import type { At } from '../../url/at.tsx';
 import { type ComparedTimes, COMPARED } from '../../url/compare.ts';
@@ -87,9 +90,20 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
         )}
       </p>
       {unrecorded ? (
-        <p className="rounded-md border border-line bg-surface px-5 py-4">
-          There is no data for one of the two times, so they cannot be compared.
-        </p>
+        <div className="rounded-md border border-line bg-surface">
+          <EmptyState
+            title="Nothing to compare"
+            action={
+              <ButtonLink
+                to={{ pathname: `/clusters/${encodeURIComponent(cluster)}/timeline`, search: 'range=all' }}
+              >
+                Show the recorded history
+              </ButtonLink>
+            }
+          >
+            There is no data for one of the two times, so they cannot be compared.
+          </EmptyState>
+        </div>
       ) : (
         <Differences differences={differences} />
       )}
@@ -97,8 +111,15 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
   );
 }
 
+const SHORTCUTS = [
+  { label: '1 hour ago', ms: 60 * MINUTE_MS },
+  { label: '24 hours ago', ms: DAY_MS },
+  { label: '7 days ago', ms: 7 * DAY_MS },
+];
+
 /** Shown when the URL has no `before` time. */
 function TimePrompt({ onChoose }: { onChoose(atMs: number): void }) {
+  const nowMs = useNow('live');
   return (
     <section
       aria-label="Time to compare with"
@@ -108,7 +129,16 @@ function TimePrompt({ onChoose }: { onChoose(atMs: number): void }) {
         Choose a time to compare with now. You can also select a range on the timeline and compare its start
         and end.
       </p>
-      <TimeField onGo={onChoose} />
+      <div className="flex flex-wrap items-start gap-x-6 gap-y-3">
+        <TimeField onGo={onChoose} />
+        <div className="flex flex-wrap gap-2">
+          {SHORTCUTS.map(({ label, ms }) => (
+            <Button key={label} onClick={() => onChoose(nowMs - (nowMs % 1000) - ms)}>
+              {label}
+            </Button>
+          ))}
+        </div>
+      </div>
     </section>
   );
 }

@@ -13,6 +13,8 @@ import { useLevelIcon } from '../../components/useLevelIcon.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { formatCount } from '../../lib/units.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Button } from '../../ui/Button.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { useThrottledValue } from '../../ui/useThrottledValue.ts';
@@ -58,7 +60,7 @@ export function FleetTimelinePage() {
   // Round the start of a rolling range down to the minute, so that the query key does not change every
   // second.
   const fromMs = isRolling ? Math.floor(bounds.fromMs / MINUTE_MS) * MINUTE_MS : bounds.fromMs;
-  const { data, error, isPlaceholderData } = useQuery({
+  const { data, error, isPlaceholderData, refetch } = useQuery({
     ...allChangesQuery({
       fromMs,
       // The API excludes the end of the range.
@@ -81,6 +83,12 @@ export function FleetTimelinePage() {
         nowMs={nowMs}
       />
     );
+  const isFiltered = filter.level !== '' || filter.cluster !== '' || filter.label !== '';
+  const nextStep = isFiltered ? (
+    <Button onClick={() => setFilter({ ...filter, level: '', cluster: '', label: '' })}>Clear filters</Button>
+  ) : view.period.kind === 'last' && view.period.range === 'all' ? undefined : (
+    <Button onClick={() => view.setPeriod({ kind: 'last', range: 'all' })}>Show all history</Button>
+  );
   return (
     <main className="flex flex-col gap-4 px-3 py-5 md:px-6 md:py-7">
       <header className="flex flex-wrap items-end gap-x-6 gap-y-2">
@@ -106,11 +114,19 @@ export function FleetTimelinePage() {
           </>
         }
       >
-        {error !== null && <p className="px-5 py-4 text-soft">{error.message}</p>}
+        {error !== null && (
+          <EmptyState
+            title="Could not load the changes"
+            action={<Button onClick={() => void refetch()}>Retry</Button>}
+          >
+            {error.message}
+          </EmptyState>
+        )}
         {data !== undefined && changes.length === 0 && error === null && (
-          <p className="px-5 py-6 text-center text-soft">
-            {isPlaceholderData ? 'Loading…' : 'No changes were recorded in this time range.'}
-          </p>
+          <EmptyState
+            title={isPlaceholderData ? 'Loading…' : 'No changes were recorded in this time range.'}
+            action={isPlaceholderData ? undefined : nextStep}
+          />
         )}
         {changes.length > 0 && (
           <ActivityLines className="max-h-[75dvh]">
@@ -125,13 +141,13 @@ export function FleetTimelinePage() {
           <p className="border-t border-line px-5 py-2 text-soft">
             More changes exist before <Timestamp atMs={oldest.atMs} nowMs={nowMs} />.{' '}
             {limit < CHANGE_LIMITS.most && (
-              <button
-                type="button"
+              <Button
+                look="link"
                 onClick={() => setLimit(CHANGE_LIMITS.most)}
-                className="text-accent underline underline-offset-3"
+                className="underline underline-offset-3"
               >
                 Show more
-              </button>
+              </Button>
             )}
           </p>
         )}

@@ -46,7 +46,7 @@ export function CursorValue({ cursor, timeline, bounds, widthPx, extent, selecti
       className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-4 gap-y-0.5 border-b border-line px-5 py-2 max-sm:h-20 max-sm:content-start max-sm:overflow-hidden max-sm:text-sm"
     >
       {cursor === null ? (
-        <span className="text-soft">
+        <span className="text-sm text-faint">
           Hover for details, click to select a time, or drag to select a time range.
           <span className="max-md:hidden"> Scroll or press + and − to zoom. Press ? for shortcuts.</span>
         </span>
@@ -114,7 +114,11 @@ function Row({ row, atMs, near, timeline }: RowProps) {
         <EntryList
           entries={near(timeline.eventsIn(content.kind))}
           showMember
-          placeholder={EMPTY_LABELS[content.kind]}
+          placeholder={
+            content.kind === 'warnings' && timeline.lasting.length > 0
+              ? 'Only the warnings that last throughout this range.'
+              : EMPTY_LABELS[content.kind]
+          }
           nowMs={nowMs}
         />
       );

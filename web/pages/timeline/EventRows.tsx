@@ -29,7 +29,7 @@ const MAX_DEPTH = 3;
 const BAR_PX = 6;
 const STEP_PX = 8;
 
-const BAR_STYLES = [
+export const BAR_STYLES = [
   { shape: null, className: 'fill-soft opacity-70' },
   { shape: 'attention', className: 'fill-[url(#timeline-attention)]' },
   { shape: 'offline', className: 'fill-offline-mark' },
@@ -48,6 +48,34 @@ export function BarsRow({ events, bounds, widthPx, endMs }: RowProps & { endMs: 
           d={bars
             .filter((bar) => bar.shape === shape)
             .map(({ x, end, depth }) => `M${x} ${3 + depth * STEP_PX}h${end - x}v${BAR_PX}h${x - end}z`)
+            .join('')}
+          className={className}
+        />
+      ))}
+    </svg>
+  );
+}
+
+/** Each severity has its own band, so no number of harmless warnings can cover a severe one. */
+export const WARNING_BANDS = [
+  { shape: 'offline', top: 4, height: 10, className: 'fill-offline-mark' },
+  { shape: 'attention', top: 16, height: 5, className: 'fill-[url(#timeline-attention)]' },
+  { shape: null, top: 23, height: 2, className: 'fill-faint opacity-70' },
+] as const;
+
+export function WarningsRow({ events, bounds, widthPx, endMs }: RowProps & { endMs: number }) {
+  return (
+    <svg aria-hidden="true" width={widthPx} height={HEAD_ROW_PX} className="absolute inset-0">
+      {WARNING_BANDS.map(({ shape, top, height, className }) => (
+        <path
+          key={shape}
+          d={layoutBars(
+            events.filter((event) => event.shape === shape),
+            bounds,
+            widthPx,
+            endMs,
+          )
+            .map(({ x, end }) => `M${x} ${top}h${end - x}v${height}h${x - end}z`)
             .join('')}
           className={className}
         />

@@ -1,13 +1,11 @@
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { Button } from '../../ui/Button.tsx';
+import { Choice } from '../../ui/Choice.tsx';
+import { Checkbox } from '../../ui/Field.tsx';
 import { Icon } from '../../ui/Icon.tsx';
-import {
-  TIMELINE_KINDS,
-  type TimelineFilter,
-  type TimelineKind,
-  toggleKind,
-  includesKind,
-} from '../../url/timeline-filter.ts';
+import { Popover } from '../../ui/Popover.tsx';
+import { LANE_CHOICES, type TimelineView } from '../../url/period.ts';
+import { TIMELINE_KINDS, type TimelineKind, toggleKind, includesKind } from '../../url/timeline-filter.ts';
 
 const KIND_LABELS: Readonly<Record<TimelineKind, string>> = {
   status: 'Status in LXD or Incus',
@@ -23,15 +21,18 @@ const KIND_LABELS: Readonly<Record<TimelineKind, string>> = {
   alerts: 'Alerts',
 };
 
-type FilterToolsProps = {
-  filter: TimelineFilter;
-  onChange(change: (current: TimelineFilter) => TimelineFilter): void;
-};
+const LANE_LABELS = { all: 'All members', changed: 'With problems' } as const;
 
-export function FilterTools({ filter, onChange }: FilterToolsProps) {
+/** `isExpanded` applies only to narrow screens, where the filters are behind a button. */
+export function FilterTools({ view, isExpanded }: { view: TimelineView; isExpanded: boolean }) {
+  const { filter, setFilter: onChange } = view;
   const { kinds } = filter;
   return (
-    <div role="group" aria-label="Filter" className="flex min-w-0 flex-wrap items-center gap-2">
+    <div
+      role="group"
+      aria-label="Filter"
+      className={`flex min-w-0 grow flex-wrap items-center gap-2 px-5 py-2 ${isExpanded ? '' : 'max-sm:hidden'}`}
+    >
       <TextFilter
         label="Filter by member"
         placeholder="Member"
@@ -50,28 +51,31 @@ export function FilterTools({ filter, onChange }: FilterToolsProps) {
           <Icon name="columns" className="size-3.5" />
           {kinds.length === 0 ? 'All types' : `${kinds.length} of ${TIMELINE_KINDS.length} types`}
         </Button>
-        <fieldset id="timeline-kinds" popover="auto" className="popover-menu">
-          <legend className="sr-only">Event types</legend>
+        <Popover id="timeline-kinds" label="Event types">
           {TIMELINE_KINDS.map((kind) => (
-            <label key={kind} className="flex items-center gap-2.5 rounded-sm px-2.5 py-1 hover:bg-hover">
-              <input
-                type="checkbox"
-                checked={includesKind(filter, kind)}
-                onChange={() => onChange((current) => toggleKind(current, kind))}
-                className="accent-accent"
-              />
+            <Checkbox
+              key={kind}
+              checked={includesKind(filter, kind)}
+              onChange={() => onChange((current) => toggleKind(current, kind))}
+              className="rounded-sm px-2.5 py-1 hover:bg-hover"
+            >
               {KIND_LABELS[kind]}
-            </label>
+            </Checkbox>
           ))}
-          <Button
-            look="link"
-            onClick={() => onChange((current) => ({ ...current, kinds: [] }))}
-            className="mt-1 w-full border-t border-line px-2.5 pt-2 pb-1 text-left"
-          >
-            All types{' '}
-          </Button>
-        </fieldset>
+          <div className="mt-1 border-t border-line pt-1">
+            <Button look="menu" onClick={() => onChange((current) => ({ ...current, kinds: [] }))}>
+              Show all types
+            </Button>
+          </div>
+        </Popover>
       </div>
+      <Choice
+        label="Members to show"
+        options={LANE_CHOICES}
+        labels={LANE_LABELS}
+        selected={view.lanes}
+        onSelect={view.setLanes}
+      />
     </div>
   );
 }

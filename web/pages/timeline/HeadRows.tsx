@@ -3,7 +3,7 @@ import { zoneName } from '../../lib/instant.ts';
 import type { Tick } from '../../lib/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import { Axis } from './Axis.tsx';
-import { BarsRow, TicksRow } from './EventRows.tsx';
+import { BarsRow, TicksRow, WarningsRow } from './EventRows.tsx';
 import { SlideLayer } from './SlideLayer.tsx';
 import { VerdictRow } from './VerdictRow.tsx';
 import { AXIS_PX, HEAD_ROW_PX, type HeadRow, headHeightPx } from './geometry.ts';
@@ -41,8 +41,9 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
         return <VerdictRow {...line} levels={timeline.levels} gaps={timeline.gaps} />;
       case 'events':
         return <TicksRow {...line} events={timeline.eventsIn(row)} />;
-      case 'operations':
       case 'warnings':
+        return <WarningsRow {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
+      case 'operations':
       case 'alerts':
         return <BarsRow {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
       case 'notes':

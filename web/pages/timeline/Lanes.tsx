@@ -10,6 +10,7 @@ import { includesKind } from '../../url/timeline-filter.ts';
 import { Gaps } from './Gaps.tsx';
 import { HeadRows } from './HeadRows.tsx';
 import { LaneLabel } from './LaneLabel.tsx';
+import { LastingWarnings } from './LastingWarnings.tsx';
 import { BrushMark, Crosshair, SelectedTimeMark } from '../../components/lanes/Overlays.tsx';
 import { CursorValue } from './CursorValue.tsx';
 import { SlideLayer } from './SlideLayer.tsx';
@@ -284,6 +285,7 @@ export function Lanes({
           {activeMs !== null && <Crosshair px={labelPx + toPx(activeMs, bounds, widthPx)} />}
         </div>
       </div>
+      <LastingWarnings warnings={timeline.lasting} />
     </>
   );
 }

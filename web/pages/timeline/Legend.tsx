@@ -1,72 +1,80 @@
-import type { ReactNode } from 'react';
 import type { StatusShapeKind } from '~domain/member-status.ts';
 import { Track } from '../../components/lanes/Track.tsx';
-import { probeBands, statusBands } from '../../components/lanes/bands.ts';
+import { statusBands } from '../../components/lanes/bands.ts';
+import type { Bounds } from '../../lib/intervals.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useTimelineView } from '../../url/period.ts';
+import { BAR_STYLES, WARNING_BANDS } from './EventRows.tsx';
+import { type LegendEntry, legendGroups } from './legend-groups.ts';
+import type { TimelineData } from './timeline-data.ts';
 
-const SWATCH_PX = 22;
+const SWATCH_PX = 16;
 const ROW_PX = 24;
-const BANDS = { status: statusBands(ROW_PX), ours: probeBands(ROW_PX) };
+const MIDDLE_PX = 10;
+const BANDS = statusBands(ROW_PX);
 
-const STATUSES: readonly (readonly [StatusShapeKind, string])[] = [
-  ['online', 'Online'],
-  ['offline', 'Offline'],
-  ['evacuated', 'Evacuated'],
-  ['attention', 'other status'],
-  ['unknown', 'unknown'],
-];
-
-const swatchPieces = (shape: StatusShapeKind) => new Map([[shape, [{ x: 1, end: SWATCH_PX - 1 }]]]);
-
-export function Legend({ product }: { product: string }) {
+/** Explains only the marks that are drawn within `bounds`. */
+export function Legend({ timeline, bounds }: { timeline: TimelineData; bounds: Bounds }) {
+  const { filter } = useTimelineView();
+  const groups = legendGroups(timeline, bounds, filter);
+  if (groups.length === 0) return null;
   return (
-    <ul aria-label="Legend" className="flex flex-wrap items-center gap-x-4 gap-y-0.5 text-sm text-soft">
-      {STATUSES.map(([shape, label]) => (
-        <StatusEntry key={shape} shape={shape} label={label} />
+    <div role="group" aria-label="Legend" className="flex flex-wrap gap-x-8 text-sm text-soft">
+      {groups.map(({ title, entries }) => (
+        <div key={title} className="flex items-baseline gap-3">
+          <span aria-hidden="true" className="shrink-0 leading-6 text-faint max-sm:w-16">
+            {title}
+          </span>
+          <ul aria-label={title} className="flex min-w-0 flex-wrap gap-x-3 self-start">
+            {entries.map((entry) => (
+              <Entry key={`${entry.mark} ${entry.label}`} entry={entry} />
+            ))}
+          </ul>
+        </div>
       ))}
-      <Entry label={`Online in ${product}, unreachable`}>
-        <Track pieces={swatchPieces('online')} bands={BANDS.status} />
-        <Track pieces={swatchPieces('offline')} bands={BANDS.ours} />
-      </Entry>
-      <Entry label="leader">
-        <path d={`M4 12h${SWATCH_PX}`} className="stroke-ink" strokeWidth="1.5" />
-        <path d="M4 8l4 4l-4 4l-4-4z" className="fill-ink" />
-      </Entry>
-      <Entry label="event">
-        <path d="M10 6h2v12h-2z" className="fill-soft" />
-      </Entry>
-      <Entry label="operation">
-        <path d="M1 9h20v6h-20z" className="fill-soft opacity-70" />
-      </Entry>
-      <Entry label="failed operation, critical alert">
-        <path d="M1 9h20v6h-20z" className="fill-offline-mark" />
-      </Entry>
-      <Entry label="warning, other alert, canceled operation">
-        <path d="M1 9h20v6h-20z" className="fill-[url(#timeline-attention)]" />
-      </Entry>
-      <li className="flex items-center gap-1.5">
-        <span
-          aria-hidden="true"
-          className="hatched inline-block h-4 w-5.5 border-x border-dashed border-faint bg-unknown/10"
-        />
-        no data
-      </li>
-    </ul>
+    </div>
   );
 }
 
 export const StatusEntry = ({ shape, label }: { shape: StatusShapeKind; label: string }) => (
-  <Entry label={label}>
-    <Track pieces={swatchPieces(shape)} bands={BANDS.status} />
-  </Entry>
+  <Entry entry={{ mark: 'band', shape, label }} />
 );
 
-function Entry({ label, children }: { label: string; children: ReactNode }) {
-  return (
-    <li className="flex items-center gap-1.5">
-      <svg aria-hidden="true" width={SWATCH_PX} height={ROW_PX} className="shrink-0">
-        {children}
+const Entry = ({ entry }: { entry: LegendEntry }) => (
+  <li className="flex h-6 items-center gap-1.5">
+    {entry.mark === 'gap' ? (
+      <span aria-hidden="true" className="hatched size-4 border-x border-dashed border-faint bg-unknown/10" />
+    ) : (
+      <svg aria-hidden="true" width={SWATCH_PX} height={2 * MIDDLE_PX} className="shrink-0">
+        <Swatch entry={entry} />
       </svg>
-      {label}
-    </li>
-  );
+    )}
+    <UntrustedText text={entry.label} />
+  </li>
+);
+
+const bar = (height: number, top = MIDDLE_PX - height / 2): string => `M0 ${top}h${SWATCH_PX}v${height}H0z`;
+
+function Swatch({ entry }: { entry: LegendEntry }) {
+  switch (entry.mark) {
+    case 'band':
+      return <Track pieces={new Map([[entry.shape, [{ x: 1, end: SWATCH_PX - 1 }]]])} bands={BANDS} />;
+    case 'probe':
+      return (
+        <>
+          <path d={bar(4, 4)} className="fill-edge" />
+          <path d={bar(5, 11)} className={BAR_STYLES.find(({ shape }) => shape === entry.shape)?.className} />
+        </>
+      );
+    case 'bar':
+      return <path d={bar(6)} className={BAR_STYLES.find(({ shape }) => shape === entry.shape)?.className} />;
+    case 'warning': {
+      const band = WARNING_BANDS.find(({ shape }) => shape === entry.shape);
+      return <path d={bar(band?.height ?? 0)} className={band?.className} />;
+    }
+    case 'leader':
+      return <path d={`M4 6l4 4l-4 4l-4-4z${bar(1.5)}`} className="fill-ink" />;
+    default:
+      return <path d="M7 5h2v10h-2z" className="fill-soft" />;
+  }
 }

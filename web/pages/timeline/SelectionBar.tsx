@@ -1,13 +1,12 @@
 import type { ReactNode } from 'react';
-import { Link } from 'react-router';
 import { formatDuration } from '~domain/duration.ts';
 import { Timestamp } from '../../components/Timestamp.tsx';
+import { Button, ButtonLink } from '../../ui/Button.tsx';
+import { Icon } from '../../ui/Icon.tsx';
 import type { At } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 import type { Selection, TimelineView } from '../../url/period.ts';
 import { type HistoryExtent, periodBetween } from './bounds.ts';
-
-const button = 'text-accent underline decoration-edge underline-offset-3 hover:decoration-current';
 
 type SelectionBarProps = { cluster: string; at: At; view: TimelineView; extent: HistoryExtent };
 
@@ -20,16 +19,16 @@ export function SelectionBar({ cluster, at, view, extent }: SelectionBarProps) {
   const { nowMs } = extent;
   if (at === 'live' && view.selection === null) return null;
   return (
-    <div className="flex shrink-0 flex-wrap gap-x-6 border-b border-line bg-accent-tint px-5 py-1.5 text-sm">
+    <div
+      className={`flex flex-wrap items-center gap-2 px-5 py-2 text-sm ${view.selection === null ? 'max-sm:hidden' : ''}`}
+    >
       {at !== 'live' && (
         <Line label="Selected time" className="max-sm:hidden">
           <Timestamp atMs={at} nowMs={nowMs} />
-          <Link to={paths.cluster(cluster)} className={button}>
+          <ButtonLink look="link" to={paths.cluster(cluster)}>
             View cluster at this time
-          </Link>
-          <button type="button" className={button} onClick={() => view.setAt('live')}>
-            Clear
-          </button>
+          </ButtonLink>
+          <ClearButton label="Clear selected time" onClick={() => view.setAt('live')} />
         </Line>
       )}
       {view.selection !== null && <SelectedRange selection={view.selection} view={view} extent={extent} />}
@@ -46,19 +45,24 @@ function SelectedRange({ selection: { fromMs, toMs }, view, extent }: SelectedRa
         <Timestamp atMs={fromMs} nowMs={extent.nowMs} /> to <Timestamp atMs={toMs} nowMs={extent.nowMs} />,{' '}
         {formatDuration(toMs - fromMs)}
       </span>
-      <button
-        type="button"
-        className={button}
+      <Button
+        look="link"
+        aria-label="Zoom to selection"
         onClick={() => view.setPeriod(periodBetween(fromMs, toMs, extent))}
+        className="min-h-6"
       >
-        Zoom to selection
-      </button>
-      <button type="button" className={button} onClick={() => view.setSelection(null)}>
-        Clear selection
-      </button>
+        Zoom
+      </Button>
+      <ClearButton label="Clear selection" onClick={() => view.setSelection(null)} />
     </Line>
   );
 }
+
+const ClearButton = ({ label, onClick }: { label: string; onClick(): void }) => (
+  <Button look="ghost" aria-label={label} title={label} onClick={onClick} className="-ml-1.5 text-soft">
+    <Icon name="close" className="size-3" />
+  </Button>
+);
 
 type LineProps = { label: string; className?: string; children: ReactNode };
 
@@ -67,7 +71,7 @@ function Line({ label, className = '', children }: LineProps) {
     <div
       role="group"
       aria-label={label}
-      className={`flex flex-wrap items-center gap-x-4 gap-y-1 ${className}`}
+      className={`flex min-h-7 flex-wrap items-center gap-x-3 rounded-sm bg-accent-tint pr-0.5 pl-2.5 ${className}`}
     >
       <span className="font-medium">{label}</span>
       {children}

@@ -8,11 +8,16 @@ import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
+import { Button } from '../../ui/Button.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { useStableValue } from '../../ui/useStableValue.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { useAt } from '../../url/at.tsx';
 import { useTimelineView } from '../../url/period.ts';
+import { withBasePath } from '../../url/base-path.ts';
+import { reviewPaths } from '../../url/review-paths.ts';
+import { ExportMenu } from './ExportMenu.tsx';
+import { NoLanes } from './NoLanes.tsx';
 import { SelectionBar } from './SelectionBar.tsx';
 import { FilterTools } from './FilterTools.tsx';
 import { Lanes } from './Lanes.tsx';
@@ -36,6 +41,7 @@ export const loadTimeline =
 
 /** Loaded lazily so that the timeline itself renders first. */
 const Review = lazy(async () => ({ default: (await import('./review/Review.tsx')).Review }));
+const CopySummary = lazy(async () => ({ default: (await import('./review/Review.tsx')).CopySummary }));
 
 /** How often the summary and availability are recomputed while the range follows the current time. */
 const REVIEW_STEP_MS = 10_000;
@@ -51,6 +57,7 @@ export function TimelinePage() {
   useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
   const view = useTimelineView();
   const [dragMode, setDragMode] = useState<DragMode>('mark');
+  const [showsFilters, setShowsFilters] = useState(false);
 
   const { extent, bounds, loaded, filter, history, namesInRange, names, timeline } = useLanes(
     cluster,
@@ -88,32 +95,58 @@ export function TimelinePage() {
   const product = statusSourceName(snapshot);
   const selectedMs = at === 'live' ? null : at;
   const reviewNowMs = Math.floor(nowMs / REVIEW_STEP_MS) * REVIEW_STEP_MS;
-  const review = useMemo(
-    () =>
-      reviewHistory && (
+  const link =
+    location.origin + withBasePath(reviewPaths.timelineOf(cluster, reviewBounds, selection ?? undefined));
+  const { review, copySummary } = useMemo(() => {
+    if (reviewHistory === null) return { review: null, copySummary: null };
+    const props = {
+      cluster,
+      name,
+      product,
+      history: reviewHistory,
+      bounds: reviewBounds,
+      selection,
+      selectedMs,
+      link,
+      nowMs: reviewNowMs,
+    };
+    return {
+      review: (
         <Suspense>
-          <Review
-            cluster={cluster}
-            name={name}
-            product={product}
-            history={reviewHistory}
-            bounds={reviewBounds}
-            selection={selection}
-            selectedMs={selectedMs}
-            nowMs={reviewNowMs}
-          />
+          <Review {...props} />
         </Suspense>
       ),
-    [cluster, name, product, reviewHistory, reviewBounds, selection, selectedMs, reviewNowMs],
-  );
+      copySummary: (
+        <Suspense>
+          <CopySummary {...props} />
+        </Suspense>
+      ),
+    };
+  }, [cluster, name, product, reviewHistory, reviewBounds, selection, selectedMs, link, reviewNowMs]);
+  const filterCount = [
+    filter.member !== '',
+    filter.text !== '',
+    filter.kinds.length > 0,
+    view.lanes !== 'all',
+  ].filter(Boolean).length;
   const tools = (
     <>
-      <p className="text-sm text-soft">
+      <p className="text-sm text-soft max-sm:order-last max-sm:w-full">
         <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
         {view.period.kind === 'last' ? 'now' : <Timestamp atMs={bounds.toMs} nowMs={nowMs} />},{' '}
         {formatDuration(bounds.toMs - bounds.fromMs)}
       </p>
-      <ViewTools view={view} dragMode={dragMode} onDragModeChange={setDragMode} />
+      <div className="ml-auto flex items-center gap-2">
+        <Button
+          look="tool"
+          aria-expanded={showsFilters}
+          onClick={() => setShowsFilters(!showsFilters)}
+          className="sm:hidden"
+        >
+          {filterCount === 0 ? 'Filter' : `Filter (${filterCount})`}
+        </Button>
+        <ViewTools view={view} dragMode={dragMode} onDragModeChange={setDragMode} />
+      </div>
     </>
   );
   return (
@@ -121,13 +154,25 @@ export function TimelinePage() {
       <TrackTextures />
       <header className="flex flex-wrap items-end justify-between gap-x-6 gap-y-2">
         <ClusterTitle cluster={snapshot.cluster.name} title="Timeline" />
-        <PeriodTools view={view} bounds={bounds} extent={extent} />
+        <PeriodTools view={view} bounds={bounds} extent={extent}>
+          <ExportMenu
+            cluster={cluster}
+            bounds={reviewBounds}
+            selection={selection}
+            link={link}
+            nowMs={nowMs}
+            copySummary={copySummary}
+          />
+        </PeriodTools>
       </header>
       <Panel title="Members" count={count} tools={tools}>
-        <div className="shrink-0 border-b border-line px-5 py-2">
-          <FilterTools filter={filter} onChange={view.setFilter} />
+        {/* The selection shares this row, so that on wide screens it does not move the lanes under the pointer. */}
+        <div
+          className={`flex shrink-0 flex-wrap items-center border-line sm:border-b ${showsFilters || selection !== null ? 'border-b' : ''}`}
+        >
+          <FilterTools view={view} isExpanded={showsFilters} />
+          <SelectionBar cluster={cluster} at={at} view={view} extent={extent} />
         </div>
-        <SelectionBar cluster={cluster} at={at} view={view} extent={extent} />
         {view.form === 'lanes' ? (
           <Lanes
             key={laneHeightPx(names.length)}
@@ -150,15 +195,9 @@ export function TimelinePage() {
             nowMs={nowMs}
           />
         )}
-        {names.length === 0 && !loaded.pending && (
-          <p className="px-5 py-6 text-center text-soft">
-            {namesInRange.length === 0
-              ? 'No data for this time.'
-              : 'No problems recorded for these members in this time range.'}
-          </p>
-        )}
+        {names.length === 0 && !loaded.pending && <NoLanes view={view} hasData={namesInRange.length > 0} />}
         <footer className="flex shrink-0 flex-col gap-1 border-t border-line px-5 py-2">
-          <Legend product={statusSourceName(snapshot)} />
+          {view.form === 'lanes' && <Legend timeline={timeline} bounds={bounds} />}
           <HistoryNote history={loaded} extent={extent} bounds={bounds} />
           <PollStatusNote
             topic="events"

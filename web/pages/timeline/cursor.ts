@@ -8,7 +8,7 @@ import {
   toPx,
   within,
 } from '../../lib/intervals.ts';
-import { type TimelineEvent, eventFromInterval } from './timeline-event.ts';
+import { type TimelineEvent, bySeverity, eventFromInterval } from './timeline-event.ts';
 
 /**
  * Row 0 is the first cluster-wide row. A pointer cursor is anchored to a pixel, so it stays still as time
@@ -46,7 +46,7 @@ export function stateAt<T>(
   ];
 }
 
-/** Returns the events that were in progress at `atMs` or within `nearPx` of it. */
+/** Returns the events that were in progress at `atMs` or within `nearPx` of it, most severe first. */
 export function eventsNear(
   events: readonly TimelineEvent[],
   atMs: number,
@@ -55,11 +55,13 @@ export function eventsNear(
   nearPx: number,
 ): TimelineEvent[] {
   const px = toPx(atMs, bounds, widthPx);
-  return events.filter(
-    (event) =>
-      toPx(event.atMs, bounds, widthPx) <= px + nearPx &&
-      (event.endMs === null || toPx(event.endMs, bounds, widthPx) >= px - nearPx),
-  );
+  return events
+    .filter(
+      (event) =>
+        toPx(event.atMs, bounds, widthPx) <= px + nearPx &&
+        (event.endMs === null || toPx(event.endMs, bounds, widthPx) >= px - nearPx),
+    )
+    .toSorted(bySeverity);
 }
 
 /** Returns the sorted times within `bounds` at which an interval starts or an event occurs. */

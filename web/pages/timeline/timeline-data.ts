@@ -34,6 +34,8 @@ export type TimelineHistory = {
   /** Cluster-wide events are stored under the null key. */
   byMember: ReadonlyMap<string | null, TimelineEvent[]>;
   byRow: ReadonlyMap<HeadRow, TimelineEvent[]>;
+  /** The warnings that last for the whole visible range. */
+  lasting: readonly TimelineEvent[];
 };
 
 const EMPTY_HISTORY: Pick<StatusHistory, 'toMs' | 'blind' | 'members' | 'leaders' | 'levels'> = {
@@ -66,8 +68,24 @@ export function buildHistory(
     leaders: toIntervals(leaders, ({ member }) => member),
     blind,
     events,
-    byMember: Map.groupBy(events, ({ member }) => member),
-    byRow: Map.groupBy(events, ({ kind }) => rowOf(kind)),
+    ...groupEvents(events),
+    lasting: [],
+  };
+}
+
+const groupEvents = (events: readonly TimelineEvent[]): Pick<TimelineHistory, 'byMember' | 'byRow'> => ({
+  byMember: Map.groupBy(events, ({ member }) => member),
+  byRow: Map.groupBy(events, ({ kind }) => rowOf(kind)),
+});
+
+/** Moves the warnings with these keys out of the rows. High-severity warnings are also still drawn. */
+export function collapseWarnings(history: TimelineHistory, keys: readonly string[]): TimelineHistory {
+  if (keys.length === 0) return history;
+  const lasting = new Set(keys);
+  return {
+    ...history,
+    ...groupEvents(history.events.filter(({ key, shape }) => !lasting.has(key) || shape === 'offline')),
+    lasting: history.events.filter(({ key }) => lasting.has(key)),
   };
 }
 
@@ -83,6 +101,7 @@ export type TimelineData = {
   /** The data gaps in which Rollcall collected no data at all. They are drawn over the lanes. */
   gaps: TimelineData['blind'];
   events: readonly TimelineEvent[];
+  lasting: TimelineHistory['lasting'];
   nowMs: number;
   /** End of the available data. */
   endMs: number;
@@ -158,6 +177,7 @@ export function buildTimelineData(
     blind,
     gaps: blind.filter(({ value }) => isUnrecordedGap({ cause: value })),
     events: history.events,
+    lasting: history.lasting,
     nowMs,
     endMs,
     eventsOf: (name) => history.byMember.get(name) ?? NO_EVENTS,

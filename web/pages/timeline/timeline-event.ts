@@ -19,6 +19,12 @@ export type TimelineEvent = {
   shape: StatusShapeKind | null;
 };
 
+const severityOf = ({ shape }: TimelineEvent): number =>
+  shape === 'offline' ? 2 : shape === 'attention' ? 1 : 0;
+
+/** Sorts the most severe events first. */
+export const bySeverity = (a: TimelineEvent, b: TimelineEvent): number => severityOf(b) - severityOf(a);
+
 type EventFields = Partial<TimelineEvent> & Pick<TimelineEvent, 'kind' | 'text'>;
 
 /** Creates an event, which is instantaneous unless `endMs` is given. */

@@ -6,8 +6,9 @@ import { compareNatural } from '../../lib/natural.ts';
 import { fetchRangeOf } from './fetch-range.ts';
 import { type HistoryExtent, boundsOf } from './bounds.ts';
 import { isQuiet, wasMember } from '../../components/lanes/member-lanes.ts';
-import { buildHistory, buildTimelineData } from './timeline-data.ts';
+import { buildHistory, buildTimelineData, collapseWarnings } from './timeline-data.ts';
 import { useTimelineHistory } from './useTimelineHistory.ts';
+import { lastingWarnings } from './lasting-warnings.ts';
 import { matchesMember } from './filter.ts';
 
 /** Loads the history of the view's range and builds the lanes. `dashboard` must be the live one. */
@@ -25,7 +26,15 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
   const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs);
   const { sources, trails, live } = loaded;
   const filter = useStableValue(view.filter);
-  const history = useMemo(() => buildHistory(trails, live, sources, filter), [trails, live, sources, filter]);
+  const fullHistory = useMemo(
+    () => buildHistory(trails, live, sources, filter),
+    [trails, live, sources, filter],
+  );
+  const recorded = { fromMs: Math.max(bounds.fromMs, firstMs), toMs: Math.min(bounds.toMs, nowMs) };
+  const lastingKeys = useStableValue(
+    lastingWarnings(fullHistory.byRow.get('warnings') ?? [], recorded).map(({ key }) => key),
+  );
+  const history = useMemo(() => collapseWarnings(fullHistory, lastingKeys), [fullHistory, lastingKeys]);
 
   const allNames = useMemo(() => {
     const now = new Set(snapshot.members.map(({ server_name }) => server_name));

@@ -5,6 +5,13 @@ import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 import { memberOfWarning } from '~domain/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 
+/** Most severe first. A severity that is not listed is drawn as moderate. */
+export const WARNING_SEVERITIES = [
+  { shape: 'offline', label: 'High' },
+  { shape: 'attention', label: 'Moderate' },
+  { shape: null, label: 'Low' },
+] as const;
+
 type WarningOccurrence = Extract<Occurrence, { kind: 'warning' }>;
 
 /**
@@ -48,6 +55,8 @@ const toSpan = (warning: Warning, atMs: number, member: string | null): Timeline
     atMs,
     endMs: null,
     member,
-    text: [warning.type, warning.last_message].filter((part) => part !== '').join(': '),
-    shape: 'attention',
+    text: [`${warning.type} (${warning.severity})`, warning.last_message]
+      .filter((part) => part !== '')
+      .join(': '),
+    shape: warning.severity === 'high' ? 'offline' : warning.severity === 'low' ? null : 'attention',
   });

@@ -1,6 +1,8 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { MAX_NOTE_LENGTH } from '~wire/history.ts';
+import { Button } from '../../../ui/Button.tsx';
 import { Choice } from '../../../ui/Choice.tsx';
+import { Textarea } from '../../../ui/Field.tsx';
 import { Markdown } from './Markdown.tsx';
 import { PinnedTo } from './PinnedTo.tsx';
 import { useDraft } from './draft.ts';
@@ -91,7 +93,7 @@ export function NoteEditor(props: NoteEditorProps) {
         </p>
       )}
       {mode === 'write' ? (
-        <textarea
+        <Textarea
           ref={field}
           aria-label="Note text (Markdown)"
           aria-describedby={counterId}
@@ -100,7 +102,7 @@ export function NoteEditor(props: NoteEditorProps) {
           dir="auto"
           onChange={(event) => setDraft(event.target.value)}
           placeholder="Describe the incident and any actions taken. Markdown: **bold**, `code`, - lists, links."
-          className="w-full resize-y rounded-sm border border-control bg-surface px-2 py-1.5 placeholder:text-faint"
+          className="w-full resize-y"
         />
       ) : (
         <div className="rounded-sm border border-line bg-sunken px-3 py-2">
@@ -108,20 +110,10 @@ export function NoteEditor(props: NoteEditorProps) {
         </div>
       )}
       <div className="flex flex-wrap items-center gap-2">
-        <button
-          type="submit"
-          disabled={!ready}
-          className="h-7 rounded-sm border border-accent bg-accent-tint px-3 text-ink hover:bg-hover disabled:opacity-50"
-        >
+        <Button look="primary" type="submit" disabled={!ready}>
           {saving ? 'Saving…' : 'Save'}
-        </button>
-        <button
-          type="button"
-          onClick={cancel}
-          className="h-7 rounded-sm border border-line px-3 text-soft hover:bg-hover hover:text-ink"
-        >
-          Cancel
-        </button>
+        </Button>
+        <Button onClick={cancel}>Cancel</Button>
         <span id={counterId} className="text-sm text-faint">
           {remaining < 1000 && `${remaining} characters left`}
         </span>

@@ -25,8 +25,6 @@ type NoteItemProps = {
   onRemoved(note: Note): void;
 };
 
-const actionClass = 'text-sm text-soft hover:text-ink hover:underline';
-
 export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteItemProps) {
   const draft = `${cluster} ${note.id}`;
   /** The revision being edited, or null when the editor is closed. */
@@ -95,31 +93,25 @@ export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteIt
         </>
       )}
       {baseRevision === null && (
-        <p className="flex flex-wrap gap-x-4">
+        <p className="-ml-1.5 flex flex-wrap items-center gap-x-1 text-sm text-soft">
           {canWrite && (
-            <button type="button" onClick={() => setBaseRevision(revision)} className={actionClass}>
+            <Button look="ghost" onClick={() => setBaseRevision(revision)}>
               {deleted ? 'Restore' : 'Edit'}
-            </button>
+            </Button>
           )}
           {canWrite && !deleted && (
-            <button
-              type="button"
+            <Button
+              look="ghost"
               disabled={deleting.isPending}
               onClick={() => deleting.mutate({ id, revision }, { onSuccess: onRemoved })}
-              className={actionClass}
             >
               Delete
-            </button>
+            </Button>
           )}
           {revision > 1 && (
-            <button
-              type="button"
-              aria-expanded={history}
-              onClick={() => setHistory(!history)}
-              className={actionClass}
-            >
+            <Button look="ghost" aria-expanded={history} onClick={() => setHistory(!history)}>
               {history ? 'Hide earlier versions' : `Earlier versions (${revision - 1})`}
-            </button>
+            </Button>
           )}
           {deleting.error !== null && (
             <span role="alert" className="text-sm">

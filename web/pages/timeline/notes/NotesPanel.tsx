@@ -5,8 +5,10 @@ import { useViewer } from '../../../api/live-context.tsx';
 import { keepPreviousForCluster } from '../../../api/keep-previous.ts';
 import { notesQuery } from '../../../api/notes.ts';
 import type { Note } from '~wire/history.ts';
+import { DocLink } from '../../../components/DocLink.tsx';
 import type { Bounds } from '../../../lib/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { NoteEditor } from './NoteEditor.tsx';
 import { NoteItem } from './NoteItem.tsx';
@@ -89,12 +91,20 @@ export function NotesPanel({ cluster, bounds, selection, selectedMs, nowMs }: No
           </p>
         )}
         {notes.length === 0 && !writing && query.data !== undefined && (
-          <p className="px-5 py-3 text-soft">
-            No notes in this time range.{' '}
-            {canWrite
-              ? 'Notes are pinned to a time or range and are visible to all users.'
-              : 'Operators can add notes, which are visible to all users.'}
-          </p>
+          <EmptyState title="No notes in this time range">
+            {canWrite ? (
+              <>
+                <Button look="link" className="underline underline-offset-3" onClick={() => setWriting(true)}>
+                  Write a note
+                </Button>{' '}
+                to record a cause or an action. All users see it, and exports include it.
+              </>
+            ) : (
+              <>
+                Only operators can add notes. See <DocLink page="access">roles and access</DocLink>.
+              </>
+            )}
+          </EmptyState>
         )}
         {notes.length > 0 && (
           <ol aria-label="Notes in chronological order" className="max-h-[36rem] overflow-y-auto">
@@ -133,9 +143,9 @@ function DeletedNotice({ cluster, note, onDone }: DeletedNoticeProps) {
       >
         Undo
       </Button>
-      <button type="button" onClick={onDone} className="ml-auto text-soft hover:text-ink">
+      <Button look="ghost" onClick={onDone} className="ml-auto text-soft">
         Close
-      </button>
+      </Button>
       {restoring.error !== null && <span role="alert">{restoring.error.message}</span>}
     </p>
   );

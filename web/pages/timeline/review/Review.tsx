@@ -3,16 +3,17 @@ import type { RecordedChange } from '~wire/change.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { notesQuery } from '../../../api/notes.ts';
+import { formatFull } from '../../../lib/instant.ts';
 import type { Bounds } from '../../../lib/intervals.ts';
-import { reviewPaths } from '../../../url/review-paths.ts';
+import { useZone } from '../../../url/display.tsx';
+import { CopyMenuItem } from '../CopyMenuItem.tsx';
 import { NotesPanel } from '../notes/NotesPanel.tsx';
 import { notesRangeOf, notesWithin } from '../notes/notes-range.ts';
 import { AvailabilityPanel } from './AvailabilityPanel.tsx';
-import { ExportTools } from './ExportTools.tsx';
 import { PrintReport } from './PrintReport.tsx';
 import { SummaryPanel } from './SummaryPanel.tsx';
 import { useSummary } from './useSummary.ts';
-import { withBasePath } from '../../../url/base-path.ts';
+import { summaryMarkdown } from './summary-markdown.ts';
 
 /** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
 export type ReviewHistory = {
@@ -30,20 +31,32 @@ type ReviewProps = {
   bounds: Bounds;
   selection: Bounds | null;
   selectedMs: number | null;
+  /** Permalink to this view, with an absolute time range. */
+  link: string;
   nowMs: number;
 };
+
+function useReviewData({ cluster, history, bounds, selection, nowMs }: ReviewProps) {
+  const range = selection ?? bounds;
+  const { data: notes = [] } = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
+  return { range, notes, ...useSummary(cluster, history, notes, range, nowMs) };
+}
+
+/** The entry of the Export menu that copies the summary. */
+export function CopySummary(props: ReviewProps) {
+  const zone = useZone();
+  const { range, lines } = useReviewData(props);
+  const heading = `${props.name}, ${formatFull(range.fromMs, zone)} to ${formatFull(range.toMs, zone)}`;
+  return <CopyMenuItem label="Copy summary as Markdown" text={summaryMarkdown(heading, lines, props.link)} />;
+}
 
 /**
  * Shows the summary, notes and availability for the selection, or for the visible range if there is no
  * selection.
  */
 export function Review(props: ReviewProps) {
-  const { cluster, name, product, history, bounds, selection, selectedMs, nowMs } = props;
-  const range = selection ?? bounds;
-  const { data: notes = [] } = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
-  const { lines, completeFromMs } = useSummary(cluster, history, notes, range, nowMs);
-  const link =
-    location.origin + withBasePath(reviewPaths.timelineOf(cluster, bounds, selection ?? undefined));
+  const { cluster, name, product, history, bounds, selection, selectedMs, link, nowMs } = props;
+  const { range, notes, lines, completeFromMs } = useReviewData(props);
   return (
     <>
       <div className="review-beside">
@@ -54,9 +67,7 @@ export function Review(props: ReviewProps) {
           isSelection={selection !== null}
           completeFromMs={completeFromMs}
           nowMs={nowMs}
-        >
-          <ExportTools cluster={cluster} name={name} lines={lines} range={range} link={link} />
-        </SummaryPanel>
+        />
         <NotesPanel
           cluster={cluster}
           bounds={bounds}

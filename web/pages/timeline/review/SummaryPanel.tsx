@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { Link } from 'react-router';
 import { formatPreciseDuration } from '~domain/duration.ts';
 import { formatPeriod } from '~domain/problem-periods.ts';
@@ -26,7 +26,6 @@ type SummaryPanelProps = {
   /** Changes and events before this time may be missing. */
   completeFromMs: number;
   nowMs: number;
-  children: ReactNode;
 };
 
 /** Status icon for each kind of line. Other kinds get a plain bullet. */
@@ -47,7 +46,7 @@ const SHAPES: Readonly<Partial<Record<SummaryLineKind, StatusShapeKind>>> = {
 };
 
 export function SummaryPanel(props: SummaryPanelProps) {
-  const { cluster, lines, range, isSelection, completeFromMs, nowMs, children } = props;
+  const { cluster, lines, range, isSelection, completeFromMs, nowMs } = props;
   return (
     <Panel
       title="Summary"
@@ -65,55 +64,60 @@ export function SummaryPanel(props: SummaryPanelProps) {
         <Timestamp atMs={range.fromMs} nowMs={nowMs} /> to <Timestamp atMs={range.toMs} nowMs={nowMs} />,{' '}
         {formatPreciseDuration(range.toMs - range.fromMs)}
       </p>
-      <SummaryLines lines={lines} />
+      <CollapsedSummary lines={lines} />
       {completeFromMs > range.fromMs && (
         <p className="px-5 pb-3 text-sm text-soft">
           Too many events. Changes and events before <Timestamp atMs={completeFromMs} nowMs={nowMs} /> are not
           counted yet.
         </p>
       )}
-      <footer className="mt-auto flex flex-wrap items-center gap-2 border-t border-line px-5 py-2">
-        {children}
-      </footer>
     </Panel>
   );
 }
 
-/** Number of lines of each kind shown before the list is expanded. */
-const MAX_LINES_PER_KIND = 4;
+/** Number of lines shown before the list is expanded. */
+const MAX_LINES = 8;
 
-export function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
-  const [all, setAll] = useState(false);
-  if (lines.length === 0) {
-    return <p className="px-5 py-3">No events or data gaps in this time range.</p>;
-  }
-  const visible = collapseLines(lines, all ? lines.length : MAX_LINES_PER_KIND);
+function CollapsedSummary({ lines }: { lines: readonly SummaryEntry[] }) {
+  const [isExpanded, setExpanded] = useState(false);
+  const visible = collapseLines(lines, MAX_LINES);
+  const hiddenCount = lines.length - visible.length;
+  const shown = new Set(visible);
+  const noun = lines.every((line) => line.minor === true || shown.has(line)) ? 'minor items' : 'more items';
   return (
-    <div className="px-5 py-3">
-      <ul aria-label="Summary of events" className="flex flex-col gap-1.5">
-        {visible.map((each) =>
-          each.line === null ? (
-            <li key={each.kind} className="pl-6 text-soft">
-              and {each.more} more like this
-            </li>
-          ) : (
-            <SummaryLine key={`${each.line.kind} ${each.line.text}`} line={each.line} />
-          ),
-        )}
-      </ul>
-      {visible.length < lines.length && (
-        <Button look="link" onClick={() => setAll(true)} className="mt-1.5 ml-6">
-          Show all {lines.length} lines
+    <>
+      <SummaryLines lines={isExpanded ? lines : visible} />
+      {hiddenCount > 0 && (
+        <Button
+          look="link"
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
+          className="-mt-2 mb-2 ml-11 min-h-6 self-start text-sm"
+        >
+          {isExpanded ? 'Show less' : `Show ${hiddenCount} ${noun}`}
         </Button>
       )}
-    </div>
+    </>
   );
 }
 
-function SummaryLine({ line: { kind, text, members, period } }: { line: SummaryEntry }) {
-  const shape = SHAPES[kind];
+export function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
+  if (lines.length === 0) {
+    return <p className="px-5 py-3">No events or data gaps in this time range.</p>;
+  }
   return (
-    <li className="flex gap-2.5">
+    <ul aria-label="Summary of events" className="flex flex-col gap-1.5 px-5 py-3">
+      {lines.map((line) => (
+        <SummaryLine key={`${line.kind} ${line.text}`} line={line} />
+      ))}
+    </ul>
+  );
+}
+
+function SummaryLine({ line: { kind, text, members, period, minor = false } }: { line: SummaryEntry }) {
+  const shape = kind === 'warnings' && !minor ? 'offline' : SHAPES[kind];
+  return (
+    <li className={`flex gap-2.5 ${minor ? 'text-soft' : kind === 'critical' ? 'font-semibold' : ''}`}>
       <span className="flex w-3.5 shrink-0 justify-center pt-[3px]">
         {shape === undefined ? (
           <span aria-hidden="true" className="mt-[0.4rem] size-1 rounded-full bg-faint" />

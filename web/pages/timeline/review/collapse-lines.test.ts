@@ -2,32 +2,31 @@ import { expect, test } from 'vitest';
 import type { SummaryEntry } from '~wire/review.ts';
 import { collapseLines } from './collapse-lines.ts';
 
-const lines = (kind: SummaryEntry['kind'], count: number): SummaryEntry[] =>
+const lines = (kind: SummaryEntry['kind'], count: number, minor = false): SummaryEntry[] =>
   Array.from({ length: count }, (_, index) => ({
     kind,
     text: `${kind} ${index}`,
     members: [],
     count: 1,
     ms: null,
+    ...(minor && { minor }),
   }));
 
-const told = (all: readonly SummaryEntry[], most: number): string[] =>
-  collapseLines(all, most).map((each) =>
-    each.line === null ? `${each.more} more ${each.kind}` : each.line.text,
-  );
+const visible = (...all: SummaryEntry[][]): string[] => collapseLines(all.flat(), 2).map(({ text }) => text);
 
-test('many of a kind are counted after the first few', () => {
-  expect(told([...lines('offline', 5), ...lines('leader', 1), ...lines('silent', 4)], 2)).toEqual([
-    'offline 0',
-    'offline 1',
-    '3 more offline',
-    'leader 0',
-    'silent 0',
-    'silent 1',
-    '2 more silent',
+test('keeps the first lines and every data gap', () => {
+  expect(visible(lines('offline', 5), lines('blind', 1))).toEqual(['offline 0', 'offline 1', 'blind 0']);
+});
+
+test('hides minor lines, unless there are no others', () => {
+  expect(visible(lines('offline', 1), lines('changed', 2, true))).toEqual(['offline 0']);
+  expect(visible(lines('unrecorded', 1), lines('changed', 4, true))).toEqual([
+    'unrecorded 0',
+    'changed 0',
+    'changed 1',
   ]);
 });
 
-test('one more is shown rather than counted', () => {
-  expect(told(lines('offline', 3), 2)).toEqual(['offline 0', 'offline 1', 'offline 2']);
+test('does not hide a single line', () => {
+  expect(visible(lines('offline', 3))).toEqual(['offline 0', 'offline 1', 'offline 2']);
 });

@@ -1,25 +1,15 @@
-/** Keeps the summary short when many members had the same kind of problem. */
 import type { SummaryEntry } from '~wire/review.ts';
 
-/** Either a visible line or a placeholder for `more` hidden lines of one kind. */
-export type CollapsedLine =
-  | { line: SummaryEntry; more: 0 }
-  | { line: null; kind: SummaryEntry['kind']; more: number };
-
 /**
- * Keeps the first `limit` lines of each kind and counts the rest. A single extra line is shown instead of
- * counted.
+ * Returns the lines of a collapsed summary: the first `limit` that are not minor, or the minor ones if there
+ * are no others. Missing data is always shown, because it qualifies every other line. A single remaining line
+ * is shown too, because the button to expand it would take the same space.
  */
-export function collapseLines(lines: readonly SummaryEntry[], limit: number): CollapsedLine[] {
-  const totals = new Map<SummaryEntry['kind'], number>();
-  for (const { kind } of lines) totals.set(kind, (totals.get(kind) ?? 0) + 1);
-  const counts = new Map<SummaryEntry['kind'], number>();
-  return lines.flatMap((line): CollapsedLine[] => {
-    const { kind } = line;
-    const count = (counts.get(kind) ?? 0) + 1;
-    counts.set(kind, count);
-    const total = totals.get(kind) ?? 0;
-    if (total <= limit + 1 || count <= limit) return [{ line, more: 0 }];
-    return count === limit + 1 ? [{ line: null, kind, more: total - limit }] : [];
-  });
+export function collapseLines(lines: readonly SummaryEntry[], limit: number): readonly SummaryEntry[] {
+  const isGap = ({ kind }: SummaryEntry): boolean => kind === 'blind' || kind === 'unrecorded';
+  const events = lines.filter((line) => !isGap(line));
+  const major = events.filter(({ minor }) => minor !== true);
+  const first = new Set((major.length > 0 ? major : events).slice(0, limit));
+  const visible = lines.filter((line) => isGap(line) || first.has(line));
+  return lines.length - visible.length === 1 ? lines : visible;
 }

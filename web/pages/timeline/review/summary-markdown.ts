@@ -1,5 +1,6 @@
 /** Formats a summary for pasting into a chat or an incident document. */
 import { formatPeriod } from '~domain/problem-periods.ts';
+import { summaryList } from '~domain/summary/rank.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 
 /** Names can contain any character, so escape Markdown syntax and collapse line breaks. */
@@ -13,10 +14,11 @@ const formatUtc = (atMs: number): string =>
 export function summaryMarkdown(heading: string, lines: readonly SummaryEntry[], link: string): string {
   const body =
     lines.length === 0
-      ? ['No events or data gaps in this time range.']
-      : lines.map(
+      ? 'No events or data gaps in this time range.'
+      : summaryList(
+          lines,
           ({ text, period }) =>
-            `- ${escapeMarkdown(text)}${period ? `, ${formatPeriod(period, formatUtc)}` : ''}`,
+            `${escapeMarkdown(text)}${period ? `, ${formatPeriod(period, formatUtc)}` : ''}`,
         );
-  return [`**${escapeMarkdown(heading)}**`, '', ...body, '', `<${link}>`, ''].join('\n');
+  return [`**${escapeMarkdown(heading)}**`, '', body, '', `<${link}>`, ''].join('\n');
 }
