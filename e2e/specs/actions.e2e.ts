@@ -353,8 +353,8 @@ test.describe('with accounts', () => {
 
   test('the audit log has who did what, filtered and as a file', async ({ page }) => {
     await openAs(page, 'ana', '/settings');
-    await page.getByRole('link', { name: 'View audit log' }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Audit log');
+    await page.getByRole('link', { name: 'Audit log' }).click();
+    await expect(page).toHaveTitle(/^Audit log/);
     const rows = page.getByRole('region', { name: 'Events' }).getByRole('row');
     await expect(rows.filter({ hasText: 'logged in' })).toContainText('ana');
     await expectAccessible(page, 'the audit log');

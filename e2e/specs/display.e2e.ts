@@ -30,7 +30,7 @@ const displaysOf = (page: Page) => {
     make: section.getByRole('button', { name: 'Create display link' }),
     made,
     link: made.locator('output'),
-    rows: section.getByRole('list', { name: 'Display links', exact: true }).getByRole('listitem'),
+    rows: section.getByRole('table', { name: 'Display links', exact: true }).locator('tbody tr'),
     dialog: page.getByRole('dialog', { name: /^Revoke/ }),
   };
 };
@@ -173,7 +173,7 @@ test(
     await revoke(page);
     await expect(rows).toHaveCount(0);
     await section.getByText('Revoked: 1').click();
-    await expect(section.getByRole('list', { name: 'Revoked display links' })).toContainText('Hall, left');
+    await expect(section.getByRole('table', { name: 'Revoked display links' })).toContainText('Hall, left');
 
     const { page: bens } = await newVisitor();
     await openAs(bens, 'ben', '/help/wall');

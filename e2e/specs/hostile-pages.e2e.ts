@@ -73,6 +73,7 @@ test('nothing that a cluster says breaks out of its place, on any page', async (
     '/wall/prod',
     '/help/wall',
     '/settings',
+    '/settings/storage',
   ];
   await board.open('/clusters/prod');
   // Check the last values only, because earlier ones may be overwritten within one poll.

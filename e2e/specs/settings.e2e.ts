@@ -13,9 +13,10 @@ const settingsOf = (page: Page) => ({
   title: page.getByRole('heading', { level: 1, name: 'Settings', exact: true }),
   concerns: page.getByRole('region', { name: 'Problems' }),
   clusters: page.getByRole('region', { name: 'Clusters', exact: true }),
-  access: page.getByRole('region', { name: 'Access' }),
-  record: page.getByRole('region', { name: 'History' }),
-  program: page.getByRole('region', { name: 'Rollcall', exact: true }),
+  main: page.getByRole('main'),
+  tab: (name: string) =>
+    page.getByRole('navigation', { name: 'Settings sections' }).getByRole('link', { name }),
+  certificate: (name: string) => page.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) }),
 });
 
 test('tells how it is set up, and is found by the palette and from the certificates', async ({
@@ -23,25 +24,34 @@ test('tells how it is set up, and is found by the palette and from the certifica
   board,
   sim,
 }) => {
-  const { title, concerns, clusters, access, record, program } = settingsOf(page);
+  const { title, concerns, clusters, main, tab, certificate } = settingsOf(page);
   await board.open();
   await awaitKeyboard(page);
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog', { name: 'Find' }).getByRole('combobox').fill('settings clusters access');
   await page.keyboard.press('Enter');
   await expect(title).toBeVisible();
-  await expect(page).toHaveTitle('Settings · Rollcall');
+  await expect(page).toHaveTitle('Clusters · Settings · Rollcall');
   await expect(clusters).toContainText('restricted. It has read-only access to the cluster');
   await expect(clusters).toContainText('in the configuration file');
   await expect(clusters).toContainText(sim.endpoints[0] ?? 'an endpoint');
   await expect(clusters).toContainText(sim.serverFingerprint.slice(0, 12));
-  await expect(clusters.getByText(/^Valid until \d/)).toHaveCount(2);
-  await expect(clusters).not.toContainText('enroll');
-  await expect(access).toContainText('None. Anyone on this machine has operator access.');
-  await expect(access).toContainText(`${new URL(page.url()).host}, reachable only from this machine`);
-  await expect(record).toContainText('Recording.');
-  await expect(record).toContainText('rollcall.db');
-  await expect(program).toContainText(/rollcall check --config .*rollcall\.yaml/);
+  await expect(clusters.locator('time')).toHaveCount(2);
+  await expect(clusters.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
+  await certificate('Actions').getByRole('button', { name: 'Enable actions' }).click();
+  await expect(page.getByRole('dialog')).toContainText(
+    'rollcall enroll --actions TOKEN --name prod --config ',
+  );
+  await page.keyboard.press('Escape');
+  await tab('Access').click();
+  await expect(main).toContainText('Anyone on this machine has operator access.');
+  await expect(main).toContainText(`${new URL(page.url()).host}Reachable only from this machine`);
+  await tab('Storage').click();
+  await expect(page.getByRole('row', { name: 'prod' })).toContainText('Recording');
+  await expect(main).toContainText('rollcall.db');
+  expect((await page.goto('/settings/about'))?.status()).toBe(200);
+  await expect(tab('About')).toHaveAttribute('aria-current', 'page');
+  await expect(main).toContainText(/rollcall check --config .*rollcall\.yaml/);
   await expect(concerns).toContainText('No problems found.');
 
   await board.open();
@@ -49,6 +59,26 @@ test('tells how it is set up, and is found by the palette and from the certifica
   await page.getByRole('dialog').getByRole('link', { name: 'Settings' }).click();
   await expect(title).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
+});
+
+test.describe('with an actions certificate', () => {
+  test.use({ acting: true });
+
+  test('shows its rights, and every section is accessible', { tag: '@slow' }, async ({ page }) => {
+    const { certificate, tab } = settingsOf(page);
+    await page.goto('/settings/clusters');
+    await expect(certificate('Actions')).toContainText(
+      'unrestricted. It can change anything in the cluster.',
+    );
+    await expect(certificate('Actions')).toContainText('No login required');
+    await page.setViewportSize({ width: 390, height: 844 });
+    for (const name of ['Clusters', 'Access', 'Tokens and displays', 'Storage', 'Audit log', 'About']) {
+      await tab(name).click();
+      await expect(tab(name)).toHaveAttribute('aria-current', 'page');
+      await expectAccessible(page, name);
+      await expectNoSidewaysScroll(page, name);
+    }
+  });
 });
 
 test.describe('with unrestricted certificates, at many clusters', () => {
@@ -64,16 +94,23 @@ test.describe('with unrestricted certificates, at many clusters', () => {
     async ({ page }) => {
       const { title, concerns, clusters } = settingsOf(page);
       for (const theme of ['dark', 'light']) {
-        await page.goto(`/settings?theme=${theme}`);
+        await page.goto(`/settings/about?theme=${theme}`);
         await expect(title).toBeVisible();
         await expect(concerns).toContainText(/Rollcall's certificate is unrestricted: .* and 9 more\./);
         await expectAccessible(page, theme);
       }
-      const [first = ''] = names;
+      await concerns.getByRole('link', { name: 'Review in Clusters' }).first().click();
+      const [first = '', second = ''] = names;
       const one = clusters.getByRole('region', { name: first });
       await expect(one).toContainText('anyone with its key can change anything in the cluster.');
-      await expect(one).toContainText('lxc auth identity create tls/rollcall --group viewers');
-      await expect(one).toContainText(`rollcall enroll --renew ${first} TOKEN --config `);
+      await expectAccessible(page, 'many clusters');
+      await one.getByRole('button', { name: 'Replace with a read-only certificate' }).click();
+      const steps = page.getByRole('dialog');
+      await expect(steps).toContainText('lxc auth identity create tls/rollcall --group viewers');
+      await expect(steps).toContainText(`rollcall enroll --renew ${first} TOKEN --config `);
+      await page.keyboard.press('Escape');
+      await clusters.getByRole('link', { name: second }).click();
+      await expect(clusters.getByRole('region', { name: second })).toBeVisible();
       for (const width of [390, 768, 1440]) {
         await page.setViewportSize({ width, height: 844 });
         await expectNoSidewaysScroll(page, `${width} wide`);
@@ -86,17 +123,16 @@ test.describe('with accounts', () => {
   test.use({ settings: accessSettings, failedRequestsExpected: true });
 
   test('is for operators, who find it beside their name', { tag: '@slow' }, async ({ page }) => {
-    const { title, access, concerns } = settingsOf(page);
+    const { title, main, tab, concerns } = settingsOf(page);
     await openAs(page, 'ana');
     await page.getByRole('banner').getByRole('button', { name: 'Logged in' }).click();
     await page.getByRole('group', { name: 'Session' }).getByRole('link').click();
     await expect(title).toBeVisible();
     await expect(page.getByRole('group', { name: 'Session' })).toBeHidden();
-    await expect(access).toContainText('Password: 1 operator, 1 viewer');
-    await expect(access.getByRole('link', { name: /Manage display links/ })).toHaveAttribute(
-      'href',
-      '/help/wall',
-    );
+    await tab('Access').click();
+    await expect(main).toContainText('Passwords1 operator, 1 viewer');
+    await tab('Tokens and displays').click();
+    await expect(main.getByRole('link', { name: 'Set up a display' })).toHaveAttribute('href', '/help/wall');
     await expect(concerns).toBeVisible();
   });
 
@@ -107,5 +143,7 @@ test.describe('with accounts', () => {
     await expectAccessible(page, 'a viewer');
     await expect(title).toHaveCount(0);
     await expect(clusters).toHaveCount(0);
+    await page.getByRole('link', { name: 'Go to the overview' }).click();
+    await expect(page).toHaveURL(/\/clusters\/prod$/);
   });
 });

@@ -14,12 +14,16 @@ test.use({
 });
 
 test('a token is shown once, lets a program in, and ends when it is revoked', async ({ page, request }) => {
-  await openAs(page, 'ana', '/settings');
+  await openAs(page, 'ana', '/settings/tokens');
   const panel = page.getByRole('region', { name: 'API tokens' });
-  await expect(panel).toContainText('No tokens yet.');
-  await panel.getByLabel('Token name').fill('prometheus');
-  await panel.getByLabel('Expires').selectOption('in 90 days');
-  await panel.getByRole('button', { name: 'Create token' }).click();
+  await expect(panel).toContainText('No tokens yet');
+  await panel.getByRole('button', { name: 'New token' }).click();
+  const form = page.getByRole('dialog', { name: 'Create an API token' });
+  await form.getByRole('button', { name: 'Create token' }).click();
+  await expect(form.getByRole('alert')).toHaveText('Enter a name for the token.');
+  await form.getByLabel('Token name').fill('prometheus');
+  await form.getByLabel('Expires').selectOption('in 90 days');
+  await form.getByRole('button', { name: 'Create token' }).click();
   const made = panel.getByRole('group', { name: 'New token' });
   await expect(made.locator('output')).toContainText('rollcall_');
   const headers = { authorization: `Bearer ${await made.locator('output').innerText()}` };
@@ -31,10 +35,27 @@ test('a token is shown once, lets a program in, and ends when it is revoked', as
   await made.getByRole('button', { name: 'Done' }).click();
   await expect(made).toBeHidden();
 
-  const row = panel.getByRole('list', { name: 'Tokens' }).getByRole('listitem');
-  await expect(row).toContainText(/prometheus.*viewer, all clusters.*last used.*(?<!never )expires/);
+  const row = panel.getByRole('row', { name: 'prometheus' });
+  await expect(row).toContainText('viewer, all clusters');
+  // The last use and the expiry.
+  await expect(row.locator('time')).toHaveCount(2);
   await row.getByRole('button', { name: 'Revoke prometheus' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
-  await expect(panel).toContainText('No tokens yet.');
+  await expect(panel).toContainText('No tokens yet');
   expect(await statusOf()).toBe(401);
+});
+
+test('a display link is listed and revoked next to the tokens', { tag: '@slow' }, async ({ page }) => {
+  await openAs(page, 'ana', '/settings/tokens');
+  await page.request.post('/api/displays', {
+    headers: { 'x-rollcall': '1' },
+    data: { name: 'Lobby', clusters: ['prod'] },
+  });
+  await page.reload();
+  const panel = page.getByRole('region', { name: 'Display links' });
+  await expect(panel.getByRole('row', { name: 'Lobby' })).toContainText(/prod.*by ana.*never opened/);
+  await panel.getByRole('button', { name: 'Revoke Lobby' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
+  await expect(panel).toContainText('No active display links');
+  await expect(panel).toContainText('Revoked: 1');
 });

@@ -4,6 +4,33 @@ import { Grant } from './grant.ts';
 import { Recording } from './history-point.ts';
 
 /**
+ * What the server reported about the actions certificate at `checkedAtMs`. `permissions` is null unless the
+ * certificate belongs to an identity. The grant, the permissions and the reason contain untrusted text.
+ */
+export const ActionsRights = z.discriminatedUnion('state', [
+  z.object({
+    state: z.literal('read'),
+    checkedAtMs: z.number(),
+    grant: Grant,
+    permissions: z.nullable(
+      z.array(z.object({ entitlement: z.string(), entityType: z.string(), url: z.string() })),
+    ),
+  }),
+  z.object({ state: z.literal('unreadable'), checkedAtMs: z.number(), reason: z.string() }),
+]);
+export type ActionsRights = z.infer<typeof ActionsRights>;
+
+export const ActionsSettings = z.object({
+  fingerprint: z.string(),
+  notAfterMs: z.nullable(z.number()),
+  /** Whether actions are allowed while login is disabled. */
+  withoutLogIn: z.boolean(),
+  /** Null while Rollcall waits for the server's response. */
+  rights: z.nullable(ActionsRights),
+});
+export type ActionsSettings = z.infer<typeof ActionsSettings>;
+
+/**
  * The current connection settings of a cluster. `pin` is the SHA-256 fingerprint of the pinned certificate.
  * `grant` describes Rollcall's permissions and contains untrusted text. It is null if unknown, as are the
  * expiry times.
@@ -28,6 +55,10 @@ export const ClusterSettings = z.object({
   allowWriteAccess: z.exactOptional(z.literal(true)),
   /** Set if a metrics certificate is configured. */
   metricsNotAfterMs: z.exactOptional(z.number()),
+  metricsFingerprint: z.exactOptional(z.string()),
+  /** Set if an actions certificate is configured. */
+  actions: z.exactOptional(ActionsSettings),
+  clientFingerprint: z.string(),
   clientNotAfterMs: z.nullable(z.number()),
   serverNotAfterMs: z.nullable(z.number()),
   recording: Recording,

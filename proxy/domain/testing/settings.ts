@@ -12,6 +12,7 @@ export const clusterSettings = (differs: Partial<ClusterSettings> = {}): Cluster
   serverVersion: '5.0.2',
   endpoints: ['https://10.0.0.1:8443'],
   pin: PIN,
+  clientFingerprint: 'c'.repeat(64),
   grant: { kind: 'restricted', projects: [], groups: [] },
   clientNotAfterMs: NOW_MS + 3000 * DAY,
   serverNotAfterMs: NOW_MS + 3000 * DAY,

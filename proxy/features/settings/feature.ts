@@ -1,21 +1,34 @@
+import { canSeeCluster } from '../../auth/viewer.ts';
+import type { ClusterConfig } from '../../config/config.ts';
 import { type StoreLocation, bytesOnDisk, formatLocation } from '../../history/location.ts';
 import type { Feature } from '../../http/feature.ts';
+import type { ActionsRights } from '../../wire/settings.ts';
+import { createRightsCache, readRights } from './actions-rights.ts';
 import { reloadGauges } from './reload-gauges.ts';
 import { registerSettings } from './routes.ts';
-import { type RuntimeState, buildSettingsResponse } from './settings-response.ts';
+import { type RuntimeState, buildSettingsResponse, fingerprintOf } from './settings-response.ts';
 
 export const settingsFeature: Feature = (app, deps) => {
   const { config, clusters, clusterConfigs, storeLocation, tls, version, startedAtMs, now } = deps;
   deps.gauges.push(...reloadGauges(deps.reloadProblem));
-  registerSettings(app, deps.reloadProblem, () => {
+  const cachedRights = createRightsCache(now);
+  const rightsOf = async ({ key, actions }: ClusterConfig): Promise<ActionsRights | null> => {
+    const actor = clusters.get(key)?.actor() ?? null;
+    if (actions === undefined || actor === null) return null;
+    const fingerprint = fingerprintOf(actions);
+    return cachedRights(key, fingerprint, () => readRights(actor, fingerprint, now));
+  };
+  registerSettings(app, deps.reloadProblem, async (viewer) => {
+    const visible = clusterConfigs().filter(({ key }) => canSeeCluster(viewer.clusters, key));
+    const rights = await Promise.all(visible.map(rightsOf));
     const address = app.server.address();
     return buildSettingsResponse(config, {
       version,
       startedAtMs,
       nowMs: now(),
-      clusters: clusterConfigs().flatMap((cluster) => {
+      clusters: visible.flatMap((cluster, index) => {
         const view = clusters.get(cluster.key)?.view();
-        return view === undefined ? [] : { cluster, snapshot: view.snapshot };
+        return view === undefined ? [] : { cluster, snapshot: view.snapshot, rights: rights[index] ?? null };
       }),
       pair: tls?.currentCertificate() ?? null,
       port: typeof address === 'string' ? null : (address?.port ?? null),

@@ -1,13 +1,13 @@
 import type { FastifyInstance } from 'fastify';
 import { viewerOf } from '../../http/plugins/authorize.ts';
-import { canSeeCluster } from '../../auth/viewer.ts';
+import type { Viewer } from '../../auth/viewer.ts';
 import { type ReloadProblem, SettingsResponse } from '../../wire/settings.ts';
 import { visibleProblem } from './reload-gauges.ts';
 
 export function registerSettings(
   app: FastifyInstance,
   getReloadProblem: () => ReloadProblem | null,
-  getSettings: () => SettingsResponse,
+  getSettings: (viewer: Viewer) => Promise<SettingsResponse>,
 ): void {
   app.get(
     '/api/settings',
@@ -20,13 +20,12 @@ export function registerSettings(
         response: { 200: SettingsResponse },
       },
     },
-    (request, reply) => {
-      const settings = getSettings();
+    async (request, reply) => {
       const viewer = viewerOf(request);
+      const settings = await getSettings(viewer);
       const reloadProblem = visibleProblem(getReloadProblem(), viewer);
       return reply.header('cache-control', 'no-store').send({
         ...settings,
-        clusters: settings.clusters.filter(({ key }) => canSeeCluster(viewer.clusters, key)),
         ...(reloadProblem && { reloadProblem }),
       });
     },

@@ -2,11 +2,14 @@
  * Builds the `/api/settings` response. Fields are listed explicitly so that new `Config` fields are never
  * exposed by accident.
  */
+import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
-import type { AccessConfig, ClusterConfig, Config, TlsPair } from '../../config/config.ts';
+import type { AccessConfig, ClientPair, ClusterConfig, Config, TlsPair } from '../../config/config.ts';
 import { formatListen, isLoopback } from '../../config/values.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { ClusterSettings, LoginSettings, SettingsResponse } from '../../wire/settings.ts';
+import type { ActionsRights, ClusterSettings, LoginSettings, SettingsResponse } from '../../wire/settings.ts';
+
+type RunningCluster = { cluster: ClusterConfig; snapshot: ClusterSnapshot; rights?: ActionsRights | null };
 
 /** Runtime state that can differ from the configuration at startup. */
 export type RuntimeState = {
@@ -14,7 +17,7 @@ export type RuntimeState = {
   startedAtMs: number;
   nowMs: number;
   /** The clusters being polled, each with its latest snapshot. */
-  clusters: readonly { cluster: ClusterConfig; snapshot: ClusterSnapshot }[];
+  clusters: readonly RunningCluster[];
   /** The certificate in use, or null for plain HTTP. */
   pair: TlsPair | null;
   /** The bound port, which the OS may have chosen. Null until the server is listening. */
@@ -32,7 +35,7 @@ export function buildSettingsResponse(config: Config, running: RuntimeState): Se
   const { changesMs, rawMs, minuteMs, quarterMs, maxBytes } = config.history.retention;
   return {
     nowMs: running.nowMs,
-    clusters: running.clusters.map(({ cluster, snapshot }) => clusterOf(cluster, snapshot)),
+    clusters: running.clusters.map(clusterOf),
     access: {
       logIn: access === null ? null : loginSettingsOf(access),
       listen: formatListen({ host: listen.host, port: running.port ?? listen.port }),
@@ -64,8 +67,15 @@ export function buildSettingsResponse(config: Config, running: RuntimeState): Se
   };
 }
 
-function clusterOf(cluster: ClusterConfig, snapshot: ClusterSnapshot): ClusterSettings {
-  const { key, name, from, endpoints, serverFingerprint, clientCertNotAfterMs } = cluster;
+export const fingerprintOf = ({ clientCertPem }: ClientPair): string =>
+  toFingerprint(new X509Certificate(clientCertPem));
+
+/** The demo's certificates never expire. */
+const expiryOf = ({ clientCertNotAfterMs }: ClientPair): number | null =>
+  Number.isFinite(clientCertNotAfterMs) ? clientCertNotAfterMs : null;
+
+function clusterOf({ cluster, snapshot, rights = null }: RunningCluster): ClusterSettings {
+  const { key, name, from, endpoints, serverFingerprint, actions, metrics } = cluster;
   const { certificates, trust, recording } = snapshot;
   return {
     key,
@@ -78,9 +88,20 @@ function clusterOf(cluster: ClusterConfig, snapshot: ClusterSnapshot): ClusterSe
     pin: serverFingerprint,
     grant: trust.grant,
     ...(cluster.monitoring?.allowWriteAccess === true && { allowWriteAccess: true }),
-    ...(cluster.metrics && { metricsNotAfterMs: cluster.metrics.clientCertNotAfterMs }),
-    // The demo's certificate never expires.
-    clientNotAfterMs: Number.isFinite(clientCertNotAfterMs) ? clientCertNotAfterMs : null,
+    ...(metrics && {
+      metricsNotAfterMs: metrics.clientCertNotAfterMs,
+      metricsFingerprint: fingerprintOf(metrics),
+    }),
+    ...(actions && {
+      actions: {
+        fingerprint: fingerprintOf(actions),
+        notAfterMs: expiryOf(actions),
+        withoutLogIn: actions.withoutLogIn,
+        rights,
+      },
+    }),
+    clientFingerprint: fingerprintOf(cluster),
+    clientNotAfterMs: expiryOf(cluster),
     serverNotAfterMs: certificates.serverNotAfterMs ?? cluster.serverCertNotAfterMs,
     recording,
   };

@@ -33,14 +33,14 @@ const CREATE_TOKEN = `${INVOCATION.publicCommand} token create NAME`;
 const NOT_LOGGED_IN = apiError(
   'not-logged-in',
   'You are not logged in.',
-  `Log in at /login. A program must send an API token in the header "Authorization: Bearer TOKEN". An operator can create one with ${CREATE_TOKEN} or at /settings.`,
+  `Log in at /login. A program must send an API token in the header "Authorization: Bearer TOKEN". An operator can create one with ${CREATE_TOKEN} or at /settings/tokens.`,
 );
 /** LXD's error format has no field for the remedy. */
 const NOT_LOGGED_IN_LXD = { ...NOT_LOGGED_IN, message: `${NOT_LOGGED_IN.message} ${NOT_LOGGED_IN.remedy}` };
 export const TOKEN_REFUSED = apiError(
   'token-refused',
   'This token is not valid: it is unknown, revoked or expired.',
-  `An operator can create a new one with ${CREATE_TOKEN} or at /settings.`,
+  `An operator can create a new one with ${CREATE_TOKEN} or at /settings/tokens.`,
 );
 export const NOT_ALLOWED = apiError(
   'not-allowed',

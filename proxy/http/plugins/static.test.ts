@@ -41,6 +41,7 @@ describe('the page', () => {
     '/clusters/prod/instances?q=web',
     '/clusters/prod/instances/shop/db-1',
     '/settings',
+    ...['clusters', 'access', 'tokens', 'storage', 'audit', 'about'].map((name) => `/settings/${name}`),
     '/wall/b%C3%BCro?theme=light',
   ])('is at %s, asked for anew each time', async (url) => {
     const answer = await app.inject(url);

@@ -29,7 +29,7 @@ const PAGE_PATHS = [
   /^\/help(?:\/wall)?$/,
   /^\/docs(?:\/[a-z-]+)?$/,
   /^\/enrol$/,
-  /^\/settings(?:\/audit)?$/,
+  /^\/settings(?:\/(?:clusters|access|tokens|storage|audit|about))?$/,
   /^\/login$/,
   /^\/clusters\/[^/]+\/members\/[^/]+(?:\/(?:hardware|instances|storage|events|raw))?$/,
 ];

@@ -3,8 +3,13 @@ import { type FormEvent, useRef, useState } from 'react';
 import type { Enrollment } from '~wire/enrollment.ts';
 import { ProxyFailure } from '../../api/client.ts';
 import { enrollCluster, enrollmentOfferQuery } from '../../api/enrollment.ts';
+import { Alert } from '../../components/Alert.tsx';
 import { CommandLine } from '../../components/CommandLine.tsx';
+import { DocLink } from '../../components/DocLink.tsx';
 import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/read-only-certificate.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Field, Input, Textarea } from '../../ui/Field.tsx';
+import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Prose } from '../../ui/Prose.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
@@ -18,7 +23,7 @@ export function EnrolPage() {
   if (offer.isPending) return <main aria-busy="true" />;
   if (offer.isError) return <EnrollmentUnavailable failure={offer.error} />;
   return (
-    <main className="mx-auto flex w-full max-w-[46rem] flex-col gap-7 px-5 py-8 md:py-12">
+    <main className="mx-auto flex w-full max-w-[52rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
       <header className="flex flex-col gap-2">
         <h1 className="text-verdict font-medium text-balance">Add a cluster</h1>
         <p className="text-soft">
@@ -42,34 +47,65 @@ function EnrollmentUnavailable({ failure }: { failure: Error }) {
     <Prose title="Add clusters on the command line">
       <p>{failure.message}</p>
       {remedy !== null && <p>{remedy}</p>}
+      <p>
+        <DocLink page="enrollment">How to add a cluster</DocLink>
+      </p>
     </Prose>
   );
 }
 
+const SERVERS = [
+  {
+    name: 'LXD 5.21.3, 6.2 and later',
+    access: 'Reads everything',
+    commands: [
+      { description: 'Create a viewer group once', command: VIEWERS_GROUP },
+      { description: 'Create a token for an identity in that group', command: VIEWER_TOKEN },
+    ],
+  },
+  {
+    name: 'Older LXD',
+    access: 'No instances. A metrics certificate can add their CPU and memory later.',
+    commands: [{ description: 'Create a restricted LXD token', command: RESTRICTED_TOKEN.lxd }],
+  },
+  {
+    name: 'Incus',
+    access: 'An authorization scriptlet can add instances and events later.',
+    commands: [{ description: 'Create a restricted Incus token', command: RESTRICTED_TOKEN.incus }],
+  },
+];
+
 function Steps({ onDone }: { onDone(enrolment: Enrollment): void }) {
   return (
-    <ol className="flex flex-col gap-7">
-      <li className="flex flex-col gap-3">
-        <h2 className="text-base font-semibold">1. Create a token on a cluster member</h2>
-        <CommandLine
-          description="LXD 5.21.3, 6.2 and later (full read-only access): create a viewer group once"
-          command={VIEWERS_GROUP}
-        />
-        <CommandLine description="Then create a token for an identity in that group" command={VIEWER_TOKEN} />
-        <CommandLine
-          description="Older LXD (read-only, without instances; a metrics certificate can add their CPU and memory later)"
-          command={RESTRICTED_TOKEN.lxd}
-        />
-        <CommandLine
-          description="Incus (read-only; an authorization scriptlet can add instances and events later)"
-          command={RESTRICTED_TOKEN.incus}
-        />
-      </li>
-      <li className="flex flex-col gap-3">
-        <h2 className="text-base font-semibold">2. Paste the token</h2>
+    <>
+      <Panel
+        title="1. Create a read-only token on a cluster member"
+        tools={
+          <p className="text-sm md:ml-auto">
+            <DocLink page="enrollment#which-token">Which token?</DocLink>
+          </p>
+        }
+      >
+        <ul className="divide-y divide-line">
+          {SERVERS.map(({ name, access, commands }) => (
+            <li key={name} className="grid gap-x-6 gap-y-2 px-5 py-3 md:grid-cols-[14rem_minmax(0,1fr)]">
+              <div>
+                <h3 className="font-medium">{name}</h3>
+                <p className="text-sm text-soft">{access}</p>
+              </div>
+              <div className="flex min-w-0 flex-col gap-2">
+                {commands.map((step) => (
+                  <CommandLine key={step.command} {...step} />
+                ))}
+              </div>
+            </li>
+          ))}
+        </ul>
+      </Panel>
+      <Panel title="2. Paste the token">
         <TokenForm onDone={onDone} />
-      </li>
-    </ol>
+      </Panel>
+    </>
   );
 }
 
@@ -86,58 +122,48 @@ function TokenForm({ onDone }: { onDone(enrolment: Enrollment): void }) {
     );
   };
   return (
-    <form aria-label="Token" onSubmit={submit} className="flex flex-col gap-3">
-      <label className="flex flex-col gap-1">
-        <span className="text-sm text-faint">Trust token</span>
-        <textarea
-          ref={field}
-          required
-          rows={4}
-          value={token}
-          dir="ltr"
-          autoComplete="off"
-          autoCapitalize="off"
-          spellCheck={false}
-          aria-describedby="enrol-once"
-          onChange={(event) => setToken(event.target.value)}
-          className="w-full resize-y rounded-sm border border-control bg-surface px-2 py-1.5 font-mono text-sm break-all"
-        />
-      </label>
-      <label className="flex flex-col gap-1">
-        <span className="text-sm text-faint">Cluster name (defaults to lxd or incus)</span>
-        <input
-          type="text"
-          value={name}
-          autoComplete="off"
-          spellCheck={false}
-          onChange={(event) => setName(event.target.value)}
-          placeholder="prod-eu"
-          className="h-8 w-full max-w-72 rounded-sm border border-control bg-surface px-2 placeholder:text-faint"
-        />
-      </label>
-      <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
-        <button
-          type="submit"
-          disabled={isPending || token.trim() === ''}
-          className="h-8 rounded-sm border border-accent bg-accent-tint px-4 text-ink hover:bg-hover disabled:opacity-50"
-        >
-          {isPending ? 'Adding …' : 'Add cluster'}
-        </button>
-        <span id="enrol-once" className="text-sm text-faint">
-          The token is single-use. It is sent only to this Rollcall server and is not stored.
-        </span>
-      </div>
-      <div role="alert" className="empty:hidden">
-        {error !== null && (
-          <p className="rounded-sm border border-line border-l-4 border-l-(--glow) px-3 py-2 tone-offline">
-            <span className="text-ink">
-              <UntrustedText text={error.message} full className="break-words" />{' '}
-              {error instanceof ProxyFailure && error.remedy !== null && (
-                <UntrustedText text={error.remedy} full className="text-soft" />
-              )}
-            </span>
-          </p>
+    <form aria-label="Token" onSubmit={submit} className="flex flex-col gap-3 px-5 py-4">
+      <Field
+        label="Trust token"
+        hint="The token is single-use. It is sent only to this Rollcall server and is not stored."
+      >
+        {(control) => (
+          <Textarea
+            {...control}
+            ref={field}
+            required
+            rows={3}
+            value={token}
+            dir="ltr"
+            autoComplete="off"
+            autoCapitalize="off"
+            spellCheck={false}
+            onChange={(event) => setToken(event.target.value)}
+            className="resize-y font-mono text-sm break-all"
+          />
         )}
+      </Field>
+      {error !== null && (
+        <Alert>
+          <UntrustedText text={error.message} full />{' '}
+          {error instanceof ProxyFailure && <UntrustedText text={error.remedy} full className="text-soft" />}
+        </Alert>
+      )}
+      <div className="flex flex-wrap items-end justify-between gap-3">
+        <Field label="Cluster name (defaults to lxd or incus)" className="w-72">
+          {(control) => (
+            <Input
+              {...control}
+              value={name}
+              spellCheck={false}
+              onChange={(event) => setName(event.target.value)}
+              placeholder="prod-eu"
+            />
+          )}
+        </Field>
+        <Button type="submit" look="primary" disabled={isPending || token.trim() === ''}>
+          {isPending ? 'Adding …' : 'Add cluster'}
+        </Button>
       </div>
     </form>
   );

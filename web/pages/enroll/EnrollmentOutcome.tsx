@@ -1,6 +1,7 @@
-import { type ReactNode, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { Enrollment } from '~wire/enrollment.ts';
 import { useCommands } from '../../api/installation.ts';
+import { Fact, FactList } from '../../components/FactList.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { describeGrant } from '../../lib/certificate-labels.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
@@ -30,23 +31,25 @@ export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollme
           {members === 1 ? 'one server' : `${members} members`}
         </span>
       </h2>
-      <dl className="grid grid-cols-[7.5rem_minmax(0,1fr)] gap-x-4 gap-y-2">
-        <Row label="Certificate">
-          <UntrustedText text={grantDescription.label} className="font-medium" />
-        </Row>
-        <Row label="Can read">{mayRead.join(', ') || 'nothing'}</Row>
-        {mayNotRead.length > 0 && <Row label="Cannot read">{mayNotRead.join(', ')}</Row>}
-        <Row label="Can change">{mayChange.join(', ') || 'nothing'}</Row>
-        <Row label="Files written">
-          <ul>
-            {files.map((file) => (
-              <li key={file} className="font-mono text-sm break-all">
-                <UntrustedText text={file} full />
-              </li>
-            ))}
-          </ul>
-        </Row>
-      </dl>
+      <div className="rounded-md border border-line bg-surface">
+        <FactList>
+          <Fact label="Certificate">
+            <UntrustedText text={grantDescription.label} className="font-medium" />
+          </Fact>
+          <Fact label="Can read">{mayRead.join(', ') || 'nothing'}</Fact>
+          {mayNotRead.length > 0 && <Fact label="Cannot read">{mayNotRead.join(', ')}</Fact>}
+          <Fact label="Can change">{mayChange.join(', ') || 'nothing'}</Fact>
+          <Fact label="Files written">
+            <ul>
+              {files.map((file) => (
+                <li key={file} className="font-mono text-sm break-all">
+                  <UntrustedText text={file} full />
+                </li>
+              ))}
+            </ul>
+          </Fact>
+        </FactList>
+      </div>
       {[enrolment.warning, enrolment.better].map(
         (text) =>
           text !== null && (
@@ -67,14 +70,5 @@ export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollme
         )}
       </div>
     </section>
-  );
-}
-
-function Row({ label, children }: { label: string; children: ReactNode }) {
-  return (
-    <>
-      <dt className="text-faint">{label}</dt>
-      <dd>{children}</dd>
-    </>
   );
 }

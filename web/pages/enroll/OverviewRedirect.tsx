@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import { servedQuery } from '../../api/enrollment.ts';
 import { suspendLoginRedirect } from '../../api/session.ts';
+import { ButtonAnchor } from '../../ui/Button.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { RestartInstructions } from './RestartInstructions.tsx';
 import { withBasePath } from '../../url/base-path.ts';
@@ -51,14 +52,13 @@ export function OverviewRedirect({ cluster, stay, endsDemo }: OverviewRedirectPr
       <p role="status" className="text-soft">
         {endsDemo && (served ? 'The demo cluster was removed.' : 'The demo cluster is being removed.')}{' '}
         {!served && waiting}
-        {/* Show the link only when the proxy is ready. An earlier click would end on the browser's error
-            page. */}
-        {served && (
-          <a href={overviewUrl} className="text-accent underline underline-offset-3">
-            Open the overview
-          </a>
-        )}
       </p>
+      {/* Show the link only when the proxy is ready. An earlier click would end on the browser's error page. */}
+      {served && (
+        <ButtonAnchor look="primary" href={overviewUrl} className="self-start">
+          Open the overview
+        </ButtonAnchor>
+      )}
     </>
   );
 }

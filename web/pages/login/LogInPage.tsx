@@ -1,15 +1,17 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
+import { type SubmitEvent, useEffect, useRef, useState } from 'react';
 import { useSearchParams } from 'react-router';
+import * as z from 'zod/mini';
 import { type SessionResponse, type HeaderAuthRejection, LoginProblem } from '~wire/login.ts';
 import { SECOND_MS } from '~domain/time.ts';
 import { ProxyFailure } from '../../api/client.ts';
 import { logIn, sessionQuery } from '../../api/login.ts';
+import { Alert } from '../../components/Alert.tsx';
+import { Button, ButtonAnchor } from '../../ui/Button.tsx';
+import { Field, Input } from '../../ui/Field.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { nextOf } from '../../url/log-in.ts';
 import { withBasePath } from '../../url/base-path.ts';
-
-import * as z from 'zod/mini';
 
 /** Redirects back to the original page after login. */
 export function LogInPage() {
@@ -24,15 +26,12 @@ export function LogInPage() {
   }, [isAuthenticated, next]);
   return (
     <main className="flex min-h-dvh flex-col items-center justify-center px-4 py-10">
-      <div
-        style={{ maxWidth: '22rem' }}
-        className="flex w-full flex-col gap-5 rounded-md border border-line bg-surface px-6 py-5"
-      >
+      <div className="flex w-full max-w-[22rem] flex-col gap-5 rounded-md border border-line bg-surface p-6">
         <div>
           <p className="text-sm text-faint">Rollcall</p>
           <h1 className="text-xl font-semibold">Log in</h1>
         </div>
-        {error !== null && session === undefined && <Problem>{error.message}</Problem>}
+        {error !== null && session === undefined && <Alert>{error.message}</Alert>}
         {session?.viewer === null && (
           <LoginMethods session={session} problem={problemOf(params)} next={next} />
         )}
@@ -61,28 +60,35 @@ function LoginMethods({ session: { ways, provider, refused }, problem, next }: L
   const forceLogin = problem === 'no-role' || problem === 'no-name';
   return (
     <>
-      {errorMessage !== null && <Problem>{errorMessage}</Problem>}
+      {errorMessage !== null && <Alert>{errorMessage}</Alert>}
       {errorMessage === null && ways.length === 0 && <p>{MISSING_HEADER_MESSAGE}</p>}
       {ways.includes('oidc') && (
         // A plain anchor instead of a router link, because it leaves the app.
-        <a
+        <ButtonAnchor
+          look="primary"
           href={withBasePath(
             `/api/login/oidc?${new URLSearchParams({ next, ...(forceLogin && { anew: '1' }) }).toString()}`,
           )}
-          className="rounded-sm border border-accent bg-accent-tint px-3 py-1.5 text-center font-medium text-accent hover:bg-hover"
+          className="py-1 text-center"
         >
-          Log in with <bdi>{provider}</bdi>
-          {forceLogin && ' as a different user'}
-        </a>
+          <span>
+            Log in with <bdi>{provider}</bdi>
+            {forceLogin && ' as a different user'}
+          </span>
+        </ButtonAnchor>
       )}
       {ways.length > 1 && <p className="text-center text-sm text-faint">or</p>}
-      {ways.includes('password') && <PasswordForm next={next} focused={ways.length === 1} />}
+      {ways.includes('password') && <PasswordForm next={next} isOnlyMethod={ways.length === 1} />}
     </>
   );
 }
 
-function PasswordForm({ next, focused }: { next: string; focused: boolean }) {
+function PasswordForm({ next, isOnlyMethod }: { next: string; isOnlyMethod: boolean }) {
   const loginMutation = useMutation(logIn());
+  const username = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (isOnlyMethod) username.current?.focus();
+  }, [isOnlyMethod]);
   const password = useRef<HTMLInputElement>(null);
   const { error } = loginMutation;
   const waitS = useCountdown(error instanceof ProxyFailure ? error.retryAfterS : null, error);
@@ -101,71 +107,43 @@ function PasswordForm({ next, focused }: { next: string; focused: boolean }) {
   const busy = loginMutation.isPending || loginMutation.isSuccess;
   return (
     <form onSubmit={submit} className="flex flex-col gap-4">
-      <Field label="Name" name="name" autoComplete="username" focused={focused} />
-      <Field
-        label="Password"
-        name="password"
-        type="password"
-        autoComplete="current-password"
-        field={password}
-      />
+      <Field label="Name">
+        {(control) => (
+          <Input
+            {...control}
+            ref={username}
+            name="name"
+            autoComplete="username"
+            autoCapitalize="none"
+            spellCheck={false}
+            required
+          />
+        )}
+      </Field>
+      <Field label="Password">
+        {(control) => (
+          <Input
+            {...control}
+            ref={password}
+            name="password"
+            type="password"
+            autoComplete="current-password"
+            required
+          />
+        )}
+      </Field>
       {error !== null && !busy && (
-        <Problem>
+        <Alert>
           {error.message}
           {waitS > 0 && ` Try again in ${waitS} s.`}
-        </Problem>
+        </Alert>
       )}
-      <button
-        type="submit"
-        disabled={busy || waitS > 0}
-        className="h-9 rounded-sm border border-accent bg-accent-tint px-3 font-medium text-accent hover:bg-hover disabled:text-faint"
-      >
+      <Button type="submit" look={isOnlyMethod ? 'primary' : 'secondary'} disabled={busy || waitS > 0}>
         {busy ? 'Logging in …' : 'Log in'}
-      </button>
+      </Button>
     </form>
   );
 }
-
-type FieldProps = {
-  label: string;
-  name: string;
-  type?: 'text' | 'password';
-  autoComplete: string;
-  focused?: boolean;
-  field?: React.RefObject<HTMLInputElement | null>;
-};
-
-function Field({ label, name, type = 'text', autoComplete, focused = false, field }: FieldProps) {
-  const id = useId();
-  const inputRef = useRef<HTMLInputElement>(null);
-  useEffect(() => {
-    if (focused) inputRef.current?.focus();
-  }, [focused]);
-  return (
-    <div className="flex flex-col gap-1">
-      <label htmlFor={id} className="text-sm text-soft">
-        {label}
-      </label>
-      <input
-        ref={field ?? inputRef}
-        id={id}
-        name={name}
-        type={type}
-        autoComplete={autoComplete}
-        autoCapitalize="none"
-        spellCheck={false}
-        required
-        className="h-9 rounded-sm border border-control bg-page px-2.5 text-base"
-      />
-    </div>
-  );
-}
-
-const Problem = ({ children }: { children: ReactNode }) => (
-  <p role="alert" className="border-l border-accent px-3">
-    {children}
-  </p>
-);
 
 /** Counts down from `seconds`, and restarts whenever `cause` changes. */
 function useCountdown(seconds: number | null, cause: unknown): number {

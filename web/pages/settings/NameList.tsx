@@ -5,10 +5,10 @@ const MAX_VISIBLE = 6;
 
 type NameListProps = { names: readonly string[]; label: string; mono?: boolean };
 
-/** Lists one name per line. A long list gets a focusable scroll container. */
+/** Lists names side by side. A long list gets a focusable scroll container. */
 export function NameList({ names, label, mono = false }: NameListProps) {
   const list = (
-    <ul className={`flex flex-col break-all ${mono ? 'font-mono text-sm' : ''}`}>
+    <ul className={`flex flex-wrap gap-x-5 break-all ${mono ? 'font-mono text-sm' : ''}`}>
       {names.map((name) => (
         <li key={name}>
           <UntrustedText text={name} />

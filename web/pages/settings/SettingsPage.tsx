@@ -1,20 +1,26 @@
 import { type QueryClient, useQuery } from '@tanstack/react-query';
-import type { LoaderFunction } from 'react-router';
+import { Link, type LoaderFunction, useParams } from 'react-router';
+import type { SettingsResponse } from '~wire/settings.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../api/settings.ts';
-import { ReloadNote } from '../../components/ReloadNote.tsx';
+import { DocLink } from '../../components/DocLink.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
 import { shellQuote } from '../../lib/cli.ts';
-import { Prose } from '../../ui/Prose.tsx';
+import { ButtonLink } from '../../ui/Button.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
+import { Tab, Tabs } from '../../ui/Tabs.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import { AccessPanel } from './AccessPanel.tsx';
-import { AlertsHint, AlertsPanel } from './AlertsPanel.tsx';
-import { ClustersPanel } from './ClustersPanel.tsx';
-import { ProgramPanel } from './ProgramPanel.tsx';
-import { HistoryPanel } from './HistoryPanel.tsx';
-import { TokensPanel } from './TokensPanel.tsx';
-import { concernsOf } from './concerns.ts';
+import { usePaths } from '../../url/paths.ts';
+import { SETTINGS_SECTIONS, type SettingsSection, settingsPath } from '../../url/settings-paths.ts';
+import { NotFoundPage } from '../NotFoundPage.tsx';
+import { AboutSection } from './AboutSection.tsx';
+import { AccessSection } from './AccessSection.tsx';
+import { AuditSection } from './AuditSection.tsx';
+import { ClustersSection } from './ClustersSection.tsx';
+import { Problems } from './Problems.tsx';
+import { StorageSection } from './StorageSection.tsx';
+import { TokensSection } from './TokensSection.tsx';
+import { SECTION_LABELS, type SectionProps } from './sections.ts';
 
 export const loadSettings =
   (queryClient: QueryClient): LoaderFunction =>
@@ -28,75 +34,92 @@ export const loadSettings =
     return null;
   };
 
-/** Shows the configuration and its problems, and manages API tokens. */
+const SECTIONS = {
+  clusters: ClustersSection,
+  access: AccessSection,
+  tokens: TokensSection,
+  storage: StorageSection,
+  audit: AuditSection,
+  about: AboutSection,
+} satisfies Record<SettingsSection, (props: SectionProps) => unknown>;
+
+const PAGE = 'mx-auto flex w-full max-w-[80rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7';
+
 export function SettingsPage() {
-  usePageTitle('Settings');
+  const { section: segment = 'clusters' } = useParams();
+  const section = SETTINGS_SECTIONS.find((name) => name === segment);
+  return section === undefined ? <NotFoundPage /> : <SettingsLayout section={section} />;
+}
+
+/** Shows the problems of all sections, the tabs and the selected section. */
+function SettingsLayout({ section }: { section: SettingsSection }) {
+  usePageTitle(SECTION_LABELS[section], 'Settings');
   const nowMs = useNow('live');
+  const paths = usePaths();
   const { data, error } = useQuery(settingsQuery());
   if (isOperatorOnlyError(error)) return <OperatorRequired />;
   if (data === undefined) return <main aria-busy="true" />;
-  const concerns = concernsOf(data);
-  const { configFile } = data.program;
-  const quotedPath = configFile === null ? '' : shellQuote(configFile);
-  const configOption = quotedPath === null ? null : quotedPath === '' ? '' : ` --config ${quotedPath}`;
+  const Section = SECTIONS[section];
   return (
-    <main className="mx-auto flex w-full max-w-[80rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
+    <main className={PAGE}>
       <header className="flex flex-col gap-2">
-        <h1 className="text-verdict font-medium text-balance">Settings</h1>
-        <p className="text-soft">
-          As of <Timestamp atMs={data.nowMs} nowMs={nowMs} />. To change settings, edit the configuration
-          file.
-        </p>
-        {error !== null && (
-          <p role="status" className="flex items-baseline gap-2">
-            <StatusShape shape="unknown" className="size-3.5 translate-y-0.5" />
-            Rollcall is unreachable. This page may be out of date.
-          </p>
-        )}
-        <section aria-label="Problems" className="flex flex-col gap-2">
-          {data.reloadProblem && <ReloadNote problem={data.reloadProblem} maxErrors={Infinity} />}
-          {concerns.length === 0 && data.reloadProblem === undefined ? (
-            <p className="flex items-baseline gap-2">
-              <StatusShape shape="online" className="size-3.5 translate-y-0.5" />
-              No problems found.
-            </p>
-          ) : (
-            <ul className="flex flex-col gap-1 empty:hidden">
-              {concerns.map(({ shape, text }) => (
-                <li key={text} className="flex items-baseline gap-2">
-                  <StatusShape shape={shape} className="size-3.5 translate-y-0.5" />
-                  <bdi className="min-w-0 break-words">{text}</bdi>
-                </li>
-              ))}
-            </ul>
-          )}
-        </section>
+        <h1 className="text-verdict font-medium">Settings</h1>
+        <Problems settings={data} isStale={error !== null} />
       </header>
-      <ClustersPanel clusters={data.clusters} configOption={configOption} nowMs={nowMs} />
-      <AlertsPanel />
-      {data.access.logIn !== null && <TokensPanel clusters={data.clusters} nowMs={nowMs} />}
-      <div className="grid items-start gap-5 xl:grid-cols-2">
-        <AccessPanel access={data.access} nowMs={nowMs} />
-        <div className="flex min-w-0 flex-col gap-5">
-          <HistoryPanel record={data.record} clusters={data.clusters} nowMs={nowMs} />
-          <ProgramPanel program={data.program} configOption={configOption} nowMs={nowMs} />
-        </div>
+      <Tabs label="Settings sections">
+        {SETTINGS_SECTIONS.map((name) => (
+          <Tab key={name} to={settingsPath(name)} isCurrent={name === section}>
+            {SECTION_LABELS[name]}
+          </Tab>
+        ))}
+      </Tabs>
+      <Section settings={data} configOption={configOptionOf(data)} nowMs={nowMs} />
+      <div className="flex flex-wrap justify-between gap-x-6 gap-y-1 text-sm text-soft">
+        <p>
+          As of <Timestamp atMs={data.nowMs} nowMs={nowMs} />. To change settings,{' '}
+          <DocLink page="configuration">edit the configuration file</DocLink>.
+        </p>
+        {/* Bookmarks and runbooks written for older versions lead here for silences and channels. */}
+        <section aria-label="Alerts">
+          Silences, alert channels and browser notifications are under{' '}
+          <Link to={paths.incidents} className="text-accent underline underline-offset-3">
+            Incidents
+          </Link>
+          .
+        </section>
       </div>
     </main>
   );
 }
 
+function configOptionOf({ program: { configFile } }: SettingsResponse): string | null {
+  if (configFile === null) return '';
+  const quotedPath = shellQuote(configFile);
+  return quotedPath === null ? null : ` --config ${quotedPath}`;
+}
+
 function OperatorRequired() {
+  const paths = usePaths();
   return (
-    <Prose title="Settings require the operator role">
-      <p>You are logged in as a viewer. Viewers can see clusters but not settings.</p>
-      <p>
-        To get access, ask an operator to change your role under <code>access</code> in{' '}
-        <code>rollcall.yaml</code>.
-      </p>
-      <p>
-        <AlertsHint />
-      </p>
-    </Prose>
+    <main className={PAGE}>
+      <h1 className="text-verdict font-medium text-balance">Settings require the operator role</h1>
+      <div className="rounded-md border border-line bg-surface">
+        <EmptyState
+          title="You are logged in as a viewer"
+          action={
+            <>
+              <ButtonLink look="primary" to={paths.home}>
+                Go to the overview
+              </ButtonLink>
+              <ButtonLink to={paths.incidents}>Open incidents</ButtonLink>
+              <DocLink page="access#roles">About roles</DocLink>
+            </>
+          }
+        >
+          To get access, ask an operator to change your role. Silences, alert channels and browser
+          notifications are under Incidents.
+        </EmptyState>
+      </div>
+    </main>
   );
 }

@@ -21,6 +21,25 @@ it('reports an expired metrics certificate', () => {
   ]);
 });
 
+it('reports an actions certificate that has expired or whose rights are unreadable', () => {
+  const rights = { state: 'unreadable', checkedAtMs: NOW_MS, reason: 'not trusted' } as const;
+  const actions = { fingerprint: 'ab', notAfterMs: 1, withoutLogIn: false, rights };
+  expect(of({ clusters: [clusterSettings({ actions })] })).toEqual([
+    'A certificate has expired or expires within 30 days: prod.',
+    'The rights of the actions certificate could not be read: prod.',
+  ]);
+});
+
+it('assigns each problem to its section', () => {
+  const record = { ...settingsAnswer().record, file: null };
+  const settings = settingsAnswer({
+    clusters: [clusterSettings({ grant })],
+    access: { ...access, loopback: false },
+    record,
+  });
+  expect(concernsOf(settings).map(({ section }) => section)).toEqual(['clusters', 'access', 'storage']);
+});
+
 describe('what asks for attention', () => {
   it('is nothing where all is as Rollcall asks for it', () => {
     expect(of({})).toEqual([]);
@@ -34,7 +53,12 @@ describe('what asks for attention', () => {
 
   it('is that a cluster has not said what it may, which is not known to be well', () => {
     expect(concernsOf(settingsAnswer({ clusters: [clusterSettings({ grant: null })] }))).toEqual([
-      { shape: 'unknown', text: "The permissions of Rollcall's certificate are unknown: prod." },
+      {
+        shape: 'unknown',
+        text: "The permissions of Rollcall's certificate are unknown: prod.",
+        section: 'clusters',
+        clusters: ['prod'],
+      },
     ]);
   });
 

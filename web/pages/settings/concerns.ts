@@ -1,49 +1,76 @@
 /** Detects configuration problems to show on the settings page. */
 import type { ClusterSettings, SettingsResponse } from '~wire/settings.ts';
 import { expiryWarning, describeGrant } from '../../lib/certificate-labels.ts';
+import type { SettingsSection } from '../../url/settings-paths.ts';
 
-/** `shape` is `unknown` if Rollcall cannot determine whether there is a problem. */
-export type Concern = { shape: 'attention' | 'unknown'; text: string };
+export type Concern = {
+  /** `unknown` if Rollcall cannot determine whether there is a problem. */
+  shape: 'attention' | 'unknown';
+  text: string;
+  section: SettingsSection;
+  /** The keys of the affected clusters. Empty outside the clusters section. */
+  clusters: string[];
+};
 
 const MAX_LISTED_CLUSTERS = 3;
 
-/** Returns the problems in the order of the panels on the page. */
+/** Returns the problems in the order of the sections. */
 export function concernsOf({ clusters, access, record, nowMs }: SettingsResponse): Concern[] {
   const real = clusters.filter(({ from }) => from !== 'demo');
   const unrestricted = real.filter(
     ({ grant, allowWriteAccess }) => describeGrant(grant, allowWriteAccess).needsAttention,
   );
   const unknownGrant = real.filter(({ grant }) => grant === null);
-  const expiring = real.filter(({ clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs = null }) =>
-    [clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs].some(
+  const expiring = real.filter(({ clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs = null, actions }) =>
+    [clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs, actions?.notAfterMs ?? null].some(
       (atMs) => expiryWarning(atMs, nowMs) !== null,
     ),
   );
+  const unknownRights = real.filter(({ actions }) => actions?.rights?.state === 'unreadable');
   const failing = clusters.filter(({ recording }) => recording.state === 'failing');
   const { logIn, loopback, tls } = access;
   const isPlainHttp = !loopback && tls === null && access.publicUrl?.startsWith('https:') !== true;
   const tlsExpiry = tls === null ? null : expiryWarning(tls.notAfterMs, nowMs);
   return [
-    unrestricted.length > 0 && warning(`Rollcall's certificate is unrestricted: ${listNames(unrestricted)}.`),
-    expiring.length > 0 &&
-      warning(`A certificate has expired or expires within 30 days: ${listNames(expiring)}.`),
-    unknownGrant.length > 0 && {
-      shape: 'unknown' as const,
-      text: `The permissions of Rollcall's certificate are unknown: ${listNames(unknownGrant)}.`,
-    },
-    logIn === null && !loopback && warning('Other machines can access Rollcall without logging in.'),
+    aboutClusters('attention', "Rollcall's certificate is unrestricted", unrestricted),
+    aboutClusters('attention', 'A certificate has expired or expires within 30 days', expiring),
+    aboutClusters('unknown', "The permissions of Rollcall's certificate are unknown", unknownGrant),
+    aboutClusters('unknown', 'The rights of the actions certificate could not be read', unknownRights),
+    logIn === null &&
+      !loopback &&
+      warning('access', 'Other machines can access Rollcall without logging in.'),
     logIn !== null &&
       isPlainHttp &&
-      warning('Other machines can reach Rollcall over plain HTTP, so passwords can be intercepted.'),
-    tlsExpiry !== null && warning(`Rollcall's HTTPS certificate ${tlsExpiry}.`),
-    failing.length > 0 && warning(`History is not being recorded: ${listNames(failing)}.`),
+      warning(
+        'access',
+        'Other machines can reach Rollcall over plain HTTP, so passwords can be intercepted.',
+      ),
+    tlsExpiry !== null && warning('access', `Rollcall's HTTPS certificate ${tlsExpiry}.`),
+    failing.length > 0 && warning('storage', `History is not being recorded: ${listNames(failing)}.`),
     record.file === null &&
       real.length > 0 &&
-      warning('History is stored in memory only and is lost when Rollcall stops.'),
+      warning('storage', 'History is stored in memory only and is lost when Rollcall stops.'),
   ].filter((concern) => concern !== false);
 }
 
-const warning = (text: string): Concern => ({ shape: 'attention', text });
+const warning = (section: SettingsSection, text: string): Concern => ({
+  shape: 'attention',
+  text,
+  section,
+  clusters: [],
+});
+
+const aboutClusters = (
+  shape: Concern['shape'],
+  problem: string,
+  clusters: readonly ClusterSettings[],
+): Concern | false =>
+  clusters.length > 0 && {
+    shape,
+    text: `${problem}: ${listNames(clusters)}.`,
+    section: 'clusters',
+    clusters: clusters.map(({ key }) => key),
+  };
 
 /** Lists the first few cluster names, followed by a count of the rest. */
 function listNames(clusters: readonly ClusterSettings[]): string {

@@ -6,17 +6,20 @@ import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { type AuditEntry, AuditKind } from '~wire/audit.ts';
 import { auditQuery } from '../../api/audit.ts';
 import { useNow } from '../../api/live-context.tsx';
+import { isOperatorOnlyError } from '../../api/settings.ts';
+import { DocLink } from '../../components/DocLink.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DataTable } from '../../ui/DataTable.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
+import { Failure } from '../../ui/Failure.tsx';
+import { Select } from '../../ui/Field.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
-import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { AUDIT_DAYS, AUDIT_FILTER } from '../../url/audit.ts';
 import { useParam } from '../../url/param.ts';
-import { usePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 
 const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
@@ -52,7 +55,6 @@ const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {
 
 const DAYS_LABELS = { 1: 'last day', 7: 'last 7 days', 30: 'last 30 days', 365: 'last year' } as const;
 
-const control = 'h-7 max-w-full rounded-sm border border-control bg-surface px-1.5';
 const linkClass = 'text-accent underline underline-offset-3';
 
 /** Parses the detail of an action's start or end entry, such as `3f2a9c01 prod: evacuate node-3: done`. */
@@ -63,10 +65,8 @@ function actionOf({ kind, detail }: AuditEntry) {
 }
 
 /** Shows the audit log. Available to operators only. */
-export function AuditPage() {
-  usePageTitle('Audit log', 'Settings');
+export function AuditSection() {
   const nowMs = useNow('live');
-  const paths = usePaths();
   const [openedMs] = useState(nowMs);
   const [filter, setFilter] = useParam(AUDIT_FILTER);
   const { data, error } = useQuery(auditQuery(openedMs - filter.days * DAY_MS));
@@ -84,13 +84,13 @@ export function AuditPage() {
         text={filter.name}
         onChange={(name) => setFilter({ ...filter, name })}
       />
-      <select
+      <Select
+        compact
         aria-label="Event type"
         value={filter.kind ?? ''}
         onChange={({ target }) =>
           setFilter({ ...filter, kind: AuditKind.options.find((kind) => kind === target.value) ?? null })
         }
-        className={control}
       >
         <option value="">all events</option>
         {AuditKind.options.map((kind) => (
@@ -98,21 +98,21 @@ export function AuditPage() {
             {KIND_LABELS[kind]}
           </option>
         ))}
-      </select>
-      <select
+      </Select>
+      <Select
+        compact
         aria-label="Time range"
         value={filter.days}
         onChange={({ target }) =>
           setFilter({ ...filter, days: AUDIT_DAYS.find((days) => String(days) === target.value) ?? 1 })
         }
-        className={control}
       >
         {AUDIT_DAYS.map((days) => (
           <option key={days} value={days}>
             {DAYS_LABELS[days]}
           </option>
         ))}
-      </select>
+      </Select>
       <Button
         look="tool"
         disabled={filtered.length === 0}
@@ -123,66 +123,80 @@ export function AuditPage() {
       </Button>
     </>
   );
-  return (
-    <main className="mx-auto flex w-full max-w-[80rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
-      <header className="flex flex-col gap-2">
-        <p className="text-sm">
-          <Link to={paths.settings} className="text-soft hover:text-accent hover:underline">
-            Settings
-          </Link>
-        </p>
-        <h1 className="text-verdict font-medium">Audit log</h1>
-      </header>
-      <Panel title="Events" count={data === undefined ? '' : formatCount(filtered.length)} tools={tools}>
-        {error !== null && <p className="px-5 py-4 text-soft">{error.message}</p>}
-        {data !== undefined && filtered.length === 0 && (
-          <p className="px-5 py-4 text-soft">No matching events.</p>
-        )}
-        {filter.action !== '' && (
-          <ActionFilterBar
-            entries={filtered}
-            nowMs={nowMs}
-            onClear={() => setFilter({ ...filter, action: '' })}
-          />
-        )}
-        {filtered.length > 0 && (
-          <DataTable
-            label="Audit log, newest first"
-            rows={filtered}
-            keyOf={({ id }) => String(id)}
-            initialRows={200}
-            columns={[
-              { head: 'Time', cell: ({ atMs }) => <Timestamp atMs={atMs} nowMs={nowMs} /> },
-              { head: 'User', cell: ({ name }) => (name === null ? '–' : <UntrustedText text={name} />) },
-              { head: 'Event', cell: ({ kind }) => KIND_LABELS[kind] },
-              {
-                head: 'Detail',
-                cell: (entry) => (
-                  <Detail
-                    entry={entry}
-                    onChoose={(action) => setFilter({ ...filter, kind: null, name: '', action })}
-                  />
-                ),
-              },
-              {
-                head: 'Source',
-                cell: ({ address, by }) => (
-                  <>
-                    <UntrustedText text={address} />{' '}
-                    <span className="text-faint">{AUTH_METHOD_LABELS[by]}</span>
-                  </>
-                ),
-              },
-            ]}
-          />
-        )}
-        {data !== undefined && data.cutAtMs !== null && (
-          <p className="border-t border-line px-5 py-2 text-soft">
-            More events exist before <Timestamp atMs={data.cutAtMs} nowMs={nowMs} />.
-          </p>
-        )}
+  if (isOperatorOnlyError(error))
+    return (
+      <Panel title="Events">
+        <EmptyState
+          title="The audit log requires access to all clusters"
+          action={<DocLink page="access#roles">About roles</DocLink>}
+        >
+          Your access is limited to some clusters. Ask an operator of all clusters to export the log for you.
+        </EmptyState>
       </Panel>
-    </main>
+    );
+  const isFiltered = filter.kind !== null || filter.name !== '' || filter.action !== '';
+  const nextStep = isFiltered ? (
+    <Button onClick={() => setFilter({ ...filter, kind: null, name: '', action: '' })}>Clear filters</Button>
+  ) : filter.days < 365 ? (
+    <Button onClick={() => setFilter({ ...filter, days: 365 })}>Show the last year</Button>
+  ) : (
+    <DocLink page="access#the-audit-log">About the audit log</DocLink>
+  );
+  return (
+    <Panel title="Events" count={data === undefined ? '' : formatCount(filtered.length)} tools={tools}>
+      <Failure of={error} className="px-5 py-4" />
+      {data !== undefined && filtered.length === 0 && (
+        <EmptyState
+          title={isFiltered ? 'No matching events.' : `No events in the ${DAYS_LABELS[filter.days]}.`}
+          action={nextStep}
+        >
+          The log records logins, actions and changes to notes, silences, tokens and display links.
+        </EmptyState>
+      )}
+      {filter.action !== '' && filtered.length > 0 && (
+        <ActionFilterBar
+          entries={filtered}
+          nowMs={nowMs}
+          onClear={() => setFilter({ ...filter, action: '' })}
+        />
+      )}
+      {filtered.length > 0 && (
+        <DataTable
+          label="Audit log, newest first"
+          rows={filtered}
+          keyOf={({ id }) => String(id)}
+          initialRows={200}
+          columns={[
+            { head: 'Time', cell: ({ atMs }) => <Timestamp atMs={atMs} nowMs={nowMs} /> },
+            { head: 'User', cell: ({ name }) => (name === null ? '–' : <UntrustedText text={name} />) },
+            { head: 'Event', cell: ({ kind }) => KIND_LABELS[kind] },
+            {
+              head: 'Detail',
+              cell: (entry) => (
+                <Detail
+                  entry={entry}
+                  onChoose={(action) => setFilter({ ...filter, kind: null, name: '', action })}
+                />
+              ),
+            },
+            {
+              head: 'Source',
+              cell: ({ address, by }) => (
+                <>
+                  <UntrustedText text={address} />{' '}
+                  <span className="text-faint">{AUTH_METHOD_LABELS[by]}</span>
+                </>
+              ),
+            },
+          ]}
+        />
+      )}
+      {data !== undefined && data.cutAtMs !== null && (
+        <p className="border-t border-line px-5 py-2 text-soft">
+          More events exist before <Timestamp atMs={data.cutAtMs} nowMs={nowMs} />.
+        </p>
+      )}
+    </Panel>
   );
 }
 
@@ -196,9 +210,9 @@ function Detail({ entry, onChoose }: DetailProps) {
   return (
     <>
       <UntrustedText text={cluster} />: <UntrustedText text={what} />{' '}
-      <button type="button" onClick={() => onChoose(id)} className={linkClass}>
+      <Button look="link" onClick={() => onChoose(id)} className="underline underline-offset-3">
         Show only this action
-      </button>
+      </Button>
     </>
   );
 }
@@ -226,9 +240,9 @@ function ActionFilterBar({ entries, nowMs, onClear }: ActionFilterBarProps) {
           View the <UntrustedText text={cluster} /> timeline for this action
         </Link>
       )}
-      <button type="button" onClick={onClear} className={linkClass}>
+      <Button look="link" onClick={onClear} className="underline underline-offset-3">
         Show all events
-      </button>
+      </Button>
     </p>
   );
 }

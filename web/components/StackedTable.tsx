@@ -1,0 +1,58 @@
+import type { ReactNode } from 'react';
+
+type Column = {
+  head: string;
+  /** A width class for wide screens. */
+  width?: string;
+  /** The column holds buttons, so only screen readers get its heading. */
+  isAction?: boolean;
+};
+
+type StackedTableProps = {
+  label: string;
+  columns: readonly Column[];
+  /** The first cell is the heading of its row. On a phone, a null cell takes no space. */
+  rows: readonly { key: string; cells: readonly ReactNode[] }[];
+};
+
+const CELL = 'md:px-3 md:py-2.5 md:first:pl-5 md:last:pr-5';
+const PHONE_LABEL =
+  'max-md:grid max-md:grid-cols-[5.5rem_minmax(0,1fr)] max-md:items-baseline max-md:before:text-sm max-md:before:text-faint max-md:before:content-[attr(data-label)]';
+
+/** A short table whose rows become labeled blocks on a phone, so that no text or button scrolls out of view. */
+export function StackedTable({ label, columns, rows }: StackedTableProps) {
+  return (
+    <table aria-label={label} className="w-full table-fixed text-left wrap-anywhere max-md:block">
+      <thead className="border-b border-line bg-sunken text-sm text-faint max-md:hidden">
+        <tr>
+          {columns.map(({ head, width = '', isAction }) => (
+            <th key={head} scope="col" className={`px-3 py-1 font-normal first:pl-5 ${width}`}>
+              <span className={isAction === true ? 'sr-only' : ''}>{head}</span>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody className="divide-y divide-line max-md:block">
+        {rows.map(({ key, cells }) => (
+          <tr key={key} className="flex-col gap-1 align-baseline max-md:flex max-md:px-5 max-md:py-3">
+            {columns.map(({ head, isAction }, index) => {
+              const cell = cells[index] ?? null;
+              if (index === 0)
+                return (
+                  <th key={head} scope="row" className={`${CELL} font-medium`}>
+                    {cell}
+                  </th>
+                );
+              const onPhone = cell === null ? 'max-md:hidden' : isAction === true ? '' : PHONE_LABEL;
+              return (
+                <td key={head} data-label={head} className={`${CELL} ${onPhone}`}>
+                  <div className={isAction === true ? 'flex md:justify-end' : ''}>{cell}</div>
+                </td>
+              );
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

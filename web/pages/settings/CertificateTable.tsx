@@ -1,0 +1,161 @@
+import type { ReactNode } from 'react';
+import type { ClusterSettings } from '~wire/settings.ts';
+import { DocLink } from '../../components/DocLink.tsx';
+import { GrantNote } from '../../components/GrantNote.tsx';
+import { StackedTable } from '../../components/StackedTable.tsx';
+import { expiryWarning } from '../../lib/certificate-labels.ts';
+import { shellQuote } from '../../lib/cli.ts';
+import { formatDay, formatFull } from '../../lib/instant.ts';
+import { readOnlyCertificateSteps } from '../../lib/read-only-certificate.ts';
+import { useZone } from '../../url/display.tsx';
+import { ActionsRights } from './ActionsRights.tsx';
+import { StepsButton } from './StepsButton.tsx';
+import { Fingerprint, Note, StatusLine } from './parts.tsx';
+import type { SectionProps } from './sections.ts';
+
+const COLUMNS = [
+  { head: 'Certificate', width: 'w-[12.25rem] max-lg:w-32' },
+  { head: 'Rights' },
+  { head: 'Fingerprint', width: 'w-44' },
+  { head: 'Expires', width: 'w-36' },
+];
+
+type Certificate = { fingerprint: string; notAfterMs: number | null };
+
+/** Lists the certificates of a cluster. One that is missing or too powerful comes with the commands to fix it. */
+export function CertificateTable({
+  cluster,
+  settings,
+  configOption,
+  nowMs,
+}: SectionProps & { cluster: ClusterSettings }) {
+  const { name, from, product, grant, actions, metricsFingerprint, metricsNotAfterMs = null } = cluster;
+  const quotedName = shellQuote(name);
+  const enroll = (options: string): string | null =>
+    quotedName === null || configOption === null
+      ? null
+      : `rollcall enroll ${options} --name ${quotedName}${configOption}`;
+  const row = (title: string, certificate: Certificate | undefined, rights: ReactNode) => ({
+    key: title,
+    cells: [
+      title,
+      <div key="rights" className="flex flex-col items-start gap-1.5">
+        {rights}
+      </div>,
+      certificate && (
+        <Fingerprint
+          key="fingerprint"
+          value={certificate.fingerprint}
+          of={`the ${title.toLowerCase()} certificate of ${name}`}
+        />
+      ),
+      certificate && <Expiry key="expiry" notAfterMs={certificate.notAfterMs} nowMs={nowMs} />,
+    ],
+  });
+
+  const monitoringRights = (
+    <>
+      <GrantNote grant={grant} server={cluster} />
+      {grant?.kind === 'unrestricted' && cluster.allowWriteAccess !== true && from !== 'demo' && (
+        <StepsButton
+          label="Replace with a read-only certificate"
+          steps={readOnlyCertificateSteps(cluster, configOption)}
+          page="enrollment#renew-the-client-certificate"
+        />
+      )}
+    </>
+  );
+  const actionsOffer = (
+    <>
+      <p className="text-soft">Not configured. Operators cannot change this cluster from Rollcall.</p>
+      {from === 'file' ? (
+        <StepsButton
+          label="Enable actions"
+          page="actions#enable-actions"
+          steps={[
+            {
+              description: '1. On a cluster member, create a token with full access',
+              command:
+                product === 'incus'
+                  ? 'incus config trust add rollcall-actions'
+                  : 'lxc config trust add --name rollcall-actions',
+            },
+            { description: '2. Run this on the Rollcall host', command: enroll('--actions TOKEN') },
+          ]}
+        />
+      ) : (
+        <DocLink page="actions#enable-actions">How to enable actions</DocLink>
+      )}
+    </>
+  );
+  const needsMetrics = from === 'file' && grant?.kind === 'restricted' && grant.scriptlet !== true;
+  const metricsOffer = (
+    <>
+      <p className="text-soft">
+        Not configured.{needsMetrics && ' It would add the CPU and memory of running instances.'}
+      </p>
+      {needsMetrics && (
+        <StepsButton
+          label="Add a metrics certificate"
+          page="enrollment#metrics-certificate"
+          steps={[
+            {
+              description:
+                'Run this on the Rollcall host. It prints the commands to paste on a cluster member',
+              command: enroll('--metrics'),
+            },
+          ]}
+        />
+      )}
+    </>
+  );
+
+  return (
+    <StackedTable
+      label={`Certificates of ${name}`}
+      columns={COLUMNS}
+      rows={[
+        row(
+          'Monitoring',
+          { fingerprint: cluster.clientFingerprint, notAfterMs: cluster.clientNotAfterMs },
+          monitoringRights,
+        ),
+        row(
+          'Actions',
+          actions,
+          actions === undefined ? (
+            actionsOffer
+          ) : (
+            <ActionsRights actions={actions} hasLogin={settings.access.logIn !== null} nowMs={nowMs} />
+          ),
+        ),
+        metricsFingerprint === undefined
+          ? row('Metrics', undefined, metricsOffer)
+          : row(
+              'Metrics',
+              { fingerprint: metricsFingerprint, notAfterMs: metricsNotAfterMs },
+              <p className="text-soft">Used only to read the CPU and memory of running instances.</p>,
+            ),
+        row(
+          'Server',
+          { fingerprint: cluster.pin, notAfterMs: cluster.serverNotAfterMs },
+          <p className="text-soft">The cluster’s own certificate, which Rollcall has pinned.</p>,
+        ),
+      ]}
+    />
+  );
+}
+
+function Expiry({ notAfterMs, nowMs }: { notAfterMs: number | null; nowMs: number }) {
+  const zone = useZone();
+  if (notAfterMs === null) return <Note>unknown</Note>;
+  const warning = expiryWarning(notAfterMs, nowMs);
+  return (
+    <>
+      <time dateTime={new Date(notAfterMs).toISOString()} title={formatFull(notAfterMs, zone)}>
+        {formatDay(notAfterMs, zone, nowMs) ?? 'today'}
+      </time>
+      {warning !== null && <StatusLine shape="attention">{warning}</StatusLine>}
+    </>
+  );
+}
