@@ -5,10 +5,11 @@ import { ProxyFailure } from '../../api/client.ts';
 import { enrollCluster, enrollmentOfferQuery } from '../../api/enrollment.ts';
 import { Alert } from '../../components/Alert.tsx';
 import { CommandLine } from '../../components/CommandLine.tsx';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/read-only-certificate.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Field, Input, Textarea } from '../../ui/Field.tsx';
+import { Message } from '../../ui/Message.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Prose } from '../../ui/Prose.tsx';
@@ -45,8 +46,14 @@ function EnrollmentUnavailable({ failure }: { failure: Error }) {
   const remedy = failure instanceof ProxyFailure ? failure.remedy : null;
   return (
     <Prose title="Add clusters on the command line">
-      <p>{failure.message}</p>
-      {remedy !== null && <p>{remedy}</p>}
+      <p>
+        <Message text={failure.message} />
+      </p>
+      {remedy !== null && (
+        <p>
+          <Message text={remedy} />
+        </p>
+      )}
       <p>
         <DocLink page="enrollment">How to add a cluster</DocLink>
       </p>
@@ -145,8 +152,8 @@ function TokenForm({ onDone }: { onDone(enrolment: Enrollment): void }) {
       </Field>
       {error !== null && (
         <Alert>
-          <UntrustedText text={error.message} full />{' '}
-          {error instanceof ProxyFailure && <UntrustedText text={error.remedy} full className="text-soft" />}
+          <Message text={error.message} />{' '}
+          {error instanceof ProxyFailure && <Message text={error.remedy} className="text-soft" />}
         </Alert>
       )}
       <div className="flex flex-wrap items-end justify-between gap-3">

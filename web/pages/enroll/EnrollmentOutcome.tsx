@@ -4,6 +4,7 @@ import { useCommands } from '../../api/installation.ts';
 import { Fact, FactList } from '../../components/FactList.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { describeGrant } from '../../lib/certificate-labels.ts';
+import { Message } from '../../ui/Message.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { RestartInstructions } from './RestartInstructions.tsx';
 import { OverviewRedirect } from './OverviewRedirect.tsx';
@@ -55,7 +56,7 @@ export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollme
           text !== null && (
             <p key={text} className="flex items-baseline gap-2">
               <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />
-              <UntrustedText text={adapt(text)} full />
+              <Message text={adapt(text)} />
             </p>
           ),
       )}

@@ -1,7 +1,7 @@
 import { formatDuration } from '~domain/duration.ts';
 import type { AccessSettings, LoginSettings } from '~wire/settings.ts';
 import { CertificateValidity } from '../../components/CertificateValidity.tsx';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

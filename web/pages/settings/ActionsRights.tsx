@@ -1,6 +1,6 @@
 import type { Grant } from '~wire/grant.ts';
 import type { ActionsSettings } from '~wire/settings.ts';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { describeGrant } from '../../lib/certificate-labels.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

@@ -7,7 +7,7 @@ import { type AuditEntry, AuditKind } from '~wire/audit.ts';
 import { auditQuery } from '../../api/audit.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError } from '../../api/settings.ts';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { formatCount } from '../../lib/units.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { ClusterSettings } from '~wire/settings.ts';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
 import { expiryWarning } from '../../lib/certificate-labels.ts';

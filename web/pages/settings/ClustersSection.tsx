@@ -2,7 +2,7 @@ import { Link, useSearchParams } from 'react-router';
 import { productName } from '~domain/member-status.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { useInstallation } from '../../api/installation.ts';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { Badge } from '../../ui/Badge.tsx';

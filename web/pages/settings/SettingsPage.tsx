@@ -3,7 +3,7 @@ import { Link, type LoaderFunction, useParams } from 'react-router';
 import type { SettingsResponse } from '~wire/settings.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../api/settings.ts';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { shellQuote } from '../../lib/cli.ts';
 import { ButtonLink } from '../../ui/Button.tsx';

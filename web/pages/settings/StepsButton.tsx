@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { CommandLine } from '../../components/CommandLine.tsx';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import type { CommandStep } from '../../lib/read-only-certificate.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';

@@ -1,6 +1,6 @@
 import { formatDuration } from '~domain/duration.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
 import { SinceWhen, Timestamp } from '../../components/Timestamp.tsx';
 import { formatBytes } from '../../lib/units.ts';

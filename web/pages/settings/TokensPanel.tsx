@@ -4,7 +4,7 @@ import type { ClusterSettings } from '~wire/settings.ts';
 import type { Token, CreateTokenResponse } from '~wire/token.ts';
 import { revokeToken, tokensQuery } from '../../api/tokens.ts';
 import { ClusterScope } from '../../components/DisplayList.tsx';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { RelativeTime } from '../../components/RelativeTime.tsx';
 import { RevokeDialog } from '../../components/RevokeDialog.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
