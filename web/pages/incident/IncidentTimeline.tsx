@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { statusSourceName } from '~domain/member-status.ts';
 import type { Incident } from '~wire/incident.ts';
 import { useFollow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
@@ -98,7 +97,7 @@ function LoadedTimeline({ incident }: { incident: Incident }) {
         notes={(line) => <NotesRow {...line} cluster={cluster} committedBounds={bounds} />}
       />
       <footer className="flex shrink-0 flex-col gap-1 border-t border-line px-5 py-2">
-        <Legend product={statusSourceName(dashboard.view.snapshot)} />
+        <Legend timeline={timeline} bounds={bounds} />
         <HistoryNote history={loaded} extent={extent} bounds={bounds} />
       </footer>
     </Panel>
