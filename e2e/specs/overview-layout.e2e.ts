@@ -10,13 +10,15 @@ async function expectInView(...parts: Locator[]): Promise<void> {
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
 }
 
-/** Counts the visible rows that the bottom edge of a list cuts. */
-async function countCutRows(list: Locator): Promise<number> {
+/** Returns the distance between the end of a list's visible rows and the nearest row boundary. */
+async function cutDepth(list: Locator): Promise<number> {
   const { y = 0, height = 0 } = (await list.boundingBox()) ?? {};
-  const rows = await list.locator('> li:not([data-cut])').all();
+  const cover = await list.evaluate(
+    (element) => parseFloat(getComputedStyle(element, '::after').height) || 0,
+  );
+  const rows = await list.getByRole('listitem').all();
   const boxes = await Promise.all(rows.map((row) => row.boundingBox()));
-  return boxes.filter((box) => box !== null && box.y < y + height && box.y + box.height > y + height + 1)
-    .length;
+  return Math.min(...boxes.map((box) => Math.abs((box?.y ?? 0) + (box?.height ?? 0) - (y + height - cover))));
 }
 
 test('fits the verdict, the next step, 7 members and the latest activity in 1440x900', async ({
@@ -41,7 +43,8 @@ test('fits the verdict, the next step, 7 members and the latest activity in 1440
   ).toBeVisible();
   await expectInView(board.verdict, stepsOf(board), ...(await board.rows.all()), board.totals, latest);
   expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(900);
-  await expect.poll(() => countCutRows(board.activity)).toBe(0);
+  await expect(board.activity).toHaveAttribute('data-more');
+  await expect.poll(() => cutDepth(board.activity)).toBeLessThan(1);
 });
 
 test('shows the first members on the first screen of a phone', async ({ board, page, sim }) => {

@@ -36,7 +36,7 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
   await expect(notice.getByText('rollcall enroll --renew prod TOKEN')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByText('No access to')).toHaveCount(0);
-  await expect(board.cell('node-1', 'Instances')).toHaveText('–');
+  await expect(board.columnHeader('Instances')).toHaveCount(0);
   await expect(board.totals).toContainText(/Running instances\s*–/);
   await expectNoSlips(page);
 
@@ -134,11 +134,12 @@ test.describe('an old server', () => {
 
   test('is said to report no load, once', async ({ board }) => {
     await board.open();
+    await board.page.getByRole('button', { name: 'Columns' }).click();
     await expect(board.page.getByRole('region', { name: 'Members' })).toContainText(
       'LXD 5.0 does not report load, uptime and free memory: requires the API extension cluster_member_state.',
     );
     await expect(board.cell('node-1', 'Memory')).toHaveText(/^\d+%$/);
-    await expect(board.cell('node-1', 'Load')).toHaveText('–');
+    await expect(board.columnHeader('Load')).toHaveCount(0);
     await expect(board.totals).toContainText(/CPU\s*\d+ threads/);
   });
 });
