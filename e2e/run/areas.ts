@@ -54,7 +54,7 @@ export const AREAS: readonly Area[] = [
   { changed: ['docs/kiosk/', 'e2e/kiosk/'], tests: ['e2e/kiosk/', `${PAGES}wall-kiosk`] },
   { changed: ['docs/install.md'], tests: ['e2e/launcher/package', 'e2e/launcher/release'] },
   { changed: ['packaging/'], tests: ['packaging/', 'e2e/launcher/release'] },
-  { changed: ['docs/'], tests: [] },
+  { changed: ['docs/'], tests: ['web/pages/docs/', 'e2e/manual-links', `${PAGES}manual`] },
   { changed: ['bench/'], tests: ['bench/'] },
   {
     changed: [
