@@ -15,6 +15,9 @@ test.describe('several clusters', () => {
     await page.goto('/wall');
     await expect(verdict).toContainText('alpha');
     await expect(others.getByRole('heading')).toHaveText(['beta', 'gamma']);
+    await expect(others.getByRole('img', { name: /^Members/ }).first()).toHaveAccessibleName(
+      /node-1 online.*node-5 online$/,
+    );
     await expectAccessible(page, 'several clusters');
 
     await clusters.get('gamma')?.control.kill('node-3');
@@ -44,6 +47,7 @@ test.describe('several clusters', () => {
     await expect(others.getByRole('heading')).toHaveText(['beta', 'alpha']);
     await expect(others).toContainText('Last known: 4 of 5 members are online');
     await expect(others).toContainText('Last known: All 3 members are online and reachable.');
+    await expect(others.getByRole('img', { name: /node-5 was evacuated/ })).toBeVisible();
     await expect(others.locator('.tone-online, .tone-attention, .tone-offline')).toHaveCount(0);
     await page.setViewportSize({ width: 1920, height: 1080 });
     await expect.poll(() => cutOff(others.locator('p'))).toEqual([]);

@@ -242,6 +242,53 @@ test('numbers are on the tiles that have room for them, and only where they are 
   await expect(tiles.first()).not.toContainText('load');
 });
 
+test('tiles show instances as marks or counts, and as unknown on a dead member', async ({ page, serve }) => {
+  const instances = {
+    running: 900,
+    stopped: 40,
+    frozen: 3,
+    error: 2,
+    other: 1,
+    containers: 946,
+    virtualMachines: 0,
+  };
+  const members = [
+    online('node-1', rolesOf(2), { vitals: vitals() }),
+    online('node-2', rolesOf(2), { vitals: vitals({ instances }) }),
+    online('node-3', rolesOf(1), { vitals: vitals(), probe: silent() }),
+  ];
+  const boards = await serve([{ key: 'prod', members }]);
+  const { tiles } = wallOf(page);
+  const marksOn = (index: number) => tiles.nth(index).locator('[data-instance-marks] svg');
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.goto(`${boards.url}/wall?shift=off`);
+  await expect(tiles.nth(0)).toContainText('3 running, 1 stopped');
+  await expect(marksOn(0)).toHaveCount(4);
+  await expect(tiles.nth(1)).toContainText('900');
+  await expect(marksOn(1)).toHaveCount(0);
+  await expect(tiles.nth(2)).toContainText('4 instances unknown');
+  await expect(tiles.nth(2)).not.toContainText(/leader|mem|load/);
+  for (const screen of ALL_SCREENS) {
+    await resizeWall(page, screen);
+    await expectReadableLayout(page, screen, `instances, ${screen.width} wide`);
+  }
+});
+
+test('clusters without data do not displace a degraded cluster', async ({ page, serve }) => {
+  const unknown = Array.from({ length: 11 }, (_, index) => ({
+    key: `away-${index + 1}`,
+    members: memberRow(3, (name, number) => online(name, rolesOf(number), { probe: silent() })),
+    parts: { server: timedOut, members: timedOut },
+  }));
+  const degraded = ['prod', 'test'].map((key) => ({ key, members: membersWithProblems(12) }));
+  const boards = await serve([...unknown, ...degraded]);
+  const others = page.getByRole('complementary', { name: 'Other clusters' });
+  await page.goto(`${boards.url}/wall?shift=off`);
+  await expect(wallOf(page).verdict).toContainText('prod');
+  await expect(others.getByRole('heading').first()).toHaveText('test');
+  await expect(others).toContainText(/and (\d+) more: \1 Unknown/);
+});
+
 test('long names are without the domain that all have in common', async ({ page, serve }) => {
   const named = (index: number): string => `rack${index}-node-07.dc2.example.net`;
   const members = memberRow(12, (_name, number) =>

@@ -1,7 +1,8 @@
 import type { ClusterSummary } from '../wire/api.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import type { Verdict } from '../wire/verdict.ts';
+import type { Level, Verdict } from '../wire/verdict.ts';
 import { LEVEL_RANK, assess } from './assess.ts';
+import { listedMembers } from './listed-members.ts';
 import { reportedStatusOf } from './member-status.ts';
 
 /**
@@ -30,6 +31,7 @@ export function summaryOf(
     quorumSentence: quorum.sentence,
     memberCount: members.length,
     statuses,
+    members: listedMembers(snapshot, nowMs, verdict),
     observedAtMs: parts.members.observedAtMs,
     rollCallIntervalMs,
     ...(incident !== undefined && { incident }),
@@ -39,14 +41,21 @@ export function summaryOf(
 const countNotOnline = ({ memberCount, statuses }: ClusterSummary): number =>
   memberCount - (statuses['Online'] ?? 0);
 
+const byRank =
+  (rank: Readonly<Record<Level, number>>) =>
+  (a: ClusterSummary, b: ClusterSummary): number =>
+    rank[b.level] - rank[a.level] ||
+    countNotOnline(b) - countNotOnline(a) ||
+    a.name.localeCompare(b.name, 'en', { numeric: true });
+
+/** Sorts clusters by severity, then by the number of members that are not online, then by name. */
+export const worstFirst = byRank(LEVEL_RANK);
+
 /**
- * Sorts clusters by severity, then by the number of members that are not online, then by name. The wall
- * display shows the first cluster in detail.
+ * Like `worstFirst`, but a cluster without data follows all clusters with a known problem, because it has
+ * little to show. The wall display shows the first cluster in detail.
  */
-export const worstFirst = (a: ClusterSummary, b: ClusterSummary): number =>
-  LEVEL_RANK[b.level] - LEVEL_RANK[a.level] ||
-  countNotOnline(b) - countNotOnline(a) ||
-  a.name.localeCompare(b.name, 'en', { numeric: true });
+export const knownProblemsFirst = byRank({ critical: 3, degraded: 2, unknown: 1, ok: 0 });
 
 type SummarySource = {
   view(): { snapshot: ClusterSnapshot; changes: readonly { id: number }[] };

@@ -6,6 +6,13 @@ import { IncidentSummary } from './incident.ts';
 import { SessionViewer } from './session.ts';
 import { Level, Verdict } from './verdict.ts';
 
+/** `state` is the worse of the reported status and the probe result. */
+const ListedMember = z.object({
+  name: z.string(),
+  state: z.enum(['online', 'offline', 'evacuated', 'attention', 'unknown']),
+});
+export type ListedMember = z.infer<typeof ListedMember>;
+
 export const ClusterSummary = z.object({
   key: z.string(),
   name: z.string(),
@@ -18,6 +25,8 @@ export const ClusterSummary = z.object({
   memberCount: z.number(),
   /** The number of members in each status, as reported by the cluster. */
   statuses: z.record(z.string(), z.number()),
+  /** At most 12 members, worst first. Older proxies omit it. */
+  members: z.exactOptional(z.array(ListedMember)),
   /** When the member list was last read. Null if it never was. */
   observedAtMs: z.nullable(z.number()),
   rollCallIntervalMs: z.number(),

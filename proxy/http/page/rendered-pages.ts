@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { FastifyRequest } from 'fastify';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { summariesOf, worstFirst } from '../../domain/cluster-summary.ts';
+import { knownProblemsFirst, summariesOf } from '../../domain/cluster-summary.ts';
 import type { FirstPage, PageRenderer } from '../../wire/first-page.ts';
 import type { Installation } from '../../wire/installation.ts';
 import type { PageRendering } from './html-stream.ts';
@@ -158,7 +158,7 @@ async function firstPageOf(
   const requestedTime = parseAtParam(isWall ? undefined : (params.get('at') ?? undefined), nowMs);
   if (!requestedTime.ok || (requestedTime.value !== null && viewer.by === 'display')) return null;
   const keyInPath = pageKey ?? wallKey;
-  const [worst, ...others] = list.clusters.toSorted(worstFirst);
+  const [worst, ...others] = list.clusters.toSorted(knownProblemsFirst);
   // The home page lists the clusters if there are several, and otherwise shows the only cluster.
   if (keyInPath === undefined && !isWall && others.length > 0)
     return requestedTime.value === null ? { ...page, url: request.url, cluster: null } : null;

@@ -11,8 +11,8 @@ type FittingListProps = {
   count?: number;
   /** Index of the entry that is always shown. */
   pinnedIndex?: number;
-  /** Appended to "and N more" if it fits. */
-  overflowSuffix?: string;
+  /** Returns the text to append to "and N more" if it fits, given the number of visible entries. */
+  overflowSuffix?(shown: number): string;
   /** Maximum font size, as a percentage of the inherited size. */
   maxFontPercent?: number;
   style?: CSSProperties;
@@ -34,7 +34,7 @@ export function FittingList({
   entries,
   count = entries.length,
   pinnedIndex = 0,
-  overflowSuffix = '',
+  overflowSuffix = () => '',
   maxFontPercent = 100,
   style,
   className,
@@ -74,7 +74,7 @@ export function FittingList({
           <li style={{ minWidth: '2em' }} className="flex items-center text-soft">
             <FittingText
               plain
-              texts={[`and ${rest} more${overflowSuffix}`, `and ${rest} more`, `+${rest}`]}
+              texts={[`and ${rest} more${overflowSuffix(count - rest)}`, `and ${rest} more`, `+${rest}`]}
             />
           </li>
         )}

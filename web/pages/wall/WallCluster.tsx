@@ -1,13 +1,17 @@
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
+import { ClusterMembers } from './ClusterMembers.tsx';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
 import { responderText } from './responder.ts';
 import { useWallDisplay } from './wall-display.ts';
 import { type WallSummary, levelAppearance } from './wall-summary.ts';
 
-/** A compact cluster card with the name, status icon, status label (if it fits) and verdict sentence. */
-export function WallCluster({ summary }: { summary: WallSummary }) {
+/** Without `namesMembers`, the members are icons in the header, where they add no height. */
+type WallClusterProps = { summary: WallSummary; namesMembers?: boolean };
+
+/** A compact cluster card with the name, status, verdict sentence and members. */
+export function WallCluster({ summary, namesMembers = false }: WallClusterProps) {
   const look = levelAppearance(summary);
   const responder = responderText(summary.incident);
   const { unitPx, unit = `${unitPx}px` } = useWallDisplay();
@@ -15,7 +19,7 @@ export function WallCluster({ summary }: { summary: WallSummary }) {
     <section
       aria-label={`${summary.name}: ${look.word}`}
       style={{ padding: '0.4em' }}
-      className={`${TONES[look.past ? 'unknown' : look.shape]} ${summary.level === 'critical' ? 'loud' : 'tint-tone'} min-w-0 flex-1 border-l-[0.35em] border-l-(--glow) ${summary.level === 'ok' ? '[--tint:6%]' : '[--tint:12%]'} ${summary.level === 'unknown' ? 'hatched text-soft' : ''}`}
+      className={`${TONES[look.past ? 'unknown' : look.shape]} ${summary.level === 'critical' ? 'loud' : 'tint-tone'} flex min-w-0 flex-1 flex-col border-l-[0.35em] border-l-(--glow) ${summary.level === 'ok' ? '[--tint:6%]' : '[--tint:12%]'} ${summary.level === 'unknown' ? 'hatched text-soft' : ''}`}
     >
       {/* Cap the font size so that names are not truncated. */}
       <header
@@ -26,12 +30,18 @@ export function WallCluster({ summary }: { summary: WallSummary }) {
         <h2 className="flex min-w-0 font-semibold">
           <FittingText texts={[summary.name]} />
         </h2>
+        {!namesMembers && <ClusterMembers summary={summary} named={false} />}
         <FittingText plain texts={[look.word, '']} className="flex-1 text-right text-tone" />
       </header>
       <p className="leading-[1.15] text-pretty">
         <WallSentence text={keepUnits(summary.sentence)} />
       </p>
       {responder !== null && <FittingText texts={[responder]} className="leading-[1.3] font-semibold" />}
+      {namesMembers && (
+        <div style={{ fontSize: `min(1em, ${unit})` }} className="mt-auto pt-[0.4em]">
+          <ClusterMembers summary={summary} named />
+        </div>
+      )}
     </section>
   );
 }

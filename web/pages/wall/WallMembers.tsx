@@ -11,7 +11,7 @@ import { createTextMeasurer } from './fit.ts';
 import { hostedProblemLabels } from './hosted-problems.ts';
 import { marksOf } from './marks.ts';
 import { isPortrait, useWallDisplay } from './wall-display.ts';
-import { memberGrid } from './wall-grid.ts';
+import { markGrid, memberGrid } from './wall-grid.ts';
 import { type WallMember, toWallMembers, membersWithProblems } from './wall-members.ts';
 import { commonDomain, shortName } from './wall-names.ts';
 import { WALL_METRIC_KINDS, type WallMetricKind } from './wall-metrics.ts';
@@ -107,9 +107,12 @@ function MemberLayout({ members }: { members: readonly WallMember[] }) {
     : measured;
   if (area === null) return <div ref={ref} className="h-full" />;
   const { widthPx, heightPx, nameEm } = area;
-  const kinds = display.show.includes('numbers') ? kindsOf(members) : [];
+  const showsDetails = display.show.includes('numbers');
+  const kinds = showsDetails ? kindsOf(members) : [];
+  const totals = showsDetails ? members.flatMap(({ instances }) => instances?.total ?? []) : [];
+  const content = { metricCount: kinds.length, hasInstances: totals.length > 0 };
   const gridIn = (width: number, height: number) =>
-    memberGrid(members.length, nameEm, { widthPx: width, heightPx: height }, unitPx, kinds.length);
+    memberGrid(members.length, nameEm, { widthPx: width, heightPx: height }, unitPx, content);
   let grid = gridIn(widthPx, heightPx);
   const withProblems = membersWithProblems(members);
   const showProblemList = withProblems.length > 0 && !grid.showsProblem;
@@ -123,6 +126,7 @@ function MemberLayout({ members }: { members: readonly WallMember[] }) {
     grid = portrait ? gridIn(widthPx, heightPx * left - unitPx) : gridIn(widthPx * left - unitPx, heightPx);
   }
   const { form, columns, rows, fontPx, gapPx } = grid;
+  const marks = markGrid(grid, totals);
   return (
     <div ref={ref} style={{ gap: '1em' }} className={`flex h-full ${portrait ? 'flex-col' : ''}`}>
       {showProblemList && (
@@ -142,7 +146,7 @@ function MemberLayout({ members }: { members: readonly WallMember[] }) {
         className="grid min-h-0 min-w-0 flex-1"
       >
         {members.map((member) => (
-          <WallTile key={member.name} {...{ member, grid, kinds, domain }} />
+          <WallTile key={member.name} {...{ member, grid, marks, kinds, domain }} />
         ))}
       </ul>
     </div>

@@ -26,7 +26,7 @@ export function WallProblemList({ members, domain }: WallProblemListProps) {
     <FittingList
       label="Members with problems"
       count={members.length}
-      overflowSuffix={past ? ' had problems' : ' affected'}
+      overflowSuffix={() => (past ? ' had problems' : ' affected')}
       style={ROWS}
       className="grid flex-1"
       entries={members.slice(0, MAX_ENTRIES).map((member) => (

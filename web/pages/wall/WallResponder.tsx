@@ -5,7 +5,7 @@ import { useZone } from '../../url/display.tsx';
 import { FittingText } from './FittingText.tsx';
 import { responderText } from './responder.ts';
 
-/** One line that says who acknowledged the open incident, with the time and the comment if they fit. */
+/** Shows the acknowledgment of the open incident on one line, with its time and comment if they fit. */
 export function WallResponder({ incident, nowMs }: { incident: IncidentSummary | undefined; nowMs: number }) {
   const zone = useZone();
   const who = responderText(incident);

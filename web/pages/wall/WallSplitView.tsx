@@ -13,9 +13,19 @@ type WallSplitViewProps = { worst: WallSummary; others: readonly WallSummary[] }
  */
 const MAX_LISTED = 12;
 
+/** With more cards than this, member names would take the space of other clusters. */
+const MAX_WITH_NAMES = 4;
+
+const statusCountsText = (clusters: readonly WallSummary[]): string =>
+  countByStatus(clusters)
+    .map(({ count, word }) => `${count} ${word}`)
+    .join(', ');
+
 /** Shows the dashboard of the worst cluster, with the other clusters in a sidebar. */
 export function WallSplitView({ worst, others }: WallSplitViewProps) {
-  const portrait = isPortrait(useWallDisplay());
+  const display = useWallDisplay();
+  const portrait = isPortrait(display);
+  const namesMembers = !portrait && display.scale <= 1 && others.length <= MAX_WITH_NAMES;
   return (
     <div className={`absolute inset-0 flex ${portrait ? 'flex-col' : ''}`}>
       <div className="relative min-h-0 min-w-0 flex-1">
@@ -28,13 +38,13 @@ export function WallSplitView({ worst, others }: WallSplitViewProps) {
           className="flex min-h-0 min-w-0 shrink-0 flex-col gap-[0.4em] bg-sunken"
         >
           <FittingList
-            overflowSuffix=", none worse"
-            maxFontPercent={220}
+            overflowSuffix={(shown) => `: ${statusCountsText(others.slice(shown))}`}
+            maxFontPercent={160}
             className="flex min-h-0 flex-1 flex-col gap-[0.4em]"
             count={others.length}
             entries={others.slice(0, MAX_LISTED).map((summary) => (
               <li key={summary.key} className="flex shrink-0 grow">
-                <WallCluster summary={sidebarSummary(summary)} />
+                <WallCluster summary={sidebarSummary(summary)} namesMembers={namesMembers} />
               </li>
             ))}
           />

@@ -1,14 +1,16 @@
-import type { ReactNode } from 'react';
-import { StatusShape, TONES, probeShape } from '../../components/StatusShape.tsx';
+import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { FittingText } from './FittingText.tsx';
-import { type MemberGrid, SECONDARY_EM } from './wall-grid.ts';
-import { type MemberShape, type WallMember, problemLabels } from './wall-members.ts';
+import { InstanceBlock, InstanceLine } from './TileInstances.tsx';
+import { TileMetrics } from './TileMetrics.tsx';
+import { type MarkGrid, type MemberGrid, STATUS_EM } from './wall-grid.ts';
+import { type MemberShape, type WallMember, problemLabels, statusNotes } from './wall-members.ts';
 import { shortName } from './wall-names.ts';
-import { WALL_METRIC_KINDS, type WallMetricKind, type WallMetric } from './wall-metrics.ts';
+import type { WallMetricKind } from './wall-metrics.ts';
 
 type WallTileProps = {
   member: WallMember;
   grid: MemberGrid;
+  marks: MarkGrid;
   /** The metrics that at least one member reports. */
   kinds: readonly WallMetricKind[];
   domain: string;
@@ -18,19 +20,18 @@ const LAYOUT_CLASSES = {
   heat: 'items-center justify-center',
   line: 'items-center gap-[0.35em] rounded-sm px-[0.5em] leading-[1.15]',
   pair: 'flex-col justify-center rounded-md px-[0.5em] leading-[1.15]',
-  tile: 'flex-col justify-center gap-[0.3em] rounded-md px-[0.5em]',
+  tile: 'flex-col gap-[0.12em] rounded-md px-[0.5em] py-[0.26em] leading-[1.15]',
 } as const;
 
 /** Renders a member in the grid's layout. Only members with problems get a background color. */
-export function WallTile({
-  member,
-  grid: { form, metricCount, perRow, showsProblem, fontPx, unitPx },
-  kinds,
-  domain,
-}: WallTileProps) {
-  const { name, status, probeLabel, probeState, mark, severity, worse, hostedLabels } = member;
+export function WallTile({ member, grid, marks, kinds, domain }: WallTileProps) {
+  const { form, showsProblem, fontPx, unitPx } = grid;
+  const secondary = { fontSize: `${grid.secondaryEm}em` };
+  const { name, status, probeLabel, probeState, mark, severity, worse, hostedLabels, instances } = member;
   const changeNote = mark === null ? '' : '; changed recently';
   const hostedNote = hostedLabels.length === 0 ? '' : `; ${hostedLabels[0]}`;
+  const instanceNote = instances === null ? '' : `; ${instances.countLabels[0]}`;
+  const isCentered = form === 'tile' && grid.instances === 'none' && grid.metrics === 'none';
   const probeText = probeState === 'unknown' ? probeLabel : `probe: ${probeLabel}`;
   const texts = [shortName(name, domain)];
   const labels = severity > 0 ? [...problemLabels(member), ''] : [status];
@@ -40,8 +41,8 @@ export function WallTile({
       key={mark?.changedAtMs}
       // Outlines a member that has just developed a problem.
       data-mark={severity > 0 && mark?.kind === 'fresh' ? 'fresh' : undefined}
-      aria-label={`${name}: ${status}; ${probeText}${hostedNote}${changeNote}`}
-      className={`flex min-w-0 overflow-hidden whitespace-nowrap ${LAYOUT_CLASSES[form]} ${tileClasses(worse, form === 'heat')}`}
+      aria-label={`${name}: ${status}; ${probeText}${hostedNote}${instanceNote}${changeNote}`}
+      className={`flex min-w-0 overflow-hidden whitespace-nowrap ${LAYOUT_CLASSES[form]} ${isCentered ? 'justify-center' : ''} ${tileClasses(worse, form === 'heat')}`}
     >
       {form === 'heat' && (
         <StatusShape {...worse} className={worse.shape === 'online' ? 'size-[0.8em]' : 'size-[1.3em]'} />
@@ -68,13 +69,28 @@ export function WallTile({
         </p>
       )}
       {form === 'pair' && (
-        <Small em={SECONDARY_EM.pair}>
-          <FittingText texts={labels} />
-        </Small>
+        <div style={secondary}>
+          <p className="flex">
+            <FittingText texts={labels} />
+          </p>
+          {grid.instances === 'line' && (
+            <InstanceLine instances={instances} marks={marks} namesProblems={hostedLabels.length === 0} />
+          )}
+        </div>
       )}
-      {form === 'tile' && <StatusAndProbe member={member} sideBySide={perRow === WALL_METRIC_KINDS.length} />}
-      {metricCount > 0 && (
-        <TileMetrics metrics={member.metrics} kinds={kinds.slice(0, metricCount)} perRow={perRow} />
+      {form === 'tile' && (
+        <>
+          <StatusAndProbe member={member} grid={grid} />
+          {!isCentered && (
+            <div style={secondary} className="flex flex-1 flex-col">
+              {grid.instances === 'block' && <InstanceBlock instances={instances} marks={marks} />}
+              {grid.instances === 'line' && <InstanceLine instances={instances} marks={marks} />}
+              {grid.metrics !== 'none' && member.metrics.length > 0 && (
+                <TileMetrics metrics={member.metrics} kinds={kinds} layout={grid.metrics} />
+              )}
+            </div>
+          )}
+        </>
       )}
     </li>
   );
@@ -88,76 +104,34 @@ function tileClasses({ shape, past }: MemberShape, heat: boolean): string {
   return `${TONES[shape]} tint-tone border-2 border-(--glow) ${heat ? '[--tint:24%]' : '[--tint:14%]'}`;
 }
 
-/** `em` is relative to the font size of the member name. */
-function Small({ em = SECONDARY_EM.tile, children }: { em?: number; children: ReactNode }) {
+/** Shows the reported status, followed by a problem that it does not imply or else by the latency. */
+function StatusAndProbe({ member, grid }: Pick<WallTileProps, 'member' | 'grid'>) {
+  const { status, shortStatus, probeLabel, leader, lxd } = member;
+  const { hasProbeLine, secondaryEm, instances } = grid;
+  const notes = statusNotes(member, instances !== 'none');
+  const role = leader ? 'leader · ' : '';
   return (
-    <p style={{ fontSize: `${em}em` }} className="flex items-baseline gap-[0.45em]">
-      {children}
-    </p>
-  );
-}
-
-type StatusAndProbeProps = { member: WallMember; sideBySide: boolean };
-
-/** Shows the reported status and the probe result as separate values, side by side or stacked. */
-function StatusAndProbe({ member, sideBySide }: StatusAndProbeProps) {
-  const { status, shortStatus, probeDetail, probeLabel, probeState, slow, leader, hostedLabels } = member;
-  const statusLabels =
-    hostedLabels.length > 0 && member.lxd.shape === 'online' ? hostedLabels : [status, shortStatus];
-  return (
-    <div className={`flex gap-[0.3em] ${sideBySide ? 'justify-between' : 'flex-col'}`}>
-      <Small>
-        <FittingText texts={statusLabels} />
-      </Small>
-      <Small>
-        <StatusShape
-          shape={probeShape({ state: probeState, word: probeLabel, slow })}
-          className="size-[0.6em] self-center"
-        />
-        <FittingText texts={[probeDetail, probeLabel]} className="text-soft" />
-        {leader && <span className="ml-auto text-soft">leader</span>}
-      </Small>
-    </div>
-  );
-}
-
-type TileMetricsProps = { metrics: readonly WallMetric[]; kinds: readonly WallMetricKind[]; perRow: number };
-
-/** Shows each metric in a fixed position, with a utilization bar. */
-function TileMetrics({ metrics, kinds, perRow }: TileMetricsProps) {
-  return (
-    <div
-      style={{
-        fontSize: `${SECONDARY_EM.tile}em`,
-        gap: '0.25em 0.7em',
-        gridTemplateColumns: `repeat(${perRow}, minmax(0, 1fr))`,
-      }}
-      className="grid"
-    >
-      {kinds.map((kind) => {
-        const { value = '–', utilization = null, limit } = metrics.find((each) => each.kind === kind) ?? {};
-        const full = utilization !== null && limit !== undefined && utilization >= limit;
-        return (
-          <p key={kind} className="flex flex-col">
-            <span className="flex justify-between gap-[0.3em]">
-              {kind !== 'running' && <span className="text-soft">{kind}</span>}
-              <span className={full ? 'font-semibold text-attention' : ''}>{value}</span>
-              {kind === 'running' && <span className="mr-auto text-soft">{kind}</span>}
-            </span>
-            <span
-              aria-hidden="true"
-              className={`h-[0.16em] ${kind === 'running' ? '' : 'overflow-hidden bg-line forced-color-adjust-none'}`}
-            >
-              {utilization !== null && (
-                <span
-                  style={{ width: `${Math.min(1, utilization) * 100}%` }}
-                  className={`block h-full ${full ? 'bg-attention-glow' : 'bg-faint'}`}
-                />
-              )}
-            </span>
-          </p>
-        );
-      })}
+    <div className={`flex ${hasProbeLine ? 'flex-col gap-[0.12em]' : 'items-baseline gap-[0.3em]'}`}>
+      <p
+        style={{ fontSize: `${STATUS_EM}em` }}
+        className={`min-w-0 flex-1 font-medium ${lxd.past ? 'text-soft' : `${TONES[lxd.shape]} text-tone`}`}
+      >
+        <FittingText texts={[status, shortStatus]} />
+      </p>
+      <p
+        style={{ fontSize: `${secondaryEm}em` }}
+        className={`flex min-h-[1lh] items-baseline ${hasProbeLine ? '' : 'max-w-[55%] justify-end'}`}
+      >
+        {notes.length > 0 ? (
+          <FittingText texts={notes} />
+        ) : (
+          <FittingText
+            plain
+            texts={[`${role}${probeLabel}`, leader ? 'leader' : '']}
+            className="text-[0.8em] text-soft"
+          />
+        )}
+      </p>
     </div>
   );
 }

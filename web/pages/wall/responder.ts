@@ -1,6 +1,6 @@
 import type { IncidentSummary } from '~wire/incident.ts';
 
-/** Says who is working on an incident. Returns null if there is no acknowledged incident. */
+/** Returns a label that names the user who acknowledged the incident, or null if it is unacknowledged. */
 export function responderText(incident: IncidentSummary | undefined): string | null {
   const by = incident?.acknowledgment?.by;
   if (by === undefined) return null;

@@ -36,11 +36,16 @@ describe('turns', () => {
           (_, turn) => slotAt(all, PERIOD_MS, nowMs + turn * PERIOD_MS, null)?.cluster.key,
         );
         expect(new Set(shown)).toEqual(new Set(takers.map(({ key }) => key)));
-        const isWorst = (level: WallSummary['level']) => takers[0]?.level === level;
-        expect(takers.every(({ level }) => isWorst(level))).toBe(true);
+        const kindOf = ({ level }: WallSummary) => (level === 'unknown' ? 'degraded' : level);
+        expect(new Set(takers.map(kindOf)).size).toBe(1);
         if (all.some(({ level }) => level === 'critical')) expect(takers[0]?.level).toBe('critical');
       }),
     );
+  });
+
+  it('include degraded clusters while another cluster has no data', () => {
+    const all = [cluster('a', 'unknown'), cluster('b', 'degraded'), cluster('c', 'ok')];
+    expect(rotatingClusters(all).map(({ name }) => name)).toEqual(['a', 'b']);
   });
 
   it('are the same on every screen, and stay until they are over', () => {

@@ -15,11 +15,14 @@ export type Interruption = { key: string; untilMs: number };
 
 /**
  * Returns the clusters that share the worst level, sorted by name. If all are healthy, that is all of them.
+ * Degraded clusters share the rotation with those that have no data, so that neither hides the other.
  */
 export function rotatingClusters(clusters: readonly WallSummary[]): WallSummary[] {
-  const worst = Math.max(...clusters.map(({ reported }) => LEVEL_RANK[reported.level]));
+  const rankOf = ({ reported: { level } }: WallSummary): number =>
+    LEVEL_RANK[level === 'unknown' ? 'degraded' : level];
+  const worst = Math.max(...clusters.map(rankOf));
   return clusters
-    .filter(({ reported }) => LEVEL_RANK[reported.level] === worst)
+    .filter((cluster) => rankOf(cluster) === worst)
     .toSorted((a, b) => compareNatural(a.name, b.name));
 }
 

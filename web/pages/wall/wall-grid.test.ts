@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { memberGrid } from './wall-grid.ts';
+import { markGrid, memberGrid } from './wall-grid.ts';
 
 /** The member area and the smallest readable font size on a landscape and a portrait screen. */
 const WIDE = { area: { widthPx: 1884, heightPx: 590 }, unitPx: 24 };
 const UPRIGHT = { area: { widthPx: 1016, heightPx: 860 }, unitPx: 43 };
-const gridFor = (count: number, { area, unitPx } = WIDE, numbers = 4) =>
-  memberGrid(count, `node-${count}`.length * 0.58, area, unitPx, numbers);
+const gridFor = (count: number, { area, unitPx } = WIDE, metricCount = 3, hasInstances = true) =>
+  memberGrid(count, `node-${count}`.length * 0.58, area, unitPx, { metricCount, hasInstances });
 
 describe('the members', () => {
   it('all fit, however many, with what belongs to their form', () => {
@@ -17,14 +17,14 @@ describe('the members', () => {
         fc.double({ min: 0.3, max: 200, noNaN: true }),
         fc.record({ widthPx: sizes, heightPx: sizes }),
         fc.integer({ min: 8, max: 120 }),
-        fc.integer({ min: 0, max: 4 }),
-        (count, nameEm, area, unitPx, numbers) => {
+        fc.record({ metricCount: fc.integer({ min: 0, max: 3 }), hasInstances: fc.boolean() }),
+        (count, nameEm, area, unitPx, content) => {
           const { columns, rows, fontPx, gapPx, widthEm, heightEm, form, minFontUnits } = memberGrid(
             count,
             nameEm,
             area,
             unitPx,
-            numbers,
+            content,
           );
           expect(columns * rows).toBeGreaterThanOrEqual(count);
           expect(columns * (fontPx * widthEm + gapPx) - gapPx).toBeLessThanOrEqual(area.widthPx + 1e-6);
@@ -43,9 +43,25 @@ describe('the members', () => {
   });
 
   it('have as many numbers as can be read, and none rather than a few', () => {
-    expect([1, 3, 12, 16].map((count) => gridFor(count).metricCount)).toEqual([4, 4, 4, 0]);
-    expect(gridFor(12, WIDE, 0).metricCount).toBe(0);
+    expect([1, 3, 12, 16].filter((count) => gridFor(count).metrics !== 'none')).toEqual([1, 3, 12]);
+    expect(gridFor(12, WIDE, 0).metrics).toBe('none');
     expect(gridFor(12, WIDE, 0).fontPx).toBeGreaterThan(gridFor(12).fontPx);
+  });
+
+  it('keep their instances longer than their metrics', () => {
+    expect([3, 7, 12, 16, 30, 60].map((count) => gridFor(count).instances)).toEqual([
+      'block',
+      'block',
+      'line',
+      'line',
+      'line',
+      'none',
+    ]);
+  });
+
+  it('get larger text if there are no instances to show', () => {
+    expect(gridFor(7, WIDE, 1, false).instances).toBe('none');
+    expect(gridFor(7, WIDE, 1, false).fontPx).toBeGreaterThan(gridFor(7).fontPx);
   });
 
   it('say what is wrong where they stand, or beside all others', () => {
@@ -64,5 +80,17 @@ describe('the members', () => {
     }
     expect(gridFor(3).columns).toBe(3);
     expect(gridFor(3, UPRIGHT).columns).toBe(1);
+  });
+});
+
+describe('instance marks', () => {
+  it('shrink to fit the busiest member', () => {
+    const [few, many] = [markGrid(gridFor(3), [2, 4]), markGrid(gridFor(3), [2, 60])];
+    expect(many.capacity).toBeGreaterThanOrEqual(60);
+    expect(many.sizeEm).toBeLessThan(few.sizeEm);
+  });
+
+  it('do not shrink for a member that needs counts at any size', () => {
+    expect(markGrid(gridFor(3), [4, 5000])).toEqual(markGrid(gridFor(3), [4]));
   });
 });

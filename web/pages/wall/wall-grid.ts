@@ -1,19 +1,27 @@
 /** Chooses the most detailed member layout that is still readable in the available area. */
 import type { Size } from '../../ui/useSize.ts';
 
+/** Metrics are in `rows`, in `columns` with the label above each bar, or all on one `line`. */
+export type MetricsLayout = 'rows' | 'columns' | 'line' | 'none';
+
+/** The optional content that at least one member has data for. */
+export type CellContent = { metricCount: number; hasInstances: boolean };
+
 type CellLayout = {
   /**
    * How much of a member the cell shows:
-   * - `tile`: the name, reported status, probe result and any metrics that fit.
-   * - `pair`: the name and reported status.
+   * - `tile`: the name, reported status, probe result, and the instances and metrics that fit.
+   * - `pair`: the name and reported status, and the instances if they fit.
    * - `line`: only the name.
    * - `heat`: only an icon. Members with problems are listed separately.
    */
   form: 'tile' | 'pair' | 'line' | 'heat';
-  /** The maximum number of metrics in a cell. */
-  metricCount: number;
-  /** The number of metrics per row. If all fit in one row, the status and probe result also share a row. */
-  perRow: number;
+  metrics: MetricsLayout;
+  instances: 'block' | 'line' | 'none';
+  /** Whether the probe result is on its own line instead of beside the status. */
+  hasProbeLine: boolean;
+  /** The font size of the secondary lines, which must also be readable from a distance. */
+  secondaryEm: number;
   /** Whether a cell has room to describe the member's problem. */
   showsProblem: boolean;
   /** The minimum cell width. All `Em` sizes are relative to the font size of the member's name. */
@@ -27,39 +35,82 @@ type CellLayout = {
   minHeightUnits?: number;
 };
 
-/**
- * The font size of the lines below a member's name, relative to the name. These lines must also be readable
- * from a distance.
- */
-export const SECONDARY_EM = { tile: 0.78, pair: 0.9 } as const;
+/** The font size of a tile's status. */
+export const STATUS_EM = 0.9;
+/** These values match the classes in `WallTile`. */
+const LINE_HEIGHT = 1.15;
+const TILE_PADDING_EM = { x: 1.15, y: 0.65 } as const;
+const TILE_GAP_EM = 0.12;
 
-const TILE = {
-  form: 'tile',
-  showsProblem: true,
-  paddingEm: 2.6,
-  minFontUnits: 1 / SECONDARY_EM.tile,
-} as const;
-const PLAIN = { metricCount: 0, perRow: 0 } as const;
-const LINE = { form: 'line', ...PLAIN, widthEm: 4, paddingEm: 2.4 } as const;
-/** Ordered from most to least detailed. */
-const LAYOUTS: readonly CellLayout[] = [
-  { ...TILE, metricCount: 4, perRow: 2, widthEm: 10.6, heightEm: 6.8 },
-  { ...TILE, metricCount: 4, perRow: 4, widthEm: 20, heightEm: 4.4 },
-  { ...TILE, metricCount: 3, perRow: 3, widthEm: 13.8, heightEm: 5.5 },
-  { ...TILE, metricCount: 0, perRow: 0, widthEm: 10.6, heightEm: 4.1 },
-  {
-    form: 'pair',
-    ...PLAIN,
+const PLAIN = { metrics: 'none', instances: 'none', hasProbeLine: false, secondaryEm: 1 } as const;
+
+type TileOptions = Pick<CellLayout, 'widthEm' | 'secondaryEm'> &
+  Partial<Pick<CellLayout, 'metrics' | 'instances' | 'hasProbeLine'>>;
+
+function tileLayout(options: TileOptions, metricCount: number): CellLayout {
+  const layout = { ...PLAIN, ...options };
+  const lineCounts = [
+    Number(layout.hasProbeLine),
+    { block: 3, line: 1, none: 0 }[layout.instances],
+    { rows: metricCount, columns: 1.8, line: 1, none: 0 }[layout.metrics],
+  ].filter((lines) => lines > 0);
+  const heightEm = lineCounts.reduce(
+    (sum, lines) => sum + TILE_GAP_EM + lines * layout.secondaryEm * LINE_HEIGHT,
+    TILE_PADDING_EM.y + (1 + STATUS_EM) * LINE_HEIGHT + TILE_GAP_EM,
+  );
+  return {
+    ...layout,
+    form: 'tile',
     showsProblem: true,
-    widthEm: 9.6,
     paddingEm: 2.6,
-    heightEm: 2.45,
-    minFontUnits: 1 / SECONDARY_EM.pair,
-  },
+    heightEm,
+    minFontUnits: 1 / layout.secondaryEm,
+  };
+}
+
+/** Ordered from most to least detailed. Without instances, the name and status grow to fill the tile. */
+const TILES_WITH_INSTANCES: readonly TileOptions[] = [
+  { instances: 'block', metrics: 'columns', widthEm: 10.6, secondaryEm: 0.62 },
+  { instances: 'block', metrics: 'columns', widthEm: 12, secondaryEm: 0.76 },
+  { instances: 'line', metrics: 'columns', widthEm: 11, secondaryEm: 0.76 },
+  { instances: 'line', metrics: 'line', widthEm: 17, secondaryEm: 0.78 },
+  { instances: 'block', widthEm: 10.6, secondaryEm: 0.62 },
+  { instances: 'line', widthEm: 10.6, secondaryEm: 0.78 },
+];
+const TILES_WITHOUT_INSTANCES: readonly TileOptions[] = [
+  { hasProbeLine: true, metrics: 'rows', widthEm: 8.6, secondaryEm: 0.62 },
+  { metrics: 'columns', widthEm: 10.6, secondaryEm: 0.7 },
+  { metrics: 'line', widthEm: 17, secondaryEm: 0.78 },
+  { hasProbeLine: true, widthEm: 8.6, secondaryEm: 0.62 },
+  { widthEm: 10.6, secondaryEm: 0.78 },
+];
+
+const PAIR: CellLayout = {
+  ...PLAIN,
+  form: 'pair',
+  showsProblem: true,
+  secondaryEm: 0.9,
+  widthEm: 9.6,
+  paddingEm: 2.6,
+  heightEm: 2.45,
+  minFontUnits: 1 / 0.9,
+};
+const LINE = { form: 'line', ...PLAIN, widthEm: 4, paddingEm: 2.4 } as const;
+const LINES: readonly CellLayout[] = [
   { ...LINE, showsProblem: true, widthEm: 7.6, heightEm: 1.75, minFontUnits: 1, minHeightUnits: 2.6 },
   // Members with problems are listed separately, so this layout can use a smaller font.
   { ...LINE, showsProblem: false, heightEm: 1.75, minFontUnits: 0.66 },
 ];
+
+/** Returns the layouts for this content, from most to least detailed. */
+function layoutsFor({ metricCount, hasInstances }: CellContent): CellLayout[] {
+  const tiles = (hasInstances ? TILES_WITH_INSTANCES : TILES_WITHOUT_INSTANCES)
+    .filter(({ metrics }) => metrics === undefined || metricCount > 0)
+    .map((options) => tileLayout(options, metricCount));
+  const pairs: CellLayout[] = hasInstances ? [{ ...PAIR, instances: 'line', heightEm: 3.6 }, PAIR] : [PAIR];
+  return [...tiles, ...pairs, ...LINES];
+}
+
 const HEAT: CellLayout = {
   form: 'heat',
   ...PLAIN,
@@ -73,6 +124,7 @@ const HEAT: CellLayout = {
 export type MemberGrid = CellLayout & {
   columns: number;
   rows: number;
+  cell: Size;
   fontPx: number;
   gapPx: number;
   unitPx: number;
@@ -89,17 +141,16 @@ const MAX_NAME_EM = 17;
 /** A screen narrower than this multiple of `unitPx` is assumed to be viewed from a shorter distance. */
 const NARROW_UNITS = 45;
 
-/** `nameEm` is the width of the longest name, and `metricCount` is the number of metrics per member. */
+/** `nameEm` is the width of the longest name. */
 export function memberGrid(
   count: number,
   nameEm: number,
   area: Size,
   unitPx: number,
-  metricCount: number,
+  content: CellContent,
 ): MemberGrid {
   const distanceFactor = Math.min(1, area.widthPx / unitPx / NARROW_UNITS);
-  for (const form of LAYOUTS) {
-    if (form.metricCount > 0 && metricCount === 0) continue;
+  for (const form of layoutsFor(content)) {
     const grid = bestGrid(form, count, nameEm, area, unitPx);
     if (grid.fontPx >= unitPx * form.minFontUnits * (form.showsProblem ? 1 : distanceFactor)) return grid;
   }
@@ -111,7 +162,7 @@ function bestGrid(form: CellLayout, count: number, nameEm: number, area: Size, u
   const widthEm = Math.max(form.widthEm, Math.min(nameEm, MAX_NAME_EM) + form.paddingEm);
   const gapEm = count <= 12 ? 0.4 : count <= 60 ? 0.28 : 0.14;
   const gapPx = form === HEAT ? 2 : Math.max(2, Math.round(unitPx * gapEm));
-  let best: MemberGrid = { ...form, columns: 1, rows: count, fontPx: 0, gapPx, unitPx };
+  let best: MemberGrid = { ...form, columns: 1, rows: count, cell: area, fontPx: 0, gapPx, unitPx };
   let bestScore = 0;
   for (let columns = 1; columns <= count; columns += 1) {
     const rows = Math.ceil(count / columns);
@@ -120,7 +171,37 @@ function bestGrid(form: CellLayout, count: number, nameEm: number, area: Size, u
     if (heightPx < unitPx * (form.minHeightUnits ?? 0)) continue;
     const fontPx = Math.min(widthPx / widthEm, heightPx / form.heightEm, unitPx * MAX_FONT_UNITS);
     const score = fontPx * (1 - EMPTY_CELL_PENALTY * (1 - count / (columns * rows)));
-    if (score > bestScore) [best, bestScore] = [{ ...form, columns, rows, fontPx, gapPx, unitPx }, score];
+    const cell = { widthPx, heightPx };
+    if (score > bestScore)
+      [best, bestScore] = [{ ...form, columns, rows, cell, fontPx, gapPx, unitPx }, score];
   }
   return best;
+}
+
+/** A member with more than `capacity` instances shows counts. `sizeEm` is relative to the secondary lines. */
+export type MarkGrid = { sizeEm: number; capacity: number };
+
+/** Mark sizes, as multiples of the secondary font size. */
+const MARK_SIZES_EM = [2.4, 2, 1.7, 1.4, 1.15, 1, 0.85] as const;
+const LINE_MARK_EM = 0.85;
+/** The width to reserve for the count when it shares a line with the marks. */
+const LINE_LABEL_EM = 5.2;
+
+/**
+ * Returns one mark size for all tiles: the largest at which no more members need counts than at the smallest.
+ * `totals` is the number of instances on each member.
+ */
+export function markGrid(grid: MemberGrid, totals: readonly number[]): MarkGrid {
+  const { cell, fontPx, secondaryEm, heightEm, instances } = grid;
+  const widthEm = (cell.widthPx / fontPx - TILE_PADDING_EM.x) / secondaryEm;
+  if (instances !== 'block')
+    return { sizeEm: LINE_MARK_EM, capacity: Math.floor((widthEm - LINE_LABEL_EM) / LINE_MARK_EM) };
+  // The marks get one line, plus the height by which the cell exceeds the layout's minimum.
+  const availableEm = LINE_HEIGHT + Math.max(0, cell.heightPx / fontPx - heightEm) / secondaryEm;
+  return MARK_SIZES_EM.map((sizeEm) => ({
+    sizeEm,
+    capacity: Math.floor(widthEm / sizeEm) * Math.floor(availableEm / sizeEm),
+  })).reduce((larger, smaller) =>
+    totals.some((total) => total > larger.capacity && total <= smaller.capacity) ? smaller : larger,
+  );
 }

@@ -14,7 +14,7 @@ import {
   wrong,
 } from '~domain/testing/snapshots.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { toWallMembers, problemLabels, membersWithProblems } from './wall-members.ts';
+import { toWallMembers, problemLabels, membersWithProblems, statusNotes } from './wall-members.ts';
 
 const well = online('a', ['database-leader', 'database']);
 const quiet = online('b', undefined, { probe: silent({ forMs: 12 * SECOND }) });
@@ -53,11 +53,31 @@ describe('a member on the wall', () => {
     expect(numbers(busy)).toEqual([
       ['load', '0.50', 0.125],
       ['mem', '25%', 0.25],
-      ['running', '3', null],
     ]);
     const old = online('a', undefined, { vitals: vitals({ stateAtMs: NOW_MS - MINUTE }) });
-    expect(numbers(old)?.map(([kind]) => kind)).toEqual(['mem', 'disk', 'running']);
+    expect(numbers(old)?.map(([kind]) => kind)).toEqual(['mem', 'disk']);
     expect(numbers(well)).toEqual([]);
+  });
+
+  it('loses its metrics, leader label and instance states when it is unreachable', () => {
+    const leader = { ...well, vitals: vitals() };
+    const lost = { leader: false, metrics: [], instances: { groups: [{ state: 'unknown', count: 4 }] } };
+    expect(onWall([leader])[0]).toMatchObject({ leader: true, metrics: { length: 3 } });
+    expect(onWall([{ ...leader, probe: silent() }])[0]).toMatchObject(lost);
+    expect(onWall([{ ...leader, status: 'Offline' }])[0]).toMatchObject(lost);
+    expect(onWall([leader], { stale: true })[0]).toMatchObject(lost);
+  });
+
+  it('has a note only for a problem that the status does not show', () => {
+    const back = offline('f', MINUTE, { probe: answering() });
+    expect(onWall([...all, back]).map((member) => statusNotes(member, true)[0])).toEqual([
+      undefined,
+      'unreachable',
+      'bad response',
+      'unreachable',
+      undefined,
+      'reachable',
+    ]);
   });
 
   it('has words for its trouble that need less room', () => {
@@ -68,7 +88,6 @@ describe('a member on the wall', () => {
       ['Offline 4 min', 'Offline'],
       ['Evacuated 2 min', 'Evacuated'],
     ]);
-    expect(onWall([well])[0]?.probeDetail).toBe('latency 2.4 ms');
   });
 
   it('says what we see where the word of LXD would hide it', () => {

@@ -4,6 +4,8 @@ import { flapCount } from '~domain/flapping.ts';
 import { isDownForMaintenance, isEvacuationIncomplete } from '~domain/maintenance.ts';
 import { statusStart } from '~domain/outage-start.ts';
 import { isLeader } from '~domain/roles.ts';
+import { unreachableSinceMs } from '~domain/unknown-instances.ts';
+import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { ClusterSnapshot, Member, Probe } from '~wire/snapshot.ts';
 import {
   type ProbeStatus,
@@ -16,6 +18,7 @@ import {
   severityOf,
 } from '~domain/member-status.ts';
 import type { ChangeMark } from './marks.ts';
+import { type WallInstances, wallInstances } from './wall-instances.ts';
 import { type WallMetric, wallMetrics } from './wall-metrics.ts';
 
 /**
@@ -34,21 +37,24 @@ export type WallMember = {
   status: string;
   /** The status without its duration. */
   shortStatus: string;
-  /** The short label for the latest probe result. `probeDetail` is the long version. */
+  /** The latency, or the reason why there is none. */
   probeLabel: string;
-  probeDetail: string;
   probeState: ProbeStatus['state'];
   /** Whether the latency is high compared with this member's baseline. */
   slow: boolean;
   /** The current probe failure, or the last known one if the data is stale. */
   probeProblem: ProbeProblem;
+  /** False if the member is unreachable or the member list is stale, because the role may have moved. */
   leader: boolean;
-  /** Excludes unknown and stale metrics. */
+  /** Excludes unknown and stale metrics. Empty if the member is unreachable. */
   metrics: WallMetric[];
+  instances: WallInstances | null;
   /** Whether the verdict reports the member's memory or storage as full. */
   isFull: boolean;
   /** Labels for the problems of the member's pools, networks and instances, longest first. */
   hostedLabels: readonly string[];
+  /** Whether one of the member's pools or networks is unavailable. */
+  hasResourceProblem: boolean;
   /** Null if the member has not changed recently. */
   mark: ChangeMark | null;
   /** Higher is worse. Zero means no problem in the latest data. */
@@ -95,13 +101,17 @@ type WallContext = {
 
 export function toWallMembers(members: readonly Member[], context: WallContext): WallMember[] {
   const lastProblemOf = lastProbeProblem(context.snapshot);
-  return members.map((member) => toWallMember(member, context, lastProblemOf));
+  const problems = Map.groupBy(context.snapshot.instanceProblems ?? [], ({ member }) => member);
+  return members.map((member) =>
+    toWallMember(member, context, lastProblemOf, problems.get(member.server_name) ?? []),
+  );
 }
 
 function toWallMember(
   member: Member,
   { snapshot, nowMs, stale, marks, full, hosted, overdue }: WallContext,
   lastProblemOf: ReturnType<typeof lastProbeProblem>,
+  problems: readonly InstanceProblem[],
 ): WallMember {
   const { probe } = member;
   const lxd = reportedStatusOf(member, snapshot, nowMs);
@@ -117,6 +127,8 @@ function toWallMember(
   // A probe failure can be current even when the member list is stale.
   const past = lxd.stale && (stale || probeProblemOf(state) === null);
   const probeLabel = formatProbe(member, state, probeProblem);
+  const isLive = !stale && unreachableSinceMs(member) === null;
+  const isObserved = isLive && !lxd.stale;
   const worse =
     (isEvacuationIncomplete(member) || isOverdue) && probeProblem === null
       ? 'attention'
@@ -132,17 +144,15 @@ function toWallMember(
     status: lxd.stale ? `was ${member.status}` : formatStatus(member, lxd.word, mark, snapshot, nowMs),
     shortStatus: lxd.stale ? `was ${member.status}` : lxd.word,
     probeLabel,
-    probeDetail:
-      state === 'answering' && probe.latencyMs !== null
-        ? `latency ${formatLatency(probe.latencyMs)}${probe.slow ? ', slow' : ''}`
-        : probeLabel,
     probeState: state,
     slow: probeStatus.slow === true,
     probeProblem,
-    leader: isLeader(member.roles),
-    metrics: wallMetrics(member.vitals, snapshot, nowMs),
+    leader: isObserved && isLeader(member.roles),
+    metrics: isLive ? wallMetrics(member.vitals, snapshot, nowMs) : [],
+    instances: wallInstances(member.vitals.instances, { frame: snapshot, nowMs, isObserved, problems }),
     isFull,
     hostedLabels,
+    hasResourceProblem: member.unavailable !== undefined,
     mark,
     severity: Math.max(
       lxd.stale ? severityOf(shape, probeProblem ?? 'answering') : memberSeverity(member, snapshot, nowMs),
@@ -153,12 +163,12 @@ function toWallMember(
   };
 }
 
-const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
+export const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
   shape: past && shape === 'online' ? 'unknown' : shape,
   past,
 });
 
-/** `hasWarning` is true if the member is flapping, full or slow, or something on it has a problem. */
+/** `hasWarning` is true if the member is flapping, full or slow, or hosts a resource with a problem. */
 function worseOf(shape: StatusShapeKind, probeProblem: ProbeProblem, hasWarning: boolean): StatusShapeKind {
   if (probeProblem === 'silent') return 'offline';
   if (probeProblem === 'wrong' && shape !== 'offline') return 'attention';
@@ -213,6 +223,21 @@ export function problemLabels({
   return probeNote === null
     ? [status, shortStatus]
     : [`${status}, ${probeNote}`, `${shortStatus}, ${probeNote}`, shortStatus];
+}
+
+/**
+ * Returns labels for a problem that the reported status does not show, from longest to shortest. Instance
+ * problems are left out if the tile has an instance section.
+ */
+export function statusNotes(member: WallMember, showsInstances: boolean): string[] {
+  const { probeLabel, probeState, probeProblem, slow, hostedLabels, hasResourceProblem, isFull } = member;
+  if (probeProblem !== null)
+    return [probeLabel, `${probeState === 'unknown' ? 'had ' : ''}${SHORT_PROBE_LABELS[probeProblem]}`];
+  if (probeState === 'silent' || probeState === 'wrong') return [probeLabel, SHORT_PROBE_LABELS[probeState]];
+  if (member.lxd.shape === 'offline' && probeState === 'answering') return ['reachable'];
+  if (hostedLabels.length > 0 && (hasResourceProblem || !showsInstances)) return [...hostedLabels];
+  if (isFull) return [fullest(member.metrics)];
+  return slow ? [probeLabel, 'slow'] : [];
 }
 
 /** Returns a label such as `disk 97%`. */

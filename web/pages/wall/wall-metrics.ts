@@ -3,13 +3,10 @@ import { memoryLimits, poolLimits } from '~domain/thresholds.ts';
 import type { SlowPollState, SnapshotFrame } from '~wire/snapshot.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
 import { loadPerThread, memoryShare, share } from '~domain/usage.ts';
-import { formatCount, formatLoad, formatShare } from '../../lib/units.ts';
+import { formatLoad, formatShare } from '../../lib/units.ts';
 
-/**
- * These values are also the on-screen labels, in priority order. `running` is the number of running
- * instances.
- */
-export const WALL_METRIC_KINDS = ['load', 'mem', 'disk', 'running'] as const;
+/** These values are also the on-screen labels. */
+export const WALL_METRIC_KINDS = ['load', 'mem', 'disk'] as const;
 export type WallMetricKind = (typeof WALL_METRIC_KINDS)[number];
 
 /**
@@ -31,7 +28,7 @@ export function wallMetrics(
   frame: Pick<SnapshotFrame, 'rings' | 'thresholds'>,
   nowMs: number,
 ): WallMetric[] {
-  const { state, resources, pools, instances } = frame.rings;
+  const { state, resources, pools } = frame.rings;
   const { load, fullestPool } = vitals;
   const memory = memoryShare(vitals);
   const metrics: WallMetric[] = [];
@@ -49,9 +46,6 @@ export function wallMetrics(
     const used = share(fullestPool.usedBytes, fullestPool.totalBytes);
     const limit = poolLimits(frame, fullestPool.name).notice;
     metrics.push({ kind: 'disk', value: formatShare(used), utilization: used, limit });
-  }
-  if (vitals.instances !== null && !vitals.instances.unknown && fresh(instances.observedAtMs, instances)) {
-    metrics.push({ kind: 'running', value: formatCount(vitals.instances.running), utilization: null });
   }
   return metrics;
 }

@@ -19,7 +19,7 @@ const list = {
     summaryOf('omega', 'unknown'),
   ],
 };
-const ORDER = ['delta', 'omega', 'gamma', 'beta', 'alpha'];
+const ORDER = ['delta', 'gamma', 'beta', 'omega', 'alpha'];
 const at = (agoMs: number, proxyLost = false) => wallSummaries(list, NOW_MS + agoMs, proxyLost);
 
 const sentencesOf = (clusters: readonly WallSummary[]) =>
@@ -34,16 +34,16 @@ describe('clusters on a wall', () => {
         .map(({ word, past }) => [word, past]),
     ).toEqual([
       ['Critical', false],
+      ['Degraded', false],
+      ['Degraded', false],
       ['Unknown', false],
-      ['Degraded', false],
-      ['Degraded', false],
       ['OK', false],
     ]);
     expect(sentencesOf(at(0))[0]).toBe('delta is critical.');
     const counts = (clusters: readonly WallSummary[]) =>
       countByStatus(clusters).map(({ count, word }) => `${count} ${word}`);
-    expect(counts(at(0))).toEqual(['1 Critical', '1 Unknown', '2 Degraded', '1 OK']);
-    expect(counts(at(3 * BEAT_MS + 1, true))).toEqual(['1 was Critical', '2 Unknown', '2 was Degraded']);
+    expect(counts(at(0))).toEqual(['1 Critical', '2 Degraded', '1 Unknown', '1 OK']);
+    expect(counts(at(3 * BEAT_MS + 1, true))).toEqual(['1 was Critical', '2 was Degraded', '2 Unknown']);
   });
 
   it('keep their places once the list is old, as what was', () => {
@@ -51,17 +51,17 @@ describe('clusters on a wall', () => {
     expect(old.map(({ name, level }) => [name, level])).toEqual(ORDER.map((name) => [name, 'unknown']));
     expect(old.map(levelAppearance)).toEqual([
       { shape: 'offline', past: true, word: 'was Critical' },
+      { shape: 'attention', past: true, word: 'was Degraded' },
+      { shape: 'attention', past: true, word: 'was Degraded' },
       { shape: 'unknown', past: false, word: 'Unknown' },
-      { shape: 'attention', past: true, word: 'was Degraded' },
-      { shape: 'attention', past: true, word: 'was Degraded' },
       { shape: 'unknown', past: false, word: 'Unknown' },
     ]);
     expect(sentencesOf(old)).toEqual([
       'Last known: delta is critical.',
-      // This cluster was already unknown before the connection was lost.
-      expect.stringMatching(/^No data for 6 s/),
       'Last known: gamma is degraded.',
       'Last known: beta is degraded.',
+      // This cluster was already unknown before the connection was lost.
+      expect.stringMatching(/^No data for 6 s/),
       'Last known: alpha is ok.',
     ]);
   });

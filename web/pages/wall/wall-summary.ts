@@ -1,6 +1,6 @@
 /** Cluster summaries for the wall, with both the current and the last reported status. */
 import type { ClusterSummary, ClustersResponse } from '~wire/api.ts';
-import { worstFirst } from '~domain/cluster-summary.ts';
+import { knownProblemsFirst } from '~domain/cluster-summary.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { pageSummary } from '../../lib/page-verdict.ts';
@@ -21,7 +21,7 @@ export function wallSummaries(
   nowMs: number,
   proxyLost: boolean,
 ): WallSummary[] {
-  return clusters.toSorted(worstFirst).map((summary) => {
+  return clusters.toSorted(knownProblemsFirst).map((summary) => {
     const { level, sentence } = summary;
     return { ...pageSummary(summary, listedAtMs, nowMs, proxyLost), reported: { level, sentence } };
   });

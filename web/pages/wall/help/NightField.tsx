@@ -1,40 +1,39 @@
-import type { NightHours, SettingProblem } from '../../../url/wall-settings.ts';
-import { CheckboxField, FieldHint, control } from './fields.tsx';
+import { Checkbox, Input } from '../../../ui/Field.tsx';
+import type { NightHours } from '../../../url/wall-settings.ts';
+import { FieldGroup, GroupNote } from './fields.tsx';
 
 const DEFAULT_NIGHT: NightHours = { fromMin: 22 * 60, toMin: 7 * 60 };
 
 type NightFieldProps = {
   night: NightHours | null;
-  problem: SettingProblem | undefined;
+  error: string | null;
   onChange(night: NightHours | null): void;
 };
 
-export function NightField({ night, problem, onChange }: NightFieldProps) {
+export function NightField({ night, error, onChange }: NightFieldProps) {
   const change = (part: Partial<NightHours>): void => {
     const next = { ...(night ?? DEFAULT_NIGHT), ...part };
     if (next.fromMin !== next.toMin) onChange(next);
   };
   return (
-    <fieldset className="flex flex-col gap-1">
-      <legend className="pb-1 font-semibold">
-        Night mode <code className="font-normal text-faint">night</code>
-      </legend>
-      <CheckboxField
-        label="Dim the screen"
+    <FieldGroup legend="Night mode">
+      <Checkbox
         checked={night !== null}
-        onCheck={(checked) => onChange(checked ? DEFAULT_NIGHT : null)}
-      />
+        onChange={({ target }) => onChange(target.checked ? DEFAULT_NIGHT : null)}
+      >
+        Dim the screen
+      </Checkbox>
       {night !== null && (
         <span className="flex flex-wrap items-center gap-2">
           <Time label="From" min={night.fromMin} onChange={(fromMin) => change({ fromMin })} />
           <Time label="to" min={night.toMin} onChange={(toMin) => change({ toMin })} />
         </span>
       )}
-      <FieldHint
-        problem={problem}
+      <GroupNote
+        error={error}
         hint="Uses the time zone above. The screen stays bright after a change and while any status is critical or unknown."
       />
-    </fieldset>
+    </FieldGroup>
   );
 }
 
@@ -45,7 +44,7 @@ function Time({ label, min, onChange }: TimeProps) {
   return (
     <label className="flex items-center gap-2">
       {label}
-      <input
+      <Input
         type="time"
         required
         value={`${twoDigits(Math.floor(min / 60))}:${twoDigits(min % 60)}`}
@@ -53,7 +52,6 @@ function Time({ label, min, onChange }: TimeProps) {
           const [hour, minute] = target.value.split(':').map(Number);
           if (hour !== undefined && minute !== undefined) onChange(hour * 60 + minute);
         }}
-        className={control}
       />
     </label>
   );

@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
 import { compareNatural } from '../../../lib/natural.ts';
+import { Checkbox, Field, Input, Select } from '../../../ui/Field.tsx';
 import type { WallChoice } from '../../../url/wall-link.ts';
 import {
   SCALES,
@@ -9,7 +10,7 @@ import {
   type WallPart,
   type WallSettings,
 } from '../../../url/wall-settings.ts';
-import { CheckboxField, control, Field, ParamName, OptionSelect, FieldHint } from './fields.tsx';
+import { FieldGroup, GroupNote, OptionField, problemText } from './fields.tsx';
 import { NightField } from './NightField.tsx';
 
 type WallFormProps = {
@@ -25,7 +26,7 @@ const PART_LABELS: Readonly<Record<WallPart, string>> = {
   activity: 'Recent changes',
   quorum: 'Database voters and fault tolerance',
   clock: 'Clock',
-  numbers: 'Load, memory, storage and instances on tiles',
+  numbers: 'Instances, load, memory and storage on tiles',
 };
 const ROTATIONS_S = [10, 15, 30, 60, 120, 300] as const;
 const ALL = 'all';
@@ -36,23 +37,22 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
   const set = (change: Partial<WallSettings>): void =>
     onChange({ cluster, settings: { ...settings, ...change } });
   const zones = useMemo(() => ['utc', 'local', ...Intl.supportedValuesOf('timeZone')], []);
-  const problemOf = (name: string) => problems.find((problem) => problem.name === name);
+  const errorOf = (name: string) => problemText(problems.find((problem) => problem.name === name));
   const names = clusters.toSorted((a, b) => compareNatural(a.name, b.name));
   const clusterExists = cluster === null || names.some(({ key }) => key === cluster);
   return (
-    <form className="flex flex-col gap-5" onSubmit={(event) => event.preventDefault()}>
+    <form className="flex max-w-[26rem] flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
       <Field
         label="Cluster"
         hint="When all clusters are shown, the one with the worst status gets the most space."
       >
         {(ids) => (
-          <select
+          <Select
             {...ids}
             value={cluster ?? ALL}
             onChange={({ target }) =>
               onChange({ cluster: target.value === ALL ? null : target.value, settings })
             }
-            className={control}
           >
             <option value={ALL}>All clusters</option>
             {names.map(({ key, name }) => (
@@ -61,22 +61,20 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
               </option>
             ))}
             {!clusterExists && <option value={cluster}>{cluster} (not found)</option>}
-          </select>
+          </Select>
         )}
       </Field>
       <Field
         label="Rotate"
-        name="rotate"
-        problem={problemOf('rotate')}
-        hint="Cycles through all clusters. If any has a problem, only those with the worst status are shown."
+        error={errorOf('rotate')}
+        hint="Cycles through all clusters. If any has a problem, healthy clusters are skipped."
       >
         {(ids) => (
-          <select
+          <Select
             {...ids}
             disabled={cluster !== null}
             value={settings.rotateMs ?? ''}
             onChange={({ target }) => set({ rotateMs: target.value === '' ? null : Number(target.value) })}
-            className={control}
           >
             <option value="">Off (all on one screen)</option>
             {rotationsWith(settings.rotateMs).map((seconds) => (
@@ -84,69 +82,48 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
                 {seconds % 60 === 0 ? `${seconds / 60} min each` : `${seconds} s each`}
               </option>
             ))}
-          </select>
+          </Select>
         )}
       </Field>
-      <Field
+      <OptionField
         label="Theme"
-        name="theme"
-        problem={problemOf('theme')}
+        error={errorOf('theme')}
         hint="The dark theme is easier on eyes and screens."
-      >
-        {(ids) => (
-          <OptionSelect
-            ids={ids}
-            labels={THEMES}
-            value={settings.theme}
-            onChoose={(theme) => set({ theme })}
-          />
-        )}
-      </Field>
-      <Field
+        labels={THEMES}
+        value={settings.theme}
+        onChoose={(theme) => set({ theme })}
+      />
+      <OptionField
         label="Contrast"
-        name="contrast"
-        problem={problemOf('contrast')}
+        error={errorOf('contrast')}
         hint="Use high contrast in bright rooms."
-      >
-        {(ids) => (
-          <OptionSelect
-            ids={ids}
-            labels={CONTRASTS}
-            value={settings.contrast}
-            onChoose={(contrast) => set({ contrast })}
-          />
-        )}
-      </Field>
+        labels={CONTRASTS}
+        value={settings.contrast}
+        onChoose={(contrast) => set({ contrast })}
+      />
       <Field
         label="Time zone"
-        name="zone"
-        problem={problemOf('zone')}
+        error={errorOf('zone')}
         hint="Applies to all displayed times and to night mode."
       >
         {(ids) => (
-          <select
-            {...ids}
-            value={settings.zone}
-            onChange={({ target }) => set({ zone: target.value })}
-            className={control}
-          >
+          <Select {...ids} value={settings.zone} onChange={({ target }) => set({ zone: target.value })}>
             {[...new Set([...zones, settings.zone])].map((zone) => (
               <option key={zone} value={zone}>
                 {zone === 'utc' ? 'UTC' : zone === 'local' ? 'Device time zone' : zone}
               </option>
             ))}
-          </select>
+          </Select>
         )}
       </Field>
       <Field
         label="Size"
-        name="scale"
-        problem={problemOf('scale')}
+        error={errorOf('scale')}
         hint="Size 1 is readable from 5 meters. Size 2 is readable from 10 meters but shows less."
       >
         {(ids) => (
           <span className="flex items-center gap-3">
-            <input
+            <Input
               {...ids}
               type="range"
               min={SCALES.min}
@@ -154,54 +131,42 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
               step={0.1}
               value={settings.scale}
               onChange={({ target }) => set({ scale: Number(target.value) })}
-              className="w-56 max-w-full accent-accent"
+              className="flex-1 border-0 bg-transparent! px-0! accent-accent"
             />
-            <output>{settings.scale}</output>
+            <output className="w-6 text-right">{settings.scale}</output>
           </span>
         )}
       </Field>
-      <fieldset className="flex flex-col gap-1">
-        <legend className="pb-1 font-semibold">
-          Show <ParamName name="show" />
-        </legend>
+      <FieldGroup legend="Show">
         {WALL_PARTS.map((part) => (
-          <CheckboxField
+          <Checkbox
             key={part}
-            label={PART_LABELS[part]}
             checked={settings.show.includes(part)}
-            onCheck={(checked) =>
+            onChange={({ target: { checked } }) =>
               set({
                 show: WALL_PARTS.filter((each) => (each === part ? checked : settings.show.includes(each))),
               })
             }
-          />
+          >
+            {PART_LABELS[part]}
+          </Checkbox>
         ))}
-        <FieldHint
-          problem={problemOf('show')}
-          hint="Cluster status, members and data age are always shown."
-        />
-      </fieldset>
-      <NightField night={settings.night} problem={problemOf('night')} onChange={(night) => set({ night })} />
-      <fieldset className="flex flex-col gap-1">
-        <legend className="pb-1 font-semibold">Other</legend>
-        <CheckboxField
-          label="Sound"
-          name="sound"
-          checked={settings.sound}
-          onCheck={(sound) => set({ sound })}
-        />
-        <FieldHint
-          problem={problemOf('sound')}
+        <GroupNote error={errorOf('show')} hint="Cluster status, members and data age are always shown." />
+      </FieldGroup>
+      <NightField night={settings.night} error={errorOf('night')} onChange={(night) => set({ night })} />
+      <FieldGroup legend="Other">
+        <Checkbox checked={settings.sound} onChange={({ target: { checked: sound } }) => set({ sound })}>
+          Sound
+        </Checkbox>
+        <GroupNote
+          error={errorOf('sound')}
           hint="Plays a chime when the cluster status changes. Most browsers block sound until you press a key or click."
         />
-        <CheckboxField
-          label="Shift the image by one pixel every minute"
-          name="shift"
-          checked={settings.shift}
-          onCheck={(shift) => set({ shift })}
-        />
-        <FieldHint problem={problemOf('shift')} hint="Prevents burn-in." />
-      </fieldset>
+        <Checkbox checked={settings.shift} onChange={({ target: { checked: shift } }) => set({ shift })}>
+          Shift the image by one pixel every minute
+        </Checkbox>
+        <GroupNote error={errorOf('shift')} hint="Prevents burn-in." />
+      </FieldGroup>
     </form>
   );
 }

@@ -1,8 +1,10 @@
 import { Suspense, lazy, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { useViewer } from '../../../api/live-context.tsx';
+import { ButtonAnchor } from '../../../ui/Button.tsx';
 import { Choice } from '../../../ui/Choice.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { type WallChoice, parseWallLink, wallPath, withWallLink } from '../../../url/wall-link.ts';
 import { useSummaries } from '../useSummaries.ts';
@@ -46,7 +48,7 @@ export function WallHelpPage() {
         <h1 className="text-verdict font-medium text-balance">Set up a wall display</h1>
         <p className="max-w-[44rem] text-soft">
           All settings are stored in the link. Open it on the wall screen and press <kbd>f</kbd> for full
-          screen.
+          screen. For an unattended screen, see <DocLink page="wall#kiosk-setup">Kiosk setup</DocLink>.
         </p>
       </header>
       <div className="grid items-start gap-x-10 gap-y-8 xl:grid-cols-[26rem_minmax(0,1fr)]">
@@ -85,9 +87,9 @@ export function WallHelpPage() {
               </output>
               <div className="flex flex-wrap items-center gap-3">
                 <CopyButton text={link} label="Copy wall link" caption="Copy" />
-                <a href={link} className="text-accent underline underline-offset-3">
+                <ButtonAnchor href={link} look="primary">
                   Open wall
-                </a>
+                </ButtonAnchor>
               </div>
               {isLoopbackHost(location.hostname) && (
                 <p className="text-sm text-soft">
