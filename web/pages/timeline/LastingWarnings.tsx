@@ -14,14 +14,18 @@ export function LastingWarnings({ warnings }: { warnings: readonly TimelineEvent
   if (worst === undefined) return null;
   const counts = WARNING_SEVERITIES.flatMap(({ shape, label }) => {
     const { length } = warnings.filter((warning) => warning.shape === shape);
-    return length === 0 ? [] : `${length} ${label.toLowerCase()}`;
+    return length === 0 ? [] : { count: length, severity: label.toLowerCase() };
   });
+  const title =
+    counts.length === 1
+      ? counted(warnings.length, `${counts[0]?.severity}-severity warning`)
+      : `${counted(warnings.length, 'warning')} (${counts.map(({ count, severity }) => `${count} ${severity}`).join(', ')})`;
   return (
     <details className="group shrink-0 border-t border-line text-sm">
       <summary className="flex cursor-pointer list-none flex-wrap items-center gap-x-4 gap-y-1 px-5 py-2 text-soft -outline-offset-2 hover:bg-hover">
         <span className="flex items-center gap-2">
           <Icon name="right" className="size-3 group-open:rotate-90" />
-          {counted(warnings.length, 'warning')} throughout this range ({counts.join(', ')})
+          {title} throughout this range
         </span>
         {worst.shape !== null && (
           <span className="flex min-w-0 flex-1 basis-64 gap-2 group-open:hidden">

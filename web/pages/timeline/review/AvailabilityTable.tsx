@@ -35,7 +35,7 @@ export function AvailabilityTable({ members, product, sort, onSort }: Availabili
       onSort={onSort}
       estimateHeightPx={guessPx}
       alwaysShowHeader
-      className="flex-1"
+      className="flex-1 max-md:[&_thead_button]:max-w-none"
     />
   );
 }
@@ -74,8 +74,8 @@ function createColumns(
       narrow: 'max-md:col-span-3',
       cell: (row) => (
         <span className="flex items-center gap-3 max-md:justify-end">
-          <span className="font-medium md:w-20">{formatShare(row.upShare)}</span>
           <Bar row={row} />
+          <span className="font-medium md:w-20">{formatShare(row.upShare)}</span>
         </span>
       ),
     },

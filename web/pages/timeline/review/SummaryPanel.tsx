@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { formatPreciseDuration } from '~domain/duration.ts';
 import { formatPeriod } from '~domain/problem-periods.ts';
 import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
 import type { StatusShapeKind } from '~domain/member-status.ts';
@@ -60,10 +59,6 @@ export function SummaryPanel(props: SummaryPanelProps) {
         </Link>
       }
     >
-      <p className="px-5 pt-3 text-sm text-soft">
-        <Timestamp atMs={range.fromMs} nowMs={nowMs} /> to <Timestamp atMs={range.toMs} nowMs={nowMs} />,{' '}
-        {formatPreciseDuration(range.toMs - range.fromMs)}
-      </p>
       <CollapsedSummary lines={lines} />
       {completeFromMs > range.fromMs && (
         <p className="px-5 pb-3 text-sm text-soft">
