@@ -10,7 +10,7 @@ import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { usePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 
-const PAGE_DESCRIPTIONS: Readonly<Record<NavItemName, string>> = {
+const PAGE_DESCRIPTIONS: Readonly<Partial<Record<NavItemName, string>>> = {
   overview: 'Current health of the cluster and all its members.',
   instances: 'Which instance runs on which member.',
   timeline:
