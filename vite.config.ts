@@ -218,6 +218,8 @@ function compressAssets(): Plugin {
           ]);
           this.emitFile({ type: 'asset', fileName: `${fileName}.gz`, source: gzipped });
           if (gzipped.length - brotlied.length < MIN_BROTLI_SAVING_BYTES) continue;
+          // The manual is opened too rarely to justify a third copy in the package.
+          if (file.name === 'manual') continue;
           this.emitFile({ type: 'asset', fileName: `${fileName}.br`, source: brotlied });
         }
       },

@@ -56,7 +56,7 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
 
 /** Lists every page of the manual by section. */
 export const ManualIndex = () => (
-  <div className="grid gap-x-8 gap-y-6 px-5 py-4 sm:grid-cols-2 lg:grid-cols-3">
+  <div className="grid gap-x-8 gap-y-6 px-5 py-4 sm:grid-cols-2 md:grid-cols-3">
     {MANUAL_SECTIONS.map(({ title, pages }) => (
       <div key={title}>
         <h3 className="mb-2 text-sm font-medium text-soft">{title}</h3>

@@ -76,7 +76,7 @@ function render(token: MarkedToken, props: ArticleProps): ReactNode {
     case 'code':
       return <CodeBlock text={token.lang === 'sh' ? adapt(token.text) : token.text} />;
     case 'codespan':
-      return <code className="rounded-sm bg-hover px-1 font-mono text-[0.9em]">{adapt(token.text)}</code>;
+      return <InlineCode text={adapt(token.text)} />;
     case 'link': {
       const target = parsed.links.get(token);
       const label = renderAll(token.tokens, props);
@@ -119,6 +119,17 @@ function Heading({ depth, anchor, children }: { depth: number; anchor: string; c
     </Element>
   );
 }
+
+/** Shorter code is not wrapped, because a break after the dashes of an option changes how it reads. */
+const MAX_UNWRAPPED = 28;
+
+const InlineCode = ({ text }: { text: string }) => (
+  <code
+    className={`rounded-sm bg-hover px-1 font-mono text-[0.9em] ${text.length > MAX_UNWRAPPED ? '' : 'whitespace-nowrap'}`}
+  >
+    {text}
+  </code>
+);
 
 const CodeBlock = ({ text }: { text: string }) => (
   <div className="flex items-start rounded-md border border-line bg-surface">

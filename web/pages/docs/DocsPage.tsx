@@ -1,5 +1,5 @@
-import { useMemo } from 'react';
-import { Link, NavLink, useParams } from 'react-router';
+import { useEffect, useMemo } from 'react';
+import { Link, NavLink, useLocation, useParams } from 'react-router';
 import { useCommands } from '../../api/installation.ts';
 import { MANUAL_SECTIONS, ManualIndex } from '../../components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
@@ -49,6 +49,7 @@ function Page({ page }: { page: ManualPage }) {
   usePageTitle(manualTitle(page), 'Manual');
   const parsed = useMemo(() => parsePage(page), [page]);
   const adapt = useCommands();
+  useInitialAnchor();
   const [titleAnchor] = parsed.anchors.values();
   return (
     <div className="mx-auto flex w-full max-w-[84rem] items-start gap-10 px-4 py-5 md:px-6 md:py-7">
@@ -73,8 +74,16 @@ function Page({ page }: { page: ManualPage }) {
   );
 }
 
+/** The router gives all full page loads the same key, so it would restore the scroll position of another page. */
+function useInitialAnchor(): void {
+  const { key, hash } = useLocation();
+  useEffect(() => {
+    if (key === 'default' && hash !== '') document.getElementById(hash.slice(1))?.scrollIntoView();
+  }, [key, hash]);
+}
+
 const PageList = () => (
-  <nav aria-label="Manual" className={`${SIDEBAR} w-48 space-y-3 max-lg:hidden`}>
+  <nav aria-label="Manual" className={`${SIDEBAR} w-48 space-y-3 max-md:hidden`}>
     {MANUAL_SECTIONS.map(({ title, pages }) => (
       <div key={title}>
         <p className="px-2 py-1 font-semibold">{title}</p>

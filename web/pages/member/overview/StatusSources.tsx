@@ -137,8 +137,8 @@ function StatusSource({ shape, word, detail, dates }: StatusSourceProps) {
   return (
     <div className={`${TONES[shape]} flex flex-col gap-3 px-5 py-4`}>
       <div className="min-w-0">
-        <p className="flex items-center gap-2.5 text-xl font-medium">
-          <StatusShape shape={shape} className="size-5" />
+        <p className="flex items-start gap-2.5 text-xl font-medium">
+          <StatusShape shape={shape} className="mt-1 size-5" />
           <UntrustedText text={word} className="line-clamp-2 min-w-0 first-letter:uppercase" />
         </p>
         <div className="mt-1 min-h-5 pl-[1.875rem] text-soft">

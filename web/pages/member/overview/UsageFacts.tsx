@@ -9,7 +9,7 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-context.tsx';
-import { LastKnownNote, MemberValue } from '../last-known.tsx';
+import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
 import { UsageBar } from '../UsageBar.tsx';
 
 export function UsageFacts() {
@@ -71,6 +71,7 @@ type StateFactsProps = { sysinfo: MemberState['sysinfo']; atMs: number | null };
 /** Shows the metrics that require the `cluster_member_state` API extension. */
 function StateFacts({ sysinfo, atMs }: StateFactsProps) {
   const { nowMs } = useMember();
+  const isDown = useIsDown();
   const dated = (children: ReactNode) => (
     <MemberValue atMs={atMs} poll="state">
       {children}
@@ -117,7 +118,7 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
         ))}
       </Fact>
       <Fact label="Host uptime">{datedOrUnknown(sysinfo.uptime, formatUptime)}</Fact>
-      {atMs !== null && (
+      {atMs !== null && !isDown && (
         <Fact label="Updated at">
           <Timestamp atMs={atMs} nowMs={nowMs} />
         </Fact>
