@@ -45,6 +45,17 @@ describe('the actions certificate in /api/settings', () => {
     );
   });
 
+  it('reports a certificate that the cluster does not trust', async () => {
+    await start();
+    await sim.control.refuseCertificate(true);
+    await waitFor(async () =>
+      expect((await getActions())?.rights).toMatchObject({
+        state: 'unreadable',
+        reason: expect.stringContaining('trust'),
+      }),
+    );
+  });
+
   it('is absent if none is configured', async () => {
     await start({}, null);
     expect(await getActions()).toBeUndefined();

@@ -15,10 +15,10 @@ export async function readRights(
   // `calls` chooses the member and the deadline.
   const client: Pick<LxdClient, 'get'> = { get: (_origin, path) => calls.get(path) };
   const options = { deadlineMs: 0 };
-  const unreadable = ({ message }: Failure): ActionsRights => ({
+  const unreadable = ({ kind, message }: Failure): ActionsRights => ({
     state: 'unreadable',
     checkedAtMs: now(),
-    reason: message,
+    reason: kind === 'untrusted' ? 'the cluster does not trust this certificate' : message,
   });
 
   const server = await fetchServer(client, '', options);

@@ -14,7 +14,7 @@ import { Fingerprint, Note, StatusLine } from './parts.tsx';
 import type { SectionProps } from './sections.ts';
 
 const COLUMNS = [
-  { head: 'Certificate', width: 'w-[12.25rem] max-lg:w-32' },
+  { head: 'Certificate', width: 'w-52 max-lg:w-32' },
   { head: 'Rights' },
   { head: 'Fingerprint', width: 'w-44' },
   { head: 'Expires', width: 'w-36' },
@@ -55,7 +55,11 @@ export function CertificateTable({
 
   const monitoringRights = (
     <>
-      <GrantNote grant={grant} server={cluster} />
+      {grant === null ? (
+        <StatusLine shape="unknown">The cluster has not reported the rights.</StatusLine>
+      ) : (
+        <GrantNote grant={grant} server={cluster} />
+      )}
       {grant?.kind === 'unrestricted' && cluster.allowWriteAccess !== true && from !== 'demo' && (
         <StepsButton
           label="Replace with a read-only certificate"

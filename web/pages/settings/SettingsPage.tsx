@@ -1,5 +1,5 @@
 import { type QueryClient, useQuery } from '@tanstack/react-query';
-import { Link, type LoaderFunction, useParams } from 'react-router';
+import { Link, type LoaderFunction, useMatch } from 'react-router';
 import type { SettingsResponse } from '~wire/settings.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../api/settings.ts';
@@ -12,7 +12,6 @@ import { Tab, Tabs } from '../../ui/Tabs.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { usePaths } from '../../url/paths.ts';
 import { SETTINGS_SECTIONS, type SettingsSection, settingsPath } from '../../url/settings-paths.ts';
-import { NotFoundPage } from '../NotFoundPage.tsx';
 import { AboutSection } from './AboutSection.tsx';
 import { AccessSection } from './AccessSection.tsx';
 import { AuditSection } from './AuditSection.tsx';
@@ -45,14 +44,10 @@ const SECTIONS = {
 
 const PAGE = 'mx-auto flex w-full max-w-[80rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7';
 
-export function SettingsPage() {
-  const { section: segment = 'clusters' } = useParams();
-  const section = SETTINGS_SECTIONS.find((name) => name === segment);
-  return section === undefined ? <NotFoundPage /> : <SettingsLayout section={section} />;
-}
-
 /** Shows the problems of all sections, the tabs and the selected section. */
-function SettingsLayout({ section }: { section: SettingsSection }) {
+export function SettingsPage() {
+  const segment = useMatch('/settings/:section')?.params.section;
+  const section = SETTINGS_SECTIONS.find((name) => name === segment) ?? 'clusters';
   usePageTitle(SECTION_LABELS[section], 'Settings');
   const nowMs = useNow('live');
   const paths = usePaths();
@@ -69,7 +64,7 @@ function SettingsLayout({ section }: { section: SettingsSection }) {
       <Tabs label="Settings sections">
         {SETTINGS_SECTIONS.map((name) => (
           <Tab key={name} to={settingsPath(name)} isCurrent={name === section}>
-            {SECTION_LABELS[name]}
+            <TabLabel label={SECTION_LABELS[name]} />
           </Tab>
         ))}
       </Tabs>
@@ -89,6 +84,16 @@ function SettingsLayout({ section }: { section: SettingsSection }) {
         </section>
       </div>
     </main>
+  );
+}
+
+/** A phone shows only the first word, so that the tabs fit in one row. */
+function TabLabel({ label }: { label: string }) {
+  const [first, ...rest] = label.split(' ');
+  return (
+    <>
+      {first} <span className="max-sm:sr-only">{rest.join(' ')}</span>
+    </>
   );
 }
 
