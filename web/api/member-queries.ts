@@ -53,13 +53,20 @@ export const seriesQuery = (cluster: string, member: string, range: SeriesRange,
     ...CACHE_OPTIONS,
   });
 
+export function fetchStatusHistory(
+  cluster: string,
+  member: string | undefined,
+  at: At,
+  signal: AbortSignal,
+): Promise<StatusHistory> {
+  const range = at === 'live' ? undefined : { fromMs: at - DAY_MS, toMs: at };
+  return get(StatusHistory, historyApiPaths.trails(cluster, member, range), signal);
+}
+
 /** The status history for the 24 hours before `at`. Covers all members if `member` is omitted. */
 export const statusHistoryQuery = (cluster: string, member?: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'trails', member ?? null),
-    queryFn: ({ signal }) => {
-      const range = at === 'live' ? undefined : { fromMs: at - DAY_MS, toMs: at };
-      return get(StatusHistory, historyApiPaths.trails(cluster, member, range), signal);
-    },
+    queryFn: ({ signal }) => fetchStatusHistory(cluster, member, at, signal),
     ...CACHE_OPTIONS,
   });

@@ -8,15 +8,17 @@ type DatedValueProps = {
   atMs: number | null;
   ring: Pick<SlowPollState, 'everyMs'>;
   nowMs: number;
+  /** Shows the value as stale whatever its age, because its source is unreachable. */
+  stale?: boolean;
   className?: string;
   children: ReactNode;
 };
 
 /** A polled value. Once it is stale, it is dimmed and its tooltip shows its age. */
-export function DatedValue({ atMs, ring, nowMs, className = '', children }: DatedValueProps) {
-  if (atMs === null || isReadingFresh(atMs, ring, nowMs))
+export function DatedValue({ atMs, ring, nowMs, stale = false, className = '', children }: DatedValueProps) {
+  if (atMs === null || (!stale && isReadingFresh(atMs, ring, nowMs)))
     return <span className={className}>{children}</span>;
-  const age = `updated ${formatDuration(nowMs - atMs)} ago`;
+  const age = `updated ${formatDuration(Math.max(0, nowMs - atMs))} ago`;
   return (
     <span title={age} className={`reading-old ${className}`}>
       {children}

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
+import { Input } from '../ui/Field.tsx';
 import { Icon } from '../ui/Icon.tsx';
 
 type TextFilterProps = {
@@ -35,10 +36,11 @@ export function TextFilter({
     onChange('');
   };
   return (
-    <label className="relative flex min-w-0 flex-[0_1_13rem] items-center max-sm:min-w-40 max-sm:flex-1">
+    <label className="relative flex min-w-0 flex-[0_1_13rem] items-center max-sm:min-w-28 max-sm:flex-1">
       <span className="sr-only">{label}</span>
       <Icon name="search" className="pointer-events-none absolute left-2 size-3.5 text-faint" />
-      <input
+      <Input
+        compact
         ref={field}
         type="search"
         data-shortcut={shortcut ? 'filter' : undefined}
@@ -48,8 +50,7 @@ export function TextFilter({
         onChange={(event) => onChange(event.target.value)}
         placeholder={placeholder}
         spellCheck={false}
-        autoComplete="off"
-        className="h-7 w-full min-w-0 rounded-sm border border-control bg-surface pr-1.5 pl-7 placeholder:text-faint"
+        className="w-full pl-7"
       />
     </label>
   );

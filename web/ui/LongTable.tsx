@@ -1,8 +1,18 @@
-import { type CSSProperties, type ReactNode, lazy, useDeferredValue, useMemo, useRef } from 'react';
+import {
+  type CSSProperties,
+  type ReactNode,
+  lazy,
+  useDeferredValue,
+  useEffect,
+  useMemo,
+  useRef,
+} from 'react';
 import type { Sort } from '../lib/rows.ts';
+import { Button } from './Button.tsx';
 import { Icon } from './Icon.tsx';
 import { Suspense, useHydrating } from './Suspense.tsx';
 import { type RowConfig, type TableColumn, TableRow } from './TableRow.tsx';
+import { hideCutRow } from './whole-rows.ts';
 
 type LongTableProps<Row, Name extends string> = {
   label: string;
@@ -84,6 +94,7 @@ export function LongTable<Row, Name extends string>({
   className = '',
 }: LongTableProps<Row, Name>) {
   const scroller = useRef<HTMLDivElement>(null);
+  useEffect(() => hideCutRow(scroller.current), []);
   // Deferred, so that the initial rows stay until the virtualized rows are ready.
   const hydrating = useDeferredValue(useHydrating());
   // Memoized, because a new object would re-render every row during scrolling.
@@ -134,7 +145,7 @@ export function LongTable<Row, Name extends string>({
                   key={name}
                   label={columnDefs[name].label}
                   order={order && (order.descending ? 'descending' : 'ascending')}
-                  onPress={onSort && (() => onSort(name))}
+                  onPress={columnDefs[name].sortable === false ? undefined : onSort && (() => onSort(name))}
                 />
               );
             })}
@@ -179,14 +190,14 @@ function ColumnHeader({ label, order, onPress }: ColumnHeaderProps) {
       {onPress === undefined ? (
         label
       ) : (
-        <button
-          type="button"
+        <Button
+          look="ghost"
           onClick={onPress}
-          className={`-mx-1.5 flex max-w-full items-center gap-1 rounded-sm px-1.5 hover:text-ink ${order === null ? '' : 'font-semibold text-ink'}`}
+          className={`-mx-1.5 -my-0.75 max-w-[calc(100%+0.75rem)] ${order === null ? '' : 'font-semibold text-ink'}`}
         >
           <span className="one-line">{label}</span>
           {order !== null && <Icon name={order === 'descending' ? 'down' : 'up'} className="size-3" />}
-        </button>
+        </Button>
       )}
     </th>
   );

@@ -9,6 +9,8 @@ export type TableColumn<Row> = {
    * there.
    */
   narrow?: string;
+  /** False if the header of a sortable table must not sort by this column. */
+  sortable?: boolean;
   cell(row: Row, nowMs: number): ReactNode;
 };
 
@@ -29,7 +31,7 @@ export type TableRowProps<Row> = {
   index: number;
   /** The row's offset in a virtualized table. Omit it for normal flow. */
   topPx?: number;
-  measure?: (row: HTMLElement | null) => (() => void) | undefined;
+  measure?: (row: HTMLElement | null) => void;
 };
 
 /** Memoized, so that scrolling does not re-render it. */

@@ -1,5 +1,5 @@
 import { type RefObject, useCallback, useEffect, useMemo, useState } from 'react';
-import { type RowRange, extendFullRows } from '../lib/visible-rows.ts';
+import { type RowRange, extendFullRows } from '../lib/full-rows.ts';
 import { TableRow, type TableRowProps } from './TableRow.tsx';
 import { useVirtualRows } from './useVirtualRows.ts';
 
@@ -50,7 +50,7 @@ export function VirtualRows<Row>({
   const full = useFullRows(virtual.rows[0]?.index ?? 0, virtual.rows.length, virtual.firstVisible);
   const headerOnly = useMemo(() => {
     const columns = rowConfig.columns.slice(0, rowConfig.columns.findIndex(({ isHead }) => isHead) + 1);
-    return { ...rowConfig, columns, besides: () => null };
+    return { ...rowConfig, columns, extraCells: () => null };
   }, [rowConfig]);
   return (
     <tbody role="rowgroup" className="relative block" style={{ height: virtual.heightPx }}>

@@ -14,6 +14,7 @@ export const COLUMNS = [
   'instances',
   'uptime',
   'version',
+  'history',
   'roles',
   'failure-domain',
   'groups',
@@ -23,22 +24,22 @@ export const COLUMNS = [
 ] as const;
 export type Column = (typeof COLUMNS)[number];
 
-export const DEFAULT_COLUMNS: readonly Column[] = COLUMNS.slice(0, COLUMNS.indexOf('version') + 1);
+export const DEFAULT_COLUMNS: readonly Column[] = COLUMNS.slice(0, COLUMNS.indexOf('history') + 1);
 
 /** Always include the name column, because it contains the row's link. */
 const withName = (columns: readonly string[]): Column[] =>
   COLUMNS.filter((column) => column === 'name' || columns.includes(column));
 
-/** The visible columns of the members table, such as `?columns=name,status`. */
-export const VISIBLE_COLUMNS: Param<readonly Column[]> = {
+/**
+ * The visible columns of the members table, such as `?columns=name,status`. Null selects the default columns
+ * that the cluster can fill.
+ */
+export const VISIBLE_COLUMNS: Param<readonly Column[] | null> = {
   read(params) {
     const text = params.get('columns');
-    return text === null ? DEFAULT_COLUMNS : withName(parseList(text));
+    return text === null ? null : withName(parseList(text));
   },
-  write(columns) {
-    const list = formatList(withName(columns));
-    return { columns: list === formatList(DEFAULT_COLUMNS) ? '' : list };
-  },
+  write: (columns) => ({ columns: columns === null ? '' : formatList(withName(columns)) }),
 };
 
 /** The sort order, such as `?sort=name` or `?sort=-name`. The default is by severity, then by name. */

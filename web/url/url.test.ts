@@ -12,7 +12,6 @@ import {
   ARRANGEMENT,
   ARRANGEMENTS,
   COLUMNS,
-  DEFAULT_COLUMNS,
   VISIBLE_COLUMNS,
   SORT,
 } from './overview.ts';
@@ -137,7 +136,7 @@ describe('defaults', () => {
   it('leave no trace', () => {
     const dirty = new URLSearchParams('sort=-name&q=a&status=Offline&columns=url&zone=local&theme=dark&at=1');
     const all = withParam(withParam(dirty, SORT, WORST_FIRST), FILTER, { text: '', statuses: [] });
-    const live = withAt(withParam(all, VISIBLE_COLUMNS, DEFAULT_COLUMNS), 'live');
+    const live = withAt(withParam(all, VISIBLE_COLUMNS, null), 'live');
     expect(withDisplay(live, { zone: 'utc', theme: 'system' }).toString()).toBe('');
   });
 

@@ -6,8 +6,10 @@ import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
 import type { ClusterIdentity } from '~wire/snapshot.ts';
 import type { Filter } from '../../lib/rows.ts';
+import { isInAccessNotice } from '../../lib/access-topics.ts';
 import { formatCount } from '../../lib/units.ts';
 import { Button } from '../../ui/Button.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
@@ -16,10 +18,12 @@ import { useParam } from '../../url/param.ts';
 import { ActionsMenu } from '../actions/ActionsMenu.tsx';
 import { instanceOffers } from '../actions/offers.ts';
 import { useCanAct } from '../actions/useCanAct.ts';
+import { DocLink } from '../DocLink.tsx';
 import { QueryStatusNote } from '../QueryStatusNote.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
+import { InstancesDenied, NoInstances } from './NoInstances.tsx';
 import { UsageNote } from './UsageNote.tsx';
 import { InstanceTable } from './InstanceTable.tsx';
 import {
@@ -95,53 +99,60 @@ export function InstanceList({
   );
   // Actions never apply to selected rows that the filter hides.
   const selected = keys.size === 0 ? NONE : shown.filter((instance) => keys.has(instanceId(instance)));
+  const isDenied = part !== undefined && isInAccessNotice('instances', part) && all.length === 0;
+  const tools = (
+    <>
+      <InstanceFilters all={all} filter={filter} onFilter={setFilter} />
+      {/* The summary and the selection share one fixed-size slot, so that selecting never moves the table. */}
+      <div
+        className={`flex h-7 items-center gap-3 text-sm md:ml-auto md:justify-end ${mayAct ? 'w-80 max-w-full' : 'max-md:hidden'}`}
+      >
+        {selected.length === 0 ? (
+          <UntrustedText text={describeKinds(all)} className="one-line text-faint" />
+        ) : (
+          <>
+            <p role="status" className="font-medium whitespace-nowrap">
+              {formatCount(selected.length)} selected
+            </p>
+            <Button look="link" onClick={() => setKeys(new Set())} className="h-6 whitespace-nowrap">
+              Clear selection
+            </Button>
+            <ActionsMenu
+              about="selected instances"
+              getOffers={(context) => instanceOffers(selected, context, all)}
+            />
+          </>
+        )}
+      </div>
+    </>
+  );
   return (
-    <Panel
-      title={title}
-      count={hasData ? count : ''}
-      tools={hasData && all.length > 0 && <InstanceFilters all={all} filter={filter} onFilter={setFilter} />}
-    >
+    <Panel title={title} count={hasData && !isDenied ? count : ''} tools={hasData && all.length > 0 && tools}>
       {metricsOnly && (
         <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
           Rollcall's certificate can read metrics but cannot list instances. Only running instances are shown,
-          and unexpected stops are not detected.
+          and unexpected stops are not detected.{' '}
+          <DocLink page="enrollment#which-token">Compare the access levels</DocLink>
         </p>
       )}
-      {!metricsOnly && part?.status !== 'ok' && (
+      {isDenied && <InstancesDenied cluster={cluster} />}
+      {!metricsOnly && !isDenied && part?.status !== 'ok' && (
         <QueryStatusNote query={query} part={part} topic="instances" cluster={cluster} nowMs={nowMs} />
       )}
       {all.length > 0 && note}
       {all.length > 0 && (
         <UsageNote query={usage} className="border-b border-line px-5 py-2.5 text-sm text-soft" />
       )}
-      {hasData && all.length === 0 && <p className="px-5 py-4 text-soft">{emptyMessage}</p>}
+      {hasData && !isDenied && all.length === 0 && <NoInstances title={emptyMessage} cluster={cluster} />}
       {all.length > 0 && shown.length === 0 && (
-        <p className="px-5 py-8 text-center text-soft">
-          No matching instances.{' '}
-          <Button
-            look="link"
-            onClick={() => setFilter({ text: '', statuses: [] })}
-            className="underline underline-offset-3"
-          >
-            Show all {formatCount(all.length)}
-          </Button>
-        </p>
-      )}
-      {selected.length > 0 && (
-        <div className="flex flex-wrap items-center gap-3 border-b border-line bg-sunken px-5 py-2">
-          <p role="status">{formatCount(selected.length)} selected</p>
-          <ActionsMenu
-            about="selected instances"
-            getOffers={(context) => instanceOffers(selected, context, all)}
-          />
-          <Button
-            look="link"
-            onClick={() => setKeys(new Set())}
-            className="text-sm underline underline-offset-3"
-          >
-            Clear selection
-          </Button>
-        </div>
+        <EmptyState
+          title="No matching instances."
+          action={
+            <Button onClick={() => setFilter({ text: '', statuses: [] })}>
+              Show all {formatCount(all.length)}
+            </Button>
+          }
+        />
       )}
       {shown.length > 0 && (
         <InstanceTable
@@ -175,9 +186,6 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
   );
   const problemCount = all.filter(({ problem }) => problem !== undefined).length;
   const problemsSelected = filter.statuses.includes(HAS_PROBLEM);
-  const kinds = [...Map.groupBy(all, kindOf)].flatMap(([kind, group]) =>
-    kind === '' ? [] : pluralize(group.length, kind),
-  );
   return (
     <>
       <TextFilter
@@ -210,12 +218,14 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
           </Button>
         )}
       </div>
-      <p className="ml-auto text-sm text-faint max-md:hidden">
-        <UntrustedText text={kinds.join(', ')} />
-      </p>
     </>
   );
 }
+
+const describeKinds = (all: readonly InstanceRow[]): string =>
+  [...Map.groupBy(all, kindOf)]
+    .flatMap(([kind, group]) => (kind === '' ? [] : pluralize(group.length, kind)))
+    .join(', ');
 
 const pluralize = (count: number, kind: string): string =>
   `${formatCount(count)} ${kind}${count === 1 ? '' : 's'}`;

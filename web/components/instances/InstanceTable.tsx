@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { instanceId } from '~domain/instance.ts';
 import type { Sort } from '../../lib/rows.ts';
+import { Checkbox } from '../../ui/Field.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
@@ -28,20 +29,19 @@ export function InstanceTable(props: InstanceTableProps) {
       status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '10rem' }) },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
-        cell: (instance: InstanceRow) => (
-          <>
-            {selected !== undefined && (
-              <input
-                type="checkbox"
+        cell: (instance: InstanceRow) =>
+          selected === undefined ? (
+            INSTANCE_COLUMN_DEFS.name.cell(instance, 0)
+          ) : (
+            <span className="flex h-5 items-center gap-0.5">
+              <Checkbox
                 aria-label={`Select ${instance.name}`}
                 checked={selected.has(instanceId(instance))}
                 onChange={(event) => onSelect(instanceId(instance), event.target.checked)}
-                className="mr-2.5 align-middle accent-accent"
               />
-            )}
-            {INSTANCE_COLUMN_DEFS.name.cell(instance, 0)}
-          </>
-        ),
+              <span className="one-line">{INSTANCE_COLUMN_DEFS.name.cell(instance, 0)}</span>
+            </span>
+          ),
       },
     }),
     [selected, onSelect, wideStatus],
@@ -59,6 +59,8 @@ export function InstanceTable(props: InstanceTableProps) {
       sort={sort}
       onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
       estimateHeightPx={guessPx}
+      // Leaves room for the page header and a note, so that the last row can scroll into the window.
+      className="md:max-h-[max(20rem,100dvh-17rem)]"
     />
   );
 }

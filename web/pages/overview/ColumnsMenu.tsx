@@ -1,43 +1,72 @@
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { DocLink } from '../../components/DocLink.tsx';
+import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { Button } from '../../ui/Button.tsx';
+import { Checkbox } from '../../ui/Field.tsx';
 import { Icon } from '../../ui/Icon.tsx';
-import { COLUMNS, type Column, DEFAULT_COLUMNS } from '../../url/overview.ts';
+import { Popover } from '../../ui/Popover.tsx';
+import { COLUMNS, type Column } from '../../url/overview.ts';
+import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
 
-type ColumnsMenuProps = { columns: readonly Column[]; onChange(columns: readonly Column[]): void };
+type ColumnsMenuProps = {
+  snapshot: ClusterSnapshot;
+  columns: readonly Column[];
+  /** Null restores the default columns. */
+  onChange(columns: readonly Column[] | null): void;
+  nowMs: number;
+};
 
 /** Selects the visible columns. Hidden on narrow screens, where rows are stacked. */
-export function ColumnsMenu({ columns, onChange }: ColumnsMenuProps) {
+export function ColumnsMenu({ snapshot, columns, onChange, nowMs }: ColumnsMenuProps) {
+  const empty = emptyColumns(snapshot);
+  const topics = [...new Set(empty.flatMap((column) => COLUMN_SOURCES[column]?.topic ?? []))];
+  const toggle = (column: Column, checked: boolean): void =>
+    onChange(checked ? [...columns, column] : columns.filter((other) => other !== column));
   return (
     <div className="max-md:hidden">
       <Button look="tool" popoverTarget="columns">
         <Icon name="columns" className="size-3.5" />
         Columns
       </Button>
-      <fieldset id="columns" popover="auto" className="popover-menu popover-menu-left">
-        <legend className="sr-only">Columns</legend>
-        {COLUMNS.filter((column) => column !== 'name').map((column) => (
-          <label key={column} className="flex items-center gap-2.5 rounded-sm px-2.5 py-1 hover:bg-hover">
-            <input
-              type="checkbox"
+      <Popover id="columns" label="Columns" align="end" className="w-96">
+        <div className="columns-2 gap-0">
+          {COLUMNS.filter((column) => column !== 'name').map((column) => (
+            <Checkbox
+              key={column}
               checked={columns.includes(column)}
-              onChange={(event) =>
-                onChange(
-                  event.target.checked ? [...columns, column] : columns.filter((other) => other !== column),
-                )
-              }
-              className="accent-accent"
-            />
-            {MEMBER_COLUMN_DEFS[column].label}
-          </label>
-        ))}
+              onChange={(event) => toggle(column, event.target.checked)}
+              className="rounded-sm px-2.5 py-1 hover:bg-hover"
+            >
+              {MEMBER_COLUMN_DEFS[column].label}
+              {empty.includes(column) && <span className="text-sm text-faint"> no data</span>}
+            </Checkbox>
+          ))}
+        </div>
+        {topics.length > 0 && (
+          <div className="mt-1 flex flex-col gap-1.5 border-t border-line px-2.5 pt-2 pb-1 text-sm">
+            {topics.map((topic) => (
+              <PollStatusNote
+                key={topic}
+                topic={topic}
+                part={pollOf(snapshot, topic)}
+                cluster={snapshot.cluster}
+                nowMs={nowMs}
+              />
+            ))}
+            {topics.some((topic) => pollOf(snapshot, topic).status === 'refused') && (
+              <DocLink page="enrollment#which-token">Give Rollcall read access</DocLink>
+            )}
+          </div>
+        )}
         <Button
           look="link"
-          onClick={() => onChange(DEFAULT_COLUMNS)}
+          onClick={() => onChange(null)}
           className="mt-1 w-full border-t border-line px-2.5 pt-2 pb-1 text-left"
         >
           Reset columns
         </Button>
-      </fieldset>
+      </Popover>
     </div>
   );
 }

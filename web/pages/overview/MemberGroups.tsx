@@ -46,7 +46,7 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
         role="group"
         aria-label={arrangement === 'domains' ? 'Failure domains' : 'Cluster groups'}
         tabIndex={0}
-        className="max-h-[75dvh] min-h-0 overflow-y-auto xl:max-h-none"
+        className="max-h-[75dvh] min-h-0 overflow-y-auto xl:max-h-dvh"
       >
         <ul className="relative" style={{ height: heightPx }}>
           {rows.map(({ index, topPx }) => {

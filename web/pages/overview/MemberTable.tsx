@@ -1,10 +1,13 @@
+import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { statusStripsQuery } from '../../api/status-strips.ts';
 import { LazyActions } from '../../components/LazyActions.tsx';
 import type { Sort } from '../../lib/rows.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
+import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
 import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
 import { type MemberRow, detailLinesOf, toRow } from './member-rows.ts';
@@ -26,10 +29,19 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
   const changed = new Set(
     changes.filter(({ atMs }) => nowMs - atMs < HIGHLIGHT_MS).map(({ member }) => member),
   );
+  const strips = useQuery({
+    ...statusStripsQuery(snapshot.cluster.key, useAt()),
+    enabled: columns.includes('history'),
+  });
+  const history = strips.data ?? (strips.isError ? null : undefined);
+  const rows = members.map((member) => ({
+    ...toRow(member, snapshot, nowMs, changed.has(member.server_name)),
+    history,
+  }));
   return (
     <LongTable
       label="Members"
-      rows={members.map((member) => toRow(member, snapshot, nowMs, changed.has(member.server_name)))}
+      rows={rows}
       keyOf={nameOf}
       columns={columns}
       columnDefs={MEMBER_COLUMN_DEFS}
@@ -41,17 +53,17 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
       onSort={(column) => onSort(SORT.next(sort, column))}
       estimateHeightPx={estimateHeightPx}
       linked
-      className="xl:max-h-none"
+      className="xl:max-h-dvh"
     />
   );
 }
 
 const nameOf = ({ member }: MemberRow): string => member.server_name;
-const rowClassOf = ({ changed }: MemberRow): string => (changed ? 'just-changed' : '');
+const rowClassOf = ({ changed }: MemberRow): string => (changed ? 'compact-row just-changed' : 'compact-row');
 
 /** Assumes the default font size. An accurate estimate avoids a second measurement. */
 const estimateHeightPx = (row: MemberRow, stacked: boolean): number =>
-  (stacked ? 83 : 35) + 20 * detailLinesOf(row).length;
+  (stacked ? 53 : 35) + 20 * detailLinesOf(row).length;
 
 function renderExtraCells(row: MemberRow, columns: number): ReactNode {
   const lines = detailLinesOf(row);
@@ -60,7 +72,7 @@ function renderExtraCells(row: MemberRow, columns: number): ReactNode {
       {lines.length > 0 && (
         <td role="cell" colSpan={columns} className="evidence text-sm text-soft max-md:order-4">
           {lines.map((line) => (
-            <UntrustedText key={line} text={line} className="block md:one-line max-md:line-clamp-2" />
+            <UntrustedText key={line} text={line} className="line-clamp-2" />
           ))}
         </td>
       )}

@@ -11,6 +11,7 @@ import { isInAccessNotice } from '../../lib/access-topics.ts';
 import type { PollTopic } from '../../lib/poll-messages.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { FILTER } from '../../url/filters.ts';
@@ -19,12 +20,14 @@ import {
   ARRANGEMENTS,
   type Arrangement,
   type Column,
+  DEFAULT_COLUMNS,
   VISIBLE_COLUMNS,
   SORT,
 } from '../../url/overview.ts';
 import { useParam } from '../../url/param.ts';
 import { MemberTable } from './MemberTable.tsx';
 import { StatusFilter } from './StatusFilter.tsx';
+import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 import { visibleMembers } from './member-rows.ts';
 
 /** Load the menus lazily so that they do not delay the member rows. */
@@ -48,7 +51,10 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   const [chosenColumns, setColumns] = useParam(VISIBLE_COLUMNS);
   const [chosenArrangement, setArrangement] = useParam(ARRANGEMENT);
   const standalone = isStandalone(snapshot);
-  const columns = standalone ? chosenColumns.filter((column) => !CLUSTER_COLUMNS.has(column)) : chosenColumns;
+  const empty = emptyColumns(snapshot);
+  const columns = (chosenColumns ?? DEFAULT_COLUMNS.filter((column) => !empty.includes(column))).filter(
+    (column) => !standalone || !CLUSTER_COLUMNS.has(column),
+  );
   const arrangement = standalone ? 'table' : chosenArrangement;
   const members = visibleMembers(snapshot, filter, sort, nowMs);
   const all = snapshot.members.length;
@@ -73,8 +79,8 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       />
       <div className="ml-auto flex flex-wrap items-center gap-2 max-sm:ml-0">
         {arrangement === 'table' && (
-          <Suspense fallback={<div className="h-7 w-40 md:hidden" />}>
-            <SortMenu sort={sort} onChange={setSort} />
+          <Suspense fallback={<div className="h-7 w-26 md:hidden" />}>
+            <SortMenu columns={columns} sort={sort} onChange={setSort} />
           </Suspense>
         )}
         <Choice
@@ -86,7 +92,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
         />
         {arrangement === 'table' && (
           <Suspense fallback={<div className="w-22 max-md:hidden" />}>
-            <ColumnsMenu columns={columns} onChange={setColumns} />
+            <ColumnsMenu snapshot={snapshot} nowMs={nowMs} columns={columns} onChange={setColumns} />
           </Suspense>
         )}
         <LazyActions />
@@ -101,16 +107,10 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       className="xl:max-h-full"
     >
       {members.length === 0 ? (
-        <p className="px-5 py-8 text-center text-soft">
-          No matching members.{' '}
-          <Button
-            look="link"
-            onClick={() => setFilter({ text: '', statuses: [] })}
-            className="underline underline-offset-3"
-          >
-            Show all {all}
-          </Button>
-        </p>
+        <EmptyState
+          title="No matching members."
+          action={<Button onClick={() => setFilter({ text: '', statuses: [] })}>Show all {all}</Button>}
+        />
       ) : arrangement === 'table' ? (
         <MemberTable
           snapshot={snapshot}
@@ -132,7 +132,12 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           />
         </Suspense>
       )}
-      <MissingNotes snapshot={snapshot} topics={topicsOf(arrangement, columns)} nowMs={nowMs} />
+      {/* A standalone server has no Columns menu to explain its hidden columns. */}
+      <MissingNotes
+        snapshot={snapshot}
+        topics={topicsOf(arrangement, standalone ? (chosenColumns ?? DEFAULT_COLUMNS) : columns)}
+        nowMs={nowMs}
+      />
     </Panel>
   );
 }
@@ -149,30 +154,20 @@ const CLUSTER_COLUMNS: ReadonlySet<Column> = new Set([
 
 const ARRANGEMENT_LABELS = { table: 'Table', domains: 'Failure domains', groups: 'Groups' } as const;
 
-/** The data source of each column. */
-const COLUMN_TOPICS: Partial<Record<Column, PollTopic>> = {
-  load: 'state',
-  uptime: 'state',
-  memory: 'resources',
-  storage: 'pools',
-  instances: 'instances',
-  groups: 'groups',
-};
-
 /** Returns the data sources that the current view needs. */
 function topicsOf(arrangement: Arrangement, columns: readonly Column[]): PollTopic[] {
   if (arrangement === 'domains') return [];
   if (arrangement === 'groups') return ['groups'];
-  return [...new Set(columns.flatMap((column) => COLUMN_TOPICS[column] ?? []))];
+  return [...new Set(columns.flatMap((column) => COLUMN_SOURCES[column]?.topic ?? []))];
 }
 
 type MissingNotesProps = { snapshot: ClusterSnapshot; topics: readonly PollTopic[]; nowMs: number };
 
 /** Explains why some data is unavailable. Sources that are still loading get no note. */
 function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {
-  const { cluster, parts, rings } = snapshot;
+  const { cluster, rings } = snapshot;
   const missing = topics
-    .map((topic) => ({ topic, part: topic === 'groups' ? parts.groups : rings[topic] }))
+    .map((topic) => ({ topic, part: pollOf(snapshot, topic) }))
     .filter(({ part }) => part.status !== 'pending' && (part.status !== 'ok' || part.failure !== null))
     .filter(({ topic, part }) => !isInAccessNotice(topic, part))
     // Skip the note if only some members failed and the others have fresh metrics.

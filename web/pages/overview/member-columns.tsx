@@ -1,48 +1,50 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
 import { type StatusShapeKind, formatLatency } from '~domain/member-status.ts';
 import { ElapsedTime } from '../../components/Timestamp.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import { Suspense } from '../../ui/Suspense.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
-import { type MemberRow, otherRoles } from './member-rows.ts';
+import { type MemberRow, otherRoles, probeLabelOf } from './member-rows.ts';
 import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
 
+const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
+
 /** Narrow screens have no column headers, so metrics go on the last line, each prefixed with its name. */
-const NARROW_METRIC =
-  'max-md:order-5 max-md:col-span-2 max-md:text-sm max-md:before:whitespace-pre max-md:before:text-faint';
+const NARROW_METRIC = 'max-md:order-5 max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
 
 export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
   name: {
     label: 'Name',
-    track: 'minmax(8rem,1.2fr)',
-    narrow: 'max-md:col-span-4',
+    track: 'minmax(6rem,1.1fr)',
+    narrow: 'max-md:flex-[1_1_4rem]',
     cell: ({ member }) => <RowLink name={member.server_name} />,
   },
   status: {
     label: 'Status',
-    track: 'minmax(10rem,1fr)',
-    narrow: 'max-md:order-2 max-md:col-span-3',
+    track: 'minmax(9.5rem,1.3fr)',
+    narrow: 'max-md:order-2',
     cell: statusCell,
   },
   seen: {
     label: 'Reachable',
-    track: 'minmax(9rem,1fr)',
-    narrow: 'max-md:order-3 max-md:col-span-3',
+    track: 'minmax(8rem,1.7fr)',
+    narrow: 'max-md:order-3 max-md:min-w-11',
     cell: reachableCell,
   },
   database: {
     label: 'Database',
-    track: '4.5rem',
-    narrow: 'max-md:order-1 max-md:col-span-2 max-md:text-right',
-    cell: ({ databaseRole, lxd }) => (
+    track: '4rem',
+    narrow: 'max-md:order-1 max-md:text-sm',
+    cell: ({ databaseRole, lxd, unreachable }) => (
       <span
         className={
-          databaseRole === 'leader' && !lxd.stale
+          databaseRole === 'leader' && !lxd.stale && !unreachable
             ? 'font-semibold'
-            : databaseRole === 'spare'
+            : databaseRole === 'spare' || unreachable
               ? 'text-faint'
               : ''
         }
@@ -53,7 +55,7 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
   },
   load: {
     label: 'Load',
-    track: '5.5rem',
+    track: '5.25rem',
     narrow: `${NARROW_METRIC} max-md:before:content-['load_']`,
     cell: loadCell,
   },
@@ -65,13 +67,26 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
   },
   storage: {
     label: 'Storage',
-    track: 'minmax(9rem,.9fr)',
+    track: 'minmax(7.5rem,1.15fr)',
     narrow: `${NARROW_METRIC} max-md:before:content-['storage_']`,
     cell: storageCell,
   },
-  instances: { label: 'Instances', track: '6.5rem', cell: instancesCell },
-  uptime: { label: 'Uptime', track: '5.5rem', cell: uptimeCell },
-  version: { label: 'Version', track: '4rem', cell: ({ member }) => textCell([member.probe.version ?? '']) },
+  instances: { label: 'Instances', track: '6rem', cell: instancesCell },
+  uptime: { label: 'Uptime', track: '5rem', cell: uptimeCell },
+  version: {
+    label: 'Version',
+    track: '3.5rem',
+    cell: ({ member, unreachable }) => (
+      <span className={unreachable ? 'text-faint' : undefined}>{textCell([member.probe.version ?? ''])}</span>
+    ),
+  },
+  history: {
+    label: 'Last 24 h',
+    track: '6.5rem',
+    narrow: 'max-md:order-6 max-md:mr-2 max-md:ml-auto max-md:h-4 max-md:w-14',
+    sortable: false,
+    cell: historyCell,
+  },
   roles: {
     label: 'Other roles',
     track: 'minmax(7rem,.9fr)',
@@ -114,6 +129,21 @@ function textCell(items: readonly string[]): ReactNode {
   return text === '' ? <span className="text-faint">–</span> : <UntrustedText text={text} />;
 }
 
+function historyCell(row: MemberRow, nowMs: number): ReactNode {
+  if (row.history === undefined) return null;
+  if (row.history === null)
+    return (
+      <span title="The history could not be loaded" className="text-faint">
+        –
+      </span>
+    );
+  return (
+    <Suspense>
+      <StatusStrip row={row} history={row.history} nowMs={nowMs} />
+    </Suspense>
+  );
+}
+
 function statusCell({ statusSince, lxd }: MemberRow, nowMs: number): ReactNode {
   const { shape, word } = lxd;
   return (
@@ -123,15 +153,22 @@ function statusCell({ statusSince, lxd }: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-function reachableCell({ member: { probe }, probeStatus }: MemberRow, nowMs: number): ReactNode {
+function reachableCell(row: MemberRow, nowMs: number): ReactNode {
+  const {
+    member: { probe },
+    probeStatus,
+  } = row;
   // Healthy members show only their latency. A second icon in every row would add noise.
   if (probeStatus.state === 'answering' && probe.slow === undefined)
-    return <span className="block pl-[1.375rem]">{probeStatus.word}</span>;
+    return (
+      <span className="block max-md:text-right max-md:text-sm md:pl-[1.375rem]">{probeStatus.word}</span>
+    );
   const showDuration = probeStatus.state === 'silent' || probeStatus.state === 'wrong';
   return (
     <StatusLabel
       shape={probeShape(probeStatus)}
-      word={probeStatus.word}
+      word={probeLabelOf(row).word}
+      wrap
       strong={showDuration || probeStatus.slow === true}
     >
       {showDuration && <ElapsedTime since={probe.since} nowMs={nowMs} />}
@@ -140,14 +177,25 @@ function reachableCell({ member: { probe }, probeStatus }: MemberRow, nowMs: num
   );
 }
 
-type StatusLabelProps = { shape: StatusShapeKind; word: string; strong: boolean; children: ReactNode };
+type StatusLabelProps = {
+  shape: StatusShapeKind;
+  word: string;
+  strong: boolean;
+  /** Wraps the label instead of truncating it. */
+  wrap?: boolean;
+  children: ReactNode;
+};
 
-function StatusLabel({ shape, word, strong, children }: StatusLabelProps) {
+function StatusLabel({ shape, word, strong, wrap = false, children }: StatusLabelProps) {
   return (
-    <span className="flex items-center gap-2">
-      <StatusShape shape={shape} />
-      <UntrustedText text={word} className={`one-line ${strong ? 'font-semibold' : ''}`} />
-      <span className="shrink-0 text-sm text-faint">{children}</span>
+    <span className="flex gap-2">
+      <span className="flex h-5 shrink-0 items-center">
+        <StatusShape shape={shape} />
+      </span>
+      <span className={`flex min-w-0 items-baseline gap-x-2 ${wrap ? 'flex-wrap whitespace-normal' : ''}`}>
+        <UntrustedText text={word} className={`${wrap ? '' : 'one-line'} ${strong ? 'font-semibold' : ''}`} />
+        <span className="shrink-0 text-sm text-faint">{children}</span>
+      </span>
     </span>
   );
 }

@@ -1,9 +1,11 @@
 /** Filters and sorts members, and builds the rows of the members table. */
 import { databaseRole } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member, Since, SlowPolls, SnapshotFrame } from '~wire/snapshot.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import { memoryShare, share } from '~domain/usage.ts';
 import {
   describeStatusConflict,
+  failureLabel,
   reportedStatusOf,
   probeStatusOf,
   memberSeverity,
@@ -28,28 +30,47 @@ export type MemberRow = {
   thresholds: SnapshotFrame['thresholds'];
   /** True if the member changed in the last few seconds. */
   changed: boolean;
+  /** True if the member is down or fails its probe, so that its last values no longer describe it. */
+  unreachable: boolean;
+  /** The last 24 hours of all members. Undefined while it loads, and null if it is unavailable. */
+  history?: StatusHistory | null | undefined;
 };
 
 export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, changed = false): MemberRow {
+  const lxd = reportedStatusOf(member, frame, nowMs);
+  const probeStatus = probeStatusOf(member.probe, frame, nowMs);
+  const { state } = probeStatus;
   return {
     member,
-    lxd: reportedStatusOf(member, frame, nowMs),
+    lxd,
     statusSince: statusStart(member, frame),
-    probeStatus: probeStatusOf(member.probe, frame, nowMs),
+    probeStatus,
     databaseRole: databaseRole(member.roles),
     contradiction: describeStatusConflict(member, frame, nowMs),
     rings: frame.rings,
     thresholds: frame.thresholds,
     changed,
+    unreachable:
+      state === 'silent' || state === 'wrong' || (lxd.shape === 'offline' && state !== 'answering'),
   };
 }
 
 /**
- * Returns the extra lines of a row: the message for an abnormal status, and any disagreement with the probe.
+ * Returns the extra lines of a row: the message for an abnormal status with the cause of a failed probe, and
+ * any disagreement with the probe.
  */
-export function detailLinesOf({ member, lxd, contradiction: disagreement }: MemberRow): string[] {
+export function detailLinesOf(row: MemberRow): string[] {
+  const { member, lxd, contradiction: disagreement } = row;
   const message = lxd.stale || lxd.shape === 'online' ? '' : plainMessage(member.message);
-  return [message, disagreement ?? ''].filter((line) => line !== '');
+  const evidence = [message, probeLabelOf(row).cause ?? ''].filter((part) => part !== '').join(' · ');
+  return [evidence, disagreement ?? ''].filter((line) => line !== '');
+}
+
+/** Splits the longest common probe failure into a label for its cell and a cause for the line below. */
+export function probeLabelOf({ member, probeStatus }: MemberRow): { word: string; cause: string | null } {
+  return probeStatus.state === 'silent' && member.probe.failure?.kind === 'tls-timeout'
+    ? { word: failureLabel('timeout'), cause: 'TLS handshake timed out' }
+    : { word: probeStatus.word, cause: null };
 }
 
 /** Roles that the Database column already covers. */
@@ -118,6 +139,8 @@ const SORT_KEYS: Readonly<Record<Column, (member: Member) => SortKey>> = {
   'failure-domain': (member) => member.failure_domain,
   groups: (member) => member.groups.toSorted(compareNatural).join(', '),
   version: (member) => member.probe.version ?? '',
+  // The history has no order of its own, so it sorts by name.
+  history: (member) => member.server_name,
   architecture: (member) => member.architecture,
   description: (member) => member.description,
   url: (member) => member.url,

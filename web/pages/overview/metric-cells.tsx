@@ -31,6 +31,7 @@ function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps
         atMs={atMs}
         ring={row.rings[ring]}
         nowMs={nowMs}
+        stale={row.unreachable}
         className="flex items-center gap-2 max-md:inline-flex"
       >
         {children}
@@ -42,7 +43,7 @@ function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps
 const unknown = <span className="text-faint">–</span>;
 
 /** Bars are hidden on narrow screens to save space. */
-const BAR = 'w-9 shrink-0 max-md:hidden [&>span]:bg-soft';
+const BAR = 'w-8 shrink-0 max-md:hidden [&>span]:bg-soft';
 
 export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const { vitals } = row.member;
@@ -53,8 +54,8 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const title = `${load.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
   return (
     <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs} title={title}>
-      <span className="md:min-w-8 md:text-right">{formatLoad(load[0])}</span>
       {perThread !== null && <Meter share={perThread} className={BAR} />}
+      <span>{formatLoad(load[0])}</span>
     </MetricCell>
   );
 }

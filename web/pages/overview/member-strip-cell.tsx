@@ -1,0 +1,59 @@
+import { Link, useParams } from 'react-router';
+import type { StatusShapeKind } from '~domain/member-status.ts';
+import { DAY_MS } from '~domain/time.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { formatRfc3339 } from '../../lib/rfc3339.ts';
+import { useAt, withAt } from '../../url/at.tsx';
+import { suffixOf } from '../../url/paths.ts';
+import type { MemberRow } from './member-rows.ts';
+import { STRIP_PX, stripOf } from './member-strip.ts';
+
+const HEIGHT_PX = 14;
+
+/** In paint order. Each state has its own height, so that color is not the only cue. */
+const BANDS: readonly { shape: StatusShapeKind; heightPx: number; fill: string }[] = [
+  { shape: 'online', heightPx: 4, fill: 'fill-online-mark' },
+  { shape: 'unknown', heightPx: 4, fill: 'fill-surface' },
+  { shape: 'evacuated', heightPx: 7, fill: 'fill-evacuated-mark' },
+  { shape: 'attention', heightPx: 10, fill: 'fill-attention-mark' },
+  { shape: 'offline', heightPx: HEIGHT_PX, fill: 'fill-offline-mark' },
+];
+
+type StatusStripProps = { row: MemberRow; history: StatusHistory; nowMs: number };
+
+/** A member's status over the last 24 hours. Only a dotted line remains where there is no data. */
+export function StatusStrip({ row: { member, lxd, probeStatus }, history, nowMs }: StatusStripProps) {
+  const { cluster = '' } = useParams();
+  const at = useAt();
+  const period: Record<string, string> =
+    at === 'live' ? { range: '24h' } : { from: formatRfc3339(at - DAY_MS), to: formatRfc3339(at) };
+  const query = withAt(new URLSearchParams({ ...period, member: member.server_name }), at);
+  const current = { status: lxd.stale ? null : member.status, ours: probeStatus.state };
+  const { segments, description } = stripOf(history, member.server_name, current, nowMs);
+  return (
+    <span className="relative flex h-5 w-24 items-center max-md:h-4 max-md:w-14">
+      <svg
+        role="img"
+        aria-label={description}
+        viewBox={`0 0 ${STRIP_PX} ${HEIGHT_PX}`}
+        preserveAspectRatio="none"
+        className="h-3.5 w-full"
+      >
+        <path d={`M0 ${HEIGHT_PX / 2}h${STRIP_PX}`} strokeDasharray="1 2" className="stroke-control" />
+        {BANDS.map(({ shape, heightPx, fill }) => {
+          const top = (HEIGHT_PX - heightPx) / 2;
+          const bars = segments.get(shape)?.map(({ x, end }) => `M${x} ${top}H${end}v${heightPx}H${x}z`);
+          return bars && <path key={shape} d={bars.join('')} className={fill} />;
+        })}
+      </svg>
+      {/* A shortcut for the pointer. Each row keeps one tab stop, and the navigation links to the timeline. */}
+      <Link
+        to={`/clusters/${encodeURIComponent(cluster)}/timeline${suffixOf(query)}`}
+        aria-hidden="true"
+        tabIndex={-1}
+        title={`${description}. Click to open the timeline.`}
+        className="absolute inset-0 z-1 max-md:hidden"
+      />
+    </span>
+  );
+}
