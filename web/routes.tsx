@@ -4,6 +4,7 @@ import type { ComponentType } from 'react';
 import {
   type LoaderFunction,
   type LoaderFunctionArgs,
+  type NonIndexRouteObject,
   type RouteObject,
   type ShouldRevalidateFunctionArgs,
   redirect,
@@ -15,6 +16,7 @@ import { RootFrame } from './pages/RootFrame.tsx';
 import { OverviewPage } from './pages/overview/OverviewPage.tsx';
 import { parseAt } from './url/at.tsx';
 import { suffixOf } from './url/paths.ts';
+import { SETTINGS_SECTIONS } from './url/settings-paths.ts';
 
 type LazyPage = [Page: ComponentType, load?: (queryClient: QueryClient) => LoaderFunction];
 
@@ -75,7 +77,7 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
     return null;
   }
 
-  const page = (path: string, importPage: () => Promise<LazyPage>): RouteObject => ({
+  const page = (path: string, importPage: () => Promise<LazyPage>): NonIndexRouteObject => ({
     path,
     async lazy() {
       const [Component, load] = await importPage();
@@ -183,12 +185,13 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                   (await import('./pages/wall/help/WallHelpPage.tsx')).WallHelpPage,
                 ]),
                 {
-                  ...page('settings/:section?', async () => {
+                  ...page('settings', async () => {
                     const { SettingsPage, loadSettings } = await import('./pages/settings/SettingsPage.tsx');
                     return [SettingsPage, loadSettings];
                   }),
                   // All sections share one query, which refreshes itself.
                   shouldRevalidate: () => false,
+                  children: SETTINGS_SECTIONS.map((path) => ({ path, element: null })),
                 },
                 page('enrol', async () => [(await import('./pages/enroll/EnrolPage.tsx')).EnrolPage]),
               ],

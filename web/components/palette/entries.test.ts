@@ -172,7 +172,8 @@ describe('the palette', () => {
 
   it.each([
     ['add', 'Add cluster'],
-    ['token', 'Add cluster'],
+    ['enroll', 'Add cluster'],
+    ['token', 'Tokens and displays'],
     ['alert', 'Incidents'],
     ['silence', 'Incidents'],
     ['log in', 'Access'],
