@@ -119,6 +119,25 @@ test('a pointer reads what it is at', async ({ page }) => {
   await expect(cursorDetails).toContainText('Hover for details');
 });
 
+historyTest.describe('a custom range', () => {
+  historyTest.use({ past: { members: 3, days: 0.1 } });
+
+  historyTest('is entered in the time zone of the viewer', async ({ page }) => {
+    await openTimeline(page, '?zone=Asia/Tokyo');
+    const fromMs = Math.floor(Date.now() / 60_000) * 60_000 - 3_600_000;
+    const toMs = fromMs + 600_000;
+    const inTokyo = (atMs: number): string => new Date(atMs + 9 * 3_600_000).toISOString().slice(0, 16);
+    await page.getByRole('button', { name: 'Custom range' }).click();
+    const form = page.getByRole('group', { name: 'Custom range' });
+    await form.getByLabel('From (Tokyo)').fill(inTokyo(fromMs));
+    await form.getByLabel('To (Tokyo)').fill(inTokyo(toMs));
+    await expectAccessible(page, 'custom range');
+    await form.getByRole('button', { name: 'Apply' }).click();
+    await expect(form).toBeHidden();
+    await expect.poll(() => stretchIn(page)).toEqual({ fromMs, toMs });
+  });
+});
+
 historyTest.describe('a short outage', () => {
   const MINUTE_MS = 60_000;
   historyTest.use({ past: { members: 3, days: 0.1, lostQuorumMs: 4 * MINUTE_MS } });

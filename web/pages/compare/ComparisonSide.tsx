@@ -42,7 +42,7 @@ export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps
     >
       <div className="flex flex-col gap-2 px-5 py-3">
         <p>
-          <time dateTime={new Date(atMs).toISOString()} className="text-lg font-medium">
+          <time dateTime={new Date(atMs).toISOString()} className="mr-2 text-lg font-medium">
             {at === 'live' ? 'Now' : formatFull(atMs, zone)}
           </time>{' '}
           <span className="text-sm text-soft">

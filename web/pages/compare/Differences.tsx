@@ -69,7 +69,8 @@ function GroupsPanel({ title, groups, emptyMessage }: GroupsPanelProps) {
   );
 }
 
-const ROW = 'grid grid-cols-2 gap-x-5 gap-y-0.5 px-5 py-1.5 md:grid-cols-[12rem_minmax(0,1fr)_minmax(0,1fr)]';
+const ROW =
+  'grid grid-cols-2 gap-x-5 gap-y-0.5 px-5 py-1.5 md:grid-cols-[minmax(12rem,0.7fr)_minmax(0,1fr)_minmax(0,1fr)]';
 
 function GroupRows({ group: { member, differences } }: { group: DifferenceGroup }) {
   return (

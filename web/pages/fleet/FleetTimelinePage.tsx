@@ -167,11 +167,11 @@ function ClusterChangeRow({ change, name }: { change: ClusterChange; name: strin
   const level = change.kind === 'verdict' ? Level.options.find((each) => each === change.after) : undefined;
   return (
     <div className="gap-4 md:flex">
-      <p className="flex min-w-0 shrink-0 items-center gap-2 self-start md:w-56">
-        {level !== undefined && <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />}
+      <p className="flex min-w-0 shrink-0 items-center gap-2 self-start md:w-44 md:justify-between">
         <Link to={paths.cluster(change.cluster)} className="one-line hover:text-accent hover:underline">
           <UntrustedText text={name} />
         </Link>
+        {level !== undefined && <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />}
       </p>
       <div className="min-w-0 flex-1">
         <ChangeDescription change={change} cluster={change.cluster} />

@@ -47,8 +47,16 @@ export function CursorValue({ cursor, timeline, bounds, widthPx, extent, selecti
     >
       {cursor === null ? (
         <span className="text-sm text-faint">
-          Hover for details, click to select a time, or drag to select a time range.
-          <span className="max-md:hidden"> Scroll or press + and − to zoom. Press ? for shortcuts.</span>
+          <span className="pointer-coarse:hidden">
+            Hover for details, click to select a time, or drag to select a time range.
+          </span>
+          <span className="hidden pointer-coarse:inline">
+            Tap for details, hold and drag to select a time range, or pinch to zoom.
+          </span>
+          <span className="max-md:hidden pointer-coarse:hidden">
+            {' '}
+            Scroll or press + and − to zoom. Press ? for shortcuts.
+          </span>
         </span>
       ) : (
         <>

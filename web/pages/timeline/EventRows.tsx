@@ -24,10 +24,10 @@ export function TicksRow({ events, bounds, widthPx }: RowProps) {
   );
 }
 
-/** Maximum number of concurrent bars stacked in one row. */
-const MAX_DEPTH = 3;
+/** The positions of concurrent bars in one row. A single bar is centered, in line with the row's label. */
+const BAR_TOPS_PX = [11, 3, 19];
+const MAX_DEPTH = BAR_TOPS_PX.length;
 const BAR_PX = 6;
-const STEP_PX = 8;
 
 export const BAR_STYLES = [
   { shape: null, className: 'fill-soft opacity-70' },
@@ -47,7 +47,7 @@ export function BarsRow({ events, bounds, widthPx, endMs }: RowProps & { endMs: 
           key={shape}
           d={bars
             .filter((bar) => bar.shape === shape)
-            .map(({ x, end, depth }) => `M${x} ${3 + depth * STEP_PX}h${end - x}v${BAR_PX}h${x - end}z`)
+            .map(({ x, end, depth }) => `M${x} ${BAR_TOPS_PX[depth]}h${end - x}v${BAR_PX}h${x - end}z`)
             .join('')}
           className={className}
         />

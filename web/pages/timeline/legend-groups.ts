@@ -1,7 +1,7 @@
 /** Lists the marks that the lanes contain in a time range, grouped by the row in which they appear. */
 import type { StatusShapeKind } from '~domain/member-status.ts';
 import { ABSENT, statusShape } from '../../components/lanes/member-lanes.ts';
-import { type Bounds, type ValueInterval, within } from '../../lib/intervals.ts';
+import { type Bounds, type ValueInterval, indexAt, within } from '../../lib/intervals.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { type TimelineFilter, type TimelineKind, includesKind } from '../../url/timeline-filter.ts';
 import type { HeadRow } from './geometry.ts';
@@ -34,7 +34,11 @@ export function legendGroups(timeline: TimelineData, bounds: Bounds, filter: Tim
   const valuesOf = <T>(kind: TimelineKind, rows: readonly (readonly ValueInterval<T>[])[]): Set<T> => {
     const values = new Set<T>();
     if (!includesKind(filter, kind)) return values;
-    for (const row of rows) for (const { value } of within(row, bounds)) values.add(value);
+    for (const { fromMs, toMs, value } of rows.flatMap((row) => within(row, bounds))) {
+      // Everything is unknown during a data gap, which has its own entry.
+      const isUnknown = value === null || value === 'unknown';
+      if (!isUnknown || indexAt(timeline.gaps, (fromMs + toMs) / 2) < 0) values.add(value);
+    }
     return values;
   };
   const barsOf = (
