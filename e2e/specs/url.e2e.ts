@@ -47,7 +47,7 @@ test.describe('somebody in Tokyo', () => {
     await board.statusFilter.getByRole('button', { name: 'Online' }).click();
     await expect(page).toHaveURL(/[?&]status=Online\b/);
     await page.getByRole('button', { name: 'Columns' }).click();
-    for (const column of ['Database', 'Load', 'Memory', 'Storage', 'Instances', 'Uptime', 'Version']) {
+    for (const column of ['Database', 'Load', 'Memory', 'Storage', 'Uptime', 'Version', 'Last 24 h']) {
       // The checkbox follows the URL, so it updates asynchronously and `uncheck()` would fail.
       await page.getByRole('checkbox', { name: column }).click();
       await expect(page.getByRole('checkbox', { name: column })).not.toBeChecked();

@@ -38,7 +38,7 @@ export function GoToTimeDialog({ onClose }: { onClose(): void }) {
       </div>
       <div className="flex flex-col gap-3 overflow-y-auto px-5 py-4">
         <p className="text-soft">
-          View this page at an earlier time. Enter a time or a date and time, or paste a timestamp from a log.
+          View this page at an earlier time. You can also paste a timestamp from a log.
         </p>
         <TimeField inDialog onGo={go} {...(at !== 'live' && { atMs: at })} />
         <ul className="flex flex-wrap gap-2 pt-1">

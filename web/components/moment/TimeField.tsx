@@ -38,8 +38,12 @@ export function TimeField({ atMs, inDialog = false, onGo }: TimeFieldProps) {
   };
   const problem = typed === null ? null : validationMessage(typed, zoneLabel(zone));
   return (
-    <form noValidate onSubmit={submit} className="flex flex-wrap items-center gap-x-2 gap-y-1">
-      <label className="flex items-center gap-2">
+    <form
+      noValidate
+      onSubmit={submit}
+      className={`flex flex-wrap items-end gap-2 ${inDialog ? 'gap-x-3' : ''}`}
+    >
+      <label className={inDialog ? 'flex flex-col-reverse gap-1' : 'flex items-center gap-2'}>
         <span className="sr-only">Go to time, in {zoneName(shownMs, zone)}</span>
         <Input
           ref={field}
@@ -55,10 +59,13 @@ export function TimeField({ atMs, inDialog = false, onGo }: TimeFieldProps) {
           enterKeyHint="go"
           className="w-52 text-ink"
         />
-        <span aria-hidden="true" className="text-sm">
-          {zoneName(shownMs, zone)}
+        <span aria-hidden="true" className={inDialog ? 'text-sm font-medium text-soft' : 'text-sm'}>
+          {inDialog ? `Time (${zoneLabel(zone)})` : zoneName(shownMs, zone)}
         </span>
       </label>
+      {inDialog && (
+        <DateTimeField label="Or pick from the calendar" zone={zone} value={picked} onChange={pick} />
+      )}
       <Button
         type="submit"
         look={inDialog ? 'primary' : 'secondary'}
@@ -66,7 +73,11 @@ export function TimeField({ atMs, inDialog = false, onGo }: TimeFieldProps) {
       >
         Go
       </Button>
-      <div id={problemId} role="status" className="flex flex-wrap items-center gap-2 text-sm empty:hidden">
+      <div
+        id={problemId}
+        role="status"
+        className="flex flex-wrap items-center gap-2 self-center text-sm empty:hidden"
+      >
         {problem}
         {typed?.kind === 'twice' &&
           typed.atMs.map((each) => (
@@ -75,11 +86,6 @@ export function TimeField({ atMs, inDialog = false, onGo }: TimeFieldProps) {
             </Button>
           ))}
       </div>
-      {inDialog && (
-        <div className="mt-2 flex basis-full">
-          <DateTimeField label="Or pick from the calendar" zone={zone} value={picked} onChange={pick} />
-        </div>
-      )}
     </form>
   );
 }
