@@ -64,7 +64,11 @@ test('it leads to the parts of a member', async ({ board, page }) => {
     'Incidentssilences, channels',
     'Set up a wall displaysettings, QR code',
     'Add cluster',
-    'Settingsclusters, access, history',
+    'Settingsclusters, access, storage',
+    'Accesssettings',
+    'Tokens and displayssettings',
+    'Storagesettings',
+    'Aboutsettings',
     'Audit loguser activity',
     'Help',
   ]);
@@ -102,7 +106,7 @@ test.describe('on a page that is of no cluster', () => {
           for (const [typed, found] of [
             ['export', 'Timelineprod'],
             ['vms', 'Instancesprod'],
-            ['login', 'Settingsclusters, access, history'],
+            ['login', 'Accesssettings'],
             ['add', 'Add cluster'],
             [instance?.name ?? '', `${instance?.name}${instance?.member}`],
           ] as const) {

@@ -79,8 +79,8 @@ test('a navigation item is current on its sub-pages', async ({ page }) => {
   for (const [path, label] of [
     ['/clusters/prod/members/node-2/storage', 'Overview'],
     ['/clusters/prod/compare', 'Timeline'],
+    ['/docs/dashboard', 'Help'],
     ['/settings/audit', 'Settings'],
-    ['/docs/alerts', 'Help'],
   ] as const) {
     await page.goto(path);
     await expect(menuOf(page).locator('[aria-current]:visible'), path).toHaveText(label);
