@@ -203,8 +203,18 @@ export default defineConfig({
         'react/rules-of-hooks': 'error',
         'react/exhaustive-deps': 'error',
         'react/react-in-jsx-scope': 'off',
+        'react/forbid-elements': [
+          'error',
+          {
+            forbid: ['button', 'input', 'select', 'textarea'].map((element) => ({
+              element,
+              message: 'Use the primitive from web/ui.',
+            })),
+          },
+        ],
       },
     },
+    { files: ['web/ui/**'], plugins: ['react'], rules: { 'react/forbid-elements': 'off' } },
     // `postMessage` has no target origin in worker threads.
     { files: ['proxy/**'], rules: { 'unicorn/require-post-message-target-origin': 'off' } },
     // The fallback script must run in ES5 browsers.
