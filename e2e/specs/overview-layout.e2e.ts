@@ -47,6 +47,17 @@ test('fits the verdict, the next step, 7 members and the latest activity in 1440
   await expect.poll(() => cutDepth(board.activity)).toBeLessThan(1);
 });
 
+test.describe('with a restricted certificate', () => {
+  test.use({ certificate: 'restricted' });
+
+  test('fits the commands for read access on a phone', async ({ board, page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await board.open();
+    await page.getByRole('button', { name: 'Get read access' }).click();
+    await expectInView(page.getByRole('group', { name: 'Get read access' }));
+  });
+});
+
 test('shows the first members on the first screen of a phone', async ({ board, page, sim }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const expectMembersInView = async (): Promise<void> => {
