@@ -13,9 +13,7 @@ async function expectInView(...parts: Locator[]): Promise<void> {
 /** Returns the distance between the end of a list's visible rows and the nearest row boundary. */
 async function cutDepth(list: Locator): Promise<number> {
   const { y = 0, height = 0 } = (await list.boundingBox()) ?? {};
-  const cover = await list.evaluate(
-    (element) => parseFloat(getComputedStyle(element, '::after').height) || 0,
-  );
+  const cover = Number(/--cover: ([\d.]+)px/.exec((await list.getAttribute('style')) ?? '')?.[1]);
   const rows = await list.getByRole('listitem').all();
   const boxes = await Promise.all(rows.map((row) => row.boundingBox()));
   return Math.min(...boxes.map((box) => Math.abs((box?.y ?? 0) + (box?.height ?? 0) - (y + height - cover))));
