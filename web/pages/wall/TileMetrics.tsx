@@ -29,7 +29,7 @@ export function TileMetrics({ metrics, kinds, layout }: TileMetricsProps) {
               )}
             </span>
             <span
-              className={`min-w-[2.2em] text-right ${full ? 'font-semibold text-attention' : 'text-soft'}`}
+              className={`min-w-[2.2em] ${layout === 'rows' ? 'text-right' : ''} ${full ? 'font-semibold text-attention' : 'text-soft'}`}
             >
               {value}
             </span>

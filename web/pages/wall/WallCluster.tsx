@@ -33,7 +33,11 @@ export function WallCluster({ summary, namesMembers = false }: WallClusterProps)
         {!namesMembers && <ClusterMembers summary={summary} named={false} />}
         <FittingText plain texts={[look.word, '']} className="flex-1 text-right text-tone" />
       </header>
-      <p className="leading-[1.15] text-pretty">
+      {/* The reason for missing data is often long, and must not outweigh the known problems. */}
+      <p
+        style={summary.level === 'unknown' ? { fontSize: `min(1em, ${unit})` } : undefined}
+        className="leading-[1.15] text-pretty"
+      >
         <WallSentence text={keepUnits(summary.sentence)} />
       </p>
       {responder !== null && <FittingText texts={[responder]} className="leading-[1.3] font-semibold" />}

@@ -61,16 +61,13 @@ export function WallTile({ member, grid, marks, kinds, domain }: WallTileProps) 
       )}
       {(form === 'pair' || form === 'tile') && (
         <p className="flex items-center gap-[0.4em]">
-          <StatusShape
-            {...(form === 'pair' || hostedLabels.length > 0 ? worse : member.lxd)}
-            className="size-[0.8em]"
-          />
+          <StatusShape {...worse} className="size-[0.8em]" />
           <FittingText texts={texts} className="font-semibold" />
         </p>
       )}
       {form === 'pair' && (
         <div style={secondary}>
-          <p className="flex">
+          <p className={`flex ${statusClasses(member)}`}>
             <FittingText texts={labels} />
           </p>
           {grid.instances === 'line' && (
@@ -96,6 +93,9 @@ export function WallTile({ member, grid, marks, kinds, domain }: WallTileProps) 
   );
 }
 
+const statusClasses = ({ worse }: WallMember): string =>
+  worse.past ? 'text-soft' : `${TONES[worse.shape]} text-tone`;
+
 function tileClasses({ shape, past }: MemberShape, heat: boolean): string {
   // Stale data gets a muted style, so that it never stands out more than it did when live.
   if (past) return 'border border-edge border-dashed bg-surface';
@@ -106,7 +106,7 @@ function tileClasses({ shape, past }: MemberShape, heat: boolean): string {
 
 /** Shows the reported status, followed by a problem that it does not imply or else by the latency. */
 function StatusAndProbe({ member, grid }: Pick<WallTileProps, 'member' | 'grid'>) {
-  const { status, shortStatus, probeLabel, leader, lxd } = member;
+  const { status, shortStatus, probeLabel, leader } = member;
   const { hasProbeLine, secondaryEm, instances } = grid;
   const notes = statusNotes(member, instances !== 'none');
   const role = leader ? 'leader · ' : '';
@@ -114,7 +114,7 @@ function StatusAndProbe({ member, grid }: Pick<WallTileProps, 'member' | 'grid'>
     <div className={`flex ${hasProbeLine ? 'flex-col gap-[0.12em]' : 'items-baseline gap-[0.3em]'}`}>
       <p
         style={{ fontSize: `${STATUS_EM}em` }}
-        className={`min-w-0 flex-1 font-medium ${lxd.past ? 'text-soft' : `${TONES[lxd.shape]} text-tone`}`}
+        className={`min-w-0 flex-1 font-medium ${statusClasses(member)}`}
       >
         <FittingText texts={[status, shortStatus]} />
       </p>

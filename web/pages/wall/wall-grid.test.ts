@@ -90,6 +90,11 @@ describe('instance marks', () => {
     expect(many.sizeEm).toBeLessThan(few.sizeEm);
   });
 
+  it('are on all one-line tiles or on none', () => {
+    expect(markGrid(gridFor(30), [2, 4]).capacity).toBeGreaterThanOrEqual(4);
+    expect(markGrid(gridFor(30), [2, 40]).capacity).toBe(0);
+  });
+
   it('do not shrink for a member that needs counts at any size', () => {
     expect(markGrid(gridFor(3), [4, 5000])).toEqual(markGrid(gridFor(3), [4]));
   });

@@ -70,6 +70,7 @@ function tileLayout(options: TileOptions, metricCount: number): CellLayout {
 
 /** Ordered from most to least detailed. Without instances, the name and status grow to fill the tile. */
 const TILES_WITH_INSTANCES: readonly TileOptions[] = [
+  { instances: 'block', metrics: 'rows', widthEm: 10.2, secondaryEm: 0.55 },
   { instances: 'block', metrics: 'columns', widthEm: 10.6, secondaryEm: 0.62 },
   { instances: 'block', metrics: 'columns', widthEm: 12, secondaryEm: 0.76 },
   { instances: 'line', metrics: 'columns', widthEm: 11, secondaryEm: 0.76 },
@@ -182,7 +183,7 @@ function bestGrid(form: CellLayout, count: number, nameEm: number, area: Size, u
 export type MarkGrid = { sizeEm: number; capacity: number };
 
 /** Mark sizes, as multiples of the secondary font size. */
-const MARK_SIZES_EM = [2.4, 2, 1.7, 1.4, 1.15, 1, 0.85] as const;
+const MARK_SIZES_EM = [1.7, 1.4, 1.15, 1, 0.85] as const;
 const LINE_MARK_EM = 0.85;
 /** The width to reserve for the count when it shares a line with the marks. */
 const LINE_LABEL_EM = 5.2;
@@ -194,8 +195,11 @@ const LINE_LABEL_EM = 5.2;
 export function markGrid(grid: MemberGrid, totals: readonly number[]): MarkGrid {
   const { cell, fontPx, secondaryEm, heightEm, instances } = grid;
   const widthEm = (cell.widthPx / fontPx - TILE_PADDING_EM.x) / secondaryEm;
-  if (instances !== 'block')
-    return { sizeEm: LINE_MARK_EM, capacity: Math.floor((widthEm - LINE_LABEL_EM) / LINE_MARK_EM) };
+  if (instances !== 'block') {
+    // On one line, a tile with counts looks like a tile with one instance, so all tiles use the same form.
+    const capacity = Math.floor((widthEm - LINE_LABEL_EM) / LINE_MARK_EM);
+    return { sizeEm: LINE_MARK_EM, capacity: totals.every((total) => total <= capacity) ? capacity : 0 };
+  }
   // The marks get one line, plus the height by which the cell exceeds the layout's minimum.
   const availableEm = LINE_HEIGHT + Math.max(0, cell.heightPx / fontPx - heightEm) / secondaryEm;
   return MARK_SIZES_EM.map((sizeEm) => ({

@@ -29,9 +29,9 @@ export type MemberShape = { shape: StatusShapeKind; past: boolean };
 
 export type WallMember = {
   name: string;
-  /** Icon for the reported status. */
+  /** The reported status, without the probe result. */
   lxd: MemberShape;
-  /** The worse of the reported status and the probe result, for layouts with only one icon. */
+  /** The worse of the reported status and the probe result. */
   worse: MemberShape;
   /** The reported status, with its duration unless it is Online. Stale data reads "was ...". */
   status: string;

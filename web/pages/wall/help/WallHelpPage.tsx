@@ -57,7 +57,10 @@ export function WallHelpPage() {
         </section>
         <div className="order-1 flex min-w-0 flex-col gap-6 xl:sticky xl:top-16 xl:order-2">
           <section aria-label="Preview" className="flex flex-col gap-2">
-            <div className="flex items-center justify-between gap-4">
+            <div
+              style={{ maxWidth: previewMaxWidth(orientation) }}
+              className="flex items-center justify-between gap-4"
+            >
               <h2 className="text-base font-semibold">
                 Preview <span className="font-normal text-faint">live</span>
               </h2>

@@ -55,5 +55,3 @@ export const GroupNote = ({ hint, error }: { hint: string; error: string | null 
       {error}
     </p>
   );
-
-export const control = 'h-8 max-w-full rounded-sm border border-control bg-surface px-2';
