@@ -47,6 +47,7 @@ test(
       await menu.getByRole('button', { name: 'Copy summary as Markdown' }).click();
       await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
       expect(await pasted(page)).toMatch(/^\*\*demo \(DEMO\), /);
+      await page.keyboard.press('Escape');
       await page.emulateMedia({ media: 'print' });
       await expect(page.getByRole('article')).toContainText('Incident report: demo (DEMO)');
       await page.emulateMedia({ media: 'screen' });

@@ -80,7 +80,7 @@ function createColumns(
       ),
     },
     silent: textColumn('Unreachable', (row) => formatDurationCell(downtimeMs(row))),
-    unknown: textColumn('No data', formatNoData),
+    unknown: { ...textColumn('No data', formatNoData), track: 'minmax(5.5rem,1.5fr)' },
     online: textColumn(`${product}: Online`, ({ onlineShare }) => formatShare(onlineShare)),
     offline: textColumn(`${product}: Offline`, ({ lxd }) => formatDurationCell(lxd.offline)),
     evacuated: textColumn('Evacuated', ({ lxd }) => formatDurationCell(lxd.evacuated)),
