@@ -214,7 +214,7 @@ export default defineConfig({
         ],
       },
     },
-    { files: ['web/ui/**'], plugins: ['react'], rules: { 'react/forbid-elements': 'off' } },
+    { files: ['web/ui/**'], rules: { 'react/forbid-elements': 'off' } },
     // `postMessage` has no target origin in worker threads.
     { files: ['proxy/**'], rules: { 'unicorn/require-post-message-target-origin': 'off' } },
     // The fallback script must run in ES5 browsers.
