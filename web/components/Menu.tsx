@@ -40,7 +40,7 @@ export function Menu() {
         aria-current={isMoreCurrent || undefined}
         className="nav-item md:hidden"
       >
-        <Icon name="more" />
+        <Icon name="more" className="*:stroke-3" />
         More
       </Button>
       <Popover id="more" label="More" className="popover-above-bar w-56 text-base md:hidden">
