@@ -96,6 +96,7 @@ test.describe('with two clusters', () => {
     clusters,
   }) => {
     await board.open('/clusters/lab');
+    await board.started();
     await clusters.get('prod')?.control.kill('node-3');
     await menuOf(page).getByRole('link', { name: 'Incidents' }).click();
     await expect(board.header.getByRole('button', { name: 'Cluster: lab' })).toBeVisible();

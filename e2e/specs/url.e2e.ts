@@ -1,5 +1,4 @@
 import type { Board } from '../fixtures.ts';
-import { chooseDisplay } from '../fixtures/user-menu.ts';
 import { expect, test } from '../fixtures.ts';
 import { chooseDisplay } from '../fixtures/user-menu.ts';
 
