@@ -18,7 +18,7 @@ import { useParam } from '../../url/param.ts';
 import { ActionsMenu } from '../actions/ActionsMenu.tsx';
 import { instanceOffers } from '../actions/offers.ts';
 import { useCanAct } from '../actions/useCanAct.ts';
-import { DocLink } from '../DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { QueryStatusNote } from '../QueryStatusNote.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';

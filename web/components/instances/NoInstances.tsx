@@ -4,7 +4,7 @@ import { accessAdvice } from '../../lib/access-notice.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useAt } from '../../url/at.tsx';
 import { CommandLine } from '../CommandLine.tsx';
-import { DocLink } from '../DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { useDashboard } from '../useDashboard.ts';
 
 export function NoInstances({ title, cluster }: { title: string; cluster: ClusterIdentity }) {

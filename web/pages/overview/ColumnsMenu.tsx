@@ -1,5 +1,5 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { DocLink } from '../../components/DocLink.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Checkbox } from '../../ui/Field.tsx';

@@ -5,7 +5,7 @@ import { useViewer } from '../../../api/live-context.tsx';
 import { keepPreviousForCluster } from '../../../api/keep-previous.ts';
 import { notesQuery } from '../../../api/notes.ts';
 import type { Note } from '~wire/history.ts';
-import { DocLink } from '../../../components/DocLink.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import type { Bounds } from '../../../lib/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
