@@ -1,1 +1,0 @@
-export { DocLink } from '../ui/DocLink.tsx';
