@@ -77,8 +77,8 @@ const ISOLATED_SUBFOLDERS: ReadonlySet<string> = new Set(['proxy/features']);
 const STORES = ['**/history/sqlite.ts', '**/history/postgres.ts'];
 
 const FORBIDDEN_IMPORTS: Record<string, string[]> = {
-  // UI primitives are independent of LXD, the router and the query cache.
-  'web/ui': ['~wire/*', '~domain/*', 'react-router', '@tanstack/react-query'],
+  // UI primitives are independent of LXD and the query cache.
+  'web/ui': ['~wire/*', '~domain/*', '@tanstack/react-query'],
   // A page never imports another page.
   'web/pages': ['./*Page.tsx', './*/*Page.tsx', '../*Page.tsx', '../*/*Page.tsx'],
   'proxy/app': STORES,
@@ -214,7 +214,11 @@ export default defineConfig({
         ],
       },
     },
-    { files: ['web/ui/**'], rules: { 'react/forbid-elements': 'off' } },
+    {
+      files: ['web/ui/**'],
+      plugins: ['react'],
+      rules: { 'react/forbid-elements': 'off', 'react/react-in-jsx-scope': 'off' },
+    },
     // `postMessage` has no target origin in worker threads.
     { files: ['proxy/**'], rules: { 'unicorn/require-post-message-target-origin': 'off' } },
     // The fallback script must run in ES5 browsers.
