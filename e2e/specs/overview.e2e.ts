@@ -35,7 +35,8 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
   await notice.getByRole('button', { name: 'Get read access' }).click();
   await expect(notice.getByText('rollcall enroll --renew prod TOKEN')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(page.getByText('No access to')).toHaveCount(0);
+  // The closed Columns menu also gives the reason.
+  await expect(page.getByText('No access to').filter({ visible: true })).toHaveCount(0);
   await expect(board.columnHeader('Instances')).toHaveCount(0);
   await expect(board.totals).toContainText(/Running instances\s*–/);
   await expectNoSlips(page);
