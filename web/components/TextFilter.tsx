@@ -36,7 +36,7 @@ export function TextFilter({
     onChange('');
   };
   return (
-    <label className="relative flex min-w-0 flex-[0_1_13rem] items-center max-sm:min-w-28 max-sm:flex-1">
+    <label className="relative flex min-w-0 flex-[0_1_13rem] items-center max-sm:min-w-22 max-sm:flex-1">
       <span className="sr-only">{label}</span>
       <Icon name="search" className="pointer-events-none absolute left-2 size-3.5 text-faint" />
       <Input

@@ -1,5 +1,4 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Checkbox } from '../../ui/Field.tsx';
@@ -54,9 +53,6 @@ export function ColumnsMenu({ snapshot, columns, onChange, nowMs }: ColumnsMenuP
                 nowMs={nowMs}
               />
             ))}
-            {topics.some((topic) => pollOf(snapshot, topic).status === 'refused') && (
-              <DocLink page="enrollment#which-token">Give Rollcall read access</DocLink>
-            )}
           </div>
         )}
         <Button

@@ -66,6 +66,11 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
         text={filter.text}
         onChange={(text) => setFilter({ ...filter, text })}
       />
+      {arrangement === 'table' && (
+        <Suspense fallback={<div className="h-7 w-26 md:hidden" />}>
+          <SortMenu columns={columns} sort={sort} onChange={setSort} />
+        </Suspense>
+      )}
       <StatusFilter
         members={snapshot.members}
         stale={{
@@ -78,11 +83,6 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
         onChange={setFilter}
       />
       <div className="ml-auto flex flex-wrap items-center gap-2 max-sm:ml-0">
-        {arrangement === 'table' && (
-          <Suspense fallback={<div className="h-7 w-26 md:hidden" />}>
-            <SortMenu columns={columns} sort={sort} onChange={setSort} />
-          </Suspense>
-        )}
         <Choice
           label="Member view"
           options={ARRANGEMENTS}
