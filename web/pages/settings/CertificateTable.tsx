@@ -14,7 +14,7 @@ import { Fingerprint, Note, StatusLine } from './parts.tsx';
 import type { SectionProps } from './sections.ts';
 
 const COLUMNS = [
-  { head: 'Certificate', width: 'w-52 max-lg:w-32' },
+  { head: 'Certificate', width: 'w-52 max-xl:w-32' },
   { head: 'Rights' },
   { head: 'Fingerprint', width: 'w-44' },
   { head: 'Expires', width: 'w-36' },
