@@ -154,6 +154,25 @@ const defaultExports: OxlintOverride = {
   rules: { 'import/no-default-export': 'off' },
 };
 
+const WEB_PLUGINS: NonNullable<OxlintOverride['plugins']> = [
+  'typescript',
+  'unicorn',
+  'oxc',
+  'import',
+  'promise',
+  'react',
+  'jsx-a11y',
+];
+const WEB_RULES = {
+  'react/rules-of-hooks': 'error',
+  'react/exhaustive-deps': 'error',
+  'react/react-in-jsx-scope': 'off',
+} as const;
+const RAW_CONTROLS = ['button', 'input', 'select', 'textarea'].map((element) => ({
+  element,
+  message: 'Use the primitive from web/ui.',
+}));
+
 export default defineConfig({
   plugins: ['typescript', 'unicorn', 'oxc', 'import', 'promise'],
   categories: { correctness: 'error', suspicious: 'error' },
@@ -196,28 +215,12 @@ export default defineConfig({
     'prefer-const': 'error',
   },
   overrides: [
+    { files: ['web/ui/**'], plugins: WEB_PLUGINS, rules: WEB_RULES },
     {
       files: ['web/**'],
-      plugins: ['typescript', 'unicorn', 'oxc', 'import', 'promise', 'react', 'jsx-a11y'],
-      rules: {
-        'react/rules-of-hooks': 'error',
-        'react/exhaustive-deps': 'error',
-        'react/react-in-jsx-scope': 'off',
-        'react/forbid-elements': [
-          'error',
-          {
-            forbid: ['button', 'input', 'select', 'textarea'].map((element) => ({
-              element,
-              message: 'Use the primitive from web/ui.',
-            })),
-          },
-        ],
-      },
-    },
-    {
-      files: ['web/ui/**'],
-      plugins: ['react'],
-      rules: { 'react/forbid-elements': 'off', 'react/react-in-jsx-scope': 'off' },
+      excludeFiles: ['web/ui/**'],
+      plugins: WEB_PLUGINS,
+      rules: { ...WEB_RULES, 'react/forbid-elements': ['error', { forbid: RAW_CONTROLS }] },
     },
     // `postMessage` has no target origin in worker threads.
     { files: ['proxy/**'], rules: { 'unicorn/require-post-message-target-origin': 'off' } },
