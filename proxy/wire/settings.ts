@@ -98,7 +98,7 @@ export const AccessSettings = z.object({
 export type AccessSettings = z.infer<typeof AccessSettings>;
 
 /** The settings of the history store. Whether recording works is reported separately for each cluster. */
-export const HistoryStoreSettings = z.object({
+const HistoryStoreSettings = z.object({
   store: z.enum(['sqlite', 'postgres', 'memory']),
   /** An absolute path, or the database URL without its password. Null for the in-memory store. */
   file: z.nullable(z.string()),
@@ -118,7 +118,7 @@ export const HistoryStoreSettings = z.object({
 });
 export type HistoryStoreSettings = z.infer<typeof HistoryStoreSettings>;
 
-export const ProgramSettings = z.object({
+const ProgramSettings = z.object({
   version: z.string(),
   startedAtMs: z.number(),
   rollCallIntervalMs: z.number(),

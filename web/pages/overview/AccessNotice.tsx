@@ -21,7 +21,12 @@ export function AccessNotice({ snapshot }: { snapshot: ClusterSnapshot }) {
           <Button look="link" popoverTarget={POPOVER_ID} className="underline underline-offset-3">
             Get read access
           </Button>
-          <Popover id={POPOVER_ID} label="Get read access" align="end" className="w-xl [position-try-fallbacks:flip-block]!">
+          <Popover
+            id={POPOVER_ID}
+            label="Get read access"
+            align="end"
+            className="w-xl [position-try-fallbacks:flip-block]!"
+          >
             <div className="flex flex-col gap-3 p-2.5">
               {advice.steps.map((step) => (
                 <CommandLine key={step.description} {...step} />
