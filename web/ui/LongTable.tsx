@@ -136,7 +136,7 @@ export function LongTable<Row, Name extends string>({
           <tr
             role="row"
             aria-rowindex={1}
-            className={`member-head ${alwaysShowHeader ? 'max-md:flex! max-md:flex-wrap' : ''}`}
+            className={`member-head ${alwaysShowHeader ? 'max-md:flex! max-md:flex-wrap max-md:gap-y-1.5' : ''}`}
           >
             {columns.map((name) => {
               const order = sort?.column === name ? sort : null;
