@@ -150,6 +150,11 @@ describe('what the two witnesses mean together', () => {
       offline('a', MINUTE, { probe: wrong('not-clustered') }),
       'LXD reports Offline; unexpected response: not part of a cluster.',
     ],
+    [
+      'offline since its last response',
+      offline('a', SECOND, { probe: answering({ ageMs: 2 * SECOND }) }),
+      null,
+    ],
     ['unknown and blocked', member('a', { status: 'Blocked' }), null],
     ['online and not probed', online('a', [], { probe: notProbed() }), null],
     ['online and not probed lately', online('a', [], { probe: silent({ ageMs: MINUTE }) }), null],

@@ -118,6 +118,13 @@ export function formatLatency(ms: number | null): string {
  */
 const NEXT_HEARTBEAT_MS = 30_000;
 
+/**
+ * Whether the member has responded since it got its current status. An earlier response says nothing about a
+ * member that turned Offline: it may have failed since, with the next probe still waiting for its timeout.
+ */
+export const hasRespondedSinceStatus = ({ probe, statusSince }: Member): boolean =>
+  probe.state === 'answering' && (probe.observedAtMs ?? 0) >= statusSince.atMs;
+
 /** Whether the member recovered so recently that the cluster may still report it as Offline. */
 export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean =>
   state === 'answering' && nowMs - since.atMs <= NEXT_HEARTBEAT_MS;
@@ -134,7 +141,7 @@ export function describeStatusConflict(member: Member, frame: SnapshotFrame, now
   const reported = `${productName(frame.cluster)} reports ${lxd.word}`;
   if (probeStatus.state === 'wrong') return `${reported}; unexpected response: ${probeStatus.word}.`;
   if (probeStatus.state === 'answering') {
-    if (lxd.shape !== 'offline') return null;
+    if (lxd.shape !== 'offline' || !hasRespondedSinceStatus(member)) return null;
     if (awaitsHeartbeat(member.probe, nowMs))
       return `${reported}; it is back, waiting for its next heartbeat.`;
     return `${reported}, but it is reachable: its heartbeats do not arrive, or a clock is wrong.`;

@@ -55,6 +55,8 @@ export type WatchOptions = {
   fleet?: Pick<ClusterPollingDeps, 'spacing' | 'countMembers' | 'countClusters'>;
   /** Transforms a response body before it is parsed. */
   alter?: (path: string, body: string) => string;
+  /** Returns the time to add to the measured duration of a request. */
+  slowMs?: (path: string) => number;
 };
 
 function watch(
@@ -68,6 +70,7 @@ function watch(
     intervalMs = 2000,
     fleet,
     alter = (_path, body) => body,
+    slowMs = () => 0,
   }: WatchOptions,
 ): Watching {
   const { clock } = time;
@@ -109,7 +112,7 @@ function watch(
         const answer = await timed.get(origin, path, options);
         if (!answer.ok) return answer;
         const body = Buffer.from(alter(path, answer.value.body.toString('utf8')));
-        return ok({ ...answer.value, body });
+        return ok({ ...answer.value, body, ms: answer.value.ms + slowMs(path) });
       },
     },
     endpoints: createEndpoints(endpoints, [], members),

@@ -165,7 +165,10 @@ export const SlowPolls = z.object({
   state: SlowPollState,
   resources: SlowPollState,
   pools: SlowPollState,
-  instances: SlowPollState,
+  instances: z.extend(SlowPollState, {
+    /** Set while instances are known or likely to have changed, and Rollcall has not read them yet. */
+    outdated: z.optional(z.literal(true)),
+  }),
   operations: SlowPollState,
   warnings: SlowPollState,
   events: SlowPollState,

@@ -178,3 +178,19 @@ describe('what a new view makes old', () => {
     expect(gap(STILL_FRESH_MS)).not.toContain('trails node-1');
   });
 });
+
+it.each([
+  [-1, true],
+  [0, false],
+])('compares a cached instance list with an unchanged view: %i ms newer', (offsetMs, isInvalidated) => {
+  const client = new QueryClient();
+  const view = viewOf();
+  const poll = view.snapshot.rings.instances;
+  const queryKey = ['cluster', 'prod', 'instances'];
+  client.setQueryData(queryKey, {
+    part: { ...poll, observedAtMs: (poll.observedAtMs ?? 0) + offsetMs },
+    value: [],
+  });
+  markOutdated(client, view, view);
+  expect(client.getQueryState(queryKey)?.isInvalidated).toBe(isInvalidated);
+});

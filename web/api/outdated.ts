@@ -1,6 +1,7 @@
 /** Decides which queries a new cluster view invalidates. */
 import type { QueryClient, QueryKey } from '@tanstack/react-query';
 import type { ClusterView } from '~wire/delta.ts';
+import type { InstancesResponse } from '~wire/detail.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
 import type { ClusterSnapshot, Member, SlowPolls } from '~wire/snapshot.ts';
 import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
@@ -44,10 +45,26 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
     problemsOf(before) !== problemsOf(after);
   const isNewStep = stepOf(before) !== stepOf(after);
   if (instancesChanged) invalidate('instances');
+  else invalidateOlderInstances(queryClient, after.snapshot);
   if (instancesChanged || isNewStep || before.events[0]?.id !== after.events[0]?.id) invalidate('instance');
   if (isNewStep) invalidate('series');
   if (stepOf(before, USAGE_STEP_MS) !== stepOf(after, USAGE_STEP_MS)) invalidate('usage');
   if (statusHistoryGrew(before, after)) invalidate('trails');
+}
+
+/**
+ * Comparing two views misses a change between the list's response and the first view, and does not repeat a
+ * failed request. The next change can be minutes away.
+ */
+function invalidateOlderInstances(queryClient: QueryClient, { cluster, rings }: ClusterSnapshot): void {
+  const lists = queryClient.getQueriesData<Partial<InstancesResponse>>({
+    queryKey: ['cluster', cluster.key, 'instances'],
+    fetchStatus: 'idle',
+  });
+  for (const [queryKey, list] of lists) {
+    if ((list?.part?.observedAtMs ?? Infinity) < (rings.instances.observedAtMs ?? 0))
+      void queryClient.invalidateQueries({ queryKey, exact: true });
+  }
 }
 
 /** The requests after which their query is invalidated again. */

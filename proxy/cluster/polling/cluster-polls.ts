@@ -14,9 +14,9 @@ import { fetchWarnings } from '../../lxd/read/warnings.ts';
 import { type Result, err } from '../../result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { ClusterSnapshot, Failure, SlowPolls } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
-import { createInstanceFollower } from './instance-follower.ts';
+import { changesInstance, createInstanceFollower } from './instance-follower.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt, missingExtension } from '../state/part.ts';
 import type { MemberDetails } from '../state/member-details.ts';
@@ -28,6 +28,8 @@ import { withSlowPollState } from '../state/snapshot.ts';
 const DEADLINE_MS = 20_000;
 /** The server sends `instance-migrated` before it stores the new location. */
 const RECHECK_MOVE_MS = 1000;
+/** The instances are marked as outdated if a change has not been read after this time. */
+const OUTDATED_AFTER_MS = 3000;
 
 /**
  * The default interval of each poll, and the fraction of one server CPU core that it may use. Together, these
@@ -69,6 +71,10 @@ export type ClusterPolls = {
    * but sends no event.
    */
   refreshInstances(): void;
+  /** Ignores the load limit of the list. Call it only after rare changes that affect many instances. */
+  refreshInstancesNow(): void;
+  /** Returns the snapshot with `rings.instances.outdated` set or removed. */
+  markOutdated(snapshot: ClusterSnapshot): ClusterSnapshot;
   /** Fetches one instance, regardless of the load limit of the list. */
   readInstance(instance: InstanceRef): Promise<void>;
   /** Refreshes instances, operations and warnings. Call it when events may have been missed. */
@@ -86,6 +92,11 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const options = { deadlineMs: DEADLINE_MS, signal };
   let poolNames: readonly string[] = [];
   let instancesRequestedAtMs: number | null = null;
+  /** The times of the first and last change that only a new instance list can show. */
+  let missed: { firstMs: number; lastMs: number } | null = null;
+  const noteMissed = (): void => {
+    missed = { firstMs: missed?.firstMs ?? now(), lastMs: now() };
+  };
   const supports = (extension: string): boolean => extensions()?.has(extension) === true;
 
   /** Tries the next server only after a failure, so that a slow response is never computed twice. */
@@ -136,7 +147,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       signal,
     });
 
-  const polls = {
+  const polls: Record<SlowPollName, SlowPoll> = {
     instances: start(
       'instances',
       'instances',
@@ -144,6 +155,8 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       (list, requestedAtMs) => {
         details.instances.replace(withLocations(list, snapshot()), requestedAtMs);
         instancesRequestedAtMs = requestedAtMs;
+        if (missed !== null && missed.lastMs > requestedAtMs) polls.instances.refreshSoon();
+        else missed = null;
         return (before) => before;
       },
     ),
@@ -177,6 +190,15 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     ),
   };
 
+  const refreshInstances = (): void => {
+    noteMissed();
+    polls.instances.refreshSoon();
+  };
+  const refreshInstancesNow = (): void => {
+    noteMissed();
+    polls.instances.refreshNow();
+  };
+
   const follower = createInstanceFollower({
     instances: details.instances,
     async fetch(instance) {
@@ -187,7 +209,11 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
         value: { ...response.value, value: withLocation(response.value.value, snapshot()) },
       };
     },
-    onReloadNeeded: () => polls.instances.refreshSoon(),
+    onReloadNeeded(reason) {
+      if (reason === 'missed') refreshInstances();
+      else if (reason === 'backlog') polls.instances.refreshNow();
+      else polls.instances.refreshSoon();
+    },
     onUpdated: () =>
       update((before) =>
         withSlowPollState(before, 'instances', { ...before.rings.instances, observedAtMs: now() }),
@@ -202,9 +228,12 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       const { action } = event;
       if (action.startsWith('storage-pool-')) polls.pools.refreshSoon();
       if (action.startsWith('warning-')) polls.warnings.refreshSoon();
-      if (MOVES_INSTANCES.test(action)) polls.instances.refreshSoon();
-      // Events cannot update a list that has not been loaded.
-      if (snapshot().rings.instances.status !== 'ok') return;
+      if (MOVES_INSTANCES.test(action)) refreshInstancesNow();
+      // Events cannot update a list that has not been loaded, and a list in flight may predate the event.
+      if (snapshot().rings.instances.status !== 'ok') {
+        if (changesInstance(event)) noteMissed();
+        return;
+      }
       follower.onEvent(event);
       if (action !== 'instance-migrated') return;
       clock.setTimeout(() => {
@@ -214,10 +243,22 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     refreshOperations: () => polls.operations.refreshSoon(),
     instancesRequestedAtMs: () => instancesRequestedAtMs,
     readInstance: follower.read,
-    refreshInstances: () => polls.instances.refreshSoon(),
+    refreshInstances,
+    refreshInstancesNow,
+    markOutdated(before) {
+      const { outdated = false, ...ring } = before.rings.instances;
+      const sinceMs = Math.min(missed?.firstMs ?? Infinity, follower.behindSinceMs() ?? Infinity);
+      const isOutdated = ring.status === 'ok' && now() - sinceMs > OUTDATED_AFTER_MS;
+      if (isOutdated === outdated) return before;
+      return {
+        ...before,
+        rings: { ...before.rings, instances: isOutdated ? { ...ring, outdated: true } : ring },
+      };
+    },
     refreshSoon() {
-      for (const name of ['instances', 'operations', 'warnings'] satisfies (keyof SlowPolls)[])
-        polls[name].refreshSoon();
+      refreshInstances();
+      polls.operations.refreshSoon();
+      polls.warnings.refreshSoon();
     },
   };
 }

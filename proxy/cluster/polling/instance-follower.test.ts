@@ -12,7 +12,7 @@ const started = (subject: string, action = 'instance-started') => lifecycle(1, {
 /**
  * Creates a follower whose list contains `web`. `upstream` defines the server's response for each instance.
  */
-function begin(upstream: Record<string, Instance | FailureKind>) {
+function begin(upstream: Record<string, Instance | FailureKind>, now: () => number = Date.now) {
   const instances = createInstances();
   instances.replace([instance('web', 'node-1')]);
   const asked: string[] = [];
@@ -30,7 +30,7 @@ function begin(upstream: Record<string, Instance | FailureKind>) {
     },
     onReloadNeeded,
     onUpdated,
-    now: Date.now,
+    now,
     signal: stop.signal,
   });
   const statuses = () => Object.fromEntries(instances.on('node-1').map(({ name, status }) => [name, status]));
@@ -135,5 +135,29 @@ describe('the list of instances', () => {
     await Promise.resolve();
     expect(statuses()).toEqual({ web: 'Running' });
     expect(onFollowed).not.toHaveBeenCalled();
+  });
+});
+
+describe('a backlog of events', () => {
+  it('requests the list urgently once that is cheaper than fetching each instance', () => {
+    const { follower, onTooMuch } = begin({});
+    for (let index = 0; index < 50; index += 1) follower.onEvent(started(`web-${index}`));
+    expect(onTooMuch).toHaveBeenLastCalledWith('burst');
+    for (let index = 50; index < 150; index += 1) follower.onEvent(started(`web-${index}`));
+    expect(onTooMuch).toHaveBeenLastCalledWith('backlog');
+  });
+
+  it('reports its progress and its age until all instances are fetched', async () => {
+    const { follower, asked, onFollowed } = begin({}, (): number => 1 + asked.length * 1000);
+    const reports: [fetched: number, isBehind: boolean][] = [];
+    onFollowed.mockImplementation(() => void reports.push([asked.length, follower.behindSinceMs() !== null]));
+    for (let index = 0; index < 5; index += 1) follower.onEvent(started(`web-${index}`));
+    await waitFor(() => expect(asked).toHaveLength(5));
+    await waitFor(() => expect(follower.behindSinceMs()).toBeNull());
+    expect(reports).toEqual([
+      [2, true],
+      [4, true],
+      [5, false],
+    ]);
   });
 });

@@ -8,12 +8,18 @@ import type { Instances } from '../state/instances.ts';
 
 type InstanceName = Pick<Instance, 'project' | 'name'>;
 
+/**
+ * - `missed`: an event is incomplete or an instance could not be fetched, so only the list can show the change.
+ * - `burst`: the list would show the pending changes sooner.
+ * - `backlog`: the list also costs the server less than fetching the pending instances.
+ */
+export type ReloadReason = 'missed' | 'burst' | 'backlog';
+
 export type InstanceFollowerDeps = {
   instances: Instances;
   fetch(instance: InstanceName): Promise<Result<Fetched<Instance>, Failure>>;
-  /** Called when too many instances changed, an event is incomplete, or an instance could not be fetched. */
-  onReloadNeeded(): void;
-  /** Called when all pending events have been applied to the list. */
+  onReloadNeeded(reason: ReloadReason): void;
+  /** Called when all pending events have been applied to the list, and periodically until then. */
   onUpdated(): void;
   now(): number;
   signal: AbortSignal;
@@ -23,6 +29,8 @@ export type InstanceFollower = {
   onEvent(event: LifecycleEvent): void;
   /** Fetches one instance now, ahead of the pending ones. */
   read(instance: InstanceName): Promise<void>;
+  /** When the oldest event that has not been applied arrived. Null if there is none. */
+  behindSinceMs(): number | null;
 };
 
 /**
@@ -30,6 +38,10 @@ export type InstanceFollower = {
  * it arrives, because an expensive list can be delayed for minutes.
  */
 const RELOAD_ABOVE = 8;
+/** Fetching one instance costs the server about as much as listing this many. */
+const LISTED_PER_FETCH = 20;
+const MIN_BACKLOG = 100;
+const PROGRESS_INTERVAL_MS = 2000;
 
 /**
  * Events that change an instance's status, location or existence. File, console and snapshot events are
@@ -39,11 +51,16 @@ const ACTION =
   /^(?:instance|container|virtual-machine)-(?:created|deleted|started|stopped|shutdown|restarted|paused|resumed|updated|restored|migrated|ready)$/;
 const RENAMED = /^(?:instance|container|virtual-machine)-renamed$/;
 
+export const changesInstance = ({ action }: LifecycleEvent): boolean =>
+  ACTION.test(action) || RENAMED.test(action);
+
 export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFollower {
   const { instances, fetch, onReloadNeeded, onUpdated, now, signal } = deps;
   /** The instances to fetch, in event order. Repeated events for the same instance cause only one request. */
   const pending = new Map<string, { name: InstanceName; eventAtMs: number }>();
-  let isFetching = false;
+  /** The event time of the instance that is being fetched. */
+  let fetchingSinceMs: number | null = null;
+  const backlogLimit = (): number => Math.max(MIN_BACKLOG, instances.size() / LISTED_PER_FETCH);
 
   const fetchOne = async (name: InstanceName): Promise<void> => {
     const readAtMs = now();
@@ -52,34 +69,39 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
     if (response.ok) instances.put(response.value.value, readAtMs);
     else if (response.error.kind === 'not-found') instances.remove(name, readAtMs);
     // LXD also sends events for projects that the certificate cannot access.
-    else if (response.error.kind !== 'forbidden') onReloadNeeded();
+    else if (response.error.kind !== 'forbidden') onReloadNeeded('missed');
   };
   const fetchPending = async (): Promise<void> => {
-    if (isFetching) return;
-    isFetching = true;
+    if (fetchingSinceMs !== null) return;
+    let reportedAtMs = now();
     for (const [key, { name, eventAtMs }] of pending) {
       pending.delete(key);
       if (instances.readAtMs(name) > eventAtMs) continue;
+      fetchingSinceMs = eventAtMs;
       await fetchOne(name);
       if (signal.aborted) return;
+      if (pending.size === 0 || now() - reportedAtMs < PROGRESS_INTERVAL_MS) continue;
+      reportedAtMs = now();
+      onUpdated();
     }
-    isFetching = false;
+    fetchingSinceMs = null;
     onUpdated();
   };
 
   return {
     read: fetchOne,
+    behindSinceMs: () => fetchingSinceMs,
     onEvent({ action, subject, project, previousName }) {
       const isRenamed = RENAMED.test(action);
       // If a rename event lacks the old name, reload the list. Otherwise the instance would appear under both
       // names.
-      if (isRenamed && previousName === undefined) return onReloadNeeded();
+      if (isRenamed && previousName === undefined) return onReloadNeeded('missed');
       if (!isRenamed && !ACTION.test(action)) return;
       for (const each of previousName === undefined ? [subject] : [previousName, subject]) {
         const name = { project: project ?? 'default', name: each };
         pending.set(JSON.stringify(name), { name, eventAtMs: now() });
       }
-      if (pending.size > RELOAD_ABOVE) onReloadNeeded();
+      if (pending.size > RELOAD_ABOVE) onReloadNeeded(pending.size > backlogLimit() ? 'backlog' : 'burst');
       void fetchPending();
     },
   };

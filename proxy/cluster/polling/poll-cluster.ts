@@ -99,7 +99,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     const configured = deps.validity();
     const serverNotAfterMs = client.serverNotAfterMs() ?? configured.serverNotAfterMs;
     const latest = {
-      ...withMonitoring(base, deps.monitoring?.()),
+      ...withMonitoring(clusterPolls.markOutdated(base), deps.monitoring?.()),
       certificates: { ...configured, serverNotAfterMs },
       trust: trustWatch.trust(),
       observedAtMs: now(),
@@ -132,7 +132,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     maintenance: createMaintenanceTracker({
       members: deps.first.members,
       refreshMembers: () => scheduler.refreshSoon(),
-      refreshInstances: () => clusterPolls.refreshInstances(),
+      refreshInstances: () => clusterPolls.refreshInstancesNow(),
     }),
     enrich,
     runs: () => deps.runs?.() ?? [],

@@ -42,6 +42,8 @@ export type SlowPollDeps = {
 export type SlowPoll = {
   /** Polls now. After repeated calls, the request is delayed to stay within `costShare`. */
   refreshSoon(): void;
+  /** Polls now, regardless of `costShare`. */
+  refreshNow(): void;
 };
 
 /** Starts immediately and runs until `signal` aborts. */
@@ -50,6 +52,7 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
   let cancel = (): void => {};
   let isInFlight = false;
   let isDueSoon = false;
+  let isUrgent = false;
   let endedAtMs = clock.nowMs();
   /** The time from which the server load caused by past requests is back within `costShare`. */
   let paidAtMs = endedAtMs;
@@ -60,7 +63,7 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
 
   const minIntervalMs = (): number => Math.max(MIN_INTERVAL_MS, costMs / costShare);
   const refreshDelayMs = (): number => {
-    const owedMs = paidAtMs - clock.nowMs() - (BURST_SIZE - 1) * minIntervalMs();
+    const owedMs = isUrgent ? 0 : paidAtMs - clock.nowMs() - (BURST_SIZE - 1) * minIntervalMs();
     // Clamp to 0: a clock that was set backwards must not delay the poll.
     const elapsedMs = Math.max(0, clock.nowMs() - endedAtMs);
     return Math.max(MIN_INTERVAL_MS - elapsedMs, Math.min(owedMs, minIntervalMs()), 0);
@@ -82,6 +85,7 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
     await deps.spacing?.();
     const isRoutine = lastMs !== null && !failed && !isDueSoon;
     isDueSoon = false;
+    isUrgent = false;
     const tookMs = await run(isRoutine);
     isInFlight = false;
     failed = tookMs === null;
@@ -92,17 +96,24 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
       lastMs = tookMs;
     }
     endedAtMs = clock.nowMs();
-    paidAtMs = Math.max(paidAtMs, endedAtMs) + minIntervalMs();
+    // The cap keeps urgent requests from delaying later refreshes for longer than a burst does.
+    paidAtMs =
+      Math.min(Math.max(paidAtMs, endedAtMs), endedAtMs + BURST_SIZE * minIntervalMs()) + minIntervalMs();
     if (!signal.aborted) onInterval(pauseMs());
     schedule(isDueSoon ? refreshDelayMs() : pauseMs() * (0.95 + random() / 10));
   };
 
   schedule(0);
   signal.addEventListener('abort', () => cancel());
+  const refreshSoon = (): void => {
+    isDueSoon = true;
+    if (!isInFlight) schedule(refreshDelayMs());
+  };
   return {
-    refreshSoon() {
-      isDueSoon = true;
-      if (!isInFlight) schedule(refreshDelayMs());
+    refreshSoon,
+    refreshNow() {
+      isUrgent = true;
+      refreshSoon();
     },
   };
 }

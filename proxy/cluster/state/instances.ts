@@ -24,6 +24,7 @@ export type Instances = {
   on(member: string): Instance[];
   /** Returns the same array until an instance changes. Null if the list has not been loaded. */
   list(): readonly Instance[] | null;
+  size(): number;
   /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;
   /** The stops that have not been assessed yet. History stores them with the instances. */
@@ -145,6 +146,7 @@ export function createInstances(): Instances {
     readAtMs: (instance) => (instance === undefined ? listReadAtMs : readAtMsOf(instanceId(instance))),
     on: (member) => (all() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
     list: all,
+    size: () => readings?.size ?? 0,
     counts: (member) => (readings === null ? null : (counts().get(member) ?? NO_INSTANCES)),
     pendingStops: () => pendingStops,
     setPendingStops(stops) {

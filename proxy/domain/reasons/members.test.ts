@@ -59,6 +59,13 @@ testReasons(
         ['node-3'],
       ],
       [
+        'a member whose last response predates its status',
+        third(offline('node-3', SECOND, { probe: answering({ forMs: 12 * SECOND, ageMs: 2 * SECOND }) })),
+        'degraded',
+        'node-3 has been offline for 1 s.',
+        ['node-3'],
+      ],
+      [
         'a member that we have not probed',
         third(offline('node-3', MINUTE, { probe: notProbed() })),
         'degraded',

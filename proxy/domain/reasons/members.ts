@@ -15,6 +15,7 @@ import {
   awaitsHeartbeat,
   formatLatency,
   hasNoRoute,
+  hasRespondedSinceStatus,
   probeStatusOf,
 } from '../member-status.ts';
 import { coveredByElection } from './election.ts';
@@ -46,15 +47,21 @@ const lastProbed = ({ probe }: Member): Since => ({
   witnessed: true,
 });
 
+const respondingWhileOffline = (situation: Situation): Member[] =>
+  membersWhere(
+    situation,
+    (lxd, probeStatus) => lxd.shape === 'offline' && probeStatus.state === 'answering',
+  ).filter(hasRespondedSinceStatus);
+
 /** Reports members that the cluster lists as Offline, unless they respond to probes. */
 export const offline: VerdictRule = (situation) => {
   if (allReportedOffline(situation.snapshot.members)) return [];
   // An upgraded member has no heartbeat at first, as after any restart.
   const waiting = upgradeOf(situation.snapshot)?.waiting ?? [];
-  const down = membersWhere(
-    situation,
-    (lxd, probeStatus) => lxd.shape === 'offline' && probeStatus.state !== 'answering',
-  ).filter((member) => !waiting.includes(member));
+  const alive = new Set(respondingWhileOffline(situation));
+  const down = membersWhere(situation, (lxd) => lxd.shape === 'offline').filter(
+    (member) => !alive.has(member) && !waiting.includes(member),
+  );
   return reasonForAll(down, (members) => {
     const duration = durationSuffix(
       members,
@@ -73,10 +80,7 @@ export const offline: VerdictRule = (situation) => {
 export const offlineButResponding: VerdictRule = (situation) => {
   const { snapshot, nowMs } = situation;
   if (allReportedOffline(snapshot.members)) return [];
-  const alive = membersWhere(
-    situation,
-    (lxd, probeStatus) => lxd.shape === 'offline' && probeStatus.state === 'answering',
-  );
+  const alive = respondingWhileOffline(situation);
   const back = alive.filter(({ probe }) => awaitsHeartbeat(probe, nowMs));
   const recoveryReasons = reasonForAll(back, (members) => {
     const text = `${namesWithBe(members)} back, waiting for ${singularOrPlural(members, 'its', 'their')} next heartbeat.`;

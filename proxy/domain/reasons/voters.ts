@@ -1,7 +1,7 @@
 /** The health rule for a cluster database that has fewer voters than it should. */
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Quorum } from '../../wire/verdict.ts';
-import { awaitsHeartbeat, shapeOf } from '../member-status.ts';
+import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../member-status.ts';
 import { isMemberListCurrent } from '../reachability.ts';
 import { isVoter, mayVote } from '../roles.ts';
 import { isStandalone } from '../standalone.ts';
@@ -12,8 +12,10 @@ import { type Situation, type VerdictRule, createReason } from './situation.ts';
 const VOTE_GRACE_MS = 60_000;
 
 /** Whether the member was restarted, restored or added so recently that it may not have its vote yet. */
-function hasJustReturned({ status, statusSince, probe, maintenance }: Member, nowMs: number): boolean {
-  if (status === 'Offline') return probe.since.witnessed && awaitsHeartbeat(probe, nowMs);
+function hasJustReturned(member: Member, nowMs: number): boolean {
+  const { status, statusSince, probe, maintenance } = member;
+  if (status === 'Offline')
+    return probe.since.witnessed && hasRespondedSinceStatus(member) && awaitsHeartbeat(probe, nowMs);
   if (status !== 'Online' || probe.state === 'silent' || probe.state === 'wrong') return false;
   const times = [statusSince, probe.since].flatMap(({ atMs, witnessed }) => (witnessed ? [atMs] : []));
   if (maintenance?.kind === 'restore') times.push(maintenance.endedAtMs ?? nowMs);

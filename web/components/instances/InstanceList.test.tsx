@@ -34,14 +34,17 @@ type Scene = {
   usage: InstanceUsage[] | null;
   problems?: InstanceProblem[];
   search?: string;
+  isOutdated?: boolean;
+  error?: Error | null;
 };
 
-function render({ instances, usage, problems, search = '' }: Scene) {
+function render({ instances, usage, problems, search = '', isOutdated = false, error = null }: Scene) {
   const list = (
     <InstanceList
-      query={{ error: null, data: { part: instances === null ? REFUSED : OK, value: instances } }}
+      query={{ error, data: { part: instances === null ? REFUSED : OK, value: instances } }}
       usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage } }}
       problems={problems}
+      isOutdated={isOutdated}
       cluster={snapshotOf({}).cluster}
       nowMs={NOW_MS}
       columns={INSTANCE_COLUMNS}
@@ -123,4 +126,13 @@ it('marks instances with a problem and filters by it', () => {
   const { names, rows } = render({ instances: three, usage, problems, search: '?status=problem' });
   expect(names).toEqual(['b']);
   expect(rows[0]).toContain('Restart loop');
+});
+
+it('says that the list may be out of date if the proxy is behind or a refresh failed', () => {
+  const note = 'This list may be out of date.';
+  expect(render({ instances: three, usage }).html).not.toContain(note);
+  expect(render({ instances: three, usage, isOutdated: true }).html).toContain(note);
+  expect(render({ instances: three, usage, error: new Error('timed out') }).html).toContain(
+    `${note} Failed to refresh: timed out`,
+  );
 });

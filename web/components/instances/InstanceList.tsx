@@ -41,6 +41,8 @@ type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
   usage: Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
   problems: readonly InstanceProblem[] | undefined;
+  /** Whether the proxy has yet to read recent changes. */
+  isOutdated: boolean;
   cluster: ClusterIdentity;
   nowMs: number;
   columns: readonly InstanceColumn[];
@@ -60,6 +62,7 @@ export function InstanceList({
   query,
   usage,
   problems = NONE,
+  isOutdated,
   cluster,
   nowMs,
   columns,
@@ -138,6 +141,14 @@ export function InstanceList({
       {isDenied && <InstancesDenied cluster={cluster} />}
       {!metricsOnly && !isDenied && part?.status !== 'ok' && (
         <QueryStatusNote query={query} part={part} topic="instances" cluster={cluster} nowMs={nowMs} />
+      )}
+      {part?.status === 'ok' && (isOutdated || query.error !== null) && (
+        <p role="status" className="border-b border-line px-5 py-2.5 text-sm text-soft">
+          This list may be out of date.{' '}
+          {query.error === null
+            ? 'Rollcall has not read the latest changes yet.'
+            : `Failed to refresh: ${query.error.message}`}
+        </p>
       )}
       {all.length > 0 && note}
       {all.length > 0 && (

@@ -29,6 +29,7 @@ export function InstancesPage() {
         query={useQuery(clusterInstancesQuery(cluster, at))}
         usage={useQuery(usageQuery(cluster, null, at))}
         problems={view.snapshot.instanceProblems}
+        isOutdated={view.snapshot.rings.instances.outdated === true}
         cluster={identity}
         nowMs={nowMs}
         columns={INSTANCE_COLUMNS}
