@@ -7,10 +7,11 @@ const BEAT_MS = 1000;
 test.use({ beatMs: BEAT_MS, failedRequestsExpected: true });
 
 /** Checks that no text or color presents a member as healthy. */
-async function expectNothingOnline({ page, rows, voters, header }: Board, well: string[]) {
+async function expectNothingOnline({ page, rows, verdict, header }: Board, well: string[]) {
   await expect(rows.filter({ hasText: 'Online' })).toHaveCount(0);
   await expect(rows.filter({ hasText: / ms\b/ })).toHaveCount(0);
-  await expect(voters).not.toContainText('Online');
+  await expect(verdict).toContainText('Quorum unknown; 2 of 3 voters needed.');
+  await expect(verdict).not.toContainText('Online');
   await expect(header).not.toContainText(/(?<!not )live · /);
   const shapes = page.locator('svg');
   await expect.poll(async () => (await coloursOf(shapes)).filter((c) => well.includes(c))).toEqual([]);
