@@ -56,7 +56,11 @@ fullTest(
 
     await parts.getByRole('link', { name: 'Instances' }).click();
     const advice = 'Use a view-only identity for read-only access.';
-    await expect(region(page, 'Instances')).toContainText(`lacks permission. ${advice}`);
+    await expect(region(page, 'Instances')).toContainText("Rollcall's certificate cannot read instances");
+    await expect(region(page, 'Instances').getByRole('code')).toHaveText([
+      /lxc auth identity create tls\/rollcall --group viewers$/,
+      'rollcall enroll --renew prod TOKEN',
+    ]);
     await expectAccessible(page, 'instances refused');
     await parts.getByRole('link', { name: 'Events' }).click();
     await expect(region(page, 'Warnings')).toContainText(advice);
