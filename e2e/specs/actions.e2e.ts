@@ -203,6 +203,7 @@ warnedTest(
     await expect(operation.getByRole('button', { name: 'Revoke' })).toHaveCount(0);
 
     const warning = page.getByRole('region', { name: 'Warnings' }).getByRole('listitem');
+    await warning.filter({ hasText: 'No network' }).getByRole('button', { name: 'Details' }).click();
     await warning.filter({ hasText: 'No network' }).getByRole('button', { name: 'Acknowledge' }).click();
     await confirmAction('Acknowledge No network');
     await expect(progress).toContainText('An operator acknowledged a warning');

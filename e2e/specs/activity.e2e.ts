@@ -103,10 +103,12 @@ warnedTest('shows what the cluster warns of', { tag: '@slow' }, async ({ board }
   const warning = panel.getByRole('listitem').filter({ hasText: 'Unable to connect to network' });
   await expect(warning).toContainText('high');
   await expect(warning).toContainText('no carrier on enp5s0');
+  await warning.getByRole('button', { name: 'Details' }).click();
   await expect(warning).toContainText('once');
   await expect(panel.getByRole('listitem').first()).toContainText('high');
   const offline = panel.getByRole('listitem').filter({ hasText: 'Offline cluster member' });
   await expect(offline.getByRole('paragraph').first()).toContainText('Offline cluster membernode-3');
+  await offline.getByRole('button', { name: 'Details' }).click();
   await expect(offline).toContainText('reported by node-1');
   await expectAccessible(board.page, 'warnings');
   await warning.getByRole('link', { name: 'node-2' }).click();

@@ -22,7 +22,7 @@ test('an election is called an election, and no outage', { tag: '@slow' }, async
     .poll(async () => (await titles()).join('\n'))
     .toContain('The cluster database is electing a leader');
 
-  const newLeader = board.rows.filter({ hasText: 'leader' });
+  const newLeader = board.rows.filter({ hasText: 'leader', hasNotText: 'was leader' });
   await expect(newLeader).toContainText(/node-[23]/);
   await expect(board.title).toContainText('node-1 has been offline');
   await sim.control.mend();
@@ -66,6 +66,7 @@ test.describe('quicker', () => {
     }
     await expectAccessible(board.page, 'quorum is lost');
     await board.page.setViewportSize({ width: 390, height: 844 });
+    await board.page.getByRole('button', { name: 'Options' }).click();
     await expectApart(board.tools, 'quorum is lost, on a telephone');
 
     await sim.control.mend();

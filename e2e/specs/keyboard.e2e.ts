@@ -72,7 +72,7 @@ test.describe('with a certificate that is told of operations', () => {
       /Evacuated 1/,
       /Offline 1/,
       /Online 1/,
-      /unreachable 1/,
+      /Unreachable 1/,
       ...arrangements,
       /Columns/,
     ];

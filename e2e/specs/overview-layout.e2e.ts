@@ -39,6 +39,8 @@ test('fits the verdict, the next step, 7 members and the latest activity in 1440
       .getByRole('button', { name: /^Copy command/ })
       .first(),
   ).toBeVisible();
+  await expect(board.cell('node-3', 'Uptime')).toHaveText('–');
+  await expect(board.row('node-3')).toContainText('Metrics read at');
   await expectInView(board.verdict, stepsOf(board), ...(await board.rows.all()), board.totals, latest);
   expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(900);
   await expect(board.activity).toHaveAttribute('data-more');
@@ -76,4 +78,13 @@ test('shows the first members on the first screen of a phone', async ({ board, p
   await stepsOf(board).getByRole('button', { name: 'Show details' }).click();
   await expect(stepsOf(board).getByText('sudo systemctl start lxd')).toBeVisible();
   await expectAccessible(page, 'next steps on a phone');
+
+  await expect(board.statusFilter).toBeHidden();
+  await page.getByRole('button', { name: 'Options' }).click();
+  await expectAccessible(page, 'member options on a phone');
+  await board.statusFilter.getByRole('button', { name: 'Unreachable' }).click();
+  await expect(board.names).toHaveText(['node-3']);
+  await page.getByRole('button', { name: 'Actions on the cluster' }).click();
+  await page.getByRole('button', { name: 'Add a member …' }).click();
+  await expect(page.getByRole('dialog')).toBeVisible();
 });

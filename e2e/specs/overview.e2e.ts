@@ -123,7 +123,8 @@ test.describe('the numbers', () => {
       await board.open();
       await expect(board.cell('node-5', 'Load')).toHaveText(/\d/);
       await sim.control.kill('node-5');
-      await expect(board.cell('node-5', 'Load')).toContainText(/updated \d+ s ago/);
+      await expect(board.cell('node-5', 'Load')).toHaveText('–');
+      await expect(board.cell('node-5', 'Memory')).toContainText(/updated \d+ s ago/);
       await expect(board.totals).toContainText('Load, 4 of 5 members');
       await expectAccessible(board.page, 'old numbers');
     },

@@ -1,6 +1,9 @@
+import { useState } from 'react';
 import type { Warning } from '~wire/warning.ts';
 import { subjectName } from '../lib/progress.ts';
 import { formatCount } from '../lib/units.ts';
+import { Button } from '../ui/Button.tsx';
+import { Icon } from '../ui/Icon.tsx';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { ActionButton } from './actions/ActionButton.tsx';
 import { warningOffers } from './actions/offers.ts';
@@ -36,61 +39,77 @@ function SeverityShape({ severity }: { severity: string }) {
 }
 
 /** The cluster's unresolved warnings. */
-export function WarningList({ warnings, members, cluster, nowMs, member }: WarningListProps) {
+export const WarningList = ({ warnings, ...rest }: WarningListProps) => (
+  <ul aria-label="Warnings">
+    {warnings.map((warning) => (
+      <WarningItem key={warning.uuid} warning={warning} {...rest} />
+    ))}
+  </ul>
+);
+
+type WarningItemProps = Omit<WarningListProps, 'warnings'> & { warning: Warning };
+
+/** Takes two lines until it is expanded. A member's page has room to start with the details. */
+function WarningItem({ warning, members, cluster, nowMs, member }: WarningItemProps) {
   const mayAct = useCanAct(cluster);
+  const [expanded, setExpanded] = useState(member !== undefined);
+  const { type, severity, status, count, last_message, location, entity_url, project } = warning;
+  const about = memberOfWarning(warning, members);
+  const subject = subjectName(entity_url) || (about === location ? '' : (about ?? ''));
   return (
-    <ul aria-label="Warnings">
-      {warnings.map((warning) => {
-        const { uuid, type, severity, status, count, last_message, location, entity_url, project } = warning;
-        const about = memberOfWarning(warning, members);
-        const subject = subjectName(entity_url) || (about === location ? '' : (about ?? ''));
-        return (
-          <li key={uuid} className="flex flex-col gap-0.5 border-t border-line px-5 py-2 first:border-t-0">
-            <p className="flex items-baseline gap-x-2.5">
-              <SeverityShape severity={severity} />
-              <span className="flex min-w-0 flex-1 flex-wrap gap-x-2.5">
-                <UntrustedText text={type} className="min-w-0 font-medium" />
-                {subject !== '' && subject !== member && <UntrustedText text={subject} className="min-w-0" />}
-              </span>
-              <span className="min-w-0 text-sm text-soft">
-                <UntrustedText text={severity} />
-                {status !== 'new' && <UntrustedText prefix=", " text={status} />}
-              </span>
-            </p>
-            {last_message !== '' && (
-              <p className="line-clamp-3 pl-[1.375rem] text-soft">
-                <UntrustedText text={last_message} />
-              </p>
-            )}
-            <p className="flex flex-wrap gap-x-3 pl-[1.375rem] text-sm text-faint">
-              <span>{count === 1 ? 'once' : `${formatCount(count)} times`}</span>
-              {warning.firstSeenAtMs !== null && count > 1 && (
-                <span>
-                  first seen <Timestamp atMs={warning.firstSeenAtMs} nowMs={nowMs} />
-                </span>
-              )}
-              {warning.lastSeenAtMs !== null && (
-                <span>
-                  {count > 1 ? 'last seen ' : 'at '}
-                  <Timestamp atMs={warning.lastSeenAtMs} nowMs={nowMs} />
-                </span>
-              )}
-              {location !== '' && location !== member && (
-                <span>
-                  reported by <MemberLink name={location} />
-                </span>
-              )}
-              {project !== '' && (
-                <span>
-                  project <UntrustedText text={project} />
-                </span>
-              )}
-              {mayAct &&
-                warningOffers(warning).map((offer) => <ActionButton key={offer.label} offer={offer} />)}
-            </p>
-          </li>
-        );
-      })}
-    </ul>
+    <li className="relative flex flex-col border-t border-line px-5 py-1.5 first:border-t-0">
+      <p className="flex items-baseline gap-x-2.5">
+        <SeverityShape severity={severity} />
+        <span className="flex min-w-0 flex-1 flex-wrap gap-x-2.5">
+          <UntrustedText text={type} className="min-w-0 font-medium" />
+          {subject !== '' && subject !== member && <UntrustedText text={subject} className="min-w-0" />}
+        </span>
+        <span className="min-w-0 text-sm text-soft">
+          <UntrustedText text={severity} />
+          {status !== 'new' && <UntrustedText prefix=", " text={status} />}
+        </span>
+        <Button
+          look="ghost"
+          aria-label="Details"
+          aria-expanded={expanded}
+          onClick={() => setExpanded(!expanded)}
+          className={`-my-0.5 -mr-1.5 self-start text-soft ${expanded ? '' : 'after:absolute after:inset-0'}`}
+        >
+          <Icon name="chevron" className={expanded ? 'rotate-180' : ''} />
+        </Button>
+      </p>
+      {last_message !== '' && (
+        <p className={`pl-[1.375rem] text-sm text-soft ${expanded ? '' : 'line-clamp-1 break-all'}`}>
+          <UntrustedText text={last_message} />
+        </p>
+      )}
+      {expanded && (
+        <p className="mt-0.5 flex flex-wrap gap-x-3 pl-[1.375rem] text-sm text-faint">
+          <span>{count === 1 ? 'once' : `${formatCount(count)} times`}</span>
+          {warning.firstSeenAtMs !== null && count > 1 && (
+            <span>
+              first seen <Timestamp atMs={warning.firstSeenAtMs} nowMs={nowMs} />
+            </span>
+          )}
+          {warning.lastSeenAtMs !== null && (
+            <span>
+              {count > 1 ? 'last seen ' : 'at '}
+              <Timestamp atMs={warning.lastSeenAtMs} nowMs={nowMs} />
+            </span>
+          )}
+          {location !== '' && location !== member && (
+            <span>
+              reported by <MemberLink name={location} />
+            </span>
+          )}
+          {project !== '' && (
+            <span>
+              project <UntrustedText text={project} />
+            </span>
+          )}
+          {mayAct && warningOffers(warning).map((offer) => <ActionButton key={offer.label} offer={offer} />)}
+        </p>
+      )}
+    </li>
   );
 }

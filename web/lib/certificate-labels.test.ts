@@ -5,8 +5,8 @@ test.each([
   [null, 'permissions unknown', false],
   [{ kind: 'restricted', projects: [], groups: [] }, 'restricted', false],
   [{ kind: 'restricted', projects: ['default', 'web'], groups: [] }, 'restricted to default, web', false],
-  [{ kind: 'identity', projects: [], groups: ['viewers'] }, 'identity in viewers', false],
-  [{ kind: 'identity', projects: [], groups: [] }, 'identity in no group', false],
+  [{ kind: 'identity', projects: [], groups: ['viewers'] }, 'Group: viewers', false],
+  [{ kind: 'identity', projects: [], groups: [] }, 'No group', false],
   [{ kind: 'unrestricted', projects: [], groups: [] }, 'unrestricted', true],
 ] as const)('%j is %s', (grant, label, needsAttention) => {
   const given =

@@ -18,7 +18,10 @@ export function describeGrant(
     };
   if (kind === 'identity')
     return {
-      label: `identity in ${groups.length === 0 ? 'no group' : groups.join(', ')}`,
+      label:
+        groups.length === 0
+          ? 'No group'
+          : `${groups.length === 1 ? 'Group' : 'Groups'}: ${groups.join(', ')}`,
       needsAttention: false,
     };
   return { label: kind, needsAttention: !allowWriteAccess };

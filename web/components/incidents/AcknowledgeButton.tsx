@@ -8,10 +8,14 @@ const AcknowledgeDialog = lazy(async () => ({
   default: (await import('./AcknowledgeDialog.tsx')).AcknowledgeDialog,
 }));
 
-type AcknowledgeButtonProps = { incident: IncidentSummary; look?: 'primary' | 'tool' };
+type AcknowledgeButtonProps = {
+  incident: IncidentSummary;
+  look?: 'primary' | 'secondary' | 'tool';
+  className?: string;
+};
 
 /** Shows no button for an incident that is resolved or already acknowledged. */
-export function AcknowledgeButton({ incident, look = 'primary' }: AcknowledgeButtonProps) {
+export function AcknowledgeButton({ incident, look = 'primary', className = '' }: AcknowledgeButtonProps) {
   const isOperator = useIsOperator();
   // Store a copy, so that an update cannot switch the open dialog to another incident or discard the comment.
   const [opened, setOpened] = useState<IncidentSummary | null>(null);
@@ -22,7 +26,7 @@ export function AcknowledgeButton({ incident, look = 'primary' }: AcknowledgeBut
           look={look === 'primary' && !isOperator ? 'secondary' : look}
           disabledReason={isOperator ? null : 'Only operators can acknowledge incidents.'}
           onClick={() => setOpened(incident)}
-          className="shrink-0"
+          className={`shrink-0 ${className}`}
         >
           Acknowledge
         </GatedButton>

@@ -4,13 +4,14 @@ import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { statusStripsQuery } from '../../api/status-strips.ts';
 import { LazyActions } from '../../components/LazyActions.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
 import type { Sort } from '../../lib/rows.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
-import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
-import { type MemberRow, detailLinesOf, toRow } from './member-rows.ts';
+import { LATENCY_ONLY_COLUMN_DEFS, MEMBER_COLUMN_DEFS, showsOnlyLatency } from './member-columns.tsx';
+import { type MemberRow, detailLinesOf, lastReadAtMs, toRow } from './member-rows.ts';
 
 type MemberTableProps = {
   snapshot: ClusterSnapshot;
@@ -44,11 +45,11 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
       rows={rows}
       keyOf={nameOf}
       columns={columns}
-      columnDefs={MEMBER_COLUMN_DEFS}
+      columnDefs={rows.every(showsOnlyLatency) ? LATENCY_ONLY_COLUMN_DEFS : MEMBER_COLUMN_DEFS}
       head="name"
       nowMs={nowMs}
       rowClassName={rowClassOf}
-      extraCells={renderExtraCells}
+      extraCells={(row, count) => renderExtraCells(row, count, nowMs)}
       sort={sort}
       onSort={(column) => onSort(SORT.next(sort, column))}
       estimateHeightPx={estimateHeightPx}
@@ -63,17 +64,26 @@ const rowClassOf = ({ changed }: MemberRow): string => (changed ? 'compact-row j
 
 /** Assumes the default font size. An accurate estimate avoids a second measurement. */
 const estimateHeightPx = (row: MemberRow, stacked: boolean): number =>
-  (stacked ? 53 : 35) + 20 * detailLinesOf(row).length;
+  (stacked ? 53 : 35) + 20 * Math.max(detailLinesOf(row).length, lastReadAtMs(row) === null ? 0 : 1);
 
-function renderExtraCells(row: MemberRow, columns: number): ReactNode {
+function renderExtraCells(row: MemberRow, columns: number, nowMs: number): ReactNode {
   const lines = detailLinesOf(row);
+  const readAtMs = lastReadAtMs(row);
   return (
     <>
-      {lines.length > 0 && (
+      {(lines.length > 0 || readAtMs !== null) && (
         <td role="cell" colSpan={columns} className="evidence text-sm text-soft max-md:order-4">
-          {lines.map((line) => (
+          {lines.slice(0, -1).map((line) => (
             <UntrustedText key={line} text={line} className="line-clamp-2" />
           ))}
+          <div className="flex flex-wrap gap-x-3">
+            <UntrustedText text={lines.at(-1) ?? null} className="line-clamp-2" />
+            {readAtMs !== null && (
+              <span className="text-faint">
+                Metrics read at <Timestamp atMs={readAtMs} nowMs={nowMs} />
+              </span>
+            )}
+          </div>
         </td>
       )}
       <LazyActions member={nameOf(row)} />

@@ -12,7 +12,9 @@ import type { PollTopic } from '../../lib/poll-messages.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
+import { Icon } from '../../ui/Icon.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { Popover } from '../../ui/Popover.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { FILTER } from '../../url/filters.ts';
 import {
@@ -66,37 +68,49 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
         text={filter.text}
         onChange={(text) => setFilter({ ...filter, text })}
       />
-      {arrangement === 'table' && (
-        <Suspense fallback={<div className="h-7 w-26 md:hidden" />}>
-          <SortMenu columns={columns} sort={sort} onChange={setSort} />
-        </Suspense>
-      )}
-      <StatusFilter
-        members={snapshot.members}
-        stale={{
-          lxd: snapshot.members.every((member) => reportedStatusOf(member, snapshot, nowMs).stale),
-          ours: snapshot.members.every(
-            ({ probe }) => probeStatusOf(probe, snapshot, nowMs).state === 'unknown',
-          ),
-        }}
-        filter={filter}
-        onChange={setFilter}
-      />
-      <div className="ml-auto flex flex-wrap items-center gap-2 max-sm:ml-0">
-        <Choice
-          label="Member view"
-          options={ARRANGEMENTS}
-          labels={ARRANGEMENT_LABELS}
-          selected={arrangement}
-          onSelect={setArrangement}
+      <Button look="tool" popoverTarget="member-options" className="ml-auto shrink-0 md:hidden">
+        Options
+        <Icon name="chevron" className="size-3.5" />
+      </Button>
+      {/* A menu on narrow screens. On wide screens it has no box, so its controls are part of the toolbar. */}
+      <Popover
+        id="member-options"
+        label="Member options"
+        align="end"
+        className="w-80 flex-col gap-3 p-3! max-md:open:flex md:contents"
+      >
+        <StatusFilter
+          members={snapshot.members}
+          stale={{
+            lxd: snapshot.members.every((member) => reportedStatusOf(member, snapshot, nowMs).stale),
+            ours: snapshot.members.every(
+              ({ probe }) => probeStatusOf(probe, snapshot, nowMs).state === 'unknown',
+            ),
+          }}
+          filter={filter}
+          onChange={setFilter}
         />
-        {arrangement === 'table' && (
-          <Suspense fallback={<div className="w-22 max-md:hidden" />}>
-            <ColumnsMenu snapshot={snapshot} nowMs={nowMs} columns={columns} onChange={setColumns} />
-          </Suspense>
-        )}
-        <LazyActions />
-      </div>
+        <div className="flex flex-wrap items-center gap-x-2 gap-y-3 md:ml-auto">
+          <Choice
+            label="Member view"
+            options={ARRANGEMENTS}
+            labels={ARRANGEMENT_LABELS}
+            selected={arrangement}
+            onSelect={setArrangement}
+          />
+          {arrangement === 'table' && (
+            <Suspense fallback={<div className="w-22 max-md:hidden" />}>
+              <ColumnsMenu snapshot={snapshot} nowMs={nowMs} columns={columns} onChange={setColumns} />
+            </Suspense>
+          )}
+          {arrangement === 'table' && (
+            <Suspense>
+              <SortMenu columns={columns} sort={sort} onChange={setSort} />
+            </Suspense>
+          )}
+          <LazyActions />
+        </div>
+      </Popover>
     </>
   );
   return (

@@ -17,12 +17,13 @@ type NextStepItemProps = {
   number: number;
   snapshot: ClusterSnapshot;
   nowMs: number;
-  detailsClassName: string;
+  expanded: boolean;
 };
 
 /** Shows what to do about one problem, with the evidence, the affected instances and the commands to run. */
-export function NextStepItem({ step, number, snapshot, nowMs, detailsClassName }: NextStepItemProps) {
-  const { text, members, subjects, detail, manual, serverError, down = [], dependents, commands } = step;
+export function NextStepItem({ step, number, snapshot, nowMs, expanded }: NextStepItemProps) {
+  const { text, members, subjects, detail, recovery, serverError, down = [], dependents, commands } = step;
+  const detailsClassName = expanded ? '' : number === 1 ? 'max-md:hidden' : 'hidden';
   return (
     <li className="grid grid-cols-[1.25rem_minmax(0,1fr)] gap-x-2">
       <span className="h-5 rounded-full bg-hover text-center text-xs leading-5 font-semibold text-soft">
@@ -32,29 +33,31 @@ export function NextStepItem({ step, number, snapshot, nowMs, detailsClassName }
         <Sentence text={text} members={members} subjects={subjects} />
       </p>
       <div className={`col-start-2 text-sm text-soft ${detailsClassName}`}>
-        {detail !== undefined && (
+        {recovery !== undefined && (
           <p>
-            <Sentence text={detail} members={members} unlinked />
-            {manual !== undefined && (
-              <>
-                {' '}
-                <a
-                  href={manual.url}
-                  target="_blank"
-                  rel="noreferrer"
-                  className="text-accent underline underline-offset-3"
-                >
-                  {manual.label}
-                </a>
-                .
-              </>
-            )}
+            {recovery.text}{' '}
+            <a
+              href={recovery.url}
+              target="_blank"
+              rel="noreferrer"
+              className="text-accent underline underline-offset-3"
+            >
+              {recovery.label}
+            </a>
+            .
           </p>
         )}
-        <UntrustedText text={serverError ?? null} prefix="The server reported: " />
-        {down.map((member) => (
-          <LastKnownInstances key={member.server_name} {...{ member, snapshot, nowMs }} />
-        ))}
+        <div hidden={recovery !== undefined && !expanded}>
+          {detail !== undefined && (
+            <p>
+              <Sentence text={detail} members={members} unlinked />
+            </p>
+          )}
+          <UntrustedText text={serverError ?? null} prefix="The server reported: " />
+          {down.map((member) => (
+            <LastKnownInstances key={member.server_name} {...{ member, snapshot, nowMs }} />
+          ))}
+        </div>
         {dependents !== undefined && <Dependents cluster={snapshot.cluster.key} {...dependents} />}
         {commands.length > 0 && (
           <div className="mt-1.5 flex flex-wrap gap-x-4 gap-y-1.5 text-ink *:max-w-full max-md:*:w-full">

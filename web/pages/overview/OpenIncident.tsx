@@ -18,15 +18,13 @@ export function OpenIncident({ incident, stale, nowMs }: OpenIncidentProps) {
       <Link to={usePaths().incident(id)} className="font-medium text-accent underline underline-offset-3">
         View incident
       </Link>
-      <p className="min-w-0 text-sm text-soft">
-        {stale && 'Last known: '}
-        {acknowledgment === null ? (
-          'Not acknowledged'
-        ) : (
+      {acknowledgment !== null && (
+        <p className="min-w-0 text-sm text-soft">
+          {stale && 'Last known: '}
           <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
-        )}
-      </p>
-      <AcknowledgeButton incident={incident} look="tool" />
+        </p>
+      )}
+      <AcknowledgeButton incident={incident} look="secondary" className="-my-0.5 bg-surface font-medium" />
     </div>
   );
 }

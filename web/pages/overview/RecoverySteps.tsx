@@ -5,7 +5,7 @@ import { formatCount } from '../../lib/units.ts';
 import { Button } from '../../ui/Button.tsx';
 import { NextStepItem } from './NextStepItem.tsx';
 import { downSteps } from './down-steps.ts';
-import { nextSteps } from './next-steps.ts';
+import { instanceNoticeSteps, nextSteps } from './next-steps.ts';
 
 /** Larger outages usually have a common cause, so listing every member or instance would not help. */
 const MAX_LISTED = 3;
@@ -23,8 +23,8 @@ export function RecoverySteps({ snapshot, verdict: { quorum, reasons }, nowMs }:
   const steps = [...urgent.steps, ...others.steps];
   const more = urgent.more + others.more;
   if (steps.length === 0) return null;
-  // The commands that restore quorum are in the second step.
-  const detailed = quorum.state === 'lost' ? 2 : 1;
+  // Notices do not cause the cluster's status, so their step only follows those that do.
+  steps.push(...instanceNoticeSteps(reasons, snapshot, MAX_LISTED));
   return (
     <section
       aria-label="What to do"
@@ -36,19 +36,14 @@ export function RecoverySteps({ snapshot, verdict: { quorum, reasons }, nowMs }:
           look="link"
           aria-expanded={expanded}
           onClick={() => setExpanded(!expanded)}
-          className={`-my-0.5 min-h-6 text-sm ${steps.length > detailed ? '' : 'md:hidden'}`}
+          className={`-my-0.5 min-h-6 text-sm ${steps.length > 1 || quorum.state === 'lost' ? '' : 'md:hidden'}`}
         >
           {expanded ? 'Hide details' : 'Show details'}
         </Button>
       </header>
       <ol className="flex flex-col gap-2">
         {steps.map((step, index) => (
-          <NextStepItem
-            key={step.key}
-            {...{ step, snapshot, nowMs }}
-            number={index + 1}
-            detailsClassName={expanded ? '' : index < detailed ? 'max-md:hidden' : 'hidden'}
-          />
+          <NextStepItem key={step.key} {...{ step, snapshot, nowMs, expanded }} number={index + 1} />
         ))}
       </ol>
       {more > 0 && (

@@ -22,8 +22,8 @@ const PROBE_SHAPES: ReadonlyMap<string, StatusShapeKind> = new Map([
 ]);
 
 const PROBE_LABELS: ReadonlyMap<string, string> = new Map([
-  ['silent', 'unreachable'],
-  ['wrong', 'unexpected response'],
+  ['silent', 'Unreachable'],
+  ['wrong', 'Unexpected response'],
 ]);
 
 function shapeNow(status: string, stale: StatusFilterProps['stale']): StatusShapeKind {
@@ -40,7 +40,7 @@ export function StatusFilter({ members, stale, filter, onChange }: StatusFilterP
   );
   return (
     <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
-      {stale.lxd && <span className="text-sm text-soft">last known:</span>}
+      {stale.lxd && <span className="text-sm text-soft">Last known:</span>}
       {[...counts, ...selectedButAbsent.map((status) => [status, 0] as const)].map(([status, count]) => (
         <Button
           key={status}

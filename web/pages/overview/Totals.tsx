@@ -40,7 +40,11 @@ export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: 
         <Figure label="Storage" of={storage} members={members}>
           {storage !== null && <Used {...storage} />}
         </Figure>
-        <Figure label="Fullest pool" of={null} members={members}>
+        <Figure
+          label={fullest?.stale ? 'Fullest pool, last known' : 'Fullest pool'}
+          of={null}
+          members={members}
+        >
           {fullest !== null && <Fullest fullest={fullest} />}
         </Figure>
         <Figure label="Running instances" of={instances} members={members}>

@@ -24,7 +24,9 @@ it('offers to start the daemon only if the host is known to be up', () => {
   ]);
 });
 
-it('puts lost quorum first', () => {
+it('explains lost quorum in the first step', () => {
   const steps = stepsFor([down('node-4', 'timeout')], 'lost');
-  expect(steps.map(({ key }) => key)).toEqual(['quorum', 'down/no-response']);
+  const recovery = { text: expect.stringContaining('recovers automatically') };
+  expect(steps).toMatchObject([{ key: 'down/no-response', recovery }]);
+  expect(stepsFor([], 'lost')).toMatchObject([{ key: 'quorum', recovery }]);
 });

@@ -18,18 +18,23 @@ const MANUALS = {
  * For permanently lost voters this only links to the manual, because the recovery commands depend on how many
  * voters remain and are harmful while the others are running.
  */
-const quorumStep = (cluster: ClusterIdentity, { voters, needed }: Quorum): NextStep => ({
+const recoveryOf = (
+  cluster: ClusterIdentity,
+  { voters, needed }: Quorum,
+): NonNullable<NextStep['recovery']> => ({
+  text: `The database recovers automatically once ${needed} of ${voters} voters are up. Only if they are permanently lost, see`,
+  label: `How to recover a cluster (${productName(cluster)} documentation)`,
+  url: MANUALS[cluster.product ?? 'lxd'],
+});
+
+/** The step for lost quorum when no member is known to be down. */
+const START_MEMBERS: NextStep = {
   key: 'quorum',
   text: 'Start the members that are down.',
-  detail: `The database recovers automatically once ${needed} of ${voters} voters are up. Only if they are permanently lost, see`,
-  manual: {
-    label: `How to recover a cluster (${productName(cluster)} documentation)`,
-    url: MANUALS[cluster.product ?? 'lxd'],
-  },
   members: [],
   subjects: [],
   commands: [],
-});
+};
 
 function daemonStep(diagnosis: Diagnosis, cluster: ClusterIdentity, limit: number): NextStep {
   const { cause, members, finding, advice } = diagnosis;
@@ -74,10 +79,16 @@ export function downSteps(
       !reportedStatusOf(member, snapshot, nowMs).stale &&
       !down.includes(member),
   );
+  const daemonSteps = diagnoseUnreachable(down, snapshot, nowMs).map((each) =>
+    daemonStep(each, cluster, limit),
+  );
+  // Starting the members is what restores quorum, so lost quorum gets no step of its own.
+  const [first = START_MEMBERS, ...others] = daemonSteps;
   return {
     steps: [
-      ...(quorum.state === 'lost' ? [quorumStep(cluster, quorum)] : []),
-      ...diagnoseUnreachable(down, snapshot, nowMs).map((each) => daemonStep(each, cluster, limit)),
+      ...(quorum.state === 'lost'
+        ? [{ ...first, recovery: recoveryOf(cluster, quorum) }, ...others]
+        : daemonSteps),
       ...incomplete.slice(0, limit).map(evacuationStep),
     ],
     more: Math.max(0, incomplete.length - limit),

@@ -19,25 +19,25 @@ const NARROW_METRIC = 'max-md:order-5 max-md:text-xs max-md:before:whitespace-pr
 export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
   name: {
     label: 'Name',
-    track: 'minmax(6rem,1.1fr)',
+    track: 'minmax(6rem,1fr)',
     narrow: 'max-md:flex-[1_1_4rem]',
     cell: ({ member }) => <RowLink name={member.server_name} />,
   },
   status: {
     label: 'Status',
-    track: 'minmax(9.5rem,1.3fr)',
+    track: 'minmax(9.5rem,1.1fr)',
     narrow: 'max-md:order-2',
     cell: statusCell,
   },
   seen: {
     label: 'Reachable',
-    track: 'minmax(8rem,1.7fr)',
+    track: 'minmax(7.5rem,12rem)',
     narrow: 'max-md:order-3 max-md:min-w-11',
     cell: reachableCell,
   },
   database: {
     label: 'Database',
-    track: '4rem',
+    track: '4.5rem',
     narrow: 'max-md:order-1 max-md:text-sm',
     cell: ({ databaseRole, lxd, unreachable }) => (
       <span
@@ -49,7 +49,7 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
               : ''
         }
       >
-        {databaseRole}
+        {databaseRole === 'leader' && unreachable ? 'was leader' : databaseRole}
       </span>
     ),
   },
@@ -67,7 +67,7 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
   },
   storage: {
     label: 'Storage',
-    track: 'minmax(7.5rem,1.15fr)',
+    track: 'minmax(7.5rem,1fr)',
     narrow: `${NARROW_METRIC} max-md:before:content-['storage_']`,
     cell: storageCell,
   },
@@ -82,7 +82,7 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
   },
   history: {
     label: 'Last 24 h',
-    track: '6.5rem',
+    track: 'minmax(6.5rem,1.6fr)',
     narrow: 'max-md:order-6 max-md:mr-2 max-md:ml-auto max-md:h-4 max-md:w-14',
     sortable: false,
     cell: historyCell,
@@ -110,6 +110,15 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
   },
   url: { label: 'URL', track: 'minmax(12rem,1.2fr)', cell: ({ member }) => textCell([member.url]) },
 };
+
+/** Without a probe failure to describe, the Reachable column leaves its width to the other columns. */
+export const LATENCY_ONLY_COLUMN_DEFS: typeof MEMBER_COLUMN_DEFS = {
+  ...MEMBER_COLUMN_DEFS,
+  seen: { ...MEMBER_COLUMN_DEFS.seen, track: '5.5rem' },
+};
+
+export const showsOnlyLatency = ({ member, probeStatus }: MemberRow): boolean =>
+  probeStatus.state === 'answering' && member.probe.slow === undefined;
 
 /** The link's click area covers the whole row. */
 function RowLink({ name }: { name: string }) {
@@ -159,10 +168,8 @@ function reachableCell(row: MemberRow, nowMs: number): ReactNode {
     probeStatus,
   } = row;
   // Healthy members show only their latency. A second icon in every row would add noise.
-  if (probeStatus.state === 'answering' && probe.slow === undefined)
-    return (
-      <span className="block max-md:text-right max-md:text-sm md:pl-[1.375rem]">{probeStatus.word}</span>
-    );
+  if (showsOnlyLatency(row))
+    return <span className="block max-md:text-right max-md:text-sm">{probeStatus.word}</span>;
   const showDuration = probeStatus.state === 'silent' || probeStatus.state === 'wrong';
   return (
     <StatusLabel

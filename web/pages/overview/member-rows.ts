@@ -39,7 +39,6 @@ export type MemberRow = {
 export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, changed = false): MemberRow {
   const lxd = reportedStatusOf(member, frame, nowMs);
   const probeStatus = probeStatusOf(member.probe, frame, nowMs);
-  const { state } = probeStatus;
   return {
     member,
     lxd,
@@ -50,9 +49,25 @@ export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, chang
     rings: frame.rings,
     thresholds: frame.thresholds,
     changed,
-    unreachable:
-      state === 'silent' || state === 'wrong' || (lxd.shape === 'offline' && state !== 'answering'),
+    unreachable: isUnreachable(member, frame, nowMs),
   };
+}
+
+export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: number): boolean {
+  const { state } = probeStatusOf(member.probe, frame, nowMs);
+  if (state === 'silent' || state === 'wrong') return true;
+  return state !== 'answering' && reportedStatusOf(member, frame, nowMs).shape === 'offline';
+}
+
+/** Returns when the oldest of an unreachable member's remaining metrics was read, or null if it has none. */
+export function lastReadAtMs({ member: { vitals }, unreachable }: MemberRow): number | null {
+  if (!unreachable) return null;
+  const { memory, fullestPool, resourcesAtMs, stateAtMs, poolsAtMs } = vitals;
+  const times = [
+    memory && (memory.usedBytes === null ? stateAtMs : resourcesAtMs),
+    fullestPool && poolsAtMs,
+  ].filter((atMs) => atMs !== null);
+  return times.length === 0 ? null : Math.min(...times);
 }
 
 /**
@@ -153,8 +168,11 @@ export function sortMembers(
   frame: SnapshotFrame,
   nowMs: number,
 ): Member[] {
-  const keyOf =
-    column === null ? (member: Member) => -memberSeverity(member, frame, nowMs) : SORT_KEYS[column];
+  const keyOf = (member: Member): SortKey => {
+    if (column === null) return -memberSeverity(member, frame, nowMs);
+    const isBlank = (column === 'load' || column === 'uptime') && isUnreachable(member, frame, nowMs);
+    return isBlank ? null : SORT_KEYS[column](member);
+  };
   return sortRows(sortRows(members, SORT_KEYS.name, false), keyOf, descending);
 }
 

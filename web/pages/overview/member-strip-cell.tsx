@@ -31,7 +31,7 @@ export function StatusStrip({ row: { member, lxd, probeStatus }, history, nowMs 
   const current = { status: lxd.stale ? null : member.status, ours: probeStatus.state };
   const { segments, description } = stripOf(history, member.server_name, current, nowMs);
   return (
-    <span className="relative flex h-5 w-24 items-center max-md:h-4 max-md:w-14">
+    <span className="relative flex h-5 items-center md:mr-3 max-md:h-4 max-md:w-14">
       <svg
         role="img"
         aria-label={description}

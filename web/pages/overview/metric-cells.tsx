@@ -48,7 +48,7 @@ const BAR = 'w-8 shrink-0 max-md:hidden [&>span]:bg-soft';
 export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const { vitals } = row.member;
   const { load, cpuThreads, stateAtMs } = vitals;
-  if (load === null) return unknown;
+  if (load === null || row.unreachable) return unknown;
   const perThread = loadPerThread(vitals);
   const threads = cpuThreads === null ? '' : `, on ${cpuThreads} logical CPUs`;
   const title = `${load.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
@@ -157,7 +157,7 @@ function describeCounts(counts: InstanceCounts): string {
 
 export function uptimeCell(row: MemberRow, nowMs: number): ReactNode {
   const { uptimeS, stateAtMs } = row.member.vitals;
-  if (uptimeS === null) return unknown;
+  if (uptimeS === null || row.unreachable) return unknown;
   return (
     <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
       {formatUptime(uptimeS)}

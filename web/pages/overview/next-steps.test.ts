@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { NOW_MS, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { Reason } from '~wire/verdict.ts';
-import { nextSteps } from './next-steps.ts';
+import { instanceNoticeSteps, nextSteps } from './next-steps.ts';
 
 const base = { level: 'degraded', members: ['node-2'], text: '', sinceMs: null } satisfies Partial<Reason>;
 const stopped = (...names: string[]): Reason => ({
@@ -23,6 +23,14 @@ it('offers the log and start commands for a stopped instance, with quoted argume
 
 it('offers no step for a notice', () => {
   expect(commandsFor({ ...stopped('db-1'), level: 'notice' })).toEqual([]);
+});
+
+it('combines the instance notices in one step', () => {
+  const reasons: Reason[] = [stopped('web-1'), { ...stopped('db-1', 'db-2'), level: 'notice' }];
+  expect(instanceNoticeSteps(reasons, snapshotOf(), 3)).toMatchObject([
+    { text: expect.stringMatching(/^Check the logs of .*db-1 and .*db-2\.$/), subjects: { length: 2 } },
+  ]);
+  expect(instanceNoticeSteps([stopped('web-1')], snapshotOf(), 3)).toEqual([]);
 });
 
 it('offers to restore a member that was left evacuated', () => {

@@ -1,5 +1,6 @@
 /** Chooses the next step for each problem with a pool, a network, an instance or a forgotten evacuation. */
 import { instanceLabel } from '~domain/instance.ts';
+import { nameList } from '~domain/reasons/phrases.ts';
 import { isStandalone } from '~domain/standalone.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
@@ -14,8 +15,8 @@ export type NextStep = {
   subjects: ReasonSubject[];
   /** The evidence or background for the step. */
   detail?: string;
-  /** A link that completes the last sentence of `detail`. */
-  manual?: { label: string; url: string };
+  /** How lost quorum returns. The link completes the last sentence of `text`. */
+  recovery?: { text: string; label: string; url: string };
   serverError?: string | null;
   /** The unreachable members whose last known instances are shown. */
   down?: readonly Member[];
@@ -108,6 +109,37 @@ const restoreStep = (member: string, cli: Commands): NextStep => ({
   subjects: [],
   commands: [{ description: 'Restore the member', command: cli.restore(member) }],
 });
+
+/** Returns one step for all instance problems that are only notices, or none if there are no such problems. */
+export function instanceNoticeSteps(
+  reasons: readonly Reason[],
+  snapshot: ClusterSnapshot,
+  limit: number,
+): NextStep[] {
+  const cli = commandsOf(snapshot.cluster.product, snapshot.cluster.serverVersion, isStandalone(snapshot));
+  const subjects = reasons
+    .filter(({ level, code }) => level === 'notice' && code in INSTANCE_ADVICE)
+    .flatMap((reason) => reason.subjects ?? []);
+  const instances = new Map(
+    subjects.map(({ project = 'default', name }) => [
+      instanceLabel({ project, name }, snapshot.instanceProblems ?? []),
+      { project, name },
+    ]),
+  );
+  if (instances.size === 0) return [];
+  return [
+    {
+      key: 'instance-notices',
+      text: `Check the ${instances.size === 1 ? 'log' : 'logs'} of ${nameList([...instances.keys()])}.`,
+      members: [],
+      subjects,
+      commands: [...instances].slice(0, limit).map(([label, instance]) => ({
+        description: `Show the log of ${label}`,
+        command: cli.instanceLog(instance),
+      })),
+    },
+  ];
+}
 
 /** Returns the steps in the order of `reasons`, at most `limit` of them. Notices get no step. */
 export function nextSteps(

@@ -2,7 +2,17 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Member, PoolTotal } from '~wire/snapshot.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
-import { GIB, NOW_MS, SECOND, offline, online, ring, snapshotOf, vitals } from '~domain/testing/snapshots.ts';
+import {
+  GIB,
+  NOW_MS,
+  SECOND,
+  offline,
+  online,
+  ring,
+  silent,
+  snapshotOf,
+  vitals,
+} from '~domain/testing/snapshots.ts';
 import { totalsOf } from './totals.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
 
@@ -31,7 +41,7 @@ describe('the numbers of a whole cluster', () => {
       load: { load: 3, threads: 16, of: 2 },
       memory: { usedBytes: 32 * GIB, totalBytes: 128 * GIB, of: 2 },
       storage: { usedBytes: 400 * GIB, totalBytes: 1000 * GIB, of: 2 },
-      fullest: { pool: 'local', share: 0.2, member: 'node-1' },
+      fullest: { pool: 'local', share: 0.2, member: 'node-1', stale: false },
       instances: { running: 6, error: 0, unknown: 0, total: 8, of: 2 },
     });
   });
@@ -69,8 +79,31 @@ describe('the numbers of a whole cluster', () => {
   it('name the pool with the least room, and whose it is unless it is everybody’s', () => {
     const members = [having('node-1', space('local', 50)), having('node-2', space('ceph', 70))];
     const of = (pools: PoolTotal[]) => totalsOf(snapshotOf({ members, pools }), NOW_MS).fullest;
-    expect(of([pool('ceph', true, 70)])).toEqual({ pool: 'ceph', share: 0.7, member: null });
-    expect(of([pool('ceph', null, 70)])).toEqual({ pool: 'ceph', share: 0.7, member: 'node-2' });
+    expect(of([pool('ceph', true, 70)])).toEqual({ pool: 'ceph', share: 0.7, member: null, stale: false });
+    expect(of([pool('ceph', null, 70)])).toEqual({
+      pool: 'ceph',
+      share: 0.7,
+      member: 'node-2',
+      stale: false,
+    });
+  });
+});
+
+it('excludes the recent load and memory of an unreachable member', () => {
+  const members = [having('node-1'), online('node-2', undefined, { vitals: vitals(), probe: silent() })];
+  expect(totalsOf(snapshotOf({ members }), NOW_MS)).toMatchObject({ load: { of: 1 }, memory: { of: 1 } });
+});
+
+it('marks the fullest pool as stale if its reading is old', () => {
+  const members = [
+    having('node-1', space('ceph', 48)),
+    having('node-2', { ...space('local', 66), poolsAtMs: old }),
+  ];
+  expect(totalsOf(snapshotOf({ members }), NOW_MS).fullest).toEqual({
+    pool: 'local',
+    share: 0.66,
+    member: 'node-2',
+    stale: true,
   });
 });
 

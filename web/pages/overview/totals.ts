@@ -6,6 +6,7 @@ import { isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { share } from '~domain/usage.ts';
+import { isUnreachable } from './member-rows.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */
 type Sum<T> = T & { of: number };
@@ -20,17 +21,22 @@ export type ClusterTotals = {
   memory: Sum<{ usedBytes: number; totalBytes: number }> | null;
   /** Sum of all pools. A remote pool is counted once. */
   storage: Sum<{ usedBytes: number; totalBytes: number }> | null;
-  /** The pool with the highest usage. `member` is null for a remote pool. */
-  fullest: { pool: string; share: number; member: string | null } | null;
+  /** The pool with the highest usage. `member` is null for a remote pool. Old readings count, as in the members table, and set `stale`. */
+  fullest: { pool: string; share: number; member: string | null; stale: boolean } | null;
   instances: Sum<{ running: number; error: number; unknown: number; total: number }> | null;
 };
 
 export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals {
+  // The last load and memory usage of an unreachable member no longer describe it, however recent they are.
+  const reachable = {
+    ...snapshot,
+    members: snapshot.members.filter((member) => !isUnreachable(member, snapshot, nowMs)),
+  };
   return {
     members: snapshot.members.length,
     cpu: cpuOf(snapshot),
-    load: loadOf(snapshot, nowMs),
-    memory: memoryOf(snapshot, nowMs),
+    load: loadOf(reachable, nowMs),
+    memory: memoryOf(reachable, nowMs),
     ...storageOf(snapshot, nowMs),
     instances: instancesOf(snapshot, nowMs),
   };
@@ -72,24 +78,18 @@ function memoryOf({ members, rings }: ClusterSnapshot, nowMs: number): ClusterTo
   };
 }
 
-function storageOf(
-  { members, rings, pools }: ClusterSnapshot,
-  nowMs: number,
-): Pick<ClusterTotals, 'storage' | 'fullest'> {
-  const reported = members.flatMap(({ server_name, vitals: { fullestPool, poolsAtMs } }) =>
-    fullestPool !== null && isReadingFresh(poolsAtMs, rings.pools, nowMs)
-      ? [
-          {
-            member: server_name,
-            pool: fullestPool.name,
-            share: share(fullestPool.usedBytes, fullestPool.totalBytes),
-          },
-        ]
-      : [],
-  );
-  const [first, ...others] = reported;
+function storageOf(snapshot: ClusterSnapshot, nowMs: number): Pick<ClusterTotals, 'storage' | 'fullest'> {
+  const { members, rings, pools } = snapshot;
+  const readings = members.flatMap((member) => {
+    const { fullestPool: pool, poolsAtMs } = member.vitals;
+    if (pool === null) return [];
+    const isFresh = isReadingFresh(poolsAtMs, rings.pools, nowMs);
+    return { member, pool: pool.name, share: share(pool.usedBytes, pool.totalBytes), isFresh };
+  });
+  const reported = readings.filter(({ isFresh }) => isFresh);
+  const [first] = reported;
   if (first === undefined) return { storage: null, fullest: null };
-  const fullest = others.reduce((max, next) => (next.share > max.share ? next : max), first);
+  const fullest = readings.reduce((max, next) => (next.share > max.share ? next : max), first);
   const isRemote = pools.find(({ name }) => name === fullest.pool)?.remote === true;
   const storage = {
     usedBytes: sum(pools, ({ usedBytes }) => usedBytes),
@@ -98,7 +98,12 @@ function storageOf(
   };
   return {
     storage: storage.totalBytes === 0 ? null : storage,
-    fullest: { ...fullest, member: isRemote ? null : fullest.member },
+    fullest: {
+      pool: fullest.pool,
+      share: fullest.share,
+      member: isRemote ? null : fullest.member.server_name,
+      stale: !fullest.isFresh || (!isRemote && isUnreachable(fullest.member, snapshot, nowMs)),
+    },
   };
 }
 
