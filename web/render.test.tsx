@@ -44,7 +44,7 @@ describe('a page without a browser', () => {
     const { html, css } = await renderPage(firstPage('/clusters/prod', [online(name)]), '');
     expect(html).not.toMatch(/<script| style="/);
     expect(html).toContain('&lt;script&gt;alert(1)&lt;/script&gt;&quot; style=&quot;color:red');
-    expect(css).toMatch(/^\[data-style="0"\]\{--rows:/);
+    expect(css).toMatch(/^\[data-style="0"\]\{--tracks:/);
   });
 
   it('is of a member, and below a path', async () => {
