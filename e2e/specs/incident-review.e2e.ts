@@ -25,6 +25,12 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
   await expect(panel('Summary')).toContainText(/when node-3 stopped responding.*still open/);
+  await expect(panel('What to do')).toContainText('node-3');
+  await expect(
+    panel('Timeline')
+      .getByRole('link', { name: /node-\d/ })
+      .first(),
+  ).toContainText('node-3');
   await expect(panel('Problems')).toContainText('1 of 1 open');
   await expect(panel('Impact').getByRole('link').first()).toHaveAttribute(
     'href',
@@ -37,6 +43,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
 
   await sim.control.start('node-3');
   await expect(panel('Summary')).toContainText(/node-3 was back.*resolved/, { timeout: 30_000 });
+  await expect(panel('What to do')).toHaveCount(0);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
   expect(await (await page.request.get(href ?? '')).text()).toContain('The incident was resolved at');
 

@@ -108,6 +108,8 @@ test.describe('with a certificate that may see everything', () => {
     await expect(table.getByRole('row').filter({ hasText: 'zebra-2' })).toContainText('up, started');
     await expect(table.getByRole('row').filter({ hasText: 'ape-1' })).toContainText('never');
     await table.getByRole('button', { name: 'Name' }).click();
+    await expect(page).toHaveURL(/sort=name$/);
+    await table.getByRole('button', { name: 'Name' }).click();
     await expect(names).toHaveText(['zebra-10', 'zebra-2', 'ape-1']);
     await page
       .getByRole('group', { name: 'Filter by status' })

@@ -52,7 +52,7 @@ test('tells how it is set up, and is found by the palette and from the certifica
   expect((await page.goto('/settings/about'))?.status()).toBe(200);
   await expect(tab('About')).toHaveAttribute('aria-current', 'page');
   await expect(main).toContainText(/rollcall check --config .*rollcall\.yaml/);
-  await expect(concerns).toContainText('No problems found.');
+  await expect(concerns).toContainText('No problems found in Rollcall’s configuration.');
 
   await board.open();
   await board.totals.getByRole('button', { name: 'restricted' }).click();

@@ -20,7 +20,7 @@ export function CommandLine({ description, command: written }: CommandLineProps)
           A name contains control characters, so this command cannot be entered in a terminal.
         </p>
       ) : (
-        <div className="flex items-start justify-between gap-3">
+        <div className="flex items-start gap-2">
           <code dir="ltr" className="min-w-0 pt-0.5 font-mono text-sm wrap-anywhere whitespace-pre-wrap">
             {command}
           </code>

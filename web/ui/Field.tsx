@@ -1,5 +1,6 @@
 /** Form controls. They are native elements, so phones show their own pickers. */
 import { type ComponentProps, type ReactNode, useId } from 'react';
+import { Icon } from './Icon.tsx';
 
 const CONTROL =
   'max-w-full min-w-0 rounded-sm border border-control bg-surface px-2 placeholder:text-faint aria-invalid:border-offline';
@@ -12,9 +13,19 @@ export const Input = ({ compact = false, className = '', ...rest }: ComponentPro
   <input autoComplete="off" {...rest} className={`${CONTROL} ${heightOf(compact)} ${className}`} />
 );
 
-export const Select = ({ compact = false, className = '', ...rest }: ComponentProps<'select'> & Size) => (
-  <select {...rest} className={`${CONTROL} ${heightOf(compact)} ${className}`} />
-);
+/** A compact select sits in a toolbar, so it looks like the buttons next to it. */
+export const Select = ({ compact = false, className = '', ...rest }: ComponentProps<'select'> & Size) =>
+  compact ? (
+    <span className={`relative inline-flex max-w-full min-w-0 items-center text-soft ${className}`}>
+      <select
+        {...rest}
+        className="h-7 w-full min-w-0 appearance-none truncate rounded-sm border border-line bg-surface pr-6 pl-2 text-sm hover:bg-hover hover:text-ink disabled:text-faint"
+      />
+      <Icon name="chevron" className="pointer-events-none absolute right-1.5 size-3.5" />
+    </span>
+  ) : (
+    <select {...rest} className={`${CONTROL} h-8 ${className}`} />
+  );
 
 export const Textarea = ({ className = '', ...rest }: ComponentProps<'textarea'>) => (
   <textarea {...rest} className={`${CONTROL} py-1.5 ${className}`} />

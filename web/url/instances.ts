@@ -1,6 +1,6 @@
 /**
- * Columns and sort order of instance lists, such as `?sort=status` or `?sort=-name`. Sorts by name by
- * default.
+ * Columns and sort order of instance lists, such as `?sort=status` or `?sort=-name`. The default is by
+ * severity, then by name.
  */
 import { sortParam } from './param.ts';
 
@@ -22,7 +22,7 @@ export const INSTANCE_COLUMNS = [
 ] as const;
 export type InstanceColumn = (typeof INSTANCE_COLUMNS)[number];
 
-export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: 'name', descending: false }, [
+export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: null, descending: false }, [
   'cpu',
   'memory',
 ]);

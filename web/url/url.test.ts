@@ -146,7 +146,7 @@ describe('defaults', () => {
       const params = new URLSearchParams(query);
       expect(SORT.read(params)).toEqual(WORST_FIRST);
       expect(parseDisplay(params)).toEqual({ zone: 'utc', theme: 'system' });
-      expect(INSTANCE_SORT.read(new URLSearchParams('sort=-seen&range=9h'))).toEqual(BY_NAME);
+      expect(INSTANCE_SORT.read(new URLSearchParams('sort=-seen&range=9h'))).toEqual(WORST_FIRST);
       expect(CHART_RANGE.read(new URLSearchParams('range=9h'))).toBe('hour');
     },
   );
@@ -177,11 +177,12 @@ describe('steps', () => {
     ]);
   });
 
-  it('sorts instances up and down', () => {
+  it('sorts instances up, down, and worst first again', () => {
+    expect(INSTANCE_SORT.next(WORST_FIRST, 'name')).toEqual(BY_NAME);
     const down = INSTANCE_SORT.next(BY_NAME, 'name');
     expect([down, INSTANCE_SORT.next(down, 'name'), INSTANCE_SORT.next(down, 'status')]).toEqual([
       { column: 'name', descending: true },
-      BY_NAME,
+      WORST_FIRST,
       { column: 'status', descending: false },
     ]);
   });

@@ -12,8 +12,8 @@ const AGE_REFRESH_MS = 10_000;
 type InstanceTableProps = {
   instances: readonly InstanceRow[];
   columns: readonly InstanceColumn[];
-  sort: Sort<InstanceColumn>;
-  onSort(sort: Sort<InstanceColumn>): void;
+  sort: Sort<InstanceColumn | null>;
+  onSort(sort: Sort<InstanceColumn | null>): void;
   nowMs: number;
   /** The keys of the selected rows. Undefined hides the checkboxes. */
   selected: ReadonlySet<string> | undefined;
@@ -26,14 +26,14 @@ export function InstanceTable(props: InstanceTableProps) {
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
-      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '10rem' }) },
+      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '12.5rem' }) },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
         cell: (instance: InstanceRow) =>
           selected === undefined ? (
             INSTANCE_COLUMN_DEFS.name.cell(instance, 0)
           ) : (
-            <span className="flex h-5 items-center gap-0.5">
+            <span className="flex h-6 md:h-5 items-center gap-0.5">
               <Checkbox
                 aria-label={`Select ${instance.name}`}
                 checked={selected.has(instanceId(instance))}
@@ -54,6 +54,7 @@ export function InstanceTable(props: InstanceTableProps) {
       columns={columns}
       columnDefs={looks}
       head="name"
+      rowClassName={compactRow}
       // Round the time, so that rows do not re-render on every clock tick.
       nowMs={nowMs - (nowMs % AGE_REFRESH_MS)}
       sort={sort}
@@ -65,8 +66,10 @@ export function InstanceTable(props: InstanceTableProps) {
   );
 }
 
+const compactRow = (): string => 'compact-row';
+
 const hasStatusDetail = ({ problem, lastKnown }: InstanceRow): boolean =>
   problem !== undefined || lastKnown !== undefined;
 
 const guessPx = (instance: InstanceRow, stacked: boolean): number =>
-  (stacked ? 85 : 35) + (hasStatusDetail(instance) ? 18 : 0);
+  stacked ? 65 : 35 + (hasStatusDetail(instance) ? 18 : 0);

@@ -9,58 +9,66 @@ import { MemberLink } from '../MemberLink.tsx';
 import { RelativeTime } from '../RelativeTime.tsx';
 import { Timestamp } from '../Timestamp.tsx';
 import { ProblemMark } from './ProblemMark.tsx';
-import { UsageValue } from './UsageValue.tsx';
+import { UsageValue, usageOf } from './UsageValue.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { type InstanceRow, isUp, kindOf } from './instance-rows.ts';
+
+/** A value on the second line of a narrow row. It is omitted there if it is empty. */
+const SECOND_LINE =
+  'max-md:order-5 max-md:text-sm max-md:leading-6 max-md:text-soft max-md:has-data-empty:hidden';
+
+const EMPTY = (
+  <span data-empty="">
+    <Unknown />
+  </span>
+);
 
 export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<InstanceRow>>> = {
   name: {
     label: 'Name',
     track: 'minmax(8rem,1.4fr)',
-    narrow: 'max-md:col-span-4',
+    narrow: 'max-md:flex-1 max-md:leading-6',
     cell: (instance) => <InstanceLink instance={instance} label={instance.name} />,
   },
   member: {
     label: 'Member',
     track: 'minmax(5rem,.8fr)',
-    narrow: 'max-md:order-4 max-md:col-span-3',
-    cell: ({ location }) => (location === '' ? <Unknown /> : <MemberLink name={location} />),
+    narrow: SECOND_LINE,
+    cell: ({ location }) => (location === '' ? EMPTY : <MemberLink name={location} />),
   },
   project: {
     label: 'Project',
     track: 'minmax(4rem,.6fr)',
-    narrow: 'max-md:order-1 max-md:col-span-2 max-md:text-right',
+    narrow: SECOND_LINE,
     cell: ({ project }) => textCell(project),
   },
   type: { label: 'Type', track: '6.5rem', cell: (instance) => textCell(kindOf(instance)) },
   status: {
     label: 'Status',
     track: '6.5rem',
-    narrow: 'max-md:order-2 max-md:col-span-3',
+    // The status goes on the first line and its details on the second.
+    narrow: 'max-md:contents',
     cell: (instance, nowMs) => <Status instance={instance} nowMs={nowMs} />,
   },
   address: {
     label: 'Address',
     track: 'minmax(6.5rem,.7fr)',
-    narrow: 'max-md:order-5 max-md:col-span-3',
     cell: ({ addresses = [] }) => textCell(addresses.join(', ')),
   },
   cpu: {
     label: 'CPU',
     track: '3.25rem',
-    narrow: 'max-md:order-6 max-md:col-span-3',
-    cell: ({ usage }, nowMs) => usageCell(usage, 'cpu', nowMs),
+    cell: ({ usage }, nowMs) => <UsageValue usage={usage} metric="cpu" nowMs={nowMs} />,
   },
   memory: {
     label: 'Memory',
     track: '4.5rem',
-    narrow: 'max-md:order-7 max-md:col-span-3',
-    cell: ({ usage }, nowMs) => usageCell(usage, 'memory', nowMs),
+    narrow: SECOND_LINE,
+    cell: ({ usage }, nowMs) => memoryCell(usage, nowMs),
   },
   started: {
     label: 'Last start',
     track: 'minmax(6.5rem,.7fr)',
-    narrow: 'max-md:order-3 max-md:col-span-3',
     cell: (instance, nowMs) => <LastStart instance={instance} nowMs={nowMs} />,
   },
   created: {
@@ -82,14 +90,17 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
 };
 
 /** The stacked layout has no column headers, so the value gets a label there. */
-const usageCell = (usage: InstanceRow['usage'], metric: 'cpu' | 'memory', nowMs: number): ReactNode => (
-  <>
-    <span aria-hidden="true" className="text-faint md:hidden">
-      {metric === 'cpu' ? 'CPU ' : 'Memory '}
-    </span>
-    <UsageValue usage={usage} metric={metric} nowMs={nowMs} />
-  </>
-);
+const memoryCell = (usage: InstanceRow['usage'], nowMs: number): ReactNode =>
+  usage === undefined || usageOf(usage, 'memory') === null ? (
+    EMPTY
+  ) : (
+    <>
+      <span aria-hidden="true" className="text-faint md:hidden">
+        {'Memory '}
+      </span>
+      <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
+    </>
+  );
 
 function Status({
   instance: { status, lastKnown, problem },
@@ -102,12 +113,17 @@ function Status({
     <>
       <InstanceStatus status={status} />
       {lastKnown !== undefined && (
-        <span className="block text-sm whitespace-normal text-soft">
-          <UntrustedText text={lastKnown.status} /> at{' '}
-          <Timestamp atMs={lastKnown.atMs} nowMs={Math.max(nowMs, lastKnown.atMs)} />
+        <span className="block text-sm whitespace-normal text-soft max-md:order-6 max-md:ml-auto">
+          was{' '}
+          <UntrustedText text={lastKnown.status === 'Error' ? 'in error' : lastKnown.status.toLowerCase()} />{' '}
+          at <Timestamp atMs={lastKnown.atMs} nowMs={Math.max(nowMs, lastKnown.atMs)} />
         </span>
       )}
-      {problem !== undefined && <ProblemMark problem={problem} />}
+      {problem !== undefined && (
+        <div className="max-md:order-6 max-md:ml-auto">
+          <ProblemMark problem={problem} />
+        </div>
+      )}
     </>
   );
 }
@@ -126,7 +142,7 @@ function LastStart({ instance, nowMs }: { instance: Instance; nowMs: number }) {
   }
   return (
     <span className={isUp(instance) ? '' : 'text-faint'}>
-      <span className="md:sr-only">{isUp(instance) ? 'up, started ' : 'last started '}</span>
+      <span className="sr-only">{isUp(instance) ? 'up, started ' : 'last started '}</span>
       {ago(instance.lastUsedAtMs, nowMs)}
     </span>
   );

@@ -41,6 +41,30 @@ describe('the order', () => {
   });
 });
 
+it('sorts worst first by default, then by name', () => {
+  const since = { atMs: 1000, witnessed: true };
+  const problem = {
+    project: 'default',
+    name: 'z',
+    member: 'node-1',
+    kind: 'stopped',
+    since,
+    watched: true,
+  } as const;
+  const rows = [
+    ...all,
+    instance('y', { status: 'Unknown' }),
+    { ...instance('z', { status: 'Stopped' }), problem },
+  ];
+  expect(names(sortInstances(rows, { column: null, descending: false }))).toEqual([
+    'z',
+    'db-1',
+    'y',
+    'web-2',
+    'web-10',
+  ]);
+});
+
 it('counts each status', () => {
   expect(countStatuses([...all, instance('x')])).toEqual([
     ['Running', 2],

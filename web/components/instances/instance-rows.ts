@@ -96,14 +96,23 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
   description: ({ description }) => description,
 };
 
-/** Ties are ordered by project and name. */
+/** Stopped and Frozen are normal states, so they rank with Running. */
+function severityRank({ problem, status }: InstanceRow): number {
+  if (problem?.watched === true) return 0;
+  if (problem !== undefined || status === 'Error') return 1;
+  return status === 'Unknown' ? 2 : 3;
+}
+
+/** Without a column, sorts worst first and then by name. Ties are ordered by project and name. */
 export function sortInstances(
   instances: readonly InstanceRow[],
-  { column, descending }: Sort<InstanceColumn>,
+  { column, descending }: Sort<InstanceColumn | null>,
 ): InstanceRow[] {
   const byName = instances.toSorted(
     (a, b) => compareNatural(a.project, b.project) || compareNatural(a.name, b.name),
   );
+  if (column === null)
+    return byName.toSorted((a, b) => severityRank(a) - severityRank(b) || compareNatural(a.name, b.name));
   return sortRows(byName, KEYS[column], descending);
 }
 

@@ -147,37 +147,52 @@ const CodeBlock = ({ text }: { text: string }) => (
   </div>
 );
 
-/** A cell with more characters than this gets a minimum width, so that a phone scrolls instead of wrapping each word. */
+/** A cell with more characters than this gets a minimum width, so that it does not wrap after each word. */
 const LONG_CELL = 40;
 
+/** On a phone, each row is a stack of labeled values. The explicit roles keep it a table for screen readers. */
 function Table({ table: { header, rows }, ...props }: ArticleProps & { table: Tokens.Table }) {
   const textOf = (cell: Tokens.TableCell): string => cell.tokens.map(plainText).join('');
+  const labels = header.map(textOf);
   return (
     <div
       tabIndex={0}
       role="group"
-      aria-label={`Table: ${header.map(textOf).join(', ')}`}
-      className="overflow-x-auto rounded-md border border-line bg-surface"
+      aria-label={`Table: ${labels.join(', ')}`}
+      className="relative overflow-x-auto rounded-md border border-line bg-surface"
     >
-      <table className="w-full text-left leading-normal">
-        <thead className="text-sm text-soft">
-          <tr>
+      <table role="table" className="w-full text-left leading-normal max-sm:block">
+        <thead role="rowgroup" className="text-sm text-soft max-sm:sr-only">
+          <tr role="row">
             {header.map((cell, column) =>
               cell.text === '' ? (
-                <td key={column} />
+                <td key={column} role="cell" />
               ) : (
-                <th key={column} scope="col" className="px-3 py-2 font-medium">
+                <th key={column} role="columnheader" scope="col" className="px-3 py-2 font-medium">
                   {renderAll(cell.tokens, props)}
                 </th>
               ),
             )}
           </tr>
         </thead>
-        <tbody>
+        <tbody role="rowgroup" className="max-sm:block">
           {rows.map((cells, row) => (
-            <tr key={row} className="border-t border-line align-baseline">
+            <tr
+              key={row}
+              role="row"
+              className="border-t border-line align-baseline max-sm:flex max-sm:flex-col max-sm:gap-1.5 max-sm:px-3 max-sm:py-2.5 max-sm:first:border-t-0"
+            >
               {cells.map((cell, column) => (
-                <td key={column} className={`px-3 py-2 ${textOf(cell).length > LONG_CELL ? 'min-w-56' : ''}`}>
+                <td
+                  key={column}
+                  role="cell"
+                  className={`max-sm:wrap-anywhere max-sm:first:font-medium sm:px-3 sm:py-2 ${textOf(cell).length > LONG_CELL ? 'sm:min-w-56' : ''}`}
+                >
+                  {cell.text !== '' && (
+                    <span aria-hidden="true" className="block text-sm font-normal text-faint sm:hidden">
+                      {labels[column]}
+                    </span>
+                  )}
                   {renderAll(cell.tokens, props)}
                 </td>
               ))}

@@ -13,6 +13,7 @@ import { NotesPanel } from '../timeline/notes/NotesPanel.tsx';
 import { ActionsPanel, HistoryPanel, NotificationsPanel } from './ActivityPanels.tsx';
 import { ImpactPanel } from './ImpactPanel.tsx';
 import { IncidentHeader } from './IncidentHeader.tsx';
+import { IncidentSteps } from './IncidentSteps.tsx';
 import { IncidentTimeline } from './IncidentTimeline.tsx';
 import { OpeningPanel } from './OpeningPanel.tsx';
 import { ProblemsPanel } from './ProblemsPanel.tsx';
@@ -67,7 +68,8 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
   const at = useAt();
   const review = useReview(incident, nowMs);
   const range = rangeOf(incident, nowMs);
-  const isStale = staleSinceMs !== null && incident.endedAtMs === null;
+  const isOpen = incident.endedAtMs === null;
+  const isStale = staleSinceMs !== null && isOpen;
   // The duration of an open problem is known only up to the last update.
   const seenMs = isStale ? staleSinceMs : nowMs;
   return (
@@ -81,12 +83,16 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
           Stale data: last update <Timestamp atMs={staleSinceMs} nowMs={nowMs} />. Retrying automatically.
         </p>
       )}
-      <OpeningPanel review={review} />
-      <div className="grid grid-cols-1 gap-4 md:grid-cols-2">
-        <ProblemsPanel incident={incident} nowMs={seenMs} />
-        <ImpactPanel cluster={incident.cluster} review={review} />
+      {!isOpen && <OpeningPanel review={review} />}
+      <div className="flex flex-col gap-4 xl:flex-row">
+        {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
+        <div className="grid min-w-0 flex-1 grid-cols-1 gap-4 md:grid-cols-2 xl:not-first:grid-cols-1">
+          <ProblemsPanel incident={incident} nowMs={seenMs} />
+          <ImpactPanel cluster={incident.cluster} review={review} />
+        </div>
       </div>
       <IncidentTimeline incident={incident} />
+      {isOpen && <OpeningPanel review={review} />}
       <div className="grid grid-cols-1 items-start gap-4 md:grid-cols-2">
         <div className="flex min-w-0 flex-col gap-4">
           <HistoryPanel history={incident.history} nowMs={nowMs} />

@@ -50,7 +50,8 @@ function LoadedTimeline({ incident }: { incident: Incident }) {
   const ownPeriod = useMemo((): Period => ({ kind: 'between', fromMs, toMs }), [fromMs, toMs]);
   const isMoved = params.has('from') || params.has('range');
   const view = { ...fromUrl, period: isMoved ? fromUrl.period : ownPeriod };
-  const { bounds, extent, loaded, names, timeline } = useLanes(cluster, view, dashboard);
+  const affected = new Set(problems.flatMap(({ subject }) => subject.member ?? []));
+  const { bounds, extent, loaded, names, timeline } = useLanes(cluster, view, dashboard, affected);
   const worst = problems.find(({ severity }) => severity === incident.severity);
   const worstMs = worst && Math.round((worst.startedAtMs + (worst.endedAtMs ?? nowMs)) / 2);
   const dashboardAt = (atMs: number): string => pagePaths(display, atMs).cluster(cluster);

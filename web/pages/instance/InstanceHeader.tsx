@@ -84,7 +84,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
       actions={
         <>
           <CopyButton text={name} label="Copy name" caption="Name" />
-          <SilenceButton cluster={cluster.key} instance={{ project, name }} look="small" />
+          <SilenceButton cluster={cluster.key} instance={{ project, name }} look="tool" />
           {canAct && value !== null && (
             <ActionsMenu about={name} getOffers={(context) => instanceOffers([value], context)} />
           )}

@@ -52,7 +52,7 @@ export function MemberHeader() {
         <>
           <CopyButton text={member.server_name} label="Copy name" caption="Name" />
           <CopyButton text={member.url} label="Copy URL" caption="URL" />
-          <SilenceButton cluster={cluster} member={member.server_name} look="small" />
+          <SilenceButton cluster={cluster} member={member.server_name} look="tool" />
           <MemberActions member={member.server_name} />
         </>
       }

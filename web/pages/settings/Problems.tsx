@@ -19,7 +19,7 @@ export function Problems({ settings, isStale }: { settings: SettingsResponse; is
       )}
       {reloadProblem && <ReloadNote problem={reloadProblem} maxErrors={Infinity} />}
       {concerns.length === 0 && reloadProblem === undefined && !isStale && (
-        <StatusLine shape="online">No problems found.</StatusLine>
+        <StatusLine shape="online">No problems found in Rollcall’s configuration.</StatusLine>
       )}
       {concerns.length > 0 && (
         <ul className="flex flex-col gap-1">

@@ -47,7 +47,10 @@ export function CursorValue({ cursor, timeline, bounds, widthPx, extent, selecti
     >
       {cursor === null ? (
         <span className="text-sm text-faint">
-          <span className="pointer-coarse:hidden">
+          <span className="sm:hidden pointer-coarse:hidden">
+            Select a time, or drag to select a time range.
+          </span>
+          <span className="max-sm:hidden pointer-coarse:hidden">
             Hover for details, click to select a time, or drag to select a time range.
           </span>
           <span className="hidden pointer-coarse:inline">

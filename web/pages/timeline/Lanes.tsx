@@ -26,6 +26,7 @@ import {
 } from '../../components/lanes/member-lanes.ts';
 import { type Cursor, cursorMs } from './cursor.ts';
 import type { TimelineData } from './timeline-data.ts';
+import { useCompactTimeline } from './useCompactTimeline.ts';
 import { useGestures } from './useGestures.ts';
 import type { TimelineScale } from './slide.ts';
 import { useSlide } from './useSlide.ts';
@@ -52,7 +53,7 @@ const NARROW_PX = 640;
  * Renders one timeline row (lane) per member, below the cluster-wide rows. The member rows are virtualized.
  */
 export function Lanes({
-  timeline,
+  timeline: fullTimeline,
   cluster,
   view,
   bounds: committedBounds,
@@ -69,6 +70,8 @@ export function Lanes({
   /** Start of the keyboard selection in progress, or null if there is none. */
   const [anchorMs, setAnchorMs] = useState<number | null>(null);
   const { filter } = view;
+  const isNarrow = (size?.widthPx ?? Infinity) < NARROW_PX;
+  const timeline = useCompactTimeline(fullTimeline, cluster, committedBounds, isNarrow);
   const labelPx = (size?.widthPx ?? 0) < NARROW_PX ? LABEL_PX.narrow : LABEL_PX.wide;
   const widthPx = Math.max(1, (size?.widthPx ?? 0) - labelPx);
   const content = useRef<HTMLDivElement>(null);

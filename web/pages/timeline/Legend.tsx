@@ -63,7 +63,14 @@ function Swatch({ entry }: { entry: LegendEntry }) {
       return (
         <>
           <path d={bar(4, 4)} className="fill-edge" />
-          <path d={bar(5, 11)} className={BAR_STYLES.find(({ shape }) => shape === entry.shape)?.className} />
+          {entry.shape === 'online' ? (
+            <path d={bar(2, 12)} className="fill-online-mark" />
+          ) : (
+            <path
+              d={bar(5, 11)}
+              className={BAR_STYLES.find(({ shape }) => shape === entry.shape)?.className}
+            />
+          )}
         </>
       );
     case 'bar':

@@ -15,7 +15,8 @@ export type LegendEntry = { label: string } & (
 );
 export type LegendGroup = { title: string; entries: LegendEntry[] };
 
-const PROBE_PROBLEMS = [
+const PROBE_STATES = [
+  { state: 'answering', shape: 'online', label: 'Reachable' },
   { state: 'silent', shape: 'offline', label: 'Unreachable' },
   { state: 'wrong', shape: 'attention', label: 'Unexpected response' },
   { state: 'slow', shape: 'attention', label: 'Slow' },
@@ -26,7 +27,7 @@ const OPERATION_BARS = [
 ] as const;
 const ALERT_BARS = [
   { shape: 'offline', label: 'Critical' },
-  { shape: 'attention', label: 'Not critical' },
+  { shape: 'attention', label: 'Degraded or unknown' },
 ] as const;
 const STATUS_ORDER: readonly StatusShapeKind[] = ['online', 'evacuated', 'attention', 'offline', 'unknown'];
 
@@ -81,7 +82,7 @@ export function legendGroups(timeline: TimelineData, bounds: Bounds, filter: Tim
     .filter((status) => status !== ABSENT)
     .map((status) => ({ mark: 'band' as const, shape: statusShape(status), label: status ?? 'Unknown' }))
     .toSorted((a, b) => STATUS_ORDER.indexOf(a.shape) - STATUS_ORDER.indexOf(b.shape));
-  for (const { state, shape, label } of PROBE_PROBLEMS)
+  for (const { state, shape, label } of PROBE_STATES)
     if (probes.has(state)) members.push({ mark: 'probe', shape, label });
   if (lanes.some(({ name }) => leaders.has(name))) members.push({ mark: 'leader', label: 'Leader' });
   if (hasTicks) members.push({ mark: 'tick', label: 'Event' });

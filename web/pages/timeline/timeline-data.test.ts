@@ -15,7 +15,7 @@ import type { TimelineFilter } from '../../url/timeline-filter.ts';
 import type { HistoryExtent } from './bounds.ts';
 import { type LanePosition, actionForKey } from './lane-keys.ts';
 import { cursorMs, eventsNear, stateAt, nextStop, stopsOf } from './cursor.ts';
-import { type LiveClusterState, buildHistory, buildTimelineData } from './timeline-data.ts';
+import { type LiveClusterState, buildHistory, buildTimelineData, withoutEmptyRows } from './timeline-data.ts';
 import { entriesOf } from './table-entries.ts';
 
 const ago = (ms: number): number => NOW_MS - ms;
@@ -90,6 +90,15 @@ describe('the rows', () => {
       undefined,
     ]);
     expect(timeline.rowCount).toBe(35);
+  });
+
+  it('can omit the empty cluster rows', () => {
+    const before = { fromMs: 0, toMs: 1 };
+    const compact = withoutEmptyRows(timeline, before, false);
+    expect([0, 1].map((row) => compact.rowAt(row)?.kind)).toEqual(['verdict', 'member']);
+    expect(compact.rowCount).toBe(31);
+    expect(withoutEmptyRows(timeline, before, true).headRows).toEqual(['verdict', 'notes']);
+    expect(withoutEmptyRows(timeline, { fromMs: 0, toMs: NOW_MS }, false).headRows).toContain('events');
   });
 
   it('are those that are wanted', () => {

@@ -6,7 +6,7 @@ import type { Member } from '~wire/snapshot.ts';
 import type { Level, Verdict } from '~wire/verdict.ts';
 import { isUnrecordedGap } from '~domain/recording-gap.ts';
 import { reportedStatusOf } from '~domain/member-status.ts';
-import { type ValueInterval, endedAt, toIntervals } from '../../lib/intervals.ts';
+import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../lib/intervals.ts';
 import { type TimelineFilter, type TimelineKind, includesKind } from '../../url/timeline-filter.ts';
 import { HEAD_ROWS, type HeadRow } from './geometry.ts';
 import type { TimelineEvent } from './timeline-event.ts';
@@ -171,7 +171,6 @@ export function buildTimelineData(
   }));
   return {
     rows,
-    headRows,
     levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
     leaders: endedAt(history.leaders, null, untilMs(stale), endMs),
     blind,
@@ -188,12 +187,30 @@ export function buildTimelineData(
       lanes.set(row, lane);
       return lane;
     },
-    rowCount: headRows.length + rows.length,
-    rowAt(index) {
-      const head = headRows[index];
-      if (head !== undefined) return { kind: head };
-      const member = rows[index - headRows.length];
-      return member === undefined ? null : { kind: 'member', member };
-    },
+    ...indexRows(headRows, rows),
   };
+}
+
+const indexRows = (
+  headRows: readonly HeadRow[],
+  rows: readonly TimelineMemberRow[],
+): Pick<TimelineData, 'headRows' | 'rowCount' | 'rowAt'> => ({
+  headRows,
+  rowCount: headRows.length + rows.length,
+  rowAt(index) {
+    const head = headRows[index];
+    if (head !== undefined) return { kind: head };
+    const member = rows[index - headRows.length];
+    return member === undefined ? null : { kind: 'member', member };
+  },
+});
+
+/** Removes the cluster-wide rows that have nothing to draw within `bounds`. */
+export function withoutEmptyRows(timeline: TimelineData, bounds: Bounds, hasNotes: boolean): TimelineData {
+  const isVisible = ({ atMs, endMs }: TimelineEvent): boolean =>
+    atMs <= bounds.toMs && (endMs ?? Infinity) >= bounds.fromMs;
+  const headRows = timeline.headRows.filter(
+    (row) => row === 'verdict' || (row === 'notes' ? hasNotes : timeline.eventsIn(row).some(isVisible)),
+  );
+  return { ...timeline, ...indexRows(headRows, timeline.rows) };
 }

@@ -11,8 +11,16 @@ import { useTimelineHistory } from './useTimelineHistory.ts';
 import { lastingWarnings } from './lasting-warnings.ts';
 import { matchesMember } from './filter.ts';
 
-/** Loads the history of the view's range and builds the lanes. `dashboard` must be the live one. */
-export function useLanes(cluster: string, view: TimelineView, dashboard: ClusterDashboard) {
+/**
+ * Loads the history of the view's range and builds the lanes. `dashboard` must be the live one. The members in
+ * `listedFirst` come before the others.
+ */
+export function useLanes(
+  cluster: string,
+  view: TimelineView,
+  dashboard: ClusterDashboard,
+  listedFirst?: ReadonlySet<string>,
+) {
   const { view: clusterView, verdict, nowMs } = dashboard;
   const { snapshot } = clusterView;
   const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
@@ -44,6 +52,8 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
   const names = namesInRange.filter(
     (name) => matchesMember(filter, name) && (view.lanes === 'all' || !isQuiet(history.laneOf(name), bounds)),
   );
+  if (listedFirst !== undefined)
+    names.sort((a, b) => Number(listedFirst.has(b)) - Number(listedFirst.has(a)));
   const timeline = buildTimelineData(names, history, { view: clusterView, verdict, nowMs }, filter);
   return { extent, bounds, loaded, filter, history, namesInRange, names, timeline };
 }

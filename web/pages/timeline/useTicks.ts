@@ -4,12 +4,14 @@ import { useZone } from '../../url/display.tsx';
 import type { TimelineScale } from './slide.ts';
 
 /** The width of an axis label, which fits a time with seconds. */
-export const TICK_LABEL_PX = 88;
+const TICK_LABEL_PX = 88;
+/** With a lower limit, a phone can get a single tick that is too close to the edge for a label. */
+const MIN_TICK_LIMIT = 4;
 
 export function useTicks({ bounds, widthPx }: TimelineScale): Ticks {
   const zone = useZone();
   return useMemo(
-    () => timeTicks(bounds, Math.max(2, Math.floor(widthPx / TICK_LABEL_PX)), zone),
+    () => timeTicks(bounds, Math.max(MIN_TICK_LIMIT, Math.floor(widthPx / TICK_LABEL_PX)), zone),
     [bounds, widthPx, zone],
   );
 }

@@ -1,0 +1,15 @@
+import { useQuery } from '@tanstack/react-query';
+import { clusterQuery } from '../../api/queries.ts';
+import { useDashboard } from '../../components/useDashboard.ts';
+import { RecoverySteps } from '../overview/RecoverySteps.tsx';
+
+/** Shows the overview's next steps for the cluster of an open incident. */
+export function IncidentSteps({ cluster }: { cluster: string }) {
+  const { data } = useQuery(clusterQuery(cluster));
+  return data !== undefined && <LiveSteps cluster={cluster} />;
+}
+
+function LiveSteps({ cluster }: { cluster: string }) {
+  const { view, verdict, nowMs } = useDashboard(cluster, 'live');
+  return verdict.level !== 'ok' && <RecoverySteps snapshot={view.snapshot} verdict={verdict} nowMs={nowMs} />;
+}
