@@ -132,7 +132,12 @@ test.describe('opened directly', () => {
   test.use({ failedRequestsExpected: true });
 
   /** Checks the menu links and the cluster switcher on the page at `path`. */
-  async function expectNavItems(board: Board, path: string, ends: Record<string, string>): Promise<void> {
+  async function expectNavItems(
+    board: Board,
+    path: string,
+    ends: Record<string, string>,
+    scope = 'prod',
+  ): Promise<void> {
     const { page, title, header } = board;
     await page.goto(path);
     await expect(title, path).toBeVisible();
@@ -143,7 +148,7 @@ test.describe('opened directly', () => {
       const link = menu.getByRole('link', { name: labelOf(word) });
       await expect(link, `${word} from ${path}`).toHaveAttribute('href', end);
     }
-    await header.getByRole('button', { name: 'Cluster: prod' }).click();
+    await header.getByRole('button', { name: `Cluster: ${scope}` }).click();
     const switcher = page.getByRole('navigation', { name: 'Clusters' });
     await expect(switcher.getByRole('link', { name: 'Add cluster' }), path).toBeVisible();
   }
@@ -164,7 +169,7 @@ test.describe('opened directly', () => {
         await expect(board.title).toHaveText('1 cluster degraded.');
         // Pages that cover all clusters link to the combined timeline and wall.
         const ofAll = { ...NAV_HREFS, Timeline: '/timeline', Wall: '/wall' };
-        for (const path of ['/', '/timeline']) await expectNavItems(board, path, ofAll);
+        for (const path of ['/', '/timeline']) await expectNavItems(board, path, ofAll, 'All clusters');
         // One path of each kind: global page, unknown page, unknown cluster and cluster page.
         const kinds = ['/settings', '/nowhere', '/clusters/nosuch', '/clusters/prod/members/node-2/storage'];
         for (const path of kinds) await expectNavItems(board, path, NAV_HREFS);

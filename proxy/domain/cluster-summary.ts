@@ -1,7 +1,7 @@
 import type { ClusterSummary } from '../wire/api.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Verdict } from '../wire/verdict.ts';
-import { LEVEL_RANK, assess } from './assess.ts';
+import { assess } from './assess.ts';
 import { listedMembers } from './listed-members.ts';
 import { reportedStatusOf } from './member-status.ts';
 
@@ -41,21 +41,14 @@ export function summaryOf(
 const countNotOnline = ({ memberCount, statuses }: ClusterSummary): number =>
   memberCount - (statuses['Online'] ?? 0);
 
-const byRank =
-  (rank: Readonly<Record<Level, number>>) =>
-  (a: ClusterSummary, b: ClusterSummary): number =>
-    rank[b.level] - rank[a.level] ||
-    countNotOnline(b) - countNotOnline(a) ||
-    a.name.localeCompare(b.name, 'en', { numeric: true });
+/** A cluster without data follows all clusters with a known problem, because it has little to show. */
+export const CLUSTER_RANK: Readonly<Record<Level, number>> = { critical: 3, degraded: 2, unknown: 1, ok: 0 };
 
-/** Sorts clusters by severity, then by the number of members that are not online, then by name. */
-export const worstFirst = byRank(LEVEL_RANK);
-
-/**
- * Like `worstFirst`, but a cluster without data follows all clusters with a known problem, because it has
- * little to show. The wall display shows the first cluster in detail.
- */
-export const knownProblemsFirst = byRank({ critical: 3, degraded: 2, unknown: 1, ok: 0 });
+/** Sorts clusters by `CLUSTER_RANK`, then by the number of members that are not online, then by name. */
+export const knownProblemsFirst = (a: ClusterSummary, b: ClusterSummary): number =>
+  CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level] ||
+  countNotOnline(b) - countNotOnline(a) ||
+  a.name.localeCompare(b.name, 'en', { numeric: true });
 
 type SummarySource = {
   view(): { snapshot: ClusterSnapshot; changes: readonly { id: number }[] };

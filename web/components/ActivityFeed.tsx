@@ -1,10 +1,11 @@
-import { memo, useDeferredValue, useMemo } from 'react';
+import { Fragment, memo, useDeferredValue, useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import { involvesMember } from '~domain/event.ts';
 import { MIGRATED, foldMoves, instanceOf, instancesIn } from '~domain/instance-events.ts';
 import { nameList } from '~domain/reasons/phrases.ts';
 import { type Activity, mergeActivity, rendersSame } from '../lib/activity.ts';
+import { FAILOVER_TITLE, type RoleMove, describeMove } from '../lib/failovers.ts';
 import { type NearbyInstances, actorOf, describeEvents, nameOf } from '../lib/format-event.ts';
 import { EmptyState } from '../ui/EmptyState.tsx';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
@@ -60,6 +61,8 @@ const Line = memo(
       <ActivityLine atMs={line.atMs} nowMs={nowMs}>
         {line.kind === 'changes' ? (
           <ChangeDescription change={line.change} hideMember={line.change.member === member} />
+        ) : line.kind === 'failover' ? (
+          <RoleMoves moves={line.moves} />
         ) : line.kind === 'maintenance' ? (
           <MaintenanceEntry group={line} member={member} nearby={nearby} />
         ) : (
@@ -73,6 +76,22 @@ const Line = memo(
     before.nearby.length === after.nearby.length &&
     rendersSame(before, after),
 );
+
+function RoleMoves({ moves }: { moves: readonly RoleMove[] }) {
+  return (
+    <>
+      <p>{FAILOVER_TITLE}</p>
+      <p className="text-sm text-faint">
+        {moves.map((move, index) => (
+          <Fragment key={move.member}>
+            {index > 0 && ', '}
+            <MemberLink name={move.member} /> {describeMove(move, index)}
+          </Fragment>
+        ))}
+      </p>
+    </>
+  );
+}
 
 type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
   Pick<LineProps, 'member' | 'nearby'>;

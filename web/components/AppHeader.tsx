@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { Link, useParams } from 'react-router';
+import { Link, useLocation, useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
 import { useConnection, useNow } from '../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../api/queries.ts';
@@ -35,6 +35,8 @@ export function AppHeader() {
   const clusters = (list?.clusters ?? []).map((summary) =>
     pageSummary(summary, list?.nowMs ?? 0, nowMs, proxyLost),
   );
+  const { pathname } = useLocation();
+  const coversAll = clusters.length > 1 && ['/', '/timeline'].includes(pathname);
   const listed = clusters.find((summary) => summary.key === key);
   const snapshot = view?.snapshot;
   const name = (snapshot ?? historicalView?.snapshot)?.cluster.name ?? listed?.name;
@@ -61,8 +63,12 @@ export function AppHeader() {
           <span aria-hidden="true" className="text-edge max-sm:hidden">
             /
           </span>
-          <ClusterMenu current={key} name={name} clusters={clusters} />
-          {level !== undefined && (
+          <ClusterMenu
+            current={coversAll ? null : key}
+            name={coversAll ? 'All clusters' : name}
+            clusters={clusters}
+          />
+          {level !== undefined && !coversAll && (
             <span
               className={`flex shrink-0 items-center gap-1.5 text-sm text-soft ${isLive ? 'max-[22rem]:sr-only' : 'max-sm:sr-only'}`}
             >

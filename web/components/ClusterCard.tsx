@@ -1,9 +1,9 @@
 import { Link } from 'react-router';
 import type { ClusterSummary } from '~wire/api.ts';
-import { shapeOf } from '~domain/member-status.ts';
 import { keepUnits } from '../lib/keep-units.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
-import { compareNatural } from '../lib/natural.ts';
+import { STATE_LABELS, memberCounts } from '../lib/member-counts.ts';
+import { formatCount } from '../lib/units.ts';
 import { usePaths } from '../url/paths.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { RelativeTime } from './RelativeTime.tsx';
@@ -32,17 +32,14 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
         <bdi>{keepUnits(summary.sentence)}</bdi>
       </p>
       {!statesQuorum && <p className="line-clamp-2 text-soft">{summary.quorumSentence}</p>}
-      <footer className="mt-auto flex flex-wrap items-center gap-x-4 gap-y-1 pt-2 text-sm text-soft">
-        {Object.entries(summary.statuses)
-          .toSorted(([a], [b]) => compareNatural(a, b))
-          .map(([status, count]) => (
-            <span key={status} className="flex max-w-full min-w-0 items-center gap-1.5">
-              <StatusShape shape={status === 'Unknown' ? 'unknown' : shapeOf(status)} className="size-3" />
-              <span className="one-line">
-                {count} <UntrustedText text={status} />
-              </span>
-            </span>
-          ))}
+      <CardMembers summary={summary} />
+      <footer className="flex flex-wrap items-center gap-x-4 gap-y-1 border-t border-line pt-2 text-sm text-soft">
+        {memberCounts(summary).map(({ label, shape }) => (
+          <span key={label} className="flex max-w-full min-w-0 items-center gap-1.5">
+            <StatusShape shape={shape} className="size-3" />
+            <UntrustedText text={label} className="one-line" />
+          </span>
+        ))}
         <span className="ml-auto text-faint">
           {summary.demo && 'simulated · '}
           {summary.product !== null &&
@@ -58,5 +55,25 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
         </span>
       </footer>
     </article>
+  );
+}
+
+/** Names the members, worst first. Without current data, their last known states are not shown. */
+function CardMembers({ summary: { members = [], memberCount, level } }: { summary: ClusterSummary }) {
+  const unlisted = members.length === 0 ? 0 : memberCount - members.length;
+  return (
+    <p className="mt-auto flex flex-wrap gap-x-3 gap-y-1 pt-2 text-sm text-soft">
+      {members.map(({ name, state: reported }) => {
+        const state = level === 'unknown' ? 'unknown' : reported;
+        return (
+          <span key={name} className="flex max-w-full min-w-0 items-center gap-1.5">
+            <StatusShape shape={state} className="size-3" />
+            <UntrustedText text={name} className="one-line" />
+            <span className="sr-only"> {STATE_LABELS[state]}, </span>
+          </span>
+        );
+      })}
+      {unlisted > 0 && <span>and {formatCount(unlisted)} more</span>}
+    </p>
   );
 }

@@ -8,7 +8,8 @@ import { Icon } from '../ui/Icon.tsx';
 import { Popover, closePopover } from '../ui/Popover.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
-type ClusterMenuProps = { current: string; name: string; clusters: readonly ClusterSummary[] };
+/** `current` is null on pages that cover all clusters. */
+type ClusterMenuProps = { current: string | null; name: string; clusters: readonly ClusterSummary[] };
 
 /** Shows the current cluster and lets the user switch to another. */
 export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {

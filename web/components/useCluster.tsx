@@ -1,7 +1,7 @@
 import { type ReactNode, createContext, use, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
-import { LEVEL_RANK } from '~domain/assess.ts';
+import { CLUSTER_RANK } from '~domain/cluster-summary.ts';
 import { clustersQuery } from '../api/queries.ts';
 import { useIncidentCluster } from './useIncidentCluster.ts';
 
@@ -22,7 +22,7 @@ export function ClusterProvider({ children }: { children: ReactNode }) {
   const cluster = useParams().cluster ?? incidentCluster ?? undefined;
   const { data: list } = useQuery({ ...clustersQuery(), enabled: false });
   const [last, setLast] = useState(cluster);
-  const worstFirst = list?.clusters.toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
+  const worstFirst = list?.clusters.toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level]);
   const exists = (key?: string): boolean =>
     worstFirst === undefined || worstFirst.some((each) => each.key === key);
   const current = [cluster, last].find(exists) ?? worstFirst?.[0]?.key;

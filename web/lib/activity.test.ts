@@ -20,7 +20,11 @@ const event = (id: number, ageMs: number, differs: Partial<RecordedEvent> = {}):
 
 const idsOf = (lines: readonly Activity[]) =>
   lines.map((line) =>
-    line.kind === 'changes' ? `change ${line.change.id}` : line.events.map(({ id }) => id),
+    line.kind === 'changes'
+      ? `change ${line.change.id}`
+      : line.kind === 'failover'
+        ? line.key
+        : line.events.map(({ id }) => id),
   );
 
 describe('the list', () => {

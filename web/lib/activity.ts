@@ -4,11 +4,13 @@ import type { RecordedEvent } from '~wire/event.ts';
 import { formatDuration } from '~domain/duration.ts';
 import { MIGRATED } from '~domain/instance-events.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import { type Failover, failoversByChange } from './failovers.ts';
 import { type MaintenanceGroup, groupMaintenance } from './maintenance-activity.ts';
 
 /** One line of the feed. Repeated events share a line, newest first. */
 export type Activity =
   | { kind: 'changes'; key: string; atMs: number; change: RecordedChange }
+  | ({ kind: 'failover' } & Failover)
   | ({ kind: 'maintenance'; key: string; atMs: number } & MaintenanceGroup)
   | { kind: 'events'; key: string; atMs: number; events: readonly [RecordedEvent, ...RecordedEvent[]] };
 
@@ -61,8 +63,10 @@ export function mergeActivity(
     atMs: group.last.atMs,
     ...group,
   }));
+  const failovers = failoversByChange(changes);
+  const roleLines = [...new Set(failovers.values())].map((each): Activity => ({ kind: 'failover', ...each }));
   const changed = changes
-    .filter(({ kind }) => kind !== 'maintenance')
+    .filter((change) => change.kind !== 'maintenance' && !failovers.has(change))
     .map((change): Activity => ({
       kind: 'changes',
       key: `change-${change.id}`,
@@ -75,7 +79,7 @@ export function mergeActivity(
       const oldest = grouped.at(-1) ?? grouped[0];
       return { kind: 'events', key: `event-${oldest.id}`, atMs: grouped[0].atMs, events: grouped };
     });
-  return [...maintenance, ...changed, ...previous].toSorted((a, b) => b.atMs - a.atMs);
+  return [...maintenance, ...roleLines, ...changed, ...previous].toSorted((a, b) => b.atMs - a.atMs);
 }
 
 type RenderedLine = { line: Activity; nowMs: number };
@@ -96,5 +100,6 @@ export function rendersSame(before: RenderedLine, after: RenderedLine): boolean 
 
 function sourcesOf(line: Activity): readonly object[] {
   if (line.kind === 'changes') return [line.change];
+  if (line.kind === 'failover') return line.moves.map(({ change }) => change);
   return line.kind === 'events' ? line.events : [line.first, line.last, ...line.events];
 }

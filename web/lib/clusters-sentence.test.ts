@@ -6,6 +6,7 @@ test.each([
   [['ok', 'ok', 'ok'], false, 'All 3 clusters are fine.'],
   [['ok', 'critical'], false, '1 cluster critical.'],
   [['degraded', 'critical', 'degraded', 'ok'], false, '1 cluster critical, 2 degraded.'],
+  [['unknown', 'degraded'], false, '1 cluster degraded, 1 unknown.'],
   [['unknown', 'unknown'], false, '2 clusters unknown.'],
   [['unknown', 'unknown'], true, 'No data: this page cannot reach Rollcall.'],
   [['unknown', 'ok'], true, '1 cluster unknown.'],

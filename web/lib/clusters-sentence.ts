@@ -1,4 +1,4 @@
-import { LEVEL_RANK } from '~domain/assess.ts';
+import { CLUSTER_RANK } from '~domain/cluster-summary.ts';
 import type { Level } from '~wire/verdict.ts';
 
 /** Summarizes several clusters in one sentence, worst level first. */
@@ -7,7 +7,7 @@ export function clustersSentence(levels: readonly Level[], proxyLost: boolean): 
     return 'No data: this page cannot reach Rollcall.';
   const unhealthy = levels
     .filter((level) => level !== 'ok')
-    .toSorted((a, b) => LEVEL_RANK[b] - LEVEL_RANK[a]);
+    .toSorted((a, b) => CLUSTER_RANK[b] - CLUSTER_RANK[a]);
   if (unhealthy.length === 0) {
     if (levels.length === 1) return 'The cluster is fine.';
     return `${levels.length === 2 ? 'Both' : `All ${levels.length}`} clusters are fine.`;

@@ -1,5 +1,5 @@
 /** A plain HTML status summary, shown while the app loads and in browsers that cannot run it. */
-import { LEVEL_RANK } from '../../domain/assess.ts';
+import { CLUSTER_RANK } from '../../domain/cluster-summary.ts';
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { Level } from '../../wire/verdict.ts';
 
@@ -13,7 +13,7 @@ const LEVEL_LABELS: Readonly<Record<Level, string>> = {
 };
 
 export function fallbackHtml(clusters: readonly ClusterSummary[], nowMs: number): string {
-  const worstFirst = clusters.toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
+  const worstFirst = clusters.toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level]);
   const items = worstFirst
     .slice(0, MAX_CLUSTERS)
     .map(

@@ -1,6 +1,6 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import type { ClusterSummary } from '~wire/api.ts';
-import { worstFirst } from '~domain/cluster-summary.ts';
+import { knownProblemsFirst } from '~domain/cluster-summary.ts';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { pageSummary } from '../../lib/page-verdict.ts';
@@ -18,7 +18,7 @@ export function useClusters(at: At): Clusters {
   const proxyLost = useConnection().state === 'lost' && at === 'live';
   const { data } = useSuspenseQuery(clustersQuery(at));
   const clusters = data.clusters
-    .toSorted(worstFirst)
+    .toSorted(knownProblemsFirst)
     .map((summary) => pageSummary(summary, at === 'live' ? data.nowMs : at, nowMs, proxyLost));
   return { clusters, proxyLost, nowMs };
 }

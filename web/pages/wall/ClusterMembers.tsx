@@ -1,19 +1,11 @@
-import type { ListedMember } from '~wire/api.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
+import { STATE_LABELS } from '../../lib/member-counts.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { formatCount } from '../../lib/units.ts';
 import { FittingText } from './FittingText.tsx';
 import { type MemberShape, toMemberShape } from './wall-members.ts';
 import { commonDomain, shortName } from './wall-names.ts';
 import type { WallSummary } from './wall-summary.ts';
-
-const STATE_LABELS: Readonly<Record<ListedMember['state'], string>> = {
-  online: 'online',
-  offline: 'down',
-  evacuated: 'evacuated',
-  attention: 'affected',
-  unknown: 'unknown',
-};
 
 type CardMember = { name: string; icon: MemberShape; label: string };
 

@@ -34,7 +34,7 @@ export function WallTile({ member, grid, marks, kinds, domain }: WallTileProps) 
   const isCentered = form === 'tile' && grid.instances === 'none' && grid.metrics === 'none';
   const probeText = probeState === 'unknown' ? probeLabel : `probe: ${probeLabel}`;
   const texts = [shortName(name, domain)];
-  const labels = severity > 0 ? [...problemLabels(member), ''] : [status];
+  const labels = severity > 0 ? [...problemLabels(member), ''] : [...member.probeHeadlines, status];
   return (
     <li
       // The key restarts the highlight animation when the member changes again.
@@ -104,11 +104,18 @@ function tileClasses({ shape, past }: MemberShape, heat: boolean): string {
   return `${TONES[shape]} tint-tone border-2 border-(--glow) ${heat ? '[--tint:24%]' : '[--tint:14%]'}`;
 }
 
-/** Shows the reported status, followed by a problem that it does not imply or else by the latency. */
+/**
+ * Shows the reported status, followed by a problem that it does not imply or else by the latency. If only
+ * the probe result is current, it comes first and the last known status follows.
+ */
 function StatusAndProbe({ member, grid }: Pick<WallTileProps, 'member' | 'grid'>) {
-  const { status, shortStatus, probeLabel, leader } = member;
-  const { hasProbeLine, secondaryEm, instances } = grid;
-  const notes = statusNotes(member, instances !== 'none');
+  const { status, shortStatus, probeLabel, probeHeadlines, leader } = member;
+  const { secondaryEm, instances } = grid;
+  const leadsWithProbe = probeHeadlines.length > 0;
+  // A member without metrics has room for another line.
+  const hasProbeLine =
+    grid.hasProbeLine || (leadsWithProbe && grid.metrics !== 'none' && member.metrics.length === 0);
+  const notes = leadsWithProbe ? [status] : statusNotes(member, instances !== 'none');
   const role = leader ? 'leader · ' : '';
   return (
     <div className={`flex ${hasProbeLine ? 'flex-col gap-[0.12em]' : 'items-baseline gap-[0.3em]'}`}>
@@ -116,14 +123,14 @@ function StatusAndProbe({ member, grid }: Pick<WallTileProps, 'member' | 'grid'>
         style={{ fontSize: `${STATUS_EM}em` }}
         className={`min-w-0 flex-1 font-medium ${statusClasses(member)}`}
       >
-        <FittingText texts={[status, shortStatus]} />
+        <FittingText texts={leadsWithProbe ? probeHeadlines : [status, shortStatus]} />
       </p>
       <p
         style={{ fontSize: `${secondaryEm}em` }}
         className={`flex min-h-[1lh] items-baseline ${hasProbeLine ? '' : 'max-w-[55%] justify-end'}`}
       >
         {notes.length > 0 ? (
-          <FittingText texts={notes} />
+          <FittingText texts={notes} className={leadsWithProbe ? 'text-soft' : ''} />
         ) : (
           <FittingText
             plain

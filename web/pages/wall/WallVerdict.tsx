@@ -6,10 +6,12 @@ import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
+import { formatCount } from '../../lib/units.ts';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
 import { contentFits, largestFitting } from './fit.ts';
 import { useWallDisplay } from './wall-display.ts';
+import { countInstancesInError } from './wall-members.ts';
 
 const BACKGROUNDS = {
   ok: 'tint-tone [--tint:6%]',
@@ -34,6 +36,8 @@ const ESTIMATED_SIZES = [
 
 /** The banner grows beyond this height only if the text needs it. */
 const DEFAULT_HEIGHT = '27cqh';
+/** A longer cluster name is set smaller, so that it stays on the line of the status. */
+const MAX_LARGE_NAME = 14;
 const PAD = 'min(0.7em, 5cqw)';
 
 /**
@@ -43,6 +47,13 @@ const PAD = 'min(0.7em, 5cqw)';
 function sinceOf({ view, verdict, stale }: ClusterDashboard): ReasonStart {
   const since = levelSince(verdict);
   return since.sinceMs === null && stale ? { sinceMs: view.snapshot.parts.members.observedAtMs } : since;
+}
+
+/** Reports instances in error that do not affect the verdict, so that the banner agrees with the tiles. */
+function instanceErrorNote({ verdict, view, nowMs, stale }: ClusterDashboard): string | null {
+  if (verdict.reasons.some(({ code, level }) => code === 'instance-error' && level !== 'notice')) return null;
+  const count = countInstancesInError(view.snapshot, nowMs, stale);
+  return count === 0 ? null : `${formatCount(count)} ${count === 1 ? 'instance' : 'instances'} in error.`;
 }
 
 /** Returns the headline and the line below it, which is null if it would repeat the headline. */
@@ -67,7 +78,9 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
   const { verdict, view, stale, nowMs } = board;
   const look = LEVEL_STYLES[verdict.level];
   const since = sinceOf(board);
-  const { sentence, below } = verdictText(board);
+  const { sentence, below: detail } = verdictText(board);
+  const below = [detail, instanceErrorNote(board)].filter((text) => text !== null).join(' ');
+  const { name } = view.snapshot.cluster;
   const display = useWallDisplay();
   const hydrating = useHydrating();
   const guess = ESTIMATED_SIZES.find(([maxLength]) => sentence.length <= maxLength)?.[1];
@@ -118,8 +131,8 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
           <SinceWhen of={since} nowMs={nowMs} />
         </span>
         <FittingText
-          texts={[view.snapshot.cluster.name]}
-          className="ml-auto max-w-full text-[1.2em] font-semibold"
+          texts={[name]}
+          className={`ml-auto max-w-full font-semibold ${name.length <= MAX_LARGE_NAME ? 'text-[1.8em] leading-[1.15]' : 'text-[1.2em]'}`}
         />
       </p>
       <h1
@@ -129,7 +142,7 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
       >
         <WallSentence text={sentence} />
       </h1>
-      {below !== null && (
+      {below !== '' && (
         <p ref={line} className={`shrink-0 ${verdict.level === 'ok' ? 'text-soft' : ''}`}>
           {below}
         </p>

@@ -30,6 +30,19 @@ describe('the last changes', () => {
     expect(tell(many(150))).toEqual(['node-0 and 149 others Online → Offline']);
   });
 
+  it('show a failover as one line above its cause', () => {
+    const changes: RecordedChange[] = [
+      { ...turned(4, 'n3'), kind: 'roles', before: '', after: 'database-standby' },
+      { ...turned(3, 'n2'), kind: 'roles', before: 'database-standby', after: 'database' },
+      { ...turned(2, 'n1'), kind: 'roles', before: 'database', after: '' },
+      turned(1, 'n1'),
+    ];
+    expect(lines(changes).map(({ text }) => text)).toEqual([
+      'Database roles changed: n2 is now a voter, n3 a stand-by, n1 a spare',
+      'Online → Offline',
+    ]);
+  });
+
   it('say so where there may have been more', () => {
     expect(tell(many(200))).toEqual(['node-0 and at least 199 others Online → Offline']);
   });

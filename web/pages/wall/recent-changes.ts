@@ -1,12 +1,13 @@
 /**
- * Summarizes recent changes for the wall. Flapping is collapsed into one line so that it does not displace
- * other changes.
+ * Summarizes recent changes for the wall. Flapping and failovers are collapsed into one line each, so that
+ * they do not displace other changes.
  */
 import { type ChangeKind, MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { Flapping } from '~wire/flapping.ts';
 import { flapCount } from '~domain/flapping.ts';
+import { FAILOVER_TITLE, type Failover, describeMove, failoversByChange } from '../../lib/failovers.ts';
 import { type Zone, formatClock, formatDay } from '../../lib/instant.ts';
 
 /**
@@ -51,11 +52,16 @@ export function recentChanges(
   limit: number,
 ): RecentChange[] {
   const flappers = new Map(flapping.map((each) => [each.member, each]));
+  const failovers = failoversByChange(changes);
   const lines = new Map<string, Line>();
   for (const change of changes) {
     // The verdict is already shown in the banner.
     if (change.kind === 'verdict') continue;
-    const line = flappingLine(change, flappers) ?? singleLine(change);
+    const failover = failovers.get(change);
+    const line =
+      failover === undefined
+        ? (flappingLine(change, flappers) ?? singleLine(change))
+        : failoverLine(failover);
     const { member } = change;
     const match = line.otherCount === null ? findMatchingLine(lines.values(), line) : undefined;
     if (match !== undefined && member !== null) match.others.add(member);
@@ -81,6 +87,12 @@ const singleLine = (change: RecordedChange): Line => ({
   others: new Set(),
   otherCount: null,
 });
+
+function failoverLine({ key, atMs, moves }: Failover): Line {
+  const phrases = moves.map((move, index) => `${move.member} ${describeMove(move, index)}`);
+  const text = `${FAILOVER_TITLE}: ${phrases.join(', ')}`;
+  return { key, atMs, member: null, text, others: new Set(), otherCount: 0 };
+}
 
 /** Finds the line of another member that had the same change at about the same time. */
 const findMatchingLine = (lines: Iterable<Line>, { member, text, atMs }: Line): Line | undefined =>

@@ -172,15 +172,23 @@ describe('a member on a wall whose data are old', () => {
     expect(membersWithProblems(onWall(before, old)).map(({ name }) => name)).toEqual(['b']);
   });
 
+  it('leads with the probe result only while that result is current', () => {
+    const headlines = (members: Member[], differs: Differs) =>
+      onWall(members, differs).map(({ probeHeadlines }) => probeHeadlines[0]);
+    expect(headlines([well, quiet], { parts: old.parts })).toEqual(['Responds', 'Unreachable 12 s']);
+    expect(headlines([well, quiet].map(gone), old)).toEqual([undefined, undefined]);
+    expect(headlines([well, quiet], {})).toEqual([undefined, undefined]);
+  });
+
   it('is as we see it where our probes still tell it from others', () => {
     const noList = { parts: { members: failed('timeout', MINUTE) } };
     expect(drawnAs(all, noList)).toEqual(['was unknown', 'offline', 'attention', 'offline', 'was evacuated']);
     expect(
       membersWithProblems(onWall(all, noList)).map((each) => [each.name, problemLabels(each)[0]]),
     ).toEqual([
-      ['d', 'was Offline'],
-      ['c', 'was Online, bad response'],
-      ['b', 'was Online, unreachable'],
+      ['d', expect.stringMatching(/^Unreachable \d.*, was Offline$/)],
+      ['c', expect.stringMatching(/^Bad response \d.*, was Online$/)],
+      ['b', 'Unreachable 12 s, was Online'],
       ['e', 'was Evacuated'],
     ]);
     const back = offline('f', 4 * MINUTE, { probe: answering() });

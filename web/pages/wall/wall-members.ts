@@ -37,6 +37,8 @@ export type WallMember = {
   status: string;
   /** The status without its duration. */
   shortStatus: string;
+  /** The probe result, longest first, if it is current and the status is not. It then leads the tile. */
+  probeHeadlines: readonly string[];
   /** The latency, or the reason why there is none. */
   probeLabel: string;
   probeState: ProbeStatus['state'];
@@ -73,6 +75,11 @@ const STALE_PROBE_LABELS: Readonly<Record<NonNullable<ProbeProblem>, string>> = 
   silent: 'was unreachable',
   wrong: 'had a bad response',
 };
+
+const PROBE_HEADLINES = {
+  silent: ['Unreachable', 'No reply'],
+  wrong: ['Bad response', 'Bad reply'],
+} as const;
 
 /** Labels for the narrowest tiles. */
 const SHORT_PROBE_LABELS: Readonly<Record<NonNullable<ProbeProblem>, string>> = {
@@ -143,6 +150,7 @@ function toWallMember(
     worse: toMemberShape(worse, past),
     status: lxd.stale ? `was ${member.status}` : formatStatus(member, lxd.word, mark, snapshot, nowMs),
     shortStatus: lxd.stale ? `was ${member.status}` : lxd.word,
+    probeHeadlines: lxd.stale && !stale ? formatProbeHeadlines(probe, state, probeProblem, nowMs) : [],
     probeLabel,
     probeState: state,
     slow: probeStatus.slow === true,
@@ -188,6 +196,18 @@ function formatStatus(
   return `${word} ${formatDuration(nowMs - statusStart(member, snapshot).atMs)}`;
 }
 
+function formatProbeHeadlines(
+  { since }: Probe,
+  state: ProbeStatus['state'],
+  problem: ProbeProblem,
+  nowMs: number,
+): string[] {
+  if (state === 'answering') return ['Responds'];
+  if (problem === null || problem !== state) return [];
+  const [word, shortWord] = PROBE_HEADLINES[problem];
+  return [`${word} ${formatDuration(nowMs - since.atMs)}`, word, shortWord];
+}
+
 function formatProbe({ probe }: Member, state: ProbeStatus['state'], probeProblem: ProbeProblem): string {
   if (state === 'answering') return `${probe.slow ? 'slow: ' : ''}${formatLatency(probe.latencyMs)}`;
   return state === 'unknown' && probeProblem !== null
@@ -201,6 +221,7 @@ export function problemLabels({
   worse,
   status,
   shortStatus,
+  probeHeadlines,
   probeLabel,
   probeState,
   probeProblem,
@@ -211,6 +232,8 @@ export function problemLabels({
 }: WallMember): string[] {
   const flapping = mark?.flapping ?? null;
   if (flapping !== null) return [`flapped ${flapCount(flapping)}`, `flapped ${flapping.times}x`];
+  if (probeProblem !== null && probeHeadlines.length > 0)
+    return [`${probeHeadlines[0]}, ${status}`, ...probeHeadlines];
   if (lxd.shape === 'online' || lxd.shape === 'unknown') {
     if (hostedLabels.length > 0 && probeProblem === null) return [...hostedLabels];
     if (isFull && probeProblem === null) return [fullest(metrics)];
@@ -258,6 +281,14 @@ function unexpectedProbeLabel(
   if (probeProblem === 'wrong') return probeLabel;
   if (shape === 'offline') return probeState === 'answering' ? 'reachable' : null;
   return probeProblem === 'silent' ? probeLabel : null;
+}
+
+/** Counts the instances that the tiles show as in error, which excludes stale and unknown ones. */
+export function countInstancesInError(snapshot: ClusterSnapshot, nowMs: number, stale: boolean): number {
+  const hosts = snapshot.members.filter(({ vitals }) => (vitals.instances?.error ?? 0) > 0);
+  return toWallMembers(hosts, { snapshot, nowMs, stale, marks: new Map(), full: new Set() })
+    .flatMap(({ instances }) => instances?.groups ?? [])
+    .reduce((sum, { state, count }) => sum + (state === 'error' ? count : 0), 0);
 }
 
 /** Returns the members with problems, worst first. */

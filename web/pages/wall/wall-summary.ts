@@ -55,10 +55,13 @@ export const countByStatus = (
 
 /**
  * Shows the last known status for a stale cluster in the sidebar. The main dashboard already explains why the
- * data is stale.
+ * data is stale. A cluster without data gets only its first sentence, because the rest is detail.
  */
-export const sidebarSummary = (summary: WallSummary): WallSummary =>
-  isStale(summary) ? { ...summary, sentence: `Last known: ${summary.reported.sentence}` } : summary;
+export function sidebarSummary(summary: WallSummary): WallSummary {
+  if (isStale(summary)) return { ...summary, sentence: `Last known: ${summary.reported.sentence}` };
+  if (summary.level !== 'unknown') return summary;
+  return { ...summary, sentence: summary.sentence.replace(/(?<=\.) .*/s, '') };
+}
 
 const isStale = ({ level, reported }: Pick<WallSummary, 'level' | 'reported'>): boolean =>
   level === 'unknown' && reported.level !== 'unknown';
