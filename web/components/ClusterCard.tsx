@@ -49,7 +49,7 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
           ) : (
             // Positioned above the card's overlay link, so that it receives pointer events.
             <span className="relative">
-              <RelativeTime atMs={summary.observedAtMs} nowMs={nowMs} />
+              <RelativeTime atMs={summary.observedAtMs} nowMs={Math.max(nowMs, summary.observedAtMs)} />
             </span>
           )}
         </span>

@@ -92,7 +92,7 @@ describe('of any changes and events', () => {
         expect(ids.toSorted((a, b) => a - b)).toEqual(told.map(({ id }) => id));
         expect(lines.filter(({ kind }) => kind === 'changes')).toHaveLength(seen.length);
         for (const line of lines) {
-          if (line.kind === 'changes') continue;
+          if (line.kind === 'changes' || line.kind === 'failover') continue;
           const those = line.events.map((each) => each.atMs);
           expect(Math.max(...those) - Math.min(...those)).toBeLessThanOrEqual(FOLD_WINDOW_MS);
           expect(line.atMs).toBe(Math.max(...those));

@@ -76,7 +76,15 @@ it('names what there is one more of', () => {
 });
 
 it('mentions an instance in error that does not affect the verdict', () => {
-  const instances = { running: 1, stopped: 0, frozen: 0, error: 1, other: 0 };
+  const instances = {
+    running: 1,
+    stopped: 0,
+    frozen: 0,
+    error: 1,
+    other: 0,
+    containers: 2,
+    virtualMachines: 0,
+  };
   const host = online('node-3', undefined, { vitals: vitals({ instances }) });
   const wallWith = (member: typeof host) => saidOf({ members: [...threeHealthy().slice(0, 2), member] }).wall;
   expect(wallWith(host)).toMatch(/^OK.* 1 instance in error\.$/);
