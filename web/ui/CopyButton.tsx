@@ -26,7 +26,7 @@ export function CopyButton({ text, label, caption }: CopyButtonProps) {
   return (
     <span className="inline-flex items-center">
       <Button
-        look="small"
+        look={caption === undefined ? 'small' : 'tool'}
         aria-label={label}
         title={label}
         onClick={() => void copy()}

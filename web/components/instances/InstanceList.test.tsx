@@ -113,7 +113,7 @@ it('lists the running instances from the metrics if instances are denied', () =>
 it('shows the last known state of an unknown instance', () => {
   const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
   const { rows } = render({ instances: [instance('b', 'node-1', { status: 'Unknown', lastKnown })], usage });
-  expect(rows[0]).toMatch(/UnknownRunning at \d\d:\d\d/);
+  expect(rows[0]).toMatch(/Unknownwas running at \d\d:\d\d/);
   expect(rows[0]).not.toContain('GiB');
 });
 
