@@ -35,6 +35,7 @@ export function IncidentFilters({ filter, clusters, onChange }: IncidentFiltersP
       <Field label="Cluster" className="max-w-56">
         {(props) => (
           <Select
+            compact
             {...props}
             value={cluster ?? ''}
             onChange={({ target }) => change({ cluster: target.value || null })}
@@ -54,6 +55,7 @@ export function IncidentFilters({ filter, clusters, onChange }: IncidentFiltersP
       <Field label="Severity">
         {(props) => (
           <Select
+            compact
             {...props}
             value={severity ?? ''}
             onChange={({ target }) =>
@@ -72,6 +74,7 @@ export function IncidentFilters({ filter, clusters, onChange }: IncidentFiltersP
       <Field label="Time range">
         {(props) => (
           <Select
+            compact
             {...props}
             value={isCustom ? 'custom' : (range?.name ?? '')}
             onChange={({ target }) => selectRange(target.value)}
