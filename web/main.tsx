@@ -25,6 +25,7 @@ import { restoreInlineStyles } from './lib/rendered-styles.ts';
 import { appRoutes } from './routes.tsx';
 import { parseDisplay, importAppearanceFromUrl, syncAppearanceCookie } from './url/display.tsx';
 import { BASE_PATH, redirectToBasePath, withBasePath, pagePath } from './url/base-path.ts';
+import { keyHistoryEntries } from './url/history-keys.ts';
 import './styles.css';
 
 redirectToBasePath();
@@ -33,6 +34,7 @@ redirectToBasePath();
 const firstPage = captureDisplayToken() ? null : readFirstPage();
 importAppearanceFromUrl();
 syncAppearanceCookie();
+keyHistoryEntries();
 
 const queryClient = createQueryClient();
 const clock = createProxyClock(readBrowserClocks);

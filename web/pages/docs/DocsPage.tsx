@@ -1,5 +1,5 @@
-import { useEffect, useMemo } from 'react';
-import { Link, NavLink, useLocation, useParams } from 'react-router';
+import { useMemo } from 'react';
+import { Link, NavLink, useParams } from 'react-router';
 import { useCommands } from '../../api/installation.ts';
 import { MANUAL_SECTIONS, ManualIndex } from '../../components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
@@ -49,7 +49,6 @@ function Page({ page }: { page: ManualPage }) {
   usePageTitle(manualTitle(page), 'Manual');
   const parsed = useMemo(() => parsePage(page), [page]);
   const adapt = useCommands();
-  useInitialAnchor();
   const [titleAnchor] = parsed.anchors.values();
   return (
     <div className="mx-auto flex w-full max-w-[84rem] items-start gap-10 px-4 py-5 md:px-6 md:py-7">
@@ -72,14 +71,6 @@ function Page({ page }: { page: ManualPage }) {
       <HeadingList parsed={parsed} />
     </div>
   );
-}
-
-/** The router gives all full page loads the same key, so it would restore the scroll position of another page. */
-function useInitialAnchor(): void {
-  const { key, hash } = useLocation();
-  useEffect(() => {
-    if (key === 'default' && hash !== '') document.getElementById(hash.slice(1))?.scrollIntoView();
-  }, [key, hash]);
 }
 
 const PageList = () => (
