@@ -25,7 +25,7 @@ const PAGES = {
   wall: (key: string) => `/wall/${key}`,
 } as const;
 /** Maximum ratios: each page to the plain page, and the large cluster's overview to the small cluster's. */
-const MAX_RATIO = { plain: 3.5, few: 1.5 } as const;
+const MAX_RATIO = { plain: 3, few: 1.5 } as const;
 const MAX_CODE_KB = 195;
 /** Requests made this soon after the first row count as part of the first load. */
 const AFTER_ROWS_MS = 1500;
@@ -173,7 +173,7 @@ await runBenchmark({
         ]),
       ),
       notes: [
-        `${rounds} interleaved rounds after one warm-up round. Cold is the first visit with a new profile, and warm is the second. One ` +
+        `${rounds} interleaved rounds after one warm-up round. Each visit starts in an empty tab. Cold is the first visit with a new profile, and warm is the second. One ` +
           'browser serves all visits, so its startup time is excluded.',
         `The plain page has ${FEW} rows, and no script or style.`,
       ],

@@ -42,20 +42,12 @@ export async function newVisitor(browser: Browser): Promise<BrowserContext> {
  */
 const FIRST_ROW = 'bench: first row painted, ms';
 
-/**
- * Navigating from another page makes Chromium start a new process, as it does for real users. An empty tab
- * has a spare process, but only for pages without cross-origin opener isolation, which would skew the
- * comparison.
- */
-const START_PAGE = 'chrome://version/';
-
-/** Opens the URL in a new tab and measures the time from navigation start to the first painted member row. */
+/** Opens the URL in an empty tab and measures the time from navigation start to the first painted member row. */
 export async function openUntilRows(
   visitor: BrowserContext,
   url: string,
 ): Promise<{ page: Page; ms: number }> {
   const page = await visitor.newPage();
-  await page.goto(START_PAGE);
   return { page, ms: await goUntilRows(page, url) };
 }
 
