@@ -115,7 +115,10 @@ function inlineFallback(): Plugin {
   };
 }
 
-/** Moves the scripts to the end of the body and delays them, so that they do not block the first paint of the server-rendered HTML. */
+/**
+ * Moves the scripts to the end of the body and delays them, so that they do not block the first paint of the server-rendered HTML. They are not
+ * preloaded, because Chromium would download and parse them while it prepares that paint.
+ */
 function startAfterFirstFrame(): Plugin {
   return {
     name: 'rollcall:start-after-first-frame',
@@ -123,19 +126,14 @@ function startAfterFirstFrame(): Plugin {
     enforce: 'post',
     transformIndexHtml: {
       order: 'post',
-      handler(html, { chunk, bundle = {} }) {
+      handler(html, { bundle = {} }) {
         const [tag = '', entry = ''] =
           /<script type="module" crossorigin src="([^"]+)"><\/script>/.exec(html) ?? [];
-        const files = [entry, ...(chunk?.imports ?? []).map((file) => `/${file}`)];
-        const scripts = files.map((file) => `<link rel="preload" as="script" crossorigin href="${file}">`);
         // Preloading the font avoids a second layout.
         const font = Object.keys(bundle).find((file) => file.endsWith('.woff2'));
         return html
           .replace(tag, `<link rel="preload" as="font" type="font/woff2" crossorigin href="/${font}">`)
-          .replace(
-            '</body>',
-            `${scripts.join('')}<script type="module">${startScript(entry)}</script></body>`,
-          );
+          .replace('</body>', `<script type="module">${startScript(entry)}</script></body>`);
       },
     },
   };
