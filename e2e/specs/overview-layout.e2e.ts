@@ -84,7 +84,18 @@ test('shows the first members on the first screen of a phone', async ({ board, p
   await expectAccessible(page, 'member options on a phone');
   await board.statusFilter.getByRole('button', { name: 'Unreachable' }).click();
   await expect(board.names).toHaveText(['node-3']);
-  await page.getByRole('button', { name: 'Actions on the cluster' }).click();
-  await page.getByRole('button', { name: 'Add a member …' }).click();
-  await expect(page.getByRole('dialog')).toBeVisible();
+});
+
+test.describe('with actions enabled', () => {
+  test.use({ acting: true, certificate: 'viewer' });
+
+  test('opens a cluster action from the member options on a phone', async ({ board, page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await board.open();
+    await board.started();
+    await page.getByRole('button', { name: 'Options' }).click();
+    await page.getByRole('button', { name: 'Actions on the cluster' }).click();
+    await page.getByRole('button', { name: 'Add a member …' }).click();
+    await expect(page.getByRole('dialog')).toBeVisible();
+  });
 });
