@@ -344,7 +344,11 @@ test.describe('where nobody may act', () => {
     await page.keyboard.press('Enter');
     const commands = page.getByRole('region', { name: 'Commands' });
     await expect(commands).toContainText('lxc cluster evacuate node-2');
-    await expect(commands).toContainText(/docs\/actions\.md|configuration/);
+    await expect(commands).toContainText('Actions are disabled for this cluster.');
+    await expect(commands.getByRole('link', { name: 'Manual: Actions' })).toHaveAttribute(
+      'href',
+      '/docs/actions',
+    );
     await expect(page.getByRole('button', { name: /^Actions/ })).toHaveCount(0);
   });
 });
