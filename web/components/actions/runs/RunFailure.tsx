@@ -6,7 +6,8 @@ import type { ActionRun } from '~wire/action.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useDashboard } from '../../useDashboard.ts';
-import { ActionButton } from '../ActionButton.tsx';
+import { LazyActionDialog } from '../LazyActionDialog.tsx';
+import type { Offer } from '../offers.ts';
 import { lastMaintenance } from '../offers/maintenance-history.ts';
 import { recoveryOffers } from '../offers/maintenance.ts';
 import { useCanAct } from '../useCanAct.ts';
@@ -19,6 +20,8 @@ export function RunFailure({ run }: { run: ActionRun }) {
   const { cluster = '' } = useParams();
   const { view, verdict, nowMs } = useDashboard(cluster);
   const mayAct = useCanAct(cluster);
+  // The dialog must outlive its button: a late report that the operation is running briefly removes the offers.
+  const [opened, setOpened] = useState<Offer | null>(null);
   const { snapshot } = view;
   const { action, message, progress, placements = [] } = run;
   const name = memberOfAction(action);
@@ -65,10 +68,13 @@ export function RunFailure({ run }: { run: ActionRun }) {
       {offers.length > 0 && (
         <div className="flex flex-wrap gap-2">
           {offers.map((offer) => (
-            <ActionButton key={offer.label} offer={offer} look="secondary" />
+            <Button key={offer.label} onClick={() => setOpened(offer)}>
+              {offer.label}
+            </Button>
           ))}
         </div>
       )}
+      {opened !== null && <LazyActionDialog offer={opened} onClose={() => setOpened(null)} />}
     </div>
   );
 }
