@@ -5,6 +5,7 @@ import type { RequestResult } from '../lxd/client.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
+import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
 import type { EventFrames, RecentFrames } from './event-frames.ts';
 import type { MemberDetails, SharedDetail } from './state/member-details.ts';
@@ -20,6 +21,8 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   showActions(runs: readonly ActionRun[]): void;
   /** Publishes the open incident in the cluster's snapshot. Null removes it. */
   showIncident(incident: IncidentSummary | null): void;
+  /** Publishes the active rolling maintenance run in the cluster's snapshot. Null removes it. */
+  showMaintenance(run: MaintenanceSummary | null): void;
   /** Ends the instance problems with these `problemId` values. */
   dismissProblems(ids: readonly string[]): void;
   view(): ClusterView;

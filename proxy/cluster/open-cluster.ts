@@ -22,6 +22,7 @@ import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
+import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import { createActionClient, createClusterCalls } from './calls.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
 import { createEventFrames } from './event-frames.ts';
@@ -85,6 +86,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const metrics = createMetricsClient(configured);
   let actions: ActionRun[] = [];
   let incident: IncidentSummary | null = null;
+  let maintenanceRun: MaintenanceSummary | null = null;
   views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
   const recording = recordCluster({
     store,
@@ -132,11 +134,13 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const annotate = ({
     actions: _actions,
     incident: _incident,
+    maintenanceRun: _maintenanceRun,
     ...rest
   }: ClusterSnapshot): ClusterSnapshot => ({
     ...rest,
     ...(actions.length > 0 && { actions }),
     ...(incident !== null && { incident }),
+    ...(maintenanceRun !== null && { maintenanceRun }),
   });
   const publish = (snapshot: ClusterSnapshot, newEvents: readonly LifecycleEvent[] = []): void => {
     const { view: next, delta } = views.publish(annotate(snapshot), newEvents);
@@ -145,6 +149,11 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   };
   const show = (next: ClusterView): void =>
     views.show({ ...next, snapshot: annotate(withoutDismissed(next.snapshot, dismissed)) });
+  const publishAnnotations = (): void => {
+    if (isFollower) show(view());
+    // Otherwise the first snapshot from polling includes them.
+    else if (polling !== undefined && baseline().parts.members.status !== 'pending') publish(baseline());
+  };
   const stopPolling = (): void => {
     polling?.stop();
     polling = undefined;
@@ -231,9 +240,12 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     showIncident(next) {
       if (isDeepStrictEqual(incident, next)) return;
       incident = next;
-      if (isFollower) show(view());
-      // Otherwise the first snapshot from polling includes the incident.
-      else if (polling !== undefined && baseline().parts.members.status !== 'pending') publish(baseline());
+      publishAnnotations();
+    },
+    showMaintenance(next) {
+      if (isDeepStrictEqual(maintenanceRun, next)) return;
+      maintenanceRun = next;
+      publishAnnotations();
     },
     dismissProblems(ids) {
       for (const id of ids) dismissed.add(id);

@@ -6,6 +6,7 @@
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
 import { HostIdentity } from './host.ts';
+import { MaintenanceSummary } from './maintenance-summary.ts';
 import { Maintenance } from './maintenance.ts';
 import { Recording } from './history-point.ts';
 import { Operation } from './operation.ts';
@@ -252,6 +253,8 @@ export const SnapshotFrame = z.object({
   thresholds: z.exactOptional(Thresholds),
   /** The open incident. It is set only in live snapshots. */
   incident: z.exactOptional(IncidentSummary),
+  /** The active rolling maintenance run. */
+  maintenanceRun: z.exactOptional(MaintenanceSummary),
   /** Running and recently finished actions, newest first. */
   actions: z.exactOptional(z.array(UnvalidatedActionRun)),
 });

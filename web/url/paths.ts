@@ -43,6 +43,9 @@ export type PagePaths = {
   /** `text` is the initial filter. */
   instances(cluster: string, text?: string): string;
   instance(cluster: string, project: string, name: string): string;
+  resilience(cluster: string): string;
+  /** Omit `run` for the list of runs. Maintenance is always live. */
+  maintenance(cluster: string, run?: string): string;
   /** Omit `cluster` for all clusters. */
   wall(cluster?: string): string;
   /** The wall display setup page. */
@@ -73,6 +76,9 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
     },
     instance: (cluster, project, name) =>
       `/clusters/${segment(cluster)}/instances/${segment(project)}/${segment(name)}${suffix}`,
+    resilience: (cluster) => `/clusters/${segment(cluster)}/resilience${suffix}`,
+    maintenance: (cluster, run) =>
+      `/clusters/${segment(cluster)}/maintenance${run === undefined ? '' : `/${segment(run)}`}`,
     wall: (cluster) => `/wall${cluster === undefined ? '' : `/${segment(cluster)}`}${wallSuffix}`,
     wallHelp: `/help/wall${wallSuffix}`,
     incidents: '/incidents',
