@@ -112,7 +112,10 @@ for (const { by, size, handOn } of [
     const { moved, stopped } = left;
     const paragraph = new RegExp(
       `^No outage was recorded.*\\. ${TIME} ana evacuated node-2: ${moved} instances moved, ${stopped} stopped \\([^)]+\\)\\. ` +
-        `${TIME} ana restored node-2: ${moved} instances moved back, ${stopped} started\\.$`,
+        `${TIME} ana restored node-2: ${moved} instances moved back, ${stopped} started\\. ` +
+        // The range starts at a full minute, which is usually before the recording.
+        String.raw`(?:There is no data for [^(]+ \(recording had not started\)\. )?` +
+        String.raw`Rollcall could not read the instances, so any impact on them is unknown\.$`,
     );
     // Retry, because the exported range ends slightly before the current time.
     await expect(async () => expect(await exportedActionsParagraph(page, hand)).toMatch(paragraph)).toPass();
