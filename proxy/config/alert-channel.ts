@@ -1,17 +1,16 @@
 /** Reads one entry of `alerts.channels`. */
 import { Level } from '../wire/verdict.ts';
-import { parsePemCertificate } from './certificates.ts';
 import {
   type ChannelSection,
   type SecretKey,
   hasSecret,
-  loginOf,
   parseUrl,
   readSecret,
   withoutLogin,
 } from './channel-secrets.ts';
 import { type AlertChannel, BEARER_TYPES, CHANNEL_TYPES, EXTRA_KINDS } from './config.ts';
-import { type Files, readPemFile } from './files.ts';
+import { parseToken, readCa, readLogin } from './credentials.ts';
+import type { Files } from './files.ts';
 import { quote } from './problems.ts';
 import { type Parsed, invalid, oneOf, parseString } from './values.ts';
 
@@ -88,36 +87,6 @@ function reportOptions(channel: ChannelSection, type: ChannelType): void {
   if (type === 'telegram' && !channel.has('chat')) missing('chat', 'set the chat ID, such as -1001234567890');
 }
 
-/** The user can be in the URL while the password is in a file. */
-function readLogin(
-  channel: ChannelSection,
-  url: URL | null,
-  user: string | undefined,
-  password: string | undefined,
-): AlertChannel['login'] {
-  const inUrl = url === null ? null : loginOf(url);
-  if (!hasSecret(channel, 'user') && !hasSecret(channel, 'password')) return inUrl;
-  for (const key of ['user', 'password'] as const) {
-    const isInUrl = (inUrl?.[key] ?? '') !== '';
-    if (isInUrl && hasSecret(channel, key))
-      channel.problem('is also set in the URL', 'remove one of them', key);
-    if (!isInUrl && !hasSecret(channel, key))
-      channel.problem(
-        'is missing',
-        `set ${key} or ${key}File, because a login needs a user and a password`,
-        key,
-      );
-  }
-  return { user: user ?? inUrl?.user ?? '', password: password ?? inUrl?.password ?? '' };
-}
-
-function readCa(channel: ChannelSection, files: Files): string | null {
-  const path = channel.path('ca');
-  if (path === undefined) return null;
-  const pem = readPemFile(path, files, channel.findings);
-  return pem !== null && parsePemCertificate(pem, path.spot, channel.findings) !== null ? pem : null;
-}
-
 function readAddresses(channel: ChannelSection, type: ChannelType): Pick<AlertChannel, 'to' | 'from'> {
   if (type === 'telegram') return { to: [channel.read('chat', parseChat) ?? ''], from: null };
   if (type !== 'email') return { to: [], from: null };
@@ -148,11 +117,6 @@ const parseChat = (text: string): Parsed<string> =>
   /^(?:-?\d+|@\w+)$/.test(text)
     ? { ok: true, value: text }
     : invalid('is not a chat ID', "use a number such as -1001234567890, or '@NAME' for a public channel");
-
-const parseToken = (text: string): Parsed<string> =>
-  /^[!#-&(-~]+$/.test(text)
-    ? { ok: true, value: text }
-    : invalid('contains spaces, quotes or non-ASCII characters', 'use only the token, without "Bearer"');
 
 const parseBotToken = (text: string): Parsed<string> =>
   /^\d+:[\w-]+$/.test(text)

@@ -12,8 +12,10 @@ export type SecretKey = 'url' | 'user' | 'password' | 'token' | 'secret';
 const LIKE_SECRET = /:\/\/|^\d+:[\w-]+$|^tk_\w{29}$|^[\da-z]{32}$/i;
 
 /** Whether the option is set, directly or as a file. */
-export const hasSecret = (channel: ChannelSection, key: SecretKey): boolean =>
-  channel.has(key) || channel.has(`${key}File`);
+export const hasSecret = <Key extends SecretKey>(
+  section: { has(key: NoInfer<Key | `${Key}File`>): boolean },
+  key: Key,
+): boolean => section.has(key) || section.has(`${key}File`);
 
 /**
  * Reads the option `key`, or the file that `fileKey` names. Returns undefined if the value is unset or

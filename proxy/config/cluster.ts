@@ -43,7 +43,7 @@ export function readCluster(section: ClusterSection, context: ClusterReadContext
   const actions = readActions(section, client, context);
   const metricsSection = section.section('metrics');
   const metrics = metricsSection === undefined ? null : readClientPair(metricsSection, context);
-  const monitoring = readMonitoring(section);
+  const monitoring = readMonitoring(section, context.files);
   if (name === undefined || key === undefined || client === null || server === null) return null;
   if (problems.length > before || endpoints.length === 0) return null;
   return {

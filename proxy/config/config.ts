@@ -16,13 +16,24 @@ export type LogLevel = (typeof LOG_LEVELS)[number];
 /** Contains a private key. Never log this object. */
 export type ClientPair = { clientCertPem: string; clientKeyPem: string; clientCertNotAfterMs: number };
 
-/** Options that change how a cluster is assessed and shown. They apply without reconnecting. */
+/** A URL that must return 2xx before a member is evacuated. Contains secrets. Never log this object. */
+export type MaintenanceCheck = Pick<AlertChannel, 'name' | 'url' | 'login' | 'token' | 'caPem'> & {
+  timeoutMs: number;
+};
+
+/**
+ * Options that change how a cluster is assessed and shown. They apply without reconnecting. Contains secrets,
+ * so never log this object.
+ */
 export type MonitoringConfig = {
   /** `PROJECT/NAME` patterns, with `*` and `?`, that widen or narrow the set of watched instances. */
   watch?: { include: string[]; exclude: string[] };
   thresholds?: Thresholds;
   uiUrl?: string;
   allowWriteAccess?: true;
+  /** Whether `cluster.healing_threshold` is set, for servers on which Rollcall cannot read it. */
+  healing?: boolean;
+  maintenanceChecks?: MaintenanceCheck[];
 };
 
 /** Contains private keys. Never log this object. */

@@ -18,6 +18,22 @@ const ThresholdSettings = z.strictObject({
   evacuated: text.optional(),
 });
 
+/** The options that alert channels and maintenance checks share. */
+const HttpTargetSettings = z.strictObject({
+  url: text.optional(),
+  urlFile: text.optional(),
+  user: text.optional(),
+  userFile: text.optional(),
+  password: text.optional(),
+  passwordFile: text.optional(),
+  token: text.optional(),
+  tokenFile: text.optional(),
+  ca: text.optional(),
+});
+export type HttpTargetSettings = z.infer<typeof HttpTargetSettings>;
+
+const CheckSettings = z.strictObject({ name: text, ...HttpTargetSettings.shape, timeout: text.optional() });
+
 const ClusterSettings = z.strictObject({
   name: text,
   id: text.optional(),
@@ -36,6 +52,8 @@ const ClusterSettings = z.strictObject({
   uiUrl: text.optional(),
   watch: z.strictObject({ include: texts.optional(), exclude: texts.optional() }).optional(),
   thresholds: ThresholdSettings.optional(),
+  healing: text.optional(),
+  maintenance: z.strictObject({ checks: z.array(CheckSettings).min(1) }).optional(),
 });
 
 const KeepSettings = z.strictObject({
@@ -90,17 +108,9 @@ const AccessSettings = z.strictObject({
 const ChannelSettings = z.strictObject({
   type: text,
   name: text.optional(),
-  url: text.optional(),
-  urlFile: text.optional(),
-  user: text.optional(),
-  userFile: text.optional(),
-  password: text.optional(),
-  passwordFile: text.optional(),
-  token: text.optional(),
-  tokenFile: text.optional(),
+  ...HttpTargetSettings.shape,
   secret: text.optional(),
   secretFile: text.optional(),
-  ca: text.optional(),
   to: z.preprocess((value) => (typeof value === 'string' ? [value] : value), texts).optional(),
   from: text.optional(),
   chat: text.optional(),
@@ -179,6 +189,7 @@ const NO_ENDPOINT = 'list at least one member, such as https://10.0.0.1:8443';
 const EMPTY_LISTS = new Map([
   ['clusters', NO_CLUSTER],
   ['channels', 'list at least one, with a type and a url'],
+  ['checks', 'list at least one, with a name and a url, or remove maintenance'],
   ['to', 'list an email address'],
   ['extraKinds', 'list updated, flapping, acknowledged or reminder, or remove the line'],
   ['levels', 'list degraded, critical or unknown, or remove the line'],

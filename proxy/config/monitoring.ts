@@ -1,8 +1,10 @@
-/** Reads a cluster's `watch` and `thresholds` options, which tune the health rules. */
+/** Reads the options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
 import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../wire/thresholds.ts';
 import type { ClusterConfig } from './config.ts';
 import type { Settings } from './file-schema.ts';
+import type { Files } from './files.ts';
+import { readMaintenanceChecks } from './maintenance-checks.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
 import { type Parsed, invalid, parseBoolean, parseDuration } from './values.ts';
@@ -11,11 +13,13 @@ type ClusterSection = Section<NonNullable<Settings['clusters']>[number]>;
 type LimitsSection = Section<{ notice?: string | undefined; degraded?: string | undefined }>;
 
 /** Returns undefined if the cluster sets none of these options. */
-export function readMonitoring(section: ClusterSection): ClusterConfig['monitoring'] {
+export function readMonitoring(section: ClusterSection, files: Files): ClusterConfig['monitoring'] {
   const watch = section.section('watch');
   const thresholds = readThresholds(section);
   const uiUrl = section.read('uiUrl', parseUiUrl);
   const allowWriteAccess = section.read('allowWriteAccess', parseBoolean);
+  const healing = section.read('healing', parseOnOff);
+  const maintenance = section.section('maintenance');
   const monitoring: ClusterConfig['monitoring'] = {
     ...(watch && {
       watch: { include: watch.list('include', parsePattern), exclude: watch.list('exclude', parsePattern) },
@@ -23,6 +27,8 @@ export function readMonitoring(section: ClusterSection): ClusterConfig['monitori
     ...(thresholds && { thresholds }),
     ...(uiUrl === undefined ? {} : { uiUrl }),
     ...(allowWriteAccess === true ? { allowWriteAccess } : {}),
+    ...(healing === undefined ? {} : { healing }),
+    ...(maintenance && { maintenanceChecks: readMaintenanceChecks(maintenance.sections('checks'), files) }),
   };
   return Object.keys(monitoring).length === 0 ? undefined : monitoring;
 }
@@ -52,6 +58,17 @@ function readLimits(section: LimitsSection | undefined, defaults: UsageLimits): 
     notice: notice ?? Math.min(defaults.notice, degraded ?? 1),
     degraded: degraded ?? Math.max(defaults.degraded, notice ?? 0),
   };
+}
+
+/** Also accepts `true` and `false`, because YAML 1.1 tools such as Ansible rewrite `on` and `off` as booleans. */
+function parseOnOff(text: string): Parsed<boolean> {
+  const value = text.toLowerCase();
+  return ['on', 'off', 'true', 'false'].includes(value)
+    ? { ok: true, value: value === 'on' || value === 'true' }
+    : invalid(
+        `${quote(text)} is neither on nor off`,
+        'use on if cluster.healing_threshold is set, otherwise off',
+      );
 }
 
 /** Values below 1 are rejected, because `0.9` almost certainly means 90%. */
