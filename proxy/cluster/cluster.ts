@@ -8,6 +8,7 @@ import type { IncidentSummary } from '../wire/incident.ts';
 import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
 import type { EventFrames, RecentFrames } from './event-frames.ts';
+import type { RunOutcome } from './state/ended-run.ts';
 import type { MemberDetails, SharedDetail } from './state/member-details.ts';
 
 /** The interface that features use to read a cluster's state and send it requests. */
@@ -23,6 +24,11 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   showIncident(incident: IncidentSummary | null): void;
   /** Publishes the active rolling maintenance run in the cluster's snapshot. Null removes it. */
   showMaintenance(run: MaintenanceSummary | null): void;
+  /**
+   * Publishes a finished run, so that it is recorded in history and announced once. Every proxy calls it, also
+   * after a restart. Active runs and runs older than the published one are ignored.
+   */
+  showMaintenanceEnd(run: RunOutcome): void;
   /** Ends the instance problems with these `problemId` values. */
   dismissProblems(ids: readonly string[]): void;
   view(): ClusterView;

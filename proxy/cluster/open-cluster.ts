@@ -5,6 +5,7 @@ import { systemClock } from '../clock.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/stored-pin.ts';
 import { withoutDismissed } from '../domain/instance-problems.ts';
+import { DAY_MS } from '../domain/time.ts';
 import { savedInstances } from '../history/saved-instances.ts';
 import {
   type SavedClusterState,
@@ -22,7 +23,7 @@ import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
-import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
+import type { EndedMaintenanceRun, MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import { createActionClient, createClusterCalls } from './calls.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
 import { createEventFrames } from './event-frames.ts';
@@ -33,6 +34,7 @@ import type { Spacing } from './polling/spacing.ts';
 import type { RotatedCertificate } from './polling/certificate-rotation.ts';
 import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
+import { endedRunOf } from './state/ended-run.ts';
 import { createMemberDetails } from './state/member-details.ts';
 import { shiftTimestamps } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';
@@ -87,6 +89,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   let actions: ActionRun[] = [];
   let incident: IncidentSummary | null = null;
   let maintenanceRun: MaintenanceSummary | null = null;
+  let endedRun: EndedMaintenanceRun | null = null;
   views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
   const recording = recordCluster({
     store,
@@ -135,12 +138,14 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     actions: _actions,
     incident: _incident,
     maintenanceRun: _maintenanceRun,
+    endedMaintenanceRun: _endedRun,
     ...rest
   }: ClusterSnapshot): ClusterSnapshot => ({
     ...rest,
     ...(actions.length > 0 && { actions }),
     ...(incident !== null && { incident }),
     ...(maintenanceRun !== null && { maintenanceRun }),
+    ...(endedRun !== null && now() - endedRun.endedAtMs < DAY_MS && { endedMaintenanceRun: endedRun }),
   });
   const publish = (snapshot: ClusterSnapshot, newEvents: readonly LifecycleEvent[] = []): void => {
     const { view: next, delta } = views.publish(annotate(snapshot), newEvents);
@@ -245,6 +250,13 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     showMaintenance(next) {
       if (isDeepStrictEqual(maintenanceRun, next)) return;
       maintenanceRun = next;
+      publishAnnotations();
+    },
+    showMaintenanceEnd(outcome) {
+      const next = endedRunOf(outcome);
+      if (next === null || next.id === endedRun?.id || next.endedAtMs < (endedRun?.endedAtMs ?? 0)) return;
+      endedRun = next;
+      if (maintenanceRun?.id === next.id) maintenanceRun = null;
       publishAnnotations();
     },
     dismissProblems(ids) {

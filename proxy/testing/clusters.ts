@@ -53,6 +53,8 @@ export function createTestClusters(
       actor: () => null,
       showActions: () => {},
       showIncident: () => {},
+      showMaintenance: () => {},
+      showMaintenanceEnd: () => {},
       dismissProblems: () => {},
       ...partsOf(key),
     });
