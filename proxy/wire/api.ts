@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import { ClusterView, Delta } from './delta.ts';
 import { HistoryPoint } from './history-point.ts';
 import { IncidentSummary } from './incident.ts';
+import { MaintenanceSummary } from './maintenance-summary.ts';
 import { SessionViewer } from './session.ts';
 import { Level, Verdict } from './verdict.ts';
 
@@ -39,6 +40,8 @@ export const ClusterSummary = z.object({
   lastChangeId: z.optional(z.number()),
   /** The open incident. Omitted if there is none or the data is historical. */
   incident: z.exactOptional(IncidentSummary),
+  /** The active rolling maintenance run. */
+  maintenanceRun: z.exactOptional(MaintenanceSummary),
 });
 export type ClusterSummary = z.infer<typeof ClusterSummary>;
 

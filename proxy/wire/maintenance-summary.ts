@@ -28,6 +28,7 @@ export type MaintenancePause = z.infer<typeof MaintenancePause>;
 
 export const MaintenanceSummary = z.object({
   id: z.string(),
+  startedAtMs: z.number(),
   /** The current member, and its position in the run starting from 1. */
   member: z.string(),
   position: z.number(),
@@ -37,3 +38,18 @@ export const MaintenanceSummary = z.object({
   pause: z.nullable(MaintenancePause),
 });
 export type MaintenanceSummary = z.infer<typeof MaintenanceSummary>;
+
+export const EndedMaintenanceRun = z.object({
+  id: z.string(),
+  by: z.nullable(z.string()),
+  state: z.enum(['done', 'aborted']),
+  startedAtMs: z.number(),
+  endedAtMs: z.number(),
+  /** Numbers of members. */
+  total: z.number(),
+  done: z.number(),
+  skipped: z.number(),
+  /** The member whose maintenance an abort interrupted. */
+  interrupted: z.nullable(z.string()),
+});
+export type EndedMaintenanceRun = z.infer<typeof EndedMaintenanceRun>;

@@ -6,7 +6,7 @@
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
 import { HostIdentity } from './host.ts';
-import { MaintenanceSummary } from './maintenance-summary.ts';
+import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
 import { Maintenance } from './maintenance.ts';
 import { Recording } from './history-point.ts';
 import { Operation } from './operation.ts';
@@ -255,6 +255,8 @@ export const SnapshotFrame = z.object({
   incident: z.exactOptional(IncidentSummary),
   /** The active rolling maintenance run. */
   maintenanceRun: z.exactOptional(MaintenanceSummary),
+  /** The latest run that ended within a day. It is set only in live snapshots. */
+  endedMaintenanceRun: z.exactOptional(EndedMaintenanceRun),
   /** Running and recently finished actions, newest first. */
   actions: z.exactOptional(z.array(UnvalidatedActionRun)),
 });
