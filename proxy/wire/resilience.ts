@@ -18,7 +18,7 @@ export const DownCause = z.enum([
   'local-device',
   'no-target',
   'no-autostart',
-  'ephemeral',
+  'stop-mode',
 ]);
 export type DownCause = z.infer<typeof DownCause>;
 
