@@ -16,6 +16,8 @@ export type RecordingDeps = {
   store: HistoryStore;
   watched: PolledClusterInfo;
   members: MemberDetails;
+  /** Returns the `healing` option of the cluster's configuration. */
+  configuredHealing?(): boolean | undefined;
   /** Returns the operations that are currently running. */
   operations(): readonly Operation[];
   /** Receives the highest stored change ID when another proxy may have written changes. */
@@ -107,6 +109,12 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           hardware: members.hardware,
           allInstances: members.instances.list,
           pendingStops: members.instances.pendingStops,
+          placement() {
+            const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing?.()];
+            return settings && configuredHealing !== undefined
+              ? { ...settings, configuredHealing }
+              : settings;
+          },
         },
         usage: members.usage,
         resumeState: recalled?.resumeState,

@@ -11,6 +11,7 @@ import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery } from './store.ts';
+import type { PlacementFact } from './stored/placement.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { RecordedChange, ChangeKind } from '../wire/change.ts';
 
@@ -38,6 +39,8 @@ export type HistoryReader = InstanceReader & {
   hardware(member: string, atMs: number): ReadResult<HardwareResponse | undefined>;
   instances(member: string, atMs: number): ReadResult<InstancesResponse | undefined>;
   allInstances(atMs: number): ReadResult<InstancesResponse>;
+  /** Null if no placement settings were recorded by that time. */
+  placement(atMs: number): ReadResult<PlacementFact | null>;
   /** Returns the member's metrics for the range that ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
   trails(fromMs: number, toMs: number, nowMs: number, member?: string): ReadResult<StatusHistory | undefined>;

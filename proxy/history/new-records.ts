@@ -32,6 +32,7 @@ import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import { InstanceProblemFact, PendingStopFact } from './stored/instance-problem.ts';
+import { PlacementFact } from './stored/placement.ts';
 import { WarningFact } from './stored/warning.ts';
 import { memberOfWarning } from '../domain/warning.ts';
 
@@ -41,6 +42,8 @@ export type MemberDataSource = {
   /** Null if the instance list is unknown. */
   allInstances(): ListedInstances | null;
   pendingStops?(): readonly PendingStop[];
+  /** Null until the settings have been read. */
+  placement?(): PlacementFact | null;
 };
 
 /**
@@ -105,8 +108,9 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const instances = createInstanceLedgers(emit);
   const problems = createLedger('instance-problem', InstanceProblemFact, emit);
   const pendingStops = createLedger('pending-stop', PendingStopFact, emit);
+  const placement = createLedger('placement', PlacementFact, emit);
   const memberLedgers = [members, hosts, pools, counts, servers, hardware];
-  const all = [...memberLedgers, frames, rings, warnings, lanes, problems, pendingStops];
+  const all = [...memberLedgers, frames, rings, warnings, lanes, problems, pendingStops, placement];
   const operations = createOperationTracker();
   const recordedActions = new Set<string>();
   const endedActions = createActionTracker(recordedActions);
@@ -195,6 +199,8 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const recordCluster = (snapshot: ClusterSnapshot): void => {
     const { observedAtMs: nowMs, parts, leadership } = snapshot;
     frames.put('', nowMs, frameFact(snapshot, frames.get('')));
+    const settings = memberData.placement?.() ?? null;
+    if (settings !== null) placement.put('', nowMs, settings);
     // The status of the instance list decides whether the uptime of instances is known, so it is not delayed.
     const hasListChanged = rings.get('')?.instances.status !== snapshot.rings.instances.status;
     if (isFirst || hasListChanged || nowMs - ringsAtMs >= SLOW_POLL_FACT_INTERVAL_MS) {

@@ -19,7 +19,8 @@ import { type PastTime, detailAt, hardwareAt, instancesAt, snapshotAt } from './
 import { seriesOf, stepsOf } from './series.ts';
 import type { Fact, HistoryStore, ParsedRows, StoreFailure } from './store.ts';
 import { catchStoreErrors, unwrap } from './store-reads.ts';
-import type { UnreadableRow } from './stored/read.ts';
+import { PlacementFact } from './stored/placement.ts';
+import { type UnreadableRow, readRow } from './stored/read.ts';
 import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
 import { isUnrecordedGap } from '../domain/recording-gap.ts';
 
@@ -214,6 +215,12 @@ export function createHistoryReader({
         const decoded = decodeFacts([...facts, ...instances]);
         unreadable.push(...decoded.unreadable);
         return instancesAt(decoded, when);
+      }),
+    placement: (atMs) =>
+      read(async (unreadable) => {
+        const { facts } = await factsAtTime(atMs, ['placement'], unreadable);
+        const fact = facts.find(({ kind }) => kind === 'placement');
+        return (fact && readRow(PlacementFact, fact, unreadable)) ?? null;
       }),
     series: (member, range, atMs) =>
       readMember(member, atMs, ['pools'], async ({ pools }) => {

@@ -16,7 +16,7 @@ export type ResumeState = { last: RecordedRange; latestMs: number; facts: Fact[]
  */
 const LISTED_WITHIN_MS = 25 * 3_600_000;
 
-const KINDS = [...VIEW_KINDS, 'server', 'hardware', 'lane', 'pending-stop'];
+const KINDS = [...VIEW_KINDS, 'server', 'hardware', 'lane', 'pending-stop', 'placement'];
 
 export async function readResumeState(
   store: Pick<HistoryStore, 'last' | 'at' | 'over' | 'occurrences'>,

@@ -8,6 +8,7 @@ import { ClusterView } from '../wire/delta.ts';
 import { HardwareResponse, MemberDetail, MemberState, StoragePool } from '../wire/detail.ts';
 import { MemberUsage } from '../wire/instance-usage.ts';
 import { Instance } from '../wire/instance.ts';
+import { PlacementSettings } from '../wire/placement.ts';
 
 const MemberRecord = z.object({
   server: MemberDetail.shape.server,
@@ -27,6 +28,7 @@ const PARTS = {
     value: z.object({ source: z.string(), count: z.number(), frames: z.array(z.unknown()) }),
   }),
   pools: z.object({ kind: z.literal('pools'), value: z.nullable(z.array(StoragePool)) }),
+  placement: z.object({ kind: z.literal('placement'), value: z.nullable(PlacementSettings) }),
   instances: z.object({ kind: z.literal('instances'), value: z.nullable(z.array(Instance)) }),
   member: z.object({ kind: z.literal('member'), url: z.string(), value: MemberRecord }),
   usage: z.object({ kind: z.literal('usage'), member: z.string(), value: MemberUsage }),

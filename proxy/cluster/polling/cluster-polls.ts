@@ -1,6 +1,6 @@
 /**
- * Polls the cluster-wide lists (instances, operations, warnings and pools) at low frequency, to limit the
- * load on the server.
+ * Polls the cluster-wide lists (instances, operations, warnings and pools) and the placement settings at low
+ * frequency, to limit the load on the server.
  */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
@@ -8,10 +8,11 @@ import { withLocation, withLocations } from '../../domain/standalone.ts';
 import { hedge } from '../../lxd/hedge.ts';
 import { fetchAllInstances, fetchInstance } from '../../lxd/read/instances.ts';
 import { fetchAllOperations } from '../../lxd/read/operations.ts';
+import { fetchPlacementSettings } from '../../lxd/read/placement-settings.ts';
 import { fetchAllPools } from '../../lxd/read/pools.ts';
 import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
 import { fetchWarnings } from '../../lxd/read/warnings.ts';
-import { type Result, err } from '../../result.ts';
+import { type Result, err, ok } from '../../result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
@@ -45,6 +46,8 @@ const SCHEDULES = {
   pools: { everyMs: 300_000, costShare: 0.0005 },
 } as const;
 type SlowPollName = keyof typeof SCHEDULES;
+const PLACEMENT_SCHEDULE = { everyMs: 600_000, costShare: 0.0002 } as const;
+const CHANGES_PLACEMENT = /^(?:config|project|network|placement-group)-(?:created|updated|renamed|deleted)$/;
 
 export type ClusterPollsDeps = {
   client: LxdClient;
@@ -77,7 +80,7 @@ export type ClusterPolls = {
   markOutdated(snapshot: ClusterSnapshot): ClusterSnapshot;
   /** Fetches one instance, regardless of the load limit of the list. */
   readInstance(instance: InstanceRef): Promise<void>;
-  /** Refreshes instances, operations and warnings. Call it when events may have been missed. */
+  /** Refreshes everything except the pools. Call it when events may have been missed. */
   refreshSoon(): void;
   refreshOperations(): void;
   /** When the latest complete instance list was requested. Null before the first response. */
@@ -190,6 +193,23 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     ),
   };
 
+  const placementPoll = startSlowPoll({
+    everyMs: () => PLACEMENT_SCHEDULE.everyMs,
+    costShare: PLACEMENT_SCHEDULE.costShare,
+    ready: () => extensions() !== null,
+    spacing: deps.spacing,
+    async run() {
+      const response = await request((origin) => fetchPlacementSettings(client, origin, supports, options));
+      if (signal.aborted) return null;
+      details.updatePlacementSettings(response.ok ? ok(response.value.value) : response, now());
+      return response.ok ? response.value.ms : null;
+    },
+    onInterval: () => undefined,
+    clock,
+    random,
+    signal,
+  });
+
   const refreshInstances = (): void => {
     noteMissed();
     polls.instances.refreshSoon();
@@ -228,6 +248,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       const { action } = event;
       if (action.startsWith('storage-pool-')) polls.pools.refreshSoon();
       if (action.startsWith('warning-')) polls.warnings.refreshSoon();
+      if (CHANGES_PLACEMENT.test(action)) placementPoll.refreshSoon();
       if (MOVES_INSTANCES.test(action)) refreshInstancesNow();
       // Events cannot update a list that has not been loaded, and a list in flight may predate the event.
       if (snapshot().rings.instances.status !== 'ok') {
@@ -259,6 +280,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       refreshInstances();
       polls.operations.refreshSoon();
       polls.warnings.refreshSoon();
+      placementPoll.refreshSoon();
     },
   };
 }

@@ -2,6 +2,7 @@
  * Stores the per-member data that member pages request separately from the snapshot. It is keyed by member
  * URL, which does not change on a rename.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { ListedMember } from '../../lxd/endpoints.ts';
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import { err } from '../../result.ts';
@@ -16,6 +17,7 @@ import type {
 } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
 import type { Instance } from '../../wire/instance.ts';
+import type { PlacementSettings } from '../../wire/placement.ts';
 import { compareInstances } from '../../domain/instance.ts';
 import { poolTotals } from '../../domain/pools.ts';
 import { isSameList } from '../../domain/predecessors.ts';
@@ -33,12 +35,16 @@ import { type RecentRange, type Samples, createSamples } from './samples.ts';
 export type SharedDetail =
   | SharedUsage
   | { kind: 'pools'; value: StoragePool[] | null }
+  | { kind: 'placement'; value: PlacementSettings | null }
   | { kind: 'instances'; value: readonly Instance[] | null }
   | { kind: 'member'; url: string; value: MemberRecord };
 
 export type MemberDetails = {
   instances: Instances;
   usage: InstanceUsageState;
+  /** Returns the same object until a setting changes. Null until the settings have been read. */
+  placementSettings(): PlacementSettings | null;
+  updatePlacementSettings(response: PartResult<PlacementSettings>, nowMs: number): void;
   /** Null means that the pool list is unknown. */
   setPools(pools: StoragePool[] | null): void;
   /** Returns the names of the pools reported by any member. */
@@ -76,6 +82,7 @@ export function createMemberDetails(): MemberDetails {
   const instances = createInstances();
   const usage = createInstanceUsage(instances.list);
   let pools: StoragePool[] | null = null;
+  let placement: PlacementSettings | null = null;
   /** The member list as of the last change to a name, a URL or the membership. */
   let listed: readonly ListedMember[] = [];
   let members = new Map<string, ListedMember>();
@@ -147,6 +154,11 @@ export function createMemberDetails(): MemberDetails {
   return {
     instances,
     usage,
+    placementSettings: () => placement,
+    updatePlacementSettings(response, nowMs) {
+      const next = response.ok ? response.value : placement && { failingSinceMs: nowMs, ...placement };
+      if (!isDeepStrictEqual(next, placement)) placement = next;
+    },
     setPools(list) {
       pools = list;
     },
@@ -210,11 +222,13 @@ export function createMemberDetails(): MemberDetails {
     *share() {
       yield* usage.share();
       yield { kind: 'pools', value: pools };
+      yield { kind: 'placement', value: placement };
       yield { kind: 'instances', value: instances.list() };
       for (const [url, value] of records) yield { kind: 'member', url, value };
     },
     applyShared(detail) {
       if (detail.kind === 'pools') pools = detail.value;
+      else if (detail.kind === 'placement') placement = detail.value;
       else if (detail.kind === 'usage') usage.applyShared(detail);
       else if (detail.kind === 'member') records.set(detail.url, detail.value);
       else if (detail.value === null) instances.clear();

@@ -1,6 +1,26 @@
 /** The history record for an instance, stored with kind `instance@MEMBER` and name `PROJECT/NAME`. */
 import * as z from 'zod/mini';
 
+const optionalText = z.exactOptional(z.string());
+
+const StoredDevice = z.object({
+  name: z.string(),
+  type: z.string(),
+  pool: optionalText,
+  network: optionalText,
+  bridge: optionalText,
+  generated: optionalText,
+});
+
+const StoredPlacement = z.object({
+  rootPool: z.string(),
+  devices: z.exactOptional(z.array(StoredDevice)),
+  evacuate: optionalText,
+  noAutostart: z.exactOptional(z.literal(true)),
+  clusterGroup: optionalText,
+  placementGroup: optionalText,
+});
+
 export const InstanceFact = z.object({
   name: z.string(),
   project: z.string(),
@@ -25,4 +45,5 @@ export const InstanceFact = z.object({
   ),
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),
+  placement: z.exactOptional(StoredPlacement),
 });

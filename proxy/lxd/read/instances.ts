@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import type { Instance } from '../../wire/instance.ts';
+import type { InstancePlacement, PlacementDevice } from '../../wire/placement.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { listShortener } from '../shorten-list.ts';
 import { inProject, readAllProjects } from './projects.ts';
@@ -24,14 +25,20 @@ const Device = z.object({
   pool: option,
   network: option,
   parent: option,
+  path: option,
+  source: option,
   'ipv4.address': option,
   'ipv6.address': option,
 });
-type Device = z.infer<typeof Device>;
+type Device = z.infer<typeof Device> & { name: string };
 const devices = z
   .record(z.string(), Device.nullable().catch(null))
   .catch({})
-  .transform((byName) => Object.values(byName).filter((device) => device !== null));
+  .transform((byName) =>
+    Object.entries(byName).flatMap(([name, device]): Device[] =>
+      device === null ? [] : [{ ...device, name }],
+    ),
+  );
 
 /** Placeholder values that are not addresses. */
 const NO_ADDRESSES: ReadonlySet<string> = new Set(['', 'none', 'auto']);
@@ -59,6 +66,7 @@ function createInterner<T>(): (value: T) => T {
 }
 const internNames = createInterner<string[]>();
 const internLimits = createInterner<NonNullable<Instance['limits']>>();
+const internPlacement = createInterner<InstancePlacement>();
 
 /** The options that are read from the expanded configuration, which includes the profiles. */
 const Options = z.object({
@@ -66,26 +74,58 @@ const Options = z.object({
   'user.rollcall.watch': option,
   'limits.cpu': option,
   'limits.memory': option,
+  'cluster.evacuate': option,
+  'placement.group': option,
 });
+type Options = z.infer<typeof Options>;
 const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(Options.shape));
 
 /** Accepts the same spellings as the server. */
 const isTrue = (value: string): boolean => /^(?:true|1|yes|on)$/i.test(value);
 const isFalse = (value: string): boolean => /^(?:false|0|no|off)$/i.test(value);
 
-const expandedConfig = Options.nullable()
-  .catch(null)
-  .transform((config): Pick<Instance, 'autostart' | 'watch' | 'limits'> => {
-    if (config === null) return {};
-    const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
+const GENERATED_SOURCE = /^(?:cloud-init:config|agent:config|tmpfs:|tmpfs-overlay:)/;
+
+function placementDeviceOf({ name, type, pool, network, nictype, parent, source }: Device): PlacementDevice {
+  if (type === 'nic')
     return {
-      ...(isTrue(config['boot.autostart']) && { autostart: true }),
-      ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
-      ...(cpu + memory !== '' && {
-        limits: internLimits({ ...(cpu && { cpu }), ...(memory && { memory }) }),
-      }),
+      name,
+      type,
+      ...(network && { network }),
+      ...(nictype === 'bridged' && parent && { bridge: parent }),
     };
+  if (type !== 'disk') return { name, type };
+  const generated = GENERATED_SOURCE.exec(source)?.[0];
+  return { name, type, ...(pool && { pool }), ...(generated && { generated }) };
+}
+
+/** Returns null without a root disk, because the server then has not loaded the instance's configuration. */
+function placementOf(all: Device[], config: Options | null, clusterGroup: string): InstancePlacement | null {
+  const root = all.find(({ type, path }) => type === 'disk' && path === '/');
+  if (root === undefined) return null;
+  const others = all.filter((device) => device !== root && device.type !== 'none').map(placementDeviceOf);
+  const [evacuate, placementGroup] = [config?.['cluster.evacuate'], config?.['placement.group']];
+  return internPlacement({
+    rootPool: root.pool,
+    ...(others.length > 0 && { devices: others }),
+    ...(evacuate && evacuate !== 'auto' && { evacuate }),
+    ...(isFalse(config?.['boot.autostart'] ?? '') && { noAutostart: true }),
+    ...(clusterGroup && { clusterGroup }),
+    ...(placementGroup && { placementGroup }),
   });
+}
+
+function optionsOf(config: Options | null): Pick<Instance, 'autostart' | 'watch' | 'limits'> {
+  if (config === null) return {};
+  const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
+  return {
+    ...(isTrue(config['boot.autostart']) && { autostart: true }),
+    ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
+    ...(cpu + memory !== '' && {
+      limits: internLimits({ ...(cpu && { cpu }), ...(memory && { memory }) }),
+    }),
+  };
+}
 
 /**
  * The configuration key with the addresses that an OVN interface got at instance start. Other network types
@@ -95,12 +135,15 @@ const expandedConfig = Options.nullable()
 const OVN_ADDRESSES_KEY = /^volatile\..+\.last_state\.ip_addresses$/;
 const ORIGIN_KEY = 'volatile.evacuate.origin';
 const POWER_KEY = 'volatile.last_state.power';
+const GROUP_KEY = 'volatile.cluster.group';
+const VOLATILE_KEYS: ReadonlySet<string> = new Set([ORIGIN_KEY, POWER_KEY, GROUP_KEY]);
 const volatileConfig = z.unknown().transform((config) => ({
   leases: Object.entries(Object(config)).flatMap(([key, value]) =>
     OVN_ADDRESSES_KEY.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
   ),
   origin: option.parse(Object(config)[ORIGIN_KEY]),
   power: option.parse(Object(config)[POWER_KEY]),
+  group: option.parse(Object(config)[GROUP_KEY]),
 }));
 
 const InstanceSchema = z
@@ -118,7 +161,7 @@ const InstanceSchema = z
     created_at: instant,
     last_used_at: instant,
     expanded_devices: devices,
-    expanded_config: expandedConfig,
+    expanded_config: Options.nullable().catch(null),
     config: volatileConfig,
   })
   .transform(
@@ -127,6 +170,7 @@ const InstanceSchema = z
       const all = new Set([...expanded_devices.flatMap(addressesOf), ...leases]);
       const pools = distinctNames(expanded_devices.map(poolOf));
       const networks = distinctNames(expanded_devices.map(networkOf));
+      const placement = placementOf(expanded_devices, expanded_config, config.group);
       return {
         ...instance,
         createdAtMs: created_at,
@@ -134,9 +178,10 @@ const InstanceSchema = z
         ...(all.size === 0 ? {} : { addresses: [...all] }),
         ...(config.origin === '' ? {} : { evacuatedFrom: config.origin }),
         ...(instance.status === 'Stopped' && config.power === 'RUNNING' && { stoppedWithMember: true }),
-        ...expanded_config,
+        ...optionsOf(expanded_config),
         ...(pools.length > 0 && { pools: internNames(pools) }),
         ...(networks.length > 0 && { networks: internNames(networks) }),
+        ...(placement && { placement }),
       };
     },
   );
@@ -148,7 +193,7 @@ const lastInstances = createResponseCache<Instance[]>('cluster');
 const withoutConfiguration = (instance: unknown): object => {
   const { config, devices: _devices, expanded_config: expanded, ...rest } = Object(instance);
   const entries = Object.entries(Object(config)).filter(
-    ([key]) => key === ORIGIN_KEY || key === POWER_KEY || OVN_ADDRESSES_KEY.test(key),
+    ([key]) => VOLATILE_KEYS.has(key) || OVN_ADDRESSES_KEY.test(key),
   );
   const options = Object.entries(Object(expanded)).filter(([key]) => OPTION_KEYS.has(key));
   return { ...rest, config: Object.fromEntries(entries), expanded_config: Object.fromEntries(options) };

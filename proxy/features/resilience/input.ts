@@ -1,0 +1,130 @@
+/** Converts an observation to the input of the failure prediction. */
+import { isDown } from '../../domain/down.ts';
+import { isReadingFresh } from '../../domain/freshness.ts';
+import { instanceId } from '../../domain/instance.ts';
+import type { PlacementInstance, StringMap } from '../../domain/placement/types.ts';
+import type { ResilienceInput, ResilienceMember } from '../../domain/resilience/types.ts';
+import { isVoter } from '../../domain/roles.ts';
+import { isStandalone } from '../../domain/standalone.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { InstancePlacement, PlacementDevice } from '../../wire/placement.ts';
+import type { Healing } from '../../wire/resilience.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { Observation } from './observation.ts';
+import { poolGrowthOf } from './pool-growth.ts';
+
+export function healingOf({ settings, configuredHealing }: Observation): Healing {
+  const thresholdMs = settings?.healingThresholdMs ?? null;
+  if (thresholdMs === 0) return { state: 'off', source: 'server', thresholdMs: null };
+  if (thresholdMs !== null) return { state: 'on', source: 'server', thresholdMs };
+  if (configuredHealing === undefined) return { state: 'unknown', source: null, thresholdMs };
+  return { state: configuredHealing ? 'on' : 'off', source: 'configuration', thresholdMs };
+}
+
+/** Unlike the verdict, this also counts a member in planned maintenance, and uses the last known status. */
+function isHostDown(member: Member, snapshot: ClusterSnapshot, atMs: number): boolean {
+  const { status, probe } = member;
+  if (probe.state === 'answering') return false;
+  if (status === 'Offline' || (status === 'Evacuated' && probe.state === 'silent')) return true;
+  return isDown(member, snapshot, atMs);
+}
+
+/**
+ * Readings are compared with the time of the member list. If all data is stale, the prediction then describes
+ * the last known state, but one member's old readings are never mixed with current ones.
+ */
+const hasReading = (atMs: number | null, ring: 'resources' | 'pools', snapshot: ClusterSnapshot): boolean =>
+  isReadingFresh(atMs, snapshot.rings[ring], snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs);
+
+export function membersOf({ snapshot, atMs }: Observation): ResilienceMember[] {
+  return snapshot.members.map((member) => {
+    const { server_name, status, architecture, config, groups, vitals, unavailable = [] } = member;
+    const { totalBytes = 0, usedBytes = null } = vitals.memory ?? {};
+    const isMeasured = usedBytes !== null && hasReading(vitals.resourcesAtMs, 'resources', snapshot);
+    return {
+      server_name,
+      status,
+      architecture,
+      config,
+      groups,
+      cpuThreads: vitals.cpuThreads,
+      memory: isMeasured ? { totalBytes, usedBytes } : null,
+      unavailablePools: unavailable.flatMap(({ kind, name }) => (kind === 'pool' ? name : [])),
+      failureDomain: member.failure_domain,
+      isVoter: isVoter(member.roles),
+      isDown: isHostDown(member, snapshot, atMs),
+      kernel: member.host?.kernel || null,
+      serverVersion: member.probe.version,
+    };
+  });
+}
+
+const deviceOf = ({ type, pool, network, bridge, generated }: PlacementDevice): StringMap => ({
+  type,
+  ...(pool && { pool }),
+  ...(network && { network }),
+  ...(bridge && { nictype: 'bridged', parent: bridge }),
+  ...(generated && { source: generated }),
+});
+
+function devicesOf(placement: InstancePlacement | undefined): PlacementInstance['expanded_devices'] {
+  if (placement === undefined) return {};
+  const { rootPool, devices = [] } = placement;
+  // The name of the root disk is not stored. A slash cannot collide with the name of another device.
+  const rootName = devices.some(({ name }) => name === 'root') ? '/' : 'root';
+  return Object.fromEntries([
+    [rootName, { type: 'disk', path: '/', pool: rootPool }],
+    ...devices.map((device) => [device.name, deviceOf(device)]),
+  ]);
+}
+
+function instanceOf(instance: Instance, memoryUsageBytes: number | null | undefined): PlacementInstance {
+  const { project, name, type, location, architecture, ephemeral, placement, limits } = instance;
+  const status = instance.lastKnown?.status ?? instance.status;
+  const wasStarted = status !== 'Stopped' || instance.stoppedWithMember === true;
+  return {
+    project,
+    name,
+    type,
+    status,
+    location,
+    architecture,
+    ephemeral,
+    config: {
+      'volatile.last_state.power': wasStarted ? 'RUNNING' : 'STOPPED',
+      ...(placement?.clusterGroup && { 'volatile.cluster.group': placement.clusterGroup }),
+    },
+    expanded_config: {
+      ...(limits?.memory && { 'limits.memory': limits.memory }),
+      ...(instance.autostart && { 'boot.autostart': 'true' }),
+      ...(placement?.noAutostart && { 'boot.autostart': 'false' }),
+      ...(placement?.evacuate && { 'cluster.evacuate': placement.evacuate }),
+      ...(placement?.placementGroup && { 'placement.group': placement.placementGroup }),
+    },
+    expanded_devices: devicesOf(placement),
+    ...(typeof memoryUsageBytes === 'number' && { memoryUsageBytes }),
+  };
+}
+
+/** Returns null if the cluster has not been observed. */
+export function inputOf(observation: Observation): ResilienceInput | null {
+  const { snapshot, instances, settings, growth } = observation;
+  const { product, serverVersion: version } = snapshot.cluster;
+  if (product === null || version === null || snapshot.members.length === 0) return null;
+  const usage = new Map(observation.usage().map((reading) => [instanceId(reading), reading.memoryBytes]));
+  const withPools = snapshot.members.filter(({ vitals }) => hasReading(vitals.poolsAtMs, 'pools', snapshot));
+  return {
+    server: { product, version },
+    isStandalone: isStandalone(snapshot),
+    members: membersOf(observation),
+    instancesReadable: instances !== null,
+    instances: instances?.map((each) => instanceOf(each, usage.get(instanceId(each)))) ?? [],
+    pools: snapshot.pools,
+    networks: settings?.networks?.map((network) => ({ ...network, managed: true })) ?? null,
+    projects: settings?.projects ?? null,
+    placementGroups: settings?.placementGroups ?? null,
+    hasScriptlet: settings?.hasScriptlet ?? null,
+    healing: healingOf(observation),
+    poolGrowth: growth === null ? [] : poolGrowthOf(withPools, snapshot, growth),
+  };
+}

@@ -1,0 +1,71 @@
+/** Collects the data that a prediction is based on, from the current state or from history. */
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { StoreFailure } from '../../history/store.ts';
+import { type Result, ok } from '../../result.ts';
+import type { InstanceUsage } from '../../wire/instance-usage.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { PlacementSettings } from '../../wire/placement.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { type GrowthRates, readGrowthRates } from './pool-growth.ts';
+
+export type Observation = {
+  /** The time that the prediction describes. */
+  atMs: number;
+  snapshot: ClusterSnapshot;
+  /** Null if the instances cannot be read. */
+  instances: readonly Instance[] | null;
+  /** A function, because matching the readings to thousands of instances is not needed for a cached result. */
+  usage(): readonly InstanceUsage[];
+  settings: PlacementSettings | null;
+  configuredHealing: boolean | undefined;
+  /** Null if the history could not be read. */
+  growth: GrowthRates | null;
+};
+
+/** The list from before the certificate lost its access is not used. */
+const readable = (list: readonly Instance[] | null, { rings }: ClusterSnapshot): Observation['instances'] =>
+  rings.instances.status === 'refused' ? null : list;
+
+export function observeLive(cluster: Cluster, growth: GrowthRates | null, nowMs: number): Observation {
+  const { snapshot } = cluster.view();
+  const { instances, usage, placementSettings } = cluster.members;
+  return {
+    atMs: nowMs,
+    snapshot,
+    instances: readable(instances.list(), snapshot),
+    usage: () => usage.readings(usage.freshMembers(nowMs), nowMs),
+    settings: placementSettings(),
+    configuredHealing: cluster.monitoring()?.healing,
+    growth,
+  };
+}
+
+export async function observePast(
+  { history }: Cluster,
+  atMs: number,
+): Promise<Result<Observation, StoreFailure>> {
+  const [view, instances, usage, settings] = await Promise.all([
+    history.view(atMs),
+    history.allInstances(atMs),
+    history.usage(atMs),
+    history.placement(atMs),
+  ]);
+  if (!view.ok) return view;
+  if (!instances.ok) return instances;
+  if (!usage.ok) return usage;
+  if (!settings.ok) return settings;
+  const { snapshot } = view.value.view;
+  const growth = await readGrowthRates(history, snapshot, atMs);
+  if (!growth.ok) return growth;
+  // The status of the list also reports rows that could not be parsed.
+  const rings = { ...snapshot.rings, instances: { ...snapshot.rings.instances, ...instances.value.part } };
+  return ok({
+    atMs,
+    snapshot: { ...snapshot, rings },
+    instances: readable(instances.value.value, snapshot),
+    usage: () => usage.value.value ?? [],
+    settings: settings.value,
+    configuredHealing: settings.value?.configuredHealing,
+    growth: growth.value,
+  });
+}

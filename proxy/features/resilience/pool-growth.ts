@@ -1,0 +1,77 @@
+/** Measures how fast storage pools grow, from the recorded usage of the last week. */
+import { fromStoredValue, poolMetric, poolOfMetric } from '../../domain/metrics.ts';
+import { poolSpacesOf } from '../../domain/pools.ts';
+import type { PoolGrowth } from '../../domain/resilience/types.ts';
+import { DAY_MS, HOUR_MS } from '../../domain/time.ts';
+import type { HistoryReader } from '../../history/history.ts';
+import type { SampleRow, StoreFailure } from '../../history/store.ts';
+import { type Result, ok } from '../../result.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+
+const WINDOW_MS = 7 * DAY_MS;
+export const GROWTH_STEP_MS = HOUR_MS;
+
+/** Bytes per day, by member and pool. A pool is missing if it has no samples that are one day apart. */
+export type GrowthRates = ReadonlyMap<string, number>;
+
+const keyOf = (member: string, pool: string): string => JSON.stringify([member, pool]);
+
+const median = (values: readonly number[]): number | undefined =>
+  values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)];
+
+/**
+ * Returns the median change over 24 hours. Unlike a fitted line, it ignores daily cycles such as backups, and
+ * single events such as an import or a cleanup.
+ */
+function dailyGrowth(rows: readonly SampleRow[]): number | undefined {
+  const used = new Map(
+    rows.map(({ atMs, metric, sum, count }) => [atMs, fromStoredValue(metric, sum / count)]),
+  );
+  return median(
+    [...used].flatMap(([atMs, bytes]) => {
+      const before = used.get(atMs - DAY_MS);
+      return before === undefined ? [] : bytes - before;
+    }),
+  );
+}
+
+export async function readGrowthRates(
+  history: Pick<HistoryReader, 'samples'>,
+  { pools }: Pick<ClusterSnapshot, 'pools'>,
+  atMs: number,
+): Promise<Result<GrowthRates, StoreFailure>> {
+  const rates = new Map<string, number>();
+  if (pools.length === 0) return ok(rates);
+  // Only complete steps are read, because the current one would include samples from after `atMs`.
+  const toMs = atMs - (atMs % GROWTH_STEP_MS);
+  const metrics = pools.map(({ name }) => poolMetric(name));
+  const rows = await history.samples({ metrics, fromMs: toMs - WINDOW_MS, toMs, stepMs: GROWTH_STEP_MS });
+  if (!rows.ok) return rows;
+  const series = Map.groupBy(
+    rows.value.filter(({ count }) => count > 0),
+    ({ member, metric }) => keyOf(member, poolOfMetric(metric) ?? ''),
+  );
+  for (const [key, samples] of series) {
+    const rate = dailyGrowth(samples);
+    if (rate !== undefined) rates.set(key, rate);
+  }
+  return ok(rates);
+}
+
+/** Combines the rates with the current usage of `members`. A remote pool is listed once. */
+export function poolGrowthOf(
+  members: readonly Member[],
+  { pools }: Pick<ClusterSnapshot, 'pools'>,
+  rates: GrowthRates,
+): PoolGrowth[] {
+  const remote = new Set(pools.flatMap((pool) => (pool.remote === true ? pool.name : [])));
+  const growth = new Map<string, PoolGrowth>();
+  for (const { server_name, vitals } of members)
+    for (const { name: pool, usedBytes, totalBytes } of poolSpacesOf(vitals)) {
+      const bytesPerDay = rates.get(keyOf(server_name, pool));
+      const member = remote.has(pool) ? null : server_name;
+      if (bytesPerDay !== undefined)
+        growth.set(keyOf(member ?? '', pool), { pool, member, usedBytes, totalBytes, bytesPerDay });
+    }
+  return [...growth.values()];
+}

@@ -1,0 +1,86 @@
+/** Reads the cluster-wide settings that decide where instances can move. All other options are dropped. */
+import { z } from 'zod';
+import { ok } from '../../result.ts';
+import type { PlacementSettings } from '../../wire/placement.ts';
+import type { Failure } from '../../wire/snapshot.ts';
+import type { GetOptions, LxdClient } from '../client.ts';
+import { type ReadResult, read, responseListOf, stringMap, text } from './read.ts';
+
+const only = (...keys: string[]) =>
+  stringMap.transform((config) =>
+    Object.fromEntries(Object.entries(config).filter(([key]) => keys.includes(key))),
+  );
+
+const Projects = responseListOf(
+  z.object({
+    name: z.string(),
+    config: only('restricted', 'restricted.cluster.groups', 'features.networks'),
+  }),
+);
+const Networks = responseListOf(z.object({ name: z.string(), type: text(), managed: z.boolean() }));
+const PlacementGroups = responseListOf(
+  z.object({ project: text('default'), name: z.string(), config: only('policy', 'rigor') }),
+);
+
+/**
+ * A client without permission gets an empty configuration, or only public keys such as `user.ui.*`. A server
+ * that Rollcall can connect to always has a listen address, so that key shows that nothing is hidden.
+ */
+const ADDRESS_KEYS = ['core.https_address', 'cluster.https_address'];
+
+const Server = z
+  .object({ config: z.nullish(z.record(z.string(), z.unknown())) })
+  .transform(({ config }): Pick<PlacementSettings, 'healingThresholdMs' | 'hasScriptlet'> => {
+    if (!config || !ADDRESS_KEYS.some((key) => key in config))
+      return { healingThresholdMs: null, hasScriptlet: null };
+    const seconds = Number(config['cluster.healing_threshold'] ?? 0);
+    return {
+      healingThresholdMs: Number.isSafeInteger(seconds) && seconds >= 0 ? seconds * 1000 : null,
+      hasScriptlet: Boolean(config['instances.placement.scriptlet']),
+    };
+  });
+
+const DENIALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'not-found', 'not-implemented']);
+
+const byName = (a: { name: string }, b: { name: string }): number => a.name.localeCompare(b.name);
+
+/**
+ * `GET /1.0`, and the lists of projects, networks and placement groups. A list that the certificate cannot
+ * read is null.
+ */
+export async function fetchPlacementSettings(
+  client: Pick<LxdClient, 'get'>,
+  origin: string,
+  supports: (extension: string) => boolean,
+  options: GetOptions,
+): ReadResult<PlacementSettings> {
+  // This request needs the database. Without it, `/1.0` may omit the cluster-wide keys, as if they were unset.
+  const listed = await read(client, origin, '/1.0/projects?recursion=1', Projects, options);
+  if (!listed.ok && !DENIALS.has(listed.error.kind)) return listed;
+  const server = await read(client, origin, '/1.0', Server, options);
+  if (!server.ok) return server;
+  let ms = server.value.ms + (listed.ok ? listed.value.ms : 0);
+  const readList = async <T extends { name: string }>(path: string, schema: z.ZodType<T[]>) => {
+    const response = await read(client, origin, path, schema, options);
+    if (!response.ok) return null;
+    ms += response.value.ms;
+    return response.value.value.toSorted(byName);
+  };
+
+  // Incus returns empty lists, instead of an error, for projects that the certificate cannot access.
+  const projects = listed.ok && listed.value.value.length > 0 ? listed.value.value : null;
+  const seesDefault = projects?.some(({ name }) => name === 'default') === true;
+  const networks = seesDefault ? await readList('/1.0/networks?recursion=1', Networks) : null;
+  const placementGroups = supports('instance_placement_groups')
+    ? projects && (await readList('/1.0/placement-groups?recursion=1&all-projects=true', PlacementGroups))
+    : [];
+  const { healingThresholdMs, hasScriptlet } = server.value.value;
+  const value: PlacementSettings = {
+    healingThresholdMs,
+    hasScriptlet: supports('instances_placement_scriptlet') ? hasScriptlet : false,
+    networks: networks?.flatMap(({ name, type, managed }) => (managed ? [{ name, type }] : [])) ?? null,
+    projects: projects?.filter(({ config }) => Object.keys(config).length > 0).toSorted(byName) ?? null,
+    placementGroups,
+  };
+  return ok({ value, origin, ms });
+}

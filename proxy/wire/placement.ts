@@ -1,0 +1,46 @@
+/** The part of the instance and cluster configuration that decides where an instance can run. */
+import * as z from 'zod/mini';
+
+const optionalText = z.exactOptional(z.string());
+
+const PlacementDevice = z.object({
+  name: z.string(),
+  type: z.string(),
+  pool: optionalText,
+  network: optionalText,
+  /** The `parent` of a NIC with `nictype=bridged`. */
+  bridge: optionalText,
+  /** The prefix of a disk source that the server generates, such as `tmpfs:`. Host paths are omitted. */
+  generated: optionalText,
+});
+export type PlacementDevice = z.infer<typeof PlacementDevice>;
+
+export const InstancePlacement = z.object({
+  rootPool: z.string(),
+  /** All devices except the root disk. */
+  devices: z.exactOptional(z.array(PlacementDevice)),
+  /** `cluster.evacuate`, unless it is `auto`. */
+  evacuate: optionalText,
+  /** `boot.autostart` is false, as opposed to unset. */
+  noAutostart: z.exactOptional(z.literal(true)),
+  clusterGroup: optionalText,
+  placementGroup: optionalText,
+});
+export type InstancePlacement = z.infer<typeof InstancePlacement>;
+
+const Options = z.record(z.string(), z.string());
+
+/** A field is null if the monitoring certificate cannot read it. */
+export const PlacementSettings = z.object({
+  /** `cluster.healing_threshold`. Healing is off if it is 0. */
+  healingThresholdMs: z.nullable(z.number()),
+  hasScriptlet: z.nullable(z.boolean()),
+  /** The managed networks of the default project. */
+  networks: z.nullable(z.array(z.object({ name: z.string(), type: z.string() }))),
+  /** Only the projects and options that affect placement. */
+  projects: z.nullable(z.array(z.object({ name: z.string(), config: Options }))),
+  placementGroups: z.nullable(z.array(z.object({ project: z.string(), name: z.string(), config: Options }))),
+  /** Set while the settings cannot be read again. The other fields have their last known values. */
+  failingSinceMs: z.exactOptional(z.number()),
+});
+export type PlacementSettings = z.infer<typeof PlacementSettings>;
