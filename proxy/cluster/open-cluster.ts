@@ -95,6 +95,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     store,
     watched,
     members,
+    configuredHealing: () => config.monitoring?.healing,
     operations: () => view().snapshot.operations,
     numberFrom: views.numberFrom,
     onReadable: (since) => void resumePolling(since, true),

@@ -27,6 +27,7 @@ import { InstanceProblemFact, PendingStopFact, StoredDismissal } from './stored/
 import { InstanceFact } from './stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
+import { PlacementFact } from './stored/placement.ts';
 import { WarningFact } from './stored/warning.ts';
 
 const FACTS = new Map<string, z.ZodMiniType>([
@@ -41,6 +42,7 @@ const FACTS = new Map<string, z.ZodMiniType>([
   ['hardware', HardwareFact],
   ['instance-problem', InstanceProblemFact],
   ['pending-stop', PendingStopFact],
+  ['placement', PlacementFact],
   ['warning', WarningFact],
 ]);
 

@@ -91,6 +91,7 @@ const NO_PAST: HistoryReader = {
   hardware: nothing,
   instances: nothing,
   allInstances: nothing,
+  placement: nothing,
   instance: nothing,
   hasInstance: nothing,
   usage: nothing,
