@@ -1,5 +1,6 @@
 /** Assembles the preview of an action from the state of the cluster. */
 import { instanceLabel } from '../../../domain/instance.ts';
+import type { Plan } from '../../../domain/placement/types.ts';
 import type { Action, ActionPreview } from '../../../wire/action.ts';
 import { blockingMaintenance, describeMaintenance, operationsOnInstances } from './conflicts.ts';
 import type { Blocker, Context, Effect, Findings } from './findings.ts';
@@ -10,7 +11,8 @@ import { previewRemoval } from './removal.ts';
 import { risksOf } from './risks.ts';
 import { previewSettings } from './settings.ts';
 
-export type Assessment = { preview: ActionPreview; blocker: Blocker | null };
+/** `plan` is the prediction behind the preview, if the action affects instances. */
+export type Assessment = { preview: ActionPreview; blocker: Blocker | null; plan?: Plan };
 
 const WEIGHTS: readonly Effect['weight'][] = ['loss', 'warning', 'plain'];
 
@@ -42,6 +44,7 @@ export function assess(action: Action, context: Context): Assessment {
       observedAtMs: context.nowMs,
     },
     blocker,
+    ...(plan && { plan }),
   };
 }
 

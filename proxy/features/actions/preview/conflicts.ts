@@ -44,7 +44,7 @@ export function blockingMaintenance(action: Action, context: Context): Maintenan
  * Exec and console sessions are ignored, because they stay open for a long time and do not lock their
  * instance.
  */
-const SESSIONS: ReadonlySet<string> = new Set(['Executing command', 'Showing console']);
+export const SESSIONS: ReadonlySet<string> = new Set(['Executing command', 'Showing console']);
 
 /**
  * Warns about running operations on the affected instances. They do not block the action, because users need

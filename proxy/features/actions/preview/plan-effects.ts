@@ -103,7 +103,7 @@ const groupKey = (plan: PlannedInstance): string =>
 
 const gib = (bytes: number): string => `${Number((bytes / 1024 ** 3).toPrecision(3))} GiB`;
 
-function memoryEffect({ member, neededBytes, freeBytes, isCertain }: MemoryShortfall): Effect {
+export function memoryEffect({ member, neededBytes, freeBytes, isCertain }: MemoryShortfall): Effect {
   const need = isCertain
     ? `the instances that will run there need ${gib(neededBytes)}`
     : `in the worst case it receives instances that need ${gib(neededBytes)}`;

@@ -11,6 +11,7 @@ import { NO_CERTIFICATE, actAs } from '../acting.ts';
 import { readCurrentSettings } from '../current-settings.ts';
 import { fixedIn, notOffered } from '../requests.ts';
 import { type Assessment, assess } from './assess.ts';
+import type { Context } from './findings.ts';
 import { readContext } from './read-context.ts';
 
 export type { Assessment };
@@ -26,11 +27,16 @@ export const refusedPreview = (refusal: string, observedAtMs: number): ActionPre
   observedAtMs,
 });
 
+/** `context` is missing if the action was refused before the cluster's state was read. */
+export type LiveAssessment = Assessment & { context?: Context };
+
+/** With `otherMembers`, the returned context can also be used to assess evacuations of those members. */
 export async function assessAction(
   cluster: Cluster,
   action: Action,
   now: () => number,
-): Promise<Result<Assessment, Failure>> {
+  otherMembers: readonly string[] = [],
+): Promise<Result<LiveAssessment, Failure>> {
   const calls = cluster.actor();
   if (calls === null) return err(NO_CERTIFICATE);
   const acting = actAs(calls);
@@ -63,11 +69,15 @@ export async function assessAction(
   const snapshot = withMembers(polled, members.value, polled.cluster.answeringMember, now());
   const isEdit = action.kind === 'edit-member' || action.kind === 'edit-group';
   const [context, current] = await Promise.all([
-    readContext(acting, action, { snapshot, server, nowMs: now() }),
+    readContext(acting, action, { snapshot, server, nowMs: now() }, otherMembers),
     isEdit ? readCurrentSettings(acting, action, server) : ok(null),
   ]);
-  const { preview, blocker } = assess(action, context);
+  const { preview, ...assessment } = assess(action, context);
   if (!current.ok && preview.refusal === null)
     return refused(`The current settings could not be read: ${current.error.message}`);
-  return ok({ preview: { ...preview, fixed, current: current.ok ? current.value : null }, blocker });
+  return ok({
+    ...assessment,
+    context,
+    preview: { ...preview, fixed, current: current.ok ? current.value : null },
+  });
 }

@@ -59,7 +59,13 @@ const PLANNED: ReadonlySet<Action['kind']> = new Set([
   'move-instances',
 ]);
 
-export async function readContext(acting: Acting, action: Action, base: Base): Promise<Context> {
+/** The context also covers an evacuation of each of `otherMembers`, so that one read serves several previews. */
+export async function readContext(
+  acting: Acting,
+  action: Action,
+  base: Base,
+  otherMembers: readonly string[] = [],
+): Promise<Context> {
   const { server } = base;
   const read: Read = async (path, schema) => {
     const result = await acting.read(path, schema);
@@ -72,7 +78,9 @@ export async function readContext(acting: Acting, action: Action, base: Base): P
     isPlanned ? readRules(read, base) : NO_RULES,
   ]);
   const instances = withLocations(listed, base.snapshot);
-  const affected = new Set(instances.filter((instance) => isAffected(action, instance)));
+  const affected = new Set(
+    instances.filter((instance) => isAffected(action, instance) || otherMembers.includes(instance.location)),
+  );
   const [members, measured, volumes] = await Promise.all([
     readMembers(read, action, [...affected], base),
     withMemoryUsage(read, action, instances, affected),

@@ -1,0 +1,31 @@
+/** The gate for a configured HTTP check. Messages never contain the URL's path, credentials or the response. */
+import type { MaintenanceCheck } from '../../../../config/config.ts';
+import { basicAuthorization, requestUrl } from '../../../../http/outbound/request.ts';
+import type { Gate } from '../../../../wire/maintenance-run.ts';
+
+export async function httpGate({
+  name,
+  url,
+  login,
+  token,
+  caPem,
+  timeoutMs,
+}: MaintenanceCheck): Promise<Gate> {
+  const gate = { id: `check:${name}`, label: `Check ${name}` };
+  const authorization = token === null ? basicAuthorization(login) : `Bearer ${token}`;
+  const response = await requestUrl({ url }, { authorization, caPem, timeoutMs });
+  if (!response.ok)
+    return { ...gate, state: 'unknown', message: `The check ${name} got no response: ${response.error}.` };
+  const { status } = response.value;
+  const message = `The check ${name} returned HTTP status ${status}.`;
+  return status >= 200 && status <= 299
+    ? { ...gate, state: 'passed', message }
+    : { ...gate, state: 'failed', message: `${message} ${remedyFor(status)}` };
+}
+
+function remedyFor(status: number): string {
+  if (status < 400) return 'Redirects are not followed, so configure the final URL.';
+  if (status === 401 || status === 403) return 'Correct the credentials of the check.';
+  if (status === 404 || status === 405) return 'Correct the URL of the check. It must accept GET requests.';
+  return 'Wait until the service is healthy.';
+}

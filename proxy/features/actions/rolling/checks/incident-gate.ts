@@ -1,0 +1,69 @@
+/** The gate that requires a healthy cluster. */
+import { assess } from '../../../../domain/assess.ts';
+import { shapeOf } from '../../../../domain/member-status.ts';
+import type { ClusterSnapshot, Failure, Member } from '../../../../wire/snapshot.ts';
+import { notResponding } from './member-reads.ts';
+import type { GateResult } from './types.ts';
+
+const GATE = { id: 'incident', label: 'No open incident' };
+const MAX_PROBLEMS = 3;
+
+const summarize = (problems: readonly string[]): string =>
+  problems.slice(0, MAX_PROBLEMS).join(' ') +
+  (problems.length > MAX_PROBLEMS ? ' The overview lists more problems.' : '');
+
+/**
+ * An incident opens only after a delay, so the gate also considers the verdict and the results of its own
+ * requests: the current `members`, and the failures of those that did not respond.
+ */
+export function incidentGate(
+  polled: ClusterSnapshot,
+  members: readonly Member[],
+  failures: ReadonlyMap<string, Failure>,
+  nowMs: number,
+): GateResult {
+  const down = members.flatMap(({ server_name: name, status, evacuatedBy }) => {
+    // A member that an operator evacuated may be down. The quorum gate accounts for its vote.
+    if (shapeOf(status) === 'evacuated' && evacuatedBy === undefined) return [];
+    const failure = failures.get(name);
+    return failure === undefined ? [] : notResponding(name, failure);
+  });
+  if (down.length > 0)
+    return {
+      ...GATE,
+      state: 'failed',
+      message: `${summarize(down)} Bring every member back before another one goes down.`,
+    };
+
+  // Every member responds, so the remaining problems may be left over from the previous member's turn.
+  const pending = { ...GATE, isTransient: true } as const;
+  const { reasons } = assess(polled, nowMs);
+  const textsOf = (...levels: string[]): string[] =>
+    reasons.flatMap(({ level, text }) => (levels.includes(level) ? text : []));
+  const problems = textsOf('critical', 'degraded');
+  if (polled.incident !== undefined) {
+    const remedy = problems.length === 0 ? 'Wait until it is resolved.' : 'Resolve it first.';
+    return {
+      ...pending,
+      state: 'failed',
+      message: `An incident is open: ${polled.incident.title}. ${remedy}`,
+    };
+  }
+  const listed = members.flatMap(({ server_name, status }) =>
+    status === 'Online' || shapeOf(status) === 'evacuated' ? [] : `${server_name} is ${status}.`,
+  );
+  if (problems.length > 0 || listed.length > 0)
+    return {
+      ...pending,
+      state: 'failed',
+      message: `${summarize(problems.length > 0 ? problems : listed)} Resolve this first.`,
+    };
+  const doubts = textsOf('unknown');
+  return doubts.length > 0
+    ? {
+        ...pending,
+        state: 'unknown',
+        message: `${summarize(doubts)} Wait until the cluster's health is known.`,
+      }
+    : { ...GATE, state: 'passed', message: 'The cluster has no open incident or current problem.' };
+}

@@ -1,0 +1,103 @@
+/** Reads the current state of single members with the actions certificate. */
+import { z } from 'zod';
+import type { Cluster } from '../../../../cluster/cluster.ts';
+import { failureLabel, hasNoRoute } from '../../../../domain/member-status.ts';
+import { nameList } from '../../../../domain/reasons/phrases.ts';
+import { RESOURCE_LABELS } from '../../../../domain/unavailable.ts';
+import {
+  type ResourceRef,
+  fetchIsUnavailable,
+  fetchManagedNetworks,
+} from '../../../../lxd/read/availability.ts';
+import { type ServerInfo, fetchServer } from '../../../../lxd/read/cluster.ts';
+import type { LxdClient } from '../../../../lxd/client.ts';
+import { responseListOf } from '../../../../lxd/read/read.ts';
+import { type Result, err, ok } from '../../../../result.ts';
+import type { Failure } from '../../../../wire/snapshot.ts';
+import { type Acting, NO_CERTIFICATE, actAs } from '../../acting.ts';
+import { at } from '../../requests.ts';
+import type { Outcome } from './types.ts';
+
+/** The cluster's calls apply their own deadline. */
+const OPTIONS = { deadlineMs: 0 };
+
+const Pools = responseListOf(z.object({ name: z.string() }));
+const Uptime = z.object({ sysinfo: z.object({ uptime: z.number().nonnegative() }) });
+
+const isRoutable = (cluster: Cluster, name: string): boolean =>
+  cluster
+    .view()
+    .snapshot.members.some(({ server_name, probe }) => server_name === name && !hasNoRoute(probe));
+
+const get = async (cluster: Cluster, path: string, via: string | null) =>
+  (await cluster.actor()?.get(path, via !== null && isRoutable(cluster, via) ? via : null)) ??
+  err(NO_CERTIFICATE);
+
+/** Sends reads to the member `via` if Rollcall has a route to it, and otherwise to any member. */
+export const readerOf = (cluster: Cluster, via: string | null = null): Acting =>
+  actAs({ get: (path) => get(cluster, path, via), send: () => Promise.resolve(err(NO_CERTIFICATE)) });
+
+const clientOf = (cluster: Cluster, via: string): Pick<LxdClient, 'get'> => ({
+  get: (_origin, path) => get(cluster, path, via),
+});
+
+/** Asks the member itself, unless `via` names another member that must forward the request. */
+export async function readServer(
+  cluster: Cluster,
+  member: string,
+  via = member,
+): Promise<Result<ServerInfo, Failure>> {
+  const isDirect = via === member && isRoutable(cluster, member);
+  const response = await fetchServer(clientOf(cluster, via), '', OPTIONS, isDirect ? null : member);
+  if (!response.ok) return response;
+  const { serverName } = response.value.value;
+  return serverName === member
+    ? ok(response.value.value)
+    : err({ kind: 'other-member', message: `${serverName} responded instead of ${member}` });
+}
+
+/** Resolves to null if the server does not report its uptime. */
+export async function readUptime(
+  cluster: Cluster,
+  server: ServerInfo,
+): Promise<Result<number | null, Failure>> {
+  if (!server.apiExtensions.has('cluster_member_state')) return ok(null);
+  const member = server.serverName;
+  const state = await readerOf(cluster, member).read(at`cluster/members/${member}/state`, Uptime);
+  return state.ok ? ok(state.value.sysinfo.uptime) : state;
+}
+
+export const notResponding = (member: string, { kind }: Failure): string =>
+  `${member} is not responding (${failureLabel(kind)}).`;
+
+export const failed = (message: string): Outcome => ({ ok: false, message });
+
+/** Checks every storage pool, and the managed networks of the default project, on one member. */
+export async function checkResources(cluster: Cluster, member: string): Promise<Outcome> {
+  const unreadable = ({ message }: Failure): Outcome =>
+    failed(`The pools and networks of ${member} could not be read: ${message}`);
+  const client = clientOf(cluster, member);
+  const [pools, networks] = await Promise.all([
+    readerOf(cluster, member).read(at`storage-pools?recursion=1`, Pools),
+    fetchManagedNetworks(client, '', OPTIONS),
+  ]);
+  if (!pools.ok) return unreadable(pools.error);
+  if (!networks.ok && networks.error.kind !== 'forbidden') return unreadable(networks.error);
+  const resources: ResourceRef[] = [
+    ...pools.value.map(({ name }) => ({ kind: 'pool' as const, name })),
+    ...(networks.ok ? networks.value.value : []).map((name) => ({ kind: 'network' as const, name })),
+  ];
+  const unavailable: string[] = [];
+  // One at a time, because the server lists every instance that uses the resource to build each response.
+  for (const resource of resources) {
+    const response = await fetchIsUnavailable(client, '', resource, member, OPTIONS);
+    if (!response.ok && response.error.kind !== 'not-found') return unreadable(response.error);
+    if (response.ok && response.value.value)
+      unavailable.push(`${RESOURCE_LABELS[resource.kind].toLowerCase()} ${resource.name}`);
+  }
+  if (unavailable.length === 0) return { ok: true };
+  const verb = unavailable.length === 1 ? 'is' : 'are';
+  return failed(
+    `On ${member}, ${nameList(unavailable)} ${verb} unavailable. Check the daemon's log on that host.`,
+  );
+}

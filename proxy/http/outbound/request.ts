@@ -1,0 +1,122 @@
+/** Sends a request to a configured URL, such as an alert channel. Redirects are not followed. */
+import type { Dispatcher } from 'undici';
+import { loginOf, withoutLogin } from '../../config/channel-secrets.ts';
+import { type Result, err, ok } from '../../result.ts';
+import { explainConnectionError, fieldOf } from './connection-errors.ts';
+import { type ForwardProxy, findProxy } from './forward-proxy.ts';
+
+export type OutboundRequest = {
+  url: string;
+  /** JSON to POST. A request without a body is a GET. */
+  body?: string;
+  headers?: Record<string, string>;
+};
+
+/** `json` is the parsed body, or undefined if the body is not JSON. */
+type OutboundResponse = { status: number; retryAfter: string; json: unknown };
+
+export type HttpOptions = {
+  authorization: string | null;
+  caPem: string | null;
+  timeoutMs: number;
+  stopSignal?: AbortSignal;
+};
+
+const MAX_RESPONSE_BYTES = 2 ** 20;
+
+export const basicAuthorization = (login: { user: string; password: string } | null): string | null =>
+  login && `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}`;
+
+/** Resolves to the response, whatever its status, or to the cause and fix of a connection error. */
+export async function requestUrl(
+  { url, body, headers }: OutboundRequest,
+  { authorization, caPem, timeoutMs, stopSignal }: HttpOptions,
+): Promise<Result<OutboundResponse, string>> {
+  const target = new URL(url);
+  const proxy = findProxy(target, process.env);
+  if (!proxy.ok) return proxy;
+  const dispatcher = await createDispatcher(proxy.value, caPem, timeoutMs);
+  const timeout = AbortSignal.timeout(timeoutMs);
+  const signal = stopSignal === undefined ? timeout : AbortSignal.any([stopSignal, timeout]);
+  // The signal alone does not end a request that is still waiting for its connection.
+  signal.addEventListener('abort', () => void dispatcher.destroy(), { once: true });
+  try {
+    const response = await dispatcher.request({
+      origin: target.origin,
+      path: target.pathname + target.search,
+      method: body === undefined ? 'GET' : 'POST',
+      headers: {
+        'user-agent': 'Rollcall',
+        ...(body !== undefined && { 'content-type': 'application/json' }),
+        ...(authorization !== null && { authorization }),
+        ...headers,
+      },
+      body: body ?? null,
+      signal,
+    });
+    const retryAfter = String(response.headers['retry-after']);
+    return ok({ status: response.statusCode, retryAfter, json: await readJson(response.body) });
+  } catch (error) {
+    const code = timeout.aborted ? 'ETIMEDOUT' : fieldOf(error, 'code');
+    return err(
+      proxy.value === null
+        ? explainConnectionError(code, target.host, target.protocol)
+        : explainProxyError(error, code, proxy.value, target),
+    );
+  } finally {
+    await dispatcher.destroy();
+  }
+}
+
+async function createDispatcher(
+  proxy: ForwardProxy | null,
+  caPem: string | null,
+  timeoutMs: number,
+): Promise<Dispatcher> {
+  // undici is loaded on demand because it uses 16 MB of memory and most installations rarely need it.
+  const { Agent, ProxyAgent } = await import('undici');
+  const tls = { timeout: timeoutMs, ...(caPem !== null && { ca: caPem }) };
+  if (proxy === null) return new Agent({ connect: tls });
+  const token = basicAuthorization(loginOf(proxy.url));
+  return new ProxyAgent({ uri: withoutLogin(proxy.url), requestTls: tls, ...(token !== null && { token }) });
+}
+
+/** Only the status decides whether a request succeeded, so an unreadable body is not an error. */
+async function readJson(body: AsyncIterable<Uint8Array>): Promise<unknown> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  try {
+    for await (const chunk of body) {
+      size += chunk.length;
+      if (size > MAX_RESPONSE_BYTES) return undefined;
+      chunks.push(chunk);
+    }
+    return JSON.parse(Buffer.concat(chunks).toString());
+  } catch {
+    return undefined;
+  }
+}
+
+function explainProxyError(
+  error: unknown,
+  code: string,
+  { variable, url }: ForwardProxy,
+  target: URL,
+): string {
+  const proxy = `the proxy ${url.host} (${variable})`;
+  if (['UND_ERR_ABORTED', 'UND_ERR_INVALID_ARG', 'UND_ERR_PRX_CONN'].includes(code)) {
+    // undici has no field for the status of the proxy's response.
+    const status = /\((\d{3})\)/.exec(fieldOf(error, 'message'))?.[1];
+    if (status === '407') return `${proxy} requires authentication; check USER:PASSWORD@ in ${variable}`;
+    const detail = status === undefined ? '' : ` (HTTP status ${status})`;
+    return `${proxy} did not connect to ${target.host}${detail}; allow the host in the proxy, or add it to NO_PROXY`;
+  }
+  // Only the proxy resolves and connects to the target, so a failed system call concerns the proxy itself.
+  const isProxyDown =
+    ['connect', 'getaddrinfo'].includes(fieldOf(error, 'syscall')) || code === 'ECONNREFUSED';
+  return explainConnectionError(
+    code,
+    isProxyDown ? proxy : `${target.host} through ${proxy}`,
+    target.protocol,
+  );
+}
