@@ -135,7 +135,7 @@ export const CHANNEL_TYPES = [
 export const BEARER_TYPES: readonly AlertChannel['type'][] = ['ntfy', 'alertmanager', 'webhook'];
 
 /** The kinds of message that a webhook receives only if it lists them in `extraKinds`. */
-export const EXTRA_KINDS = ['updated', 'flapping', 'acknowledged', 'reminder'] as const;
+export const EXTRA_KINDS = ['updated', 'flapping', 'acknowledged', 'reminder', 'maintenance'] as const;
 
 /** Contains secrets. Never log this object. */
 export type AlertChannel = {

@@ -191,7 +191,7 @@ const EMPTY_LISTS = new Map([
   ['channels', 'list at least one, with a type and a url'],
   ['checks', 'list at least one, with a name and a url, or remove maintenance'],
   ['to', 'list an email address'],
-  ['extraKinds', 'list updated, flapping, acknowledged or reminder, or remove the line'],
+  ['extraKinds', 'list updated, flapping, acknowledged, reminder or maintenance, or remove the line'],
   ['levels', 'list degraded, critical or unknown, or remove the line'],
   ['hosts', 'list a name, such as rollcall.example.org, or remove the line'],
   ['accounts', 'list at least one, with a name, a password and a role'],

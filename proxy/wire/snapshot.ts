@@ -255,7 +255,7 @@ export const SnapshotFrame = z.object({
   incident: z.exactOptional(IncidentSummary),
   /** The active rolling maintenance run. */
   maintenanceRun: z.exactOptional(MaintenanceSummary),
-  /** The latest run that ended within a day. It is set only in live snapshots. */
+  /** The latest run that ended within a day. */
   endedMaintenanceRun: z.exactOptional(EndedMaintenanceRun),
   /** Running and recently finished actions, newest first. */
   actions: z.exactOptional(z.array(UnvalidatedActionRun)),
