@@ -7,6 +7,7 @@ import { Modal } from './Modal.tsx';
 type FormDialogProps = {
   title: string;
   submitLabel: string;
+  isDestructive?: boolean;
   /** The state of the request that the form sends. */
   request: { isPending: boolean; error: (Error & { remedy?: string | null }) | null };
   onSubmit(): void;
@@ -15,7 +16,8 @@ type FormDialogProps = {
 };
 
 /** A dialog with a short form. Import it only from lazy-loaded modules. */
-export function FormDialog({ title, submitLabel, request, onSubmit, onClose, children }: FormDialogProps) {
+export function FormDialog(props: FormDialogProps) {
+  const { title, submitLabel, isDestructive = false, request, onSubmit, onClose, children } = props;
   return (
     <Modal label={title} onClose={onClose}>
       <h2 className="border-b border-line px-5 py-3 font-semibold">{title}</h2>
@@ -40,7 +42,11 @@ export function FormDialog({ title, submitLabel, request, onSubmit, onClose, chi
           )}
           <div className="ml-auto flex gap-2">
             <Button onClick={onClose}>Cancel</Button>
-            <Button type="submit" look="primary" disabled={request.isPending}>
+            <Button
+              type="submit"
+              look={isDestructive ? 'destructive' : 'primary'}
+              disabled={request.isPending}
+            >
               {submitLabel}
             </Button>
           </div>
