@@ -13,7 +13,7 @@ export function summaryOf(
   nowMs: number,
   verdict: Verdict = assess(snapshot, nowMs),
 ): ClusterSummary {
-  const { cluster, members, parts, rollCallIntervalMs, incident } = snapshot;
+  const { cluster, members, parts, rollCallIntervalMs, incident, maintenanceRun } = snapshot;
   const { level, sentence, quorum } = verdict;
   const statuses: Record<string, number> = {};
   for (const member of members) {
@@ -35,6 +35,7 @@ export function summaryOf(
     observedAtMs: parts.members.observedAtMs,
     rollCallIntervalMs,
     ...(incident !== undefined && { incident }),
+    ...(maintenanceRun !== undefined && { maintenanceRun }),
   };
 }
 

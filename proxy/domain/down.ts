@@ -16,7 +16,8 @@ import { reportedStatusOf, probeStatusOf } from './member-status.ts';
 export function isDown(member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { shape } = reportedStatusOf(member, snapshot, nowMs);
   const probeState = probeStatusOf(member.probe, snapshot, nowMs).state;
-  if (probeState === 'answering' || (shape === 'evacuated' && isDownForMaintenance(member))) return false;
+  if (probeState === 'answering' || (shape === 'evacuated' && isDownForMaintenance(member, snapshot, nowMs)))
+    return false;
   if (shape === 'offline' && !allReportedOffline(snapshot.members)) return true;
   return (
     probeState === 'silent' &&

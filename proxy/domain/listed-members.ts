@@ -29,7 +29,7 @@ export function listedMembers(snapshot: ClusterSnapshot, nowMs: number, verdict:
     const { shape, stale } = reportedStatusOf(member, snapshot, nowMs);
     // If the whole cluster is out of reach, a failed probe proves nothing about one member.
     if (stale && verdict.level === 'unknown') return 'unknown';
-    if (shape === 'offline' || (!stale && isDownForMaintenance(member))) return shape;
+    if (shape === 'offline' || (!stale && isDownForMaintenance(member, snapshot, nowMs))) return shape;
     const { state, slow } = probeStatusOf(member.probe, snapshot, nowMs);
     if (state === 'silent') return 'offline';
     if (state === 'wrong') return 'attention';

@@ -1,6 +1,7 @@
 import type { Change } from '../wire/change.ts';
 import type { Maintenance } from '../wire/maintenance.ts';
 import type { Member } from '../wire/snapshot.ts';
+import { type RunState, unplannedDowntime } from './maintenance-run.ts';
 import type { MaintenanceKind } from './operation.ts';
 
 /**
@@ -41,10 +42,11 @@ export function isEvacuationIncomplete(member: Member): boolean {
 }
 
 /** Whether the member became unreachable after an operator evacuated it, which indicates planned downtime. */
-export function isDownForMaintenance(member: Member): boolean {
+export function isDownForMaintenance(member: Member, runs: RunState, nowMs: number): boolean {
   const { status, statusSince, probe, evacuatedBy, maintenance } = member;
   if (status !== 'Evacuated' || probe.state !== 'silent' || evacuatedBy !== undefined) return false;
   if (maintenance?.state === 'running' || isEvacuationIncomplete(member)) return false;
+  if (unplannedDowntime(member, runs, nowMs) !== null) return false;
   // Rule out an automatic evacuation, which happens only after the member has been unreachable for a while.
   // The event that announces it is not visible to every certificate.
   return statusSince.atMs - probe.since.atMs < EARLIEST_HEALING_MS;

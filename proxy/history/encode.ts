@@ -58,6 +58,8 @@ export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undef
     trust: snapshot.trust,
     began: snapshot.began,
     ...(snapshot.thresholds && { thresholds: snapshot.thresholds }),
+    ...(snapshot.maintenanceRun && { maintenanceRun: snapshot.maintenanceRun }),
+    ...(snapshot.endedMaintenanceRun && { endedMaintenanceRun: snapshot.endedMaintenanceRun }),
     parts: {
       server: polled('server'),
       cluster: slowPolledPart('cluster'),

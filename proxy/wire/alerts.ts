@@ -28,7 +28,17 @@ export type Alert = z.infer<typeof Alert>;
  */
 export const AlertMessage = z.object({
   id: z.string(),
-  kind: z.enum(['began', 'ended', 'undelivered', 'test', 'updated', 'flapping', 'acknowledged', 'reminder']),
+  kind: z.enum([
+    'began',
+    'ended',
+    'undelivered',
+    'test',
+    'updated',
+    'flapping',
+    'acknowledged',
+    'reminder',
+    'maintenance',
+  ]),
   atMs: z.number(),
   title: z.string(),
   text: z.string(),
@@ -36,8 +46,17 @@ export const AlertMessage = z.object({
   /** The incident's page. Set only for webhooks. */
   incidentLink: z.exactOptional(z.string()),
   alert: z.nullable(Alert),
-  /** The incident after the change. Omitted for `undelivered` and `test`, and in messages of older versions. */
+  /** The incident after the change. Omitted if `alert` is null, and in messages of older versions. */
   incident: z.exactOptional(IncidentSummary),
+  /** Set for the kind `maintenance`. `run` is the run's ID, and `member` is null at the end of the run. */
+  maintenance: z.exactOptional(
+    z.object({
+      cluster: z.string(),
+      run: z.string(),
+      event: z.enum(['ready', 'paused', 'done', 'aborted']),
+      member: z.nullable(z.string()),
+    }),
+  ),
 });
 export type AlertMessage = z.infer<typeof AlertMessage>;
 

@@ -50,6 +50,7 @@ export const ReasonCode = z.enum([
   'evacuated-at-shutdown',
   'quorum-recovering',
   'checking-resources',
+  'maintenance-failed',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

@@ -97,7 +97,8 @@ function describeStart(member: Member, nowMs: number): string {
 
 export const downForMaintenance: VerdictRule = (situation) => {
   const down = membersWhere(situation, (lxd, probeStatus) => !lxd.stale && probeStatus.state === 'silent');
-  return reasonForAll(down.filter(isDownForMaintenance), (members) => {
+  const planned = down.filter((member) => isDownForMaintenance(member, situation.snapshot, situation.nowMs));
+  return reasonForAll(planned, (members) => {
     const [only, ...others] = members;
     const start = only === undefined || others.length > 0 ? '' : ` ${describeStart(only, situation.nowMs)}`;
     const since = earliestSince(members, ({ probe }) => probe.since);
@@ -109,6 +110,20 @@ export const downForMaintenance: VerdictRule = (situation) => {
       since,
     );
   });
+};
+
+/** Instances that an evacuation stopped have no problem of their own, so only the run knows that they are missing. */
+export const runFailedToRestore: VerdictRule = (situation) => {
+  const { maintenanceRun: run } = situation.snapshot;
+  if (run?.pause?.kind !== 'failure' || (run.step !== 'restoring' && run.step !== 'verifying')) return [];
+  const { message, atMs } = run.pause;
+  return reasonForAll(
+    membersWhere(situation, () => true).filter(({ server_name }) => server_name === run.member),
+    (members) => {
+      const text = `${run.member} did not recover from maintenance. ${message}`;
+      return createReason('maintenance-failed', 'degraded', members, text, atMs);
+    },
+  );
 };
 
 const evacuatedMembers = (situation: Situation): Member[] =>

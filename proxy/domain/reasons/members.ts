@@ -1,7 +1,9 @@
 /**
  * Health rules for individual members, based on the status that the cluster reports and on Rollcall's probes.
  */
+import { formatDuration } from '../duration.ts';
 import { isProbeFresh } from '../freshness.ts';
+import { MAX_REBOOT_MS, type UnplannedDowntime, unplannedDowntime } from '../maintenance-run.ts';
 import { isDownForMaintenance, isEvacuationIncomplete, runningMaintenance } from '../maintenance.ts';
 import { statusStart } from '../outage-start.ts';
 import { allReportedOffline } from '../quorum.ts';
@@ -135,18 +137,33 @@ export const unreachableButOnline: VerdictRule = (situation) => {
   });
 };
 
+const describeUnplanned = (cause: UnplannedDowntime): string =>
+  ({
+    evacuating: 'it failed during its evacuation',
+    restoring: 'it failed during its restore',
+    overdue: `a reboot for maintenance should take less than ${formatDuration(MAX_REBOOT_MS)}`,
+    aborted: 'its maintenance run was aborted',
+  })[cause];
+
 /**
  * LXD reports an evacuated member as Evacuated even when it is down, so only the probe can detect the
  * failure.
  */
 export const unreachableInMaintenance: VerdictRule = (situation) => {
+  const { snapshot, nowMs, product } = situation;
   const unreachable = unreachableWhere(situation, (lxd) => lxd.shape === 'evacuated').filter(
-    (member) => !isDownForMaintenance(member),
+    (member) => !isDownForMaintenance(member, snapshot, nowMs),
   );
-  return reasonPerGroup(unreachable, evacuationLabel, (members, status) => {
-    const why = `${singularOrPlural(members, 'it is', 'they are')} ${status}`;
-    const hidden = `so ${situation.product} does not show ${singularOrPlural(members, 'it', 'them')} as Offline`;
-    const text = `${namesOf(members)} unreachable${durationSuffix(members, probeSince, situation.nowMs)}; ${why}, ${hidden}.`;
+  const causeOf = (member: Member): UnplannedDowntime | null => unplannedDowntime(member, snapshot, nowMs);
+  const groupOf = (member: Member): string => causeOf(member) ?? `status ${evacuationLabel(member)}`;
+  return reasonPerGroup(unreachable, groupOf, (members) => {
+    const [why] = members.map((member) => {
+      const cause = causeOf(member);
+      if (cause !== null) return describeUnplanned(cause);
+      const hidden = `so ${product} does not show ${singularOrPlural(members, 'it', 'them')} as Offline`;
+      return `${singularOrPlural(members, 'it is', 'they are')} ${evacuationLabel(member)}, ${hidden}`;
+    });
+    const text = `${namesOf(members)} unreachable${durationSuffix(members, probeSince, nowMs)}; ${why}.`;
     return createReason('evacuated-silent', 'degraded', members, text, earliestSince(members, downSince));
   });
 };

@@ -6,6 +6,7 @@ import {
   evacuatedTooLong,
   evacuationIncomplete,
   maintenanceRunning,
+  runFailedToRestore,
 } from './maintenance.ts';
 import {
   unusualStatus,
@@ -51,6 +52,7 @@ export const RULES: readonly VerdictRule[] = [
   unavailableResources,
   checkingResources,
   evacuationIncomplete,
+  runFailedToRestore,
   evacuatedAtShutdown,
   evacuatedTooLong,
   noLeader,

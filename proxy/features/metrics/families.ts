@@ -8,6 +8,7 @@ import { poolSpacesOf } from '../../domain/pools.ts';
 import { isStandalone } from '../../domain/standalone.ts';
 import { currentUnavailable } from '../../domain/unavailable.ts';
 import { InstanceProblemKind } from '../../wire/instance-problem.ts';
+import { MaintenancePause } from '../../wire/maintenance-summary.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { Level, type Verdict } from '../../wire/verdict.ts';
 
@@ -308,5 +309,44 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
     help: 'Start of the open incident as a Unix timestamp.',
     labels: [],
     of: ({ snapshot: { incident } }) => optionalSample(incident && incident.startedAtMs / 1000),
+  },
+  {
+    name: 'rollcall_maintenance_active',
+    help: 'Whether a rolling maintenance run is in progress, including a paused one.',
+    labels: [],
+    of: ({ snapshot }) => [{ value: Number(snapshot.maintenanceRun !== undefined) }],
+  },
+  {
+    name: 'rollcall_maintenance_paused',
+    help: 'Whether the active maintenance run is paused: 1 for the current reason, 0 for the others.',
+    labels: ['reason'],
+    of: ({ snapshot: { maintenanceRun: run } }) =>
+      run === undefined
+        ? []
+        : MaintenancePause.shape.kind.options.map((reason) => ({
+            labels: { reason },
+            value: Number(run.pause?.kind === reason),
+          })),
+  },
+  {
+    name: 'rollcall_maintenance_members',
+    help: 'Number of members in the active maintenance run.',
+    labels: [],
+    of: ({ snapshot }) => optionalSample(snapshot.maintenanceRun?.total),
+  },
+  {
+    name: 'rollcall_maintenance_position',
+    help: 'Position of the current member in the active maintenance run, starting from 1.',
+    labels: [],
+    of: ({ snapshot }) => optionalSample(snapshot.maintenanceRun?.position),
+  },
+  {
+    name: 'rollcall_maintenance_step_start_time_seconds',
+    help: 'Start of the current step of the active maintenance run as a Unix timestamp.',
+    labels: ['member', 'step'],
+    of: ({ snapshot: { maintenanceRun: run } }) =>
+      run === undefined
+        ? []
+        : [{ labels: { member: run.member, step: run.step }, value: run.stepSinceMs / 1000 }],
   },
 ];

@@ -79,6 +79,7 @@ export const StoredMessage = z.object({
       'flapping',
       'acknowledged',
       'reminder',
+      'maintenance',
     ]),
     atMs: z.number(),
     title: text,
@@ -87,6 +88,14 @@ export const StoredMessage = z.object({
     incidentLink: z.exactOptional(text),
     alert: z.nullable(z.object(alert)),
     incident: z.exactOptional(StoredIncidentSummary),
+    maintenance: z.exactOptional(
+      z.object({
+        cluster: text,
+        run: text,
+        event: z.enum(['ready', 'paused', 'done', 'aborted']),
+        member: textOrNull,
+      }),
+    ),
   }),
 });
 export type StoredMessage = z.infer<typeof StoredMessage>;

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { ActiveRunFact, EndedRunFact } from './maintenance-summary.ts';
 import { StoredSince, SteadyPart, SteadySlowPoll } from './part.ts';
 
 const text = z.string();
@@ -60,6 +61,8 @@ export const FrameFact = z.object({
   trust: z._default(StoredTrust, { pin: null, grant: null, others: [] }),
   began: z._default(z.record(text, StoredSince), {}),
   thresholds: z.exactOptional(StoredThresholds),
+  maintenanceRun: z.exactOptional(ActiveRunFact),
+  endedMaintenanceRun: z.exactOptional(EndedRunFact),
   parts: z.object({ server: SteadyPart, cluster: SteadyPart, members: SteadyPart, groups: SteadyPart }),
   order: z.array(text),
 });

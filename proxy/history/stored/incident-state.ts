@@ -107,5 +107,7 @@ export const IncidentState = z.object({
   droppedProblems: z.number(),
   /** The interval until the next reminder counts from this time. */
   remindFromMs: z.number(),
+  /** The IDs of the latest messages about maintenance runs. */
+  announced: z.exactOptional(z.array(z.string())),
 });
 export type IncidentState = z.infer<typeof IncidentState>;

@@ -141,7 +141,7 @@ function toWallMember(
       ? 'attention'
       : worseOf(
           shape,
-          isDownForMaintenance(member) && !lxd.stale ? null : probeProblem,
+          isDownForMaintenance(member, snapshot, nowMs) && !lxd.stale ? null : probeProblem,
           flaps || isFull || hostedLabels.length > 0 || probeStatus.slow === true,
         );
   return {

@@ -5,6 +5,7 @@ import type { Alert, Silence } from '../../../wire/alerts.ts';
 import type { Acknowledgment, Incident } from '../../../wire/incident.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import { type LegacyAlert, assignChannels, placeholdersOf, replacePlaceholders } from './adoption.ts';
+import { announceRun } from './announcements.ts';
 import {
   type Addressed,
   type Dispatch,
@@ -143,13 +144,15 @@ export function step(before: IncidentState, snapshot: ClusterSnapshot, context: 
   const observation = observe(before, snapshot, nowMs);
   const state = replacePlaceholders(assignChannels(before, settings.channels), observation.findings);
   const { problems, recent, ...changes } = track(state, observation, settings.afterMs, nowMs);
-  return apply(
+  const news = announceRun(state.announced ?? [], snapshot, settings.channels, context.publicUrl, nowMs);
+  const outcome = apply(
     before,
-    { ...state, name: snapshot.cluster.name, problems, recent },
+    { ...state, name: snapshot.cluster.name, problems, recent, ...(news && { announced: news.announced }) },
     changes,
     observation,
     context,
   );
+  return news === null ? outcome : { ...outcome, messages: [...outcome.messages, ...news.messages] };
 }
 
 export function acknowledge(

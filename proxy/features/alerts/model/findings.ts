@@ -1,5 +1,6 @@
 /** Splits the reasons of a verdict into findings, each with one subject and one cause. */
 import { qualifiedName } from '../../../domain/instance-name.ts';
+import { unplannedDowntime } from '../../../domain/maintenance-run.ts';
 import { awaitsHeartbeat, shapeOf } from '../../../domain/member-status.ts';
 import { isMemberListCurrent } from '../../../domain/reachability.ts';
 import { outageStart } from '../../../domain/outage-start.ts';
@@ -66,6 +67,7 @@ export const PREDICATES: Readonly<Record<string, string>> = {
   'evacuation-incomplete': 'is incompletely evacuated',
   'evacuated-too-long': 'is overdue for a restore',
   'evacuated-at-shutdown': 'is still evacuated after a shutdown',
+  'maintenance-failed': 'is not fully restored after maintenance',
   'pool-full': 'is almost full',
   'pool-unavailable': 'is unavailable',
   'network-unavailable': 'is unavailable',
@@ -80,11 +82,16 @@ const EVACUATION_CODES: ReadonlySet<ReasonCode> = new Set([
   'evacuated-too-long',
   'evacuated-at-shutdown',
   'evacuation-incomplete',
+  'maintenance-failed',
 ]);
 
 /** A member that an operator evacuated is expected to be unavailable. */
-export const isManuallyEvacuated = ({ status, evacuatedBy }: Member): boolean =>
+const isManuallyEvacuated = ({ status, evacuatedBy }: Member): boolean =>
   shapeOf(status) === 'evacuated' && evacuatedBy === undefined;
+
+/** A maintenance run knows when its member should be up, which limits the downtime that is expected. */
+export const mayBeDown = (member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  isManuallyEvacuated(member) && unplannedDowntime(member, snapshot, nowMs) === null;
 
 const sinceOf = ({ sinceMs, witnessed }: Reason): Since | undefined =>
   sinceMs === null ? undefined : { atMs: sinceMs, witnessed: witnessed ?? true };
@@ -143,7 +150,8 @@ function memberFinding(reason: Reason, member: Member, snapshot: ClusterSnapshot
     const since = memberSince(reason, member, snapshot);
     return [{ ...base, key: `${code}/${name}`, since, role: isExpected ? 'expected' : 'fault' }];
   }
-  if (isExpected) return [];
+  if (mayBeDown(member, snapshot, nowMs)) return [];
+  const explainsItself = code === 'evacuated-silent' && isExpected;
   const isBack =
     code === 'checking-resources' ||
     (code === 'offline-yet-answering' && awaitsHeartbeat(member.probe, nowMs));
@@ -154,7 +162,8 @@ function memberFinding(reason: Reason, member: Member, snapshot: ClusterSnapshot
       cause: 'member-down',
       predicate,
       since: outageStart(member, snapshot),
-      detail: code === 'wrong-answer' || code === 'offline-yet-answering' ? reason.text : null,
+      detail:
+        explainsItself || code === 'wrong-answer' || code === 'offline-yet-answering' ? reason.text : null,
       role: isBack ? 'recovering' : 'fault',
     },
   ];

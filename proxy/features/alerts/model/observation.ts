@@ -11,7 +11,8 @@ import type { IncidentState, TrackedProblem } from '../../../history/stored/inci
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import type { Verdict } from '../../../wire/verdict.ts';
 import { UNREACHABLE_KEY, DATABASE_KEY, memberDownKey } from './causes.ts';
-import { type Finding, findingsOf, isManuallyEvacuated } from './findings.ts';
+import { isExpectedByRun } from './expected-by-run.ts';
+import { type Finding, findingsOf, mayBeDown } from './findings.ts';
 
 export type Observation = {
   snapshot: ClusterSnapshot;
@@ -119,7 +120,7 @@ function absenceIn(
       return clear(null, atMs > problem.presentSinceMs ? Math.min(atMs, nowMs) : nowMs);
     }
     if (state === 'pending') return probe.failure === null ? UNOBSERVED : clear();
-    return isManuallyEvacuated(member) ? clear('maintenance') : UNOBSERVED;
+    return mayBeDown(member, snapshot, nowMs) ? clear('maintenance') : UNOBSERVED;
   };
 
   return (problem) => {
@@ -147,7 +148,10 @@ export function observe(state: IncidentState, snapshot: ClusterSnapshot, nowMs: 
   const verdict = verdictAt(snapshot, nowMs);
   const findings = findingsOf(snapshot, verdict.reasons, nowMs);
   for (const finding of findings.values())
-    if (finding.role === 'fault' && isPartOfRecovery(finding, state, nowMs))
+    if (
+      finding.role === 'fault' &&
+      (isPartOfRecovery(finding, state, nowMs) || isExpectedByRun(finding, snapshot, nowMs))
+    )
       findings.set(finding.key, { ...finding, role: 'expected' });
   let absenceOf: Observation['absenceOf'] | undefined;
   return {

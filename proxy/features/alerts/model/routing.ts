@@ -28,6 +28,19 @@ export function concerns(
   );
 }
 
+/** PagerDuty and Alertmanager treat every message as a problem, and a filter for severe problems excludes news. */
+export function wantsAnnouncement(channel: Recipient, cluster: string, member: string | null): boolean {
+  const { type, levels, clusters, members } = channel;
+  return (
+    type !== 'pagerduty' &&
+    type !== 'alertmanager' &&
+    accepts(channel, 'maintenance') &&
+    (type === 'webhook' || levels === null || levels.includes('degraded')) &&
+    (clusters === null || clusters.includes(cluster)) &&
+    (members === null || member === null || members.includes(member))
+  );
+}
+
 export function silenceTest(
   silences: readonly Silence[],
   cluster: string,

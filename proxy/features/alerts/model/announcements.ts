@@ -1,0 +1,82 @@
+/** Builds the informational messages about a rolling maintenance run. */
+import { formatDuration } from '../../../domain/duration.ts';
+import { describeRunResult } from '../../../domain/maintenance-run.ts';
+import type { AlertMessage } from '../../../wire/alerts.ts';
+import type { EndedMaintenanceRun, MaintenanceSummary } from '../../../wire/maintenance-summary.ts';
+import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
+import { idOf } from './ids.ts';
+import type { Addressed } from './notifications.ts';
+import { type Recipient, wantsAnnouncement } from './routing.ts';
+
+type Announcement = Pick<AlertMessage, 'id' | 'title' | 'text'> &
+  Omit<NonNullable<AlertMessage['maintenance']>, 'cluster'>;
+
+function ofActiveRun(summary: MaintenanceSummary, cluster: string): Announcement[] {
+  const { id: run, member, position, total, step, pause } = summary;
+  const place = `member ${position} of ${total}`;
+  if (pause !== null && pause.kind !== 'operator') {
+    const title = `${cluster}: maintenance is paused at ${member}`;
+    const text = `The run is paused at ${member} (${place}). ${pause.message}`;
+    return [{ id: idOf(run, member, pause.kind, pause.atMs), run, event: 'paused', member, title, text }];
+  }
+  if (step !== 'ready') return [];
+  const title = `${cluster}: ${member} is ready for maintenance`;
+  const text = `${member} (${place}) is evacuated. You can update and reboot it now.`;
+  return [{ id: idOf(run, member, 'ready'), run, event: 'ready', member, title, text }];
+}
+
+function ofEndedRun(ended: EndedMaintenanceRun, cluster: string): Announcement {
+  const { id: run, state, startedAtMs, endedAtMs, interrupted } = ended;
+  const outcome = state === 'done' ? 'finished' : 'was aborted';
+  const advice =
+    interrupted === null ? '' : ` Check ${interrupted}, and restore it if it is still evacuated.`;
+  return {
+    id: idOf(run, 'ended'),
+    run,
+    event: state,
+    member: null,
+    title: `${cluster}: maintenance ${outcome}`,
+    text: `The run ${outcome} after ${formatDuration(endedAtMs - startedAtMs)}: ${describeRunResult(ended)}.${advice}`,
+  };
+}
+
+/** Older IDs belong to steps that cannot return. */
+const MAX_ANNOUNCED = 20;
+
+/** `announced` lists the IDs of earlier announcements. It is stored together with the queued messages. */
+export function announceRun(
+  announced: readonly string[],
+  { cluster, maintenanceRun, endedMaintenanceRun }: ClusterSnapshot,
+  channels: readonly Recipient[],
+  publicUrl: string | null,
+  nowMs: number,
+): { announced: string[]; messages: Addressed[] } | null {
+  const current = [
+    ...(endedMaintenanceRun === undefined ? [] : [ofEndedRun(endedMaintenanceRun, cluster.name)]),
+    ...(maintenanceRun === undefined ? [] : ofActiveRun(maintenanceRun, cluster.name)),
+  ];
+  const due = current.filter(({ id }) => !announced.includes(id));
+  if (due.length === 0) return null;
+  const messages = due.flatMap(({ id, title, text, ...details }) => {
+    const path = `/clusters/${encodeURIComponent(cluster.key)}/maintenance/${encodeURIComponent(details.run)}`;
+    const message: AlertMessage = {
+      id: `${id}-maintenance`,
+      kind: 'maintenance',
+      atMs: nowMs,
+      title,
+      text,
+      link: publicUrl === null ? null : publicUrl + path,
+      alert: null,
+      maintenance: { cluster: cluster.key, ...details },
+    };
+    return channels
+      .filter((channel) => wantsAnnouncement(channel, cluster.key, details.member))
+      .map(({ name }) => ({ channel: name, message }));
+  });
+  // Current IDs go last, so that the end of the previous run stays listed throughout a long run.
+  const ids = current.map(({ id }) => id);
+  return {
+    announced: [...announced.filter((id) => !ids.includes(id)), ...ids].slice(-MAX_ANNOUNCED),
+    messages,
+  };
+}
