@@ -1,41 +1,10 @@
 /** Builds `lxc` and `incus` commands that are safe to paste into a POSIX shell, with any resource name. */
+import { clientOf, commandWithName, joinArgs } from '~domain/shell.ts';
 import type { Action } from '~wire/action.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 
 /** The server product. If it is null (unknown), commands use the `lxc` client. */
 type Product = 'lxd' | 'incus' | null;
-
-/** The terminal interprets control characters before the shell sees them, so quoting cannot protect them. */
-const UNTYPABLE = /[\p{Cc}\u2028\u2029]/u;
-/** Arguments that need no quoting. */
-const PLAIN = /^[\w@%+=:,./-]+$/;
-const SINGLE_QUOTE = String.raw`'\''`;
-
-/**
- * Quotes an argument for a POSIX shell: `node-3`, `'it'\''s'`. Returns null if it cannot be entered in a
- * terminal.
- */
-export function shellQuote(text: string): string | null {
-  if (UNTYPABLE.test(text) || !text.isWellFormed()) return null;
-  return PLAIN.test(text) ? text : `'${text.replaceAll("'", SINGLE_QUOTE)}'`;
-}
-
-/** Returns null if any argument cannot be entered in a terminal. */
-function joinArgs(args: readonly string[]): string | null {
-  const typed = args.map(shellQuote);
-  return typed.includes(null) ? null : typed.join(' ');
-}
-
-/**
- * The client parses text before a colon as a remote, so a name with a colon is prefixed with the default
- * remote.
- */
-function commandWithName(client: string, before: readonly string[], name: string): string | null {
-  if (!name.includes(':'))
-    return joinArgs([client, ...before, ...(name.startsWith('-') ? ['--'] : []), name]);
-  const [command, word] = [joinArgs([client, ...before]), shellQuote(name)];
-  return command === null || word === null ? null : `${command} "$(${client} remote get-default)":${word}`;
-}
 
 /**
  * Builds the argument that filters `lxc list` by member. The value is a regular expression. Commas and spaces
@@ -79,7 +48,7 @@ const projectFlag = (project = 'default'): string[] => ['--project', project];
  * entered in a terminal.
  */
 export function commandsOf(product: Product, serverVersion: string | null = null, isStandalone = false) {
-  const client = product === 'incus' ? 'incus' : 'lxc';
+  const client = clientOf(product);
   // A standalone server rejects `--target`, and its instances have no location.
   const target = (member: string): string[] => (isStandalone ? [] : ['--target', member]);
   const allProjectsFlag = product === 'incus' || isSince521(serverVersion) ? ['--all-projects'] : [];
@@ -131,7 +100,7 @@ const INSTANCE_COMMANDS = {
  * entered in a terminal.
  */
 export function commandFor(action: Action, product: Product): string | null | undefined {
-  const client = product === 'incus' ? 'incus' : 'lxc';
+  const client = clientOf(product);
   const clusterCommand = (name: string, ...args: string[]) =>
     commandWithName(client, ['cluster', ...args], name);
   switch (action.kind) {

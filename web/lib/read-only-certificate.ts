@@ -2,7 +2,7 @@
  * The commands that replace an unrestricted certificate with a read-only one. docs/enrollment.md has the same
  * steps.
  */
-import { shellQuote } from './cli.ts';
+import { shellQuote } from '~domain/shell.ts';
 import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '~domain/grant.ts';
 import type { GrantServer } from './explain-grant.ts';
 

@@ -33,8 +33,10 @@ export function projectAllows(
 export const clusterGroupOf = ({ config }: PlacementInstance): string =>
   config['volatile.cluster.group'] ?? '';
 
-/** If no member is eligible, `reason` describes the check that excluded the last candidates. */
-export type Candidates = { members: PlacementMember[]; reason: string };
+export type Exclusion = 'offline' | 'architecture' | 'cluster-group' | 'project' | 'scheduler';
+
+/** If no member is eligible, `exclusion` and `reason` identify the check that excluded the last candidates. */
+export type Candidates = { members: PlacementMember[]; exclusion: Exclusion | null; reason: string };
 
 export function candidatesFor(
   instance: PlacementInstance,
@@ -48,26 +50,37 @@ export function candidatesFor(
       ? rules.instanceGroup === 'target' && groups.includes(group)
       : scheduler !== 'manual';
   };
-  const filters: [accepts: (member: PlacementMember) => boolean, reason: string][] = [
+  const filters: [exclusion: Exclusion, accepts: (member: PlacementMember) => boolean, reason: string][] = [
     [
+      'offline',
       ({ server_name, status }) => server_name !== instance.location && status === 'Online',
       'No other member is online.',
     ],
-    [(member) => canRunOn(instance, member), `No other online member can run ${instance.architecture}.`],
     [
+      'architecture',
+      (member) => canRunOn(instance, member),
+      `No other online member can run ${instance.architecture}.`,
+    ],
+    [
+      'cluster-group',
       ({ groups }) => group === '' || groups.includes(group),
       `Cluster group ${group} has no other suitable member.`,
     ],
     [
+      'project',
       (member) => rules.projectGroups !== 'filter' || projectAllows(instance, member, state, rules),
       `Project ${instance.project} is restricted to cluster groups that have no other suitable member.`,
     ],
-    [isScheduled, 'All other suitable members are excluded by their scheduler.instance setting.'],
+    [
+      'scheduler',
+      isScheduled,
+      'All other suitable members are excluded by their scheduler.instance setting.',
+    ],
   ];
   let members = [...state.members];
-  for (const [accepts, reason] of filters) {
+  for (const [exclusion, accepts, reason] of filters) {
     members = members.filter(accepts);
-    if (members.length === 0) return { members, reason };
+    if (members.length === 0) return { members, exclusion, reason };
   }
-  return { members, reason: '' };
+  return { members, exclusion: null, reason: '' };
 }

@@ -16,17 +16,27 @@ const UNITS: ReadonlyMap<string, number> = new Map([
   ...['KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'].map((unit, index) => [unit, 1024 ** (index + 1)] as const),
 ]);
 
+type MemoryNeed = { bytes: number; basis: 'limit' | 'default' | 'usage' };
+
 /**
- * Returns the instance's memory limit in bytes, falling back to the VM default or the current usage. A
- * percentage limit is relative to `hostBytes`.
+ * Returns the instance's memory limit, falling back to the VM default or the current usage. A percentage
+ * limit is relative to `hostBytes`. Returns null if the size is unknown.
  */
-export function memoryNeededBy(instance: PlacementInstance, hostBytes: number): number | null {
+export function memoryNeedOf(instance: PlacementInstance, hostBytes: number | null): MemoryNeed | null {
   const [, amount, unit = ''] =
     /^([\d.]+)\s*(\S*)$/.exec(instance.expanded_config['limits.memory'] ?? '') ?? [];
-  const factor = unit === '%' ? hostBytes / 100 : UNITS.get(unit);
-  if (amount !== undefined && factor !== undefined) return Number(amount) * factor;
-  return isVirtualMachine(instance) ? VM_DEFAULT_BYTES : (instance.memoryUsageBytes ?? null);
+  if (unit === '%')
+    return hostBytes === null ? null : { bytes: Number(amount) * (hostBytes / 100), basis: 'limit' };
+  const factor = UNITS.get(unit);
+  if (amount !== undefined && factor !== undefined) return { bytes: Number(amount) * factor, basis: 'limit' };
+  if (isVirtualMachine(instance)) return { bytes: VM_DEFAULT_BYTES, basis: 'default' };
+  return instance.memoryUsageBytes === undefined
+    ? null
+    : { bytes: instance.memoryUsageBytes, basis: 'usage' };
 }
+
+export const memoryNeededBy = (instance: PlacementInstance, hostBytes: number): number | null =>
+  memoryNeedOf(instance, hostBytes)?.bytes ?? null;
 
 const runsAfterwards = ({ outcome }: PlannedInstance): boolean =>
   ['restarts', 'starts', 'live-migrates'].includes(outcome);

@@ -13,7 +13,7 @@ const METHODS: ReadonlyMap<string, Method['kind']> = new Map([
   ['force-stop', 'stop'],
 ]);
 
-const ownMode = (instance: PlacementInstance): string =>
+export const ownMode = (instance: PlacementInstance): string =>
   instance.expanded_config['cluster.evacuate'] || 'auto';
 
 export function methodOf(

@@ -31,6 +31,7 @@ export type PlacementRules = {
   projectGroups: 'ignore' | 'fail' | 'filter';
   hasPlacementGroups: boolean;
   hasScriptlet: boolean;
+  hasHealing: boolean;
   /**
    * The behavior when an instance has no eligible target. `skip` and `stop` differ only for a live migration,
    * where `skip` leaves the instance running.
@@ -73,6 +74,7 @@ const LXD_5_0: PlacementRules = {
   projectGroups: 'fail',
   hasPlacementGroups: false,
   hasScriptlet: false,
+  hasHealing: false,
   withoutTarget: 'skip',
   afterEvacuationError: 'skip',
   afterRestoreError: 'skip',
@@ -92,6 +94,7 @@ const LXD_5_21: PlacementRules = {
   autostartsOnTarget: 'unless-live',
   projectGroups: 'filter',
   hasScriptlet: true,
+  hasHealing: true,
   requiresReadyPools: true,
 };
 
@@ -115,6 +118,7 @@ const INCUS_6: PlacementRules = {
   instanceGroup: 'filter',
   projectGroups: 'ignore',
   hasScriptlet: true,
+  hasHealing: true,
   withoutTarget: 'fail',
   // After an error, the remaining instances are still stopped but are not moved.
   afterEvacuationError: 'stop',

@@ -82,6 +82,34 @@ export function createTargetPredictor(
   };
 }
 
+/**
+ * Returns how many of `moves` each candidate can receive at most, in any order. This applies to moves on
+ * remote storage, which start no create operation and are therefore counted once.
+ */
+export function maxMovesByMember(
+  candidates: readonly string[],
+  instanceCountOf: (member: string) => number,
+  moves: number,
+  parallelMoves: number,
+): Map<string, number> {
+  const counts = candidates.map(instanceCountOf);
+  /** The number of moves that must happen before the candidate is chosen again after `received` moves. */
+  const movesBefore = (index: number, received: number): number => {
+    const level = (counts[index] ?? 0) + received - (parallelMoves - 1);
+    return counts.reduce(
+      (total, other, at) => (at === index ? total : total + Math.max(0, level - other)),
+      received,
+    );
+  };
+  return new Map(
+    candidates.map((member, index) => {
+      let received = 0;
+      while (movesBefore(index, received) < moves) received += 1;
+      return [member, received];
+    }),
+  );
+}
+
 const count = (counts: ReadonlyMap<string, number>, member: string): number => counts.get(member) ?? 0;
 
 function increment(counts: Map<string, number>, member: string): void {

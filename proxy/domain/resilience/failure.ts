@@ -1,3 +1,77 @@
+/** Predicts what happens if the hosts of some members fail, in addition to those that are already down. */
+import type { FailureScenario } from '../../wire/resilience.ts';
+import { quorumOf } from '../roles.ts';
+import { type IndexedCluster, indexCluster } from './cluster.ts';
+import { type Effects, withHealing, withoutHealing } from './healing.ts';
+import { listMoves } from './moves.ts';
+import { describeOutcome, describeScenario } from './sentences.ts';
 import type { Prediction, ResilienceInput } from './types.ts';
 
-export declare function predictFailure(input: ResilienceInput, members: readonly string[]): Prediction;
+type Subject = Pick<FailureScenario, 'kind' | 'name' | 'members'>;
+type Quorum = FailureScenario['quorum'];
+type Outcome = Prediction['outcomes'][number];
+
+export function predictFailure(input: ResilienceInput, failed: readonly string[]): Prediction {
+  const members = [...new Set(failed)];
+  const [only] = members;
+  return predictScenario(
+    indexCluster(input),
+    only !== undefined && members.length === 1
+      ? { kind: 'member', name: only, members }
+      : { kind: 'selection', name: '', members },
+  );
+}
+
+export function predictScenario(cluster: IndexedCluster, subject: Subject): Prediction {
+  const quorum = quorumAfter(cluster, subject.members);
+  const outcomes = cluster.instancesReadable ? outcomesOf(cluster, subject.members, quorum) : [];
+  const scenario = { ...subject, quorum, outcomes };
+  return { ...scenario, summary: describeScenario(scenario, cluster.isStandalone) };
+}
+
+function quorumAfter({ members, isStandalone }: IndexedCluster, failed: readonly string[]): Quorum {
+  const voters = isStandalone ? [] : members.filter(({ isVoter }) => isVoter);
+  if (voters.length === 0) return { state: 'unknown', voters: 0, remaining: 0, needed: 0 };
+  const remaining = voters.filter(
+    ({ server_name, isDown }) => !isDown && !failed.includes(server_name),
+  ).length;
+  const needed = quorumOf(voters.length);
+  return { state: remaining >= needed ? 'holds' : 'lost', voters: voters.length, remaining, needed };
+}
+
+function outcomesOf(cluster: IndexedCluster, failed: readonly string[], quorum: Quorum): Outcome[] {
+  const moves = listMoves(cluster, failed);
+  const { state, source } = cluster.healing;
+  if (cluster.isStandalone)
+    return [summarize(false, withoutHealing(moves, 'no-target', 'A standalone server has no other member.'))];
+  if (quorum.state === 'lost')
+    return [
+      summarize(state === 'on', withoutHealing(moves, 'no-quorum', 'Nothing can move without quorum.')),
+    ];
+
+  const doubt = quorum.state === 'unknown' ? 'Healing needs quorum, and the voters are unknown.' : null;
+  const healed = (): Outcome => summarize(true, withHealing(moves, cluster, doubt));
+  if (state === 'on') return [healed()];
+  const reason =
+    source === 'version'
+      ? 'This server version does not support healing.'
+      : 'Without healing, the cluster does not move the instances of a failed member.';
+  const unhealed = summarize(false, withoutHealing(moves, 'healing-off', reason));
+  if (state === 'off') return [unhealed];
+  const alternative = healed();
+  return alternative.summary === unhealed.summary ? [unhealed] : [alternative, unhealed];
+}
+
+function summarize(healing: boolean, { instances, overloads }: Effects): Outcome {
+  const staysDown = [...Map.groupBy(instances, ({ cause }) => cause)]
+    .flatMap(([cause, { length }]) => (cause === null ? [] : { cause, count: length }))
+    .toSorted((a, b) => b.count - a.count || a.cause.localeCompare(b.cause));
+  const counts = {
+    healing,
+    restarts: instances.filter(({ outcome }) => outcome === 'restarts').length,
+    staysDown,
+    unknown: instances.filter(({ outcome }) => outcome === 'unknown').length,
+    overloads,
+  };
+  return { ...counts, summary: describeOutcome(counts), instances };
+}

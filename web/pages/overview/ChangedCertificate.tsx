@@ -4,7 +4,7 @@ import type { OtherCertificate } from '~wire/trust.ts';
 import { changedCertificate } from '~domain/trust.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
-import { shellQuote } from '../../lib/cli.ts';
+import { shellQuote } from '~domain/shell.ts';
 import { Panel } from '../../ui/Panel.tsx';
 
 /**

@@ -1,0 +1,35 @@
+/** Indexes the input once, so that predicting a failure only visits the instances of the failed members. */
+import type { Healing } from '../../wire/resilience.ts';
+import { placementGroupOf } from '../placement/placement-groups.ts';
+import { type PlacementRules, rulesFor } from '../placement/rules.ts';
+import type { PlacementInstance } from '../placement/types.ts';
+import type { ResilienceInput } from './types.ts';
+
+export type IndexedCluster = ResilienceInput & {
+  rules: PlacementRules;
+  instancesOn: (member: string) => readonly PlacementInstance[];
+  /** Returns the instances in the same placement group, including the given one. */
+  peersOf: (instance: PlacementInstance) => readonly PlacementInstance[];
+};
+
+const UNSUPPORTED: Healing = { state: 'off', source: 'version', thresholdMs: null };
+
+export const placementGroupKey = (instance: PlacementInstance): string =>
+  `${instance.project}/${placementGroupOf(instance)}`;
+
+export function indexCluster(input: ResilienceInput): IndexedCluster {
+  const rules = rulesFor(input.server);
+  const instances = input.instancesReadable ? input.instances : [];
+  const byMember = Map.groupBy(instances, ({ location }) => location);
+  const grouped = instances.filter((instance) => placementGroupOf(instance) !== '');
+  const byGroup = Map.groupBy(grouped, placementGroupKey);
+  return {
+    ...input,
+    instances,
+    rules,
+    healing: rules.hasHealing && !input.isStandalone ? input.healing : UNSUPPORTED,
+    hasScriptlet: rules.hasScriptlet ? input.hasScriptlet : false,
+    instancesOn: (member) => byMember.get(member) ?? [],
+    peersOf: (instance) => byGroup.get(placementGroupKey(instance)) ?? [],
+  };
+}

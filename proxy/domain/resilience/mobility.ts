@@ -1,0 +1,47 @@
+/** Decides whether healing can move an instance at all, regardless of the available targets. */
+import type { DownCause } from '../../wire/resilience.ts';
+import { isRootDisk } from '../placement/instance.ts';
+import { methodOf, ownMode } from '../placement/method.ts';
+import { localVolumeObstacle } from '../placement/obstacles.ts';
+import type { PlacementInstance } from '../placement/types.ts';
+import type { IndexedCluster } from './cluster.ts';
+
+export type Mobility = {
+  /** Whether the server looks for a target. It does so before it checks the root disk. */
+  seeksTarget: boolean;
+} & (
+  | { kind: 'movable' }
+  | { kind: 'unknown'; reason: string }
+  | { kind: 'bound'; cause: DownCause; reason: string }
+);
+
+export function mobilityOf(instance: PlacementInstance, cluster: IndexedCluster): Mobility {
+  const pool = Object.values(instance.expanded_devices).find(isRootDisk)?.['pool'];
+  if (pool === undefined)
+    return { kind: 'unknown', seeksTarget: true, reason: 'The devices of the instance are unknown.' };
+  const isRemote = cluster.pools.find(({ name }) => name === pool)?.remote ?? null;
+  const { kind, reason } = methodOf(instance, 'auto', cluster, cluster.rules);
+  const seeksTarget = kind !== 'stop';
+  if (isRemote === false) {
+    const local = `The root disk is in pool ${pool}, which is local to ${instance.location}.`;
+    return { kind: 'bound', seeksTarget, cause: 'local-storage', reason: local };
+  }
+  if (kind === 'stop') return { kind: 'bound', seeksTarget, ...stopCause(instance, reason, cluster) };
+  if (isRemote === null)
+    return {
+      kind: 'unknown',
+      seeksTarget,
+      reason: `Rollcall could not read whether pool ${pool} is remote.`,
+    };
+  return kind === 'unknown' ? { kind, seeksTarget, reason } : { kind: 'movable', seeksTarget };
+}
+
+function stopCause(
+  instance: PlacementInstance,
+  reason: string,
+  cluster: IndexedCluster,
+): { cause: DownCause; reason: string } {
+  if (ownMode(instance) !== 'auto') return { cause: 'stop-mode', reason };
+  const volume = localVolumeObstacle(instance, cluster, cluster.rules);
+  return volume === null ? { cause: 'local-device', reason } : { cause: 'local-storage', reason: volume };
+}
