@@ -73,7 +73,7 @@ const timedOut = failed('timeout', TOO_OLD_MS);
 const serveEach = (serve: Serve): Promise<FakeServer> =>
   serve([
     { key: 'calm', members: memberRow(3, (name, number) => online(name, rolesOf(number))) },
-    { key: 'lost', members: lostRow, parts: { members: failed('lxd-error', 0) } },
+    { key: 'lost', members: lostRow, parts: { members: failed('lxd-error', TOO_OLD_MS) } },
     { key: 'prod', members: prodRow },
     {
       key: 'silent',
@@ -103,13 +103,15 @@ async function openProdWall(page: Page, url: string): Promise<Record<keyof typeo
   };
 }
 
-/** Opens the wall of the unreachable cluster and returns one tile. */
-async function openSilentWall(page: Page, url: string): Promise<Locator> {
+/** Opens the wall of the cluster without quorum and returns the tile of the member that still responds. */
+async function openLostWall(page: Page, url: string): Promise<Locator> {
   await page.goto(url);
   const { tiles, verdict } = wallOf(page);
-  await expect(verdict).toContainText('No fresh data');
-  await expect(tiles.first()).toContainText('was Online');
-  return tiles.first();
+  await expect(verdict).toContainText('Critical');
+  // An unreachable member's tile has the icon of its probe result, so only this status is unknown.
+  const tile = tiles.filter({ hasText: 'node-1' });
+  await expect(tile).toContainText('was Online');
+  return tile;
 }
 
 /** Opens the overview of prod and returns a cell for each status. */
@@ -211,8 +213,8 @@ test('each status and level differs by lightness and form, and the worst by its 
     const onWall = await sampleByVisionType(page, shapesIn(tiles));
     for (const [visionType, drawn] of await sampleByVisionType(page, tiles))
       expectDistinctBackground(drawn, 'offline', `${theme}, ${visionType}`);
-    const silentTile = await openSilentWall(page, `${boards.url}/wall/silent?shift=off&theme=${theme}`);
-    const unknown = await sampleByVisionType(page, { unknown: shapeIn(silentTile) });
+    const unknownTile = await openLostWall(page, `${boards.url}/wall/lost?shift=off&theme=${theme}`);
+    const unknown = await sampleByVisionType(page, { unknown: shapeIn(unknownTile) });
     expectDistinctStatuses(onWall, unknown, `on a wall, ${theme}`);
 
     const levels = await openLevels(page, `${boards.url}/wall?shift=off&theme=${theme}`);
@@ -321,8 +323,8 @@ test('forms and borders are left where the system takes the colours away', async
   const boards = await serveEach(serve);
   for (const colorScheme of THEMES) {
     await page.emulateMedia({ colorScheme, forcedColors: 'active' });
-    const silentTile = await openSilentWall(page, `${boards.url}/wall/silent?shift=off`);
-    const unknown = await sampleElements(page, { unknown: shapeIn(silentTile) });
+    const unknownTile = await openLostWall(page, `${boards.url}/wall/lost?shift=off`);
+    const unknown = await sampleElements(page, { unknown: shapeIn(unknownTile) });
     const tiles = await openProdWall(page, `${boards.url}/wall/prod?shift=off`);
     const onWall = await sampleElements(page, shapesIn(tiles));
     expectShapesVisible(new Map([...unknown, ...onWall]), `on a wall, ${colorScheme}`);

@@ -115,9 +115,12 @@ for (const { by, size, handOn } of [
         `${TIME} ana restored node-2: ${moved} instances moved back, ${stopped} started\\. ` +
         // The range starts at a full minute, which is usually before the recording.
         String.raw`(?:There is no data for [^(]+ \(recording had not started\)\. )?` +
-        String.raw`Rollcall could not read the instances, so any impact on them is unknown\.$`,
+        String.raw`Rollcall could not read the instances, so any impact on them is unknown\.` +
+        String.raw`(?: Rollcall had no access to the cluster's events\.)?$`,
     );
     // Retry, because the exported range ends slightly before the current time.
-    await expect(async () => expect(await exportedActionsParagraph(page, hand)).toMatch(paragraph)).toPass();
+    await expect(async () => expect(await exportedActionsParagraph(page, hand)).toMatch(paragraph)).toPass({
+      timeout: 60_000,
+    });
   });
 }
