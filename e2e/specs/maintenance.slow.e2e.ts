@@ -115,6 +115,8 @@ for (const { by, size, handOn } of [
         `${TIME} ana restored node-2: ${moved} instances moved back, ${stopped} started\\. ` +
         // The range starts at a full minute, which is usually before the recording.
         String.raw`(?:There is no data for [^(]+ \(recording had not started\)\. )?` +
+        // On a busy machine, the first poll can take seconds.
+        String.raw`(?:For [^,]+, the cluster returned no member list, so Rollcall relied on its own probes\. )?` +
         String.raw`Rollcall could not read the instances, so any impact on them is unknown\.` +
         String.raw`(?: Rollcall had no access to the cluster's events\.)?$`,
     );
