@@ -19,6 +19,9 @@ type ReadResult<T> = Promise<Result<T, StoreFailure>>;
 
 export type RangeQuery = Omit<ListQuery, 'cluster'>;
 
+/** All instances with their `placement`, and the cluster's settings, which are null if none were recorded. */
+type RecordedPlacement = { instances: InstancesResponse; settings: PlacementFact | null };
+
 export type InstanceReader = {
   /** Returns the instance at `atMs` and its history in the range that ends then. */
   instance(instance: InstanceRef, range: SeriesRange, atMs: number): ReadResult<InstanceHistory>;
@@ -39,8 +42,7 @@ export type HistoryReader = InstanceReader & {
   hardware(member: string, atMs: number): ReadResult<HardwareResponse | undefined>;
   instances(member: string, atMs: number): ReadResult<InstancesResponse | undefined>;
   allInstances(atMs: number): ReadResult<InstancesResponse>;
-  /** Null if no placement settings were recorded by that time. */
-  placement(atMs: number): ReadResult<PlacementFact | null>;
+  placement(atMs: number): ReadResult<RecordedPlacement>;
   /** Returns the member's metrics for the range that ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
   trails(fromMs: number, toMs: number, nowMs: number, member?: string): ReadResult<StatusHistory | undefined>;

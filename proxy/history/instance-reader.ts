@@ -6,6 +6,7 @@ import type { RecordedEvent } from '../wire/event.ts';
 import type { DataGap } from '../wire/history-point.ts';
 import { MAX_INSTANCE_EVENTS } from '../wire/instance-history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
+import { withoutPlacement } from '../wire/placement.ts';
 import { decodeFacts } from './decode.ts';
 import { instanceKind, instanceName, memberOfLane } from './facts.ts';
 import type { InstanceReader } from './history.ts';
@@ -102,7 +103,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         const history = {
           ...ref,
           part,
-          value: value?.[0] ?? null,
+          value: value?.map(withoutPlacement)[0] ?? null,
           fromMs,
           toMs: atMs,
           spans,

@@ -7,6 +7,8 @@ import { MAX_EVENTS, type RecordedEvent } from '../wire/event.ts';
 import type { DataGap, HistoryPoint } from '../wire/history-point.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
 import type { Operation } from '../wire/operation.ts';
+import type { InstancesResponse } from '../wire/detail.ts';
+import { withoutPlacement } from '../wire/placement.ts';
 import type { StatusHistory } from '../wire/series.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
@@ -143,6 +145,15 @@ export function createHistoryReader({
       return make(decoded, when);
     });
 
+  const allInstancesAt = async (atMs: number, unreadable: UnreadableRow[]): Promise<InstancesResponse> => {
+    const { facts, when } = await factsAtTime(atMs, ['member', 'rings', 'counts'], unreadable);
+    const members = facts.flatMap(({ kind, name }) => (kind === 'member' ? [name] : []));
+    const instances = await unwrap(store.at(cluster, members.map(instanceKind), atMs));
+    const decoded = decodeFacts([...facts, ...instances]);
+    unreadable.push(...decoded.unreadable);
+    return instancesAt(decoded, when);
+  };
+
   const view: HistoryReader['view'] = (atMs) =>
     read(async (unreadable) => {
       const [{ moment, when, facts }, readings, lists, operations] = await Promise.all([
@@ -205,22 +216,15 @@ export function createHistoryReader({
       ),
     instances: (member, atMs) =>
       readMember(member, atMs, ['rings', 'counts', instanceKind(member)], (decoded, past) =>
-        instancesAt(decoded, past),
+        forApi(instancesAt(decoded, past)),
       ),
-    allInstances: (atMs) =>
-      read(async (unreadable) => {
-        const { facts, when } = await factsAtTime(atMs, ['member', 'rings', 'counts'], unreadable);
-        const members = facts.flatMap(({ kind, name }) => (kind === 'member' ? [name] : []));
-        const instances = await unwrap(store.at(cluster, members.map(instanceKind), atMs));
-        const decoded = decodeFacts([...facts, ...instances]);
-        unreadable.push(...decoded.unreadable);
-        return instancesAt(decoded, when);
-      }),
+    allInstances: (atMs) => read(async (unreadable) => forApi(await allInstancesAt(atMs, unreadable))),
     placement: (atMs) =>
       read(async (unreadable) => {
         const { facts } = await factsAtTime(atMs, ['placement'], unreadable);
         const fact = facts.find(({ kind }) => kind === 'placement');
-        return (fact && readRow(PlacementFact, fact, unreadable)) ?? null;
+        const settings = (fact && readRow(PlacementFact, fact, unreadable)) ?? null;
+        return { instances: await allInstancesAt(atMs, unreadable), settings };
       }),
     series: (member, range, atMs) =>
       readMember(member, atMs, ['pools'], async ({ pools }) => {
@@ -256,6 +260,11 @@ export function createHistoryReader({
       }),
   };
 }
+
+const forApi = ({ part, value }: InstancesResponse): InstancesResponse => ({
+  part,
+  value: value?.map(withoutPlacement) ?? null,
+});
 
 const eventOf = (occurrence: Occurrence): RecordedEvent[] =>
   occurrence.kind === 'lifecycle' ? [{ ...occurrence.event, id: occurrence.id }] : [];

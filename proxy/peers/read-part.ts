@@ -7,8 +7,7 @@ import type { SharedPart } from '../cluster/cluster.ts';
 import { ClusterView } from '../wire/delta.ts';
 import { HardwareResponse, MemberDetail, MemberState, StoragePool } from '../wire/detail.ts';
 import { MemberUsage } from '../wire/instance-usage.ts';
-import { Instance } from '../wire/instance.ts';
-import { PlacementSettings } from '../wire/placement.ts';
+import { MonitoredInstance, PlacementSettings } from '../wire/placement.ts';
 
 const MemberRecord = z.object({
   server: MemberDetail.shape.server,
@@ -29,7 +28,7 @@ const PARTS = {
   }),
   pools: z.object({ kind: z.literal('pools'), value: z.nullable(z.array(StoragePool)) }),
   placement: z.object({ kind: z.literal('placement'), value: z.nullable(PlacementSettings) }),
-  instances: z.object({ kind: z.literal('instances'), value: z.nullable(z.array(Instance)) }),
+  instances: z.object({ kind: z.literal('instances'), value: z.nullable(z.array(MonitoredInstance)) }),
   member: z.object({ kind: z.literal('member'), url: z.string(), value: MemberRecord }),
   usage: z.object({ kind: z.literal('usage'), member: z.string(), value: MemberUsage }),
 } satisfies { [Kind in SharedPart['kind']]: z.ZodMiniType<Extract<SharedPart, { kind: Kind }>> };

@@ -1,9 +1,8 @@
 /**
- * An instance as shown on the member page. Its configuration and devices are omitted, except for the few
- * values that Rollcall shows or monitors.
+ * An instance as shown on the member page. Its configuration and devices are omitted, except for its
+ * addresses and the member that it was evacuated from.
  */
 import * as z from 'zod/mini';
-import { InstancePlacement } from './placement.ts';
 
 /** Read from `GET /1.0/instances?recursion=1` (API extension `instances`). */
 export const Instance = z.object({
@@ -50,7 +49,5 @@ export const Instance = z.object({
   /** The storage pools and managed networks that the instance's devices use. */
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),
-  /** Omitted if the instance's devices were never read, or were recorded by an older version of Rollcall. */
-  placement: z.exactOptional(InstancePlacement),
 });
 export type Instance = z.infer<typeof Instance>;

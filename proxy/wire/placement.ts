@@ -1,5 +1,6 @@
 /** The part of the instance and cluster configuration that decides where an instance can run. */
 import * as z from 'zod/mini';
+import { Instance } from './instance.ts';
 
 const optionalText = z.exactOptional(z.string());
 
@@ -15,7 +16,7 @@ const PlacementDevice = z.object({
 });
 export type PlacementDevice = z.infer<typeof PlacementDevice>;
 
-export const InstancePlacement = z.object({
+const InstancePlacement = z.object({
   rootPool: z.string(),
   /** All devices except the root disk. */
   devices: z.exactOptional(z.array(PlacementDevice)),
@@ -27,6 +28,17 @@ export const InstancePlacement = z.object({
   placementGroup: optionalText,
 });
 export type InstancePlacement = z.infer<typeof InstancePlacement>;
+
+/**
+ * An instance as proxies store and share it. `placement` is omitted if its devices were never read, or if an
+ * older version of Rollcall recorded it.
+ */
+export const MonitoredInstance = z.extend(Instance, { placement: z.exactOptional(InstancePlacement) });
+export type MonitoredInstance = z.infer<typeof MonitoredInstance>;
+
+/** The API omits `placement`, which no page needs and which would add a third to every instance list. */
+export const withoutPlacement = ({ placement: _placement, ...instance }: MonitoredInstance): Instance =>
+  instance;
 
 const Options = z.record(z.string(), z.string());
 

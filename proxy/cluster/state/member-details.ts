@@ -17,7 +17,7 @@ import type {
 } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
 import type { Instance } from '../../wire/instance.ts';
-import type { PlacementSettings } from '../../wire/placement.ts';
+import { type PlacementSettings, withoutPlacement } from '../../wire/placement.ts';
 import { compareInstances } from '../../domain/instance.ts';
 import { poolTotals } from '../../domain/pools.ts';
 import { isSameList } from '../../domain/predecessors.ts';
@@ -254,13 +254,13 @@ export function createMemberDetails(): MemberDetails {
       forMember(name, ({ server_name }) => {
         const part = instancesPart ?? NEW_RECORD.state.part;
         const known = instances.counts(server_name) !== null;
-        return { part: partOf(part), value: known ? instances.on(server_name) : null };
+        return { part: partOf(part), value: known ? instances.on(server_name).map(withoutPlacement) : null };
       }),
     allInstances() {
       const known = instances.list();
       return {
         part: partOf(instancesPart ?? NEW_RECORD.state.part),
-        value: known === null ? null : [...known].toSorted(compareInstances),
+        value: known === null ? null : known.map(withoutPlacement).toSorted(compareInstances),
       };
     },
     series: (name, range, nowMs) => forMember(name, ({ url }) => samplesOf(url).series(range, nowMs)),

@@ -1,7 +1,7 @@
 /** Describes how current and how complete the inputs of a prediction are. */
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
 import { nameList } from '../../domain/reasons/phrases.ts';
-import { unreachableSinceMs } from '../../domain/unknown-instances.ts';
+import { isHostDown } from './input.ts';
 import type { Observation } from './observation.ts';
 
 export type Coverage = {
@@ -19,10 +19,16 @@ export function coverageOf(observation: Observation): Coverage {
   const isListStale =
     instances !== null &&
     (ring.status !== 'ok' || ring.outdated === true || !isReadingFresh(ring.observedAtMs, ring, atMs));
+  // The instances of a member that is down are not part of any prediction.
+  const unreachable = snapshot.members.flatMap((member) =>
+    member.vitals.instances?.unknown && !isHostDown(member, snapshot, atMs) ? member.server_name : [],
+  );
   const limits = [
     !areMembersCurrent && 'The member list is stale. The prediction describes the last known state.',
     areMembersCurrent && isListStale && 'The instance list is stale. Instances have their last known state.',
-    ...instanceLimits(observation),
+    unreachable.length > 0 &&
+      `The instances on ${nameList(unreachable)} could not be read and have their last known state.`,
+    projectLimit(observation),
     ...settingLimits(observation),
   ];
   return {
@@ -31,24 +37,16 @@ export function coverageOf(observation: Observation): Coverage {
         ? Math.min(members.observedAtMs, ring.observedAtMs ?? Infinity)
         : members.observedAtMs,
     areMembersCurrent,
-    areInstancesCurrent: areMembersCurrent && instances !== null && !isListStale,
+    areInstancesCurrent: areMembersCurrent && instances !== null && !isListStale && unreachable.length === 0,
     limits: limits.filter((limit) => limit !== false),
   };
 }
 
-function instanceLimits({ snapshot, instances }: Observation): (string | false)[] {
-  if (instances === null) return [];
+function projectLimit({ snapshot, instances }: Observation): string | false {
   const { grant } = snapshot.trust;
-  const isPartial = grant?.kind === 'restricted' && grant.scriptlet !== true && grant.projects.length > 0;
-  const unreachable = snapshot.members.flatMap((member) =>
-    unreachableSinceMs(member) === null ? [] : member.server_name,
-  );
-  return [
-    isPartial &&
-      `Only instances in the projects of Rollcall's certificate are counted: ${nameList(grant.projects)}.`,
-    unreachable.length > 0 &&
-      `Rollcall cannot reach ${nameList(unreachable)}. Instances there have their last known state.`,
-  ];
+  if (instances === null || grant?.kind !== 'restricted' || grant.scriptlet || grant.projects.length === 0)
+    return false;
+  return `Only instances in the projects of Rollcall's certificate are counted: ${nameList(grant.projects)}.`;
 }
 
 function settingLimits({ snapshot, settings, growth }: Observation): (string | false)[] {

@@ -60,7 +60,7 @@ export function resilienceGauges(
 
   return [
     gauge(
-      'rollcall_failure_quorum_survives',
+      'rollcall_resilience_quorum_survives',
       '1 if quorum is predicted to survive the failure of the member or failure domain, otherwise 0.',
       ['kind', 'name'],
       ({ scenarios }) =>
@@ -71,22 +71,22 @@ export function resilienceGauges(
         ),
     ),
     outcomeGauge(
-      'rollcall_failure_instances_down',
+      'rollcall_resilience_instances_down',
       'Number of running instances that are predicted to stay down after the failure.',
       ({ staysDown }) => staysDown.reduce((sum, { count }) => sum + count, 0),
     ),
     outcomeGauge(
-      'rollcall_failure_instances_restarted',
+      'rollcall_resilience_instances_restarted',
       'Number of running instances that are predicted to restart on another member after the failure.',
       ({ restarts }) => restarts,
     ),
     outcomeGauge(
-      'rollcall_failure_instances_unknown',
+      'rollcall_resilience_instances_unknown',
       'Number of running instances whose outcome after the failure cannot be predicted.',
       ({ unknown }) => unknown,
     ),
     gauge(
-      'rollcall_member_memory_committed_bytes',
+      'rollcall_resilience_committed_memory_bytes',
       "Memory committed to the member's running instances, in bytes.",
       ['member'],
       ({ capacity, hasInstances }) =>

@@ -6,8 +6,7 @@ import type { PlacementInstance, StringMap } from '../../domain/placement/types.
 import type { ResilienceInput, ResilienceMember } from '../../domain/resilience/types.ts';
 import { isVoter } from '../../domain/roles.ts';
 import { isStandalone } from '../../domain/standalone.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { InstancePlacement, PlacementDevice } from '../../wire/placement.ts';
+import type { InstancePlacement, MonitoredInstance, PlacementDevice } from '../../wire/placement.ts';
 import type { Healing } from '../../wire/resilience.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Observation } from './observation.ts';
@@ -22,7 +21,7 @@ export function healingOf({ settings, configuredHealing }: Observation): Healing
 }
 
 /** Unlike the verdict, this also counts a member in planned maintenance, and uses the last known status. */
-function isHostDown(member: Member, snapshot: ClusterSnapshot, atMs: number): boolean {
+export function isHostDown(member: Member, snapshot: ClusterSnapshot, atMs: number): boolean {
   const { status, probe } = member;
   if (probe.state === 'answering') return false;
   if (status === 'Offline' || (status === 'Evacuated' && probe.state === 'silent')) return true;
@@ -78,7 +77,10 @@ function devicesOf(placement: InstancePlacement | undefined): PlacementInstance[
   ]);
 }
 
-function instanceOf(instance: Instance, memoryUsageBytes: number | null | undefined): PlacementInstance {
+function instanceOf(
+  instance: MonitoredInstance,
+  memoryUsageBytes: number | null | undefined,
+): PlacementInstance {
   const { project, name, type, location, architecture, ephemeral, placement, limits } = instance;
   const status = instance.lastKnown?.status ?? instance.status;
   const wasStarted = status !== 'Stopped' || instance.stoppedWithMember === true;

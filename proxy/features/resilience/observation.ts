@@ -3,8 +3,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { type Result, ok } from '../../result.ts';
 import type { InstanceUsage } from '../../wire/instance-usage.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { PlacementSettings } from '../../wire/placement.ts';
+import type { MonitoredInstance, PlacementSettings } from '../../wire/placement.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { type GrowthRates, readGrowthRates } from './pool-growth.ts';
 
@@ -13,7 +12,7 @@ export type Observation = {
   atMs: number;
   snapshot: ClusterSnapshot;
   /** Null if the instances cannot be read. */
-  instances: readonly Instance[] | null;
+  instances: readonly MonitoredInstance[] | null;
   /** A function, because matching the readings to thousands of instances is not needed for a cached result. */
   usage(): readonly InstanceUsage[];
   settings: PlacementSettings | null;
@@ -23,8 +22,10 @@ export type Observation = {
 };
 
 /** The list from before the certificate lost its access is not used. */
-const readable = (list: readonly Instance[] | null, { rings }: ClusterSnapshot): Observation['instances'] =>
-  rings.instances.status === 'refused' ? null : list;
+const readable = (
+  list: readonly MonitoredInstance[] | null,
+  { rings }: ClusterSnapshot,
+): Observation['instances'] => (rings.instances.status === 'refused' ? null : list);
 
 export function observeLive(cluster: Cluster, growth: GrowthRates | null, nowMs: number): Observation {
   const { snapshot } = cluster.view();
@@ -44,28 +45,27 @@ export async function observePast(
   { history }: Cluster,
   atMs: number,
 ): Promise<Result<Observation, StoreFailure>> {
-  const [view, instances, usage, settings] = await Promise.all([
+  const [view, usage, placement] = await Promise.all([
     history.view(atMs),
-    history.allInstances(atMs),
     history.usage(atMs),
     history.placement(atMs),
   ]);
   if (!view.ok) return view;
-  if (!instances.ok) return instances;
   if (!usage.ok) return usage;
-  if (!settings.ok) return settings;
+  if (!placement.ok) return placement;
+  const { instances, settings } = placement.value;
   const { snapshot } = view.value.view;
   const growth = await readGrowthRates(history, snapshot, atMs);
   if (!growth.ok) return growth;
   // The status of the list also reports rows that could not be parsed.
-  const rings = { ...snapshot.rings, instances: { ...snapshot.rings.instances, ...instances.value.part } };
+  const rings = { ...snapshot.rings, instances: { ...snapshot.rings.instances, ...instances.part } };
   return ok({
     atMs,
     snapshot: { ...snapshot, rings },
-    instances: readable(instances.value.value, snapshot),
+    instances: readable(instances.value, snapshot),
     usage: () => usage.value.value ?? [],
-    settings: settings.value,
-    configuredHealing: settings.value?.configuredHealing,
+    settings,
+    configuredHealing: settings?.configuredHealing,
     growth: growth.value,
   });
 }

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import type { Instance } from '../../wire/instance.ts';
-import type { InstancePlacement, PlacementDevice } from '../../wire/placement.ts';
+import type { InstancePlacement, MonitoredInstance, PlacementDevice } from '../../wire/placement.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { listShortener } from '../shorten-list.ts';
 import { inProject, readAllProjects } from './projects.ts';
@@ -165,7 +165,14 @@ const InstanceSchema = z
     config: volatileConfig,
   })
   .transform(
-    ({ created_at, last_used_at, expanded_devices, expanded_config, config, ...instance }): Instance => {
+    ({
+      created_at,
+      last_used_at,
+      expanded_devices,
+      expanded_config,
+      config,
+      ...instance
+    }): MonitoredInstance => {
       const leases = instance.status === 'Running' ? config.leases : [];
       const all = new Set([...expanded_devices.flatMap(addressesOf), ...leases]);
       const pools = distinctNames(expanded_devices.map(poolOf));
