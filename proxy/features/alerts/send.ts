@@ -1,10 +1,11 @@
 /** Delivers one message to one channel. Only the configured URL, or the forward proxy for it, is contacted. */
 import { loginOf } from '../../config/channel-secrets.ts';
 import { type AlertChannel, BEARER_TYPES } from '../../config/config.ts';
+import { basicAuthorization } from '../../http/outbound/request.ts';
 import { ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
 import type { DeliveryResult } from './delivery/errors.ts';
-import { basicAuthorization, sendRequest } from './delivery/http.ts';
+import { sendRequest } from './delivery/http.ts';
 import { sendMail } from './delivery/smtp.ts';
 import { alertmanager, renewAlerts } from './formats/alertmanager.ts';
 import { discord } from './formats/discord.ts';

@@ -1,135 +1,23 @@
-/** Sends the HTTP requests of alert channels. Redirects are not followed. */
-import type { Dispatcher } from 'undici';
-import { loginOf, withoutLogin } from '../../../config/channel-secrets.ts';
+/** Sends the HTTP requests of alert channels and explains error responses. */
+import { type HttpOptions, type OutboundRequest, requestUrl } from '../../../http/outbound/request.ts';
 import { err, ok } from '../../../result.ts';
-import {
-  type DeliveryError,
-  type DeliveryResult,
-  explainConnectionError,
-  explainStatus,
-  fieldOf,
-  retryable,
-} from './errors.ts';
-import { type ForwardProxy, findProxy } from './forward-proxy.ts';
+import { type DeliveryError, type DeliveryResult, explainStatus, retryable } from './errors.ts';
 
 /** `json` is the parsed body, or undefined if the body is not JSON. */
 export type HttpResponse = { status: number; json: unknown };
 
-export type HttpRequest = {
-  url: string;
-  /** JSON to POST. A request without a body is a GET. */
-  body?: string;
-  headers?: Record<string, string>;
+export type HttpRequest = OutboundRequest & {
   /** Returns the provider's meaning of an error response, or null to use the general meaning of its status. */
   explain?(response: HttpResponse): DeliveryError | null;
 };
 
-export type HttpOptions = {
-  authorization: string | null;
-  caPem: string | null;
-  timeoutMs: number;
-  stopSignal?: AbortSignal;
-};
-
-const MAX_RESPONSE_BYTES = 2 ** 20;
-
-export const basicAuthorization = (login: { user: string; password: string } | null): string | null =>
-  login && `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}`;
-
 export async function sendRequest(
-  { url, body, headers, explain }: HttpRequest,
-  { authorization, caPem, timeoutMs, stopSignal }: HttpOptions,
+  { explain, ...request }: HttpRequest,
+  options: HttpOptions,
 ): Promise<DeliveryResult<HttpResponse>> {
-  const target = new URL(url);
-  const proxy = findProxy(target, process.env);
-  if (!proxy.ok) return err(retryable(proxy.error));
-  const dispatcher = await createDispatcher(proxy.value, caPem, timeoutMs);
-  const timeout = AbortSignal.timeout(timeoutMs);
-  const signal = stopSignal === undefined ? timeout : AbortSignal.any([stopSignal, timeout]);
-  // The signal alone does not end a request that is still waiting for its connection.
-  signal.addEventListener('abort', () => void dispatcher.destroy(), { once: true });
-  try {
-    const response = await dispatcher.request({
-      origin: target.origin,
-      path: target.pathname + target.search,
-      method: body === undefined ? 'GET' : 'POST',
-      headers: {
-        'user-agent': 'Rollcall',
-        ...(body !== undefined && { 'content-type': 'application/json' }),
-        ...(authorization !== null && { authorization }),
-        ...headers,
-      },
-      body: body ?? null,
-      signal,
-    });
-    const received = { status: response.statusCode, json: await readJson(response.body) };
-    if (received.status >= 200 && received.status <= 299) return ok(received);
-    return err(
-      explain?.(received) ?? explainStatus(received.status, String(response.headers['retry-after'])),
-    );
-  } catch (error) {
-    const code = timeout.aborted ? 'ETIMEDOUT' : fieldOf(error, 'code');
-    return err(
-      retryable(
-        proxy.value === null
-          ? explainConnectionError(code, target.host, target.protocol)
-          : explainProxyError(error, code, proxy.value, target),
-      ),
-    );
-  } finally {
-    await dispatcher.destroy();
-  }
-}
-
-async function createDispatcher(
-  proxy: ForwardProxy | null,
-  caPem: string | null,
-  timeoutMs: number,
-): Promise<Dispatcher> {
-  // undici is loaded on demand because it uses 16 MB of memory and only alert delivery needs it.
-  const { Agent, ProxyAgent } = await import('undici');
-  const tls = { timeout: timeoutMs, ...(caPem !== null && { ca: caPem }) };
-  if (proxy === null) return new Agent({ connect: tls });
-  const token = basicAuthorization(loginOf(proxy.url));
-  return new ProxyAgent({ uri: withoutLogin(proxy.url), requestTls: tls, ...(token !== null && { token }) });
-}
-
-/** The status alone decides whether a message was accepted, so an unreadable body is not an error. */
-async function readJson(body: AsyncIterable<Uint8Array>): Promise<unknown> {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  try {
-    for await (const chunk of body) {
-      size += chunk.length;
-      if (size > MAX_RESPONSE_BYTES) return undefined;
-      chunks.push(chunk);
-    }
-    return JSON.parse(Buffer.concat(chunks).toString());
-  } catch {
-    return undefined;
-  }
-}
-
-function explainProxyError(
-  error: unknown,
-  code: string,
-  { variable, url }: ForwardProxy,
-  target: URL,
-): string {
-  const proxy = `the proxy ${url.host} (${variable})`;
-  if (['UND_ERR_ABORTED', 'UND_ERR_INVALID_ARG', 'UND_ERR_PRX_CONN'].includes(code)) {
-    // undici has no field for the status of the proxy's response.
-    const status = /\((\d{3})\)/.exec(fieldOf(error, 'message'))?.[1];
-    if (status === '407') return `${proxy} requires authentication; check USER:PASSWORD@ in ${variable}`;
-    const detail = status === undefined ? '' : ` (HTTP status ${status})`;
-    return `${proxy} did not connect to ${target.host}${detail}; allow the host in the proxy, or add it to NO_PROXY`;
-  }
-  // Only the proxy resolves and connects to the target, so a failed system call concerns the proxy itself.
-  const isProxyDown =
-    ['connect', 'getaddrinfo'].includes(fieldOf(error, 'syscall')) || code === 'ECONNREFUSED';
-  return explainConnectionError(
-    code,
-    isProxyDown ? proxy : `${target.host} through ${proxy}`,
-    target.protocol,
-  );
+  const response = await requestUrl(request, options);
+  if (!response.ok) return err(retryable(response.error));
+  const { retryAfter, ...received } = response.value;
+  if (received.status >= 200 && received.status <= 299) return ok(received);
+  return err(explain?.(received) ?? explainStatus(received.status, retryAfter));
 }

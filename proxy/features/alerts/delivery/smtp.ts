@@ -1,14 +1,8 @@
 import type { SendMailOptions } from 'nodemailer';
 import type { AlertChannel } from '../../../config/config.ts';
+import { explainConnectionError, fieldOf } from '../../../http/outbound/connection-errors.ts';
 import { err, ok } from '../../../result.ts';
-import {
-  type DeliveryError,
-  type DeliveryResult,
-  explainConnectionError,
-  fieldOf,
-  permanent,
-  retryable,
-} from './errors.ts';
+import { type DeliveryError, type DeliveryResult, permanent, retryable } from './errors.ts';
 
 export type Mail = Pick<
   SendMailOptions,
