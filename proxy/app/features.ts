@@ -11,6 +11,7 @@ import { installationFeature } from '../features/installation/feature.ts';
 import { instanceProblemsFeature } from '../features/instance-problems/feature.ts';
 import { metricsFeature } from '../features/metrics/feature.ts';
 import { notesFeature } from '../features/notes/feature.ts';
+import { resilienceFeature } from '../features/resilience/feature.ts';
 import { searchFeature } from '../features/search/feature.ts';
 import { servicesFeature } from '../features/services/feature.ts';
 import { settingsFeature } from '../features/settings/feature.ts';
@@ -22,6 +23,7 @@ export const FEATURES: readonly Feature[] = [
   clustersFeature,
   searchFeature,
   servicesFeature,
+  resilienceFeature,
   historyFeature,
   notesFeature,
   instanceProblemsFeature,
