@@ -28,6 +28,9 @@ const VARIABLES: ReadonlyMap<string, string> = new Map([
 const LISTS: readonly string[] = ['LXD_ENDPOINTS', 'ROLLCALL_HOSTS'];
 const KNOWN_VARIABLES = [...VARIABLES.values(), 'ROLLCALL_OIDC_CLIENT_SECRET', 'ROLLCALL_LOG_LEVEL'];
 
+/** Read by `rollcall maintenance`. They are not part of the server's configuration. */
+const CLIENT_VARIABLES: readonly string[] = ['ROLLCALL_URL', 'ROLLCALL_TOKEN'];
+
 export const variable = (name: string): ConfigLocation => ({ where: 'environment', key: name });
 
 export const isUsed = (env: Environment): boolean =>
@@ -85,6 +88,7 @@ export function reportMisspelled(env: Environment, findings: ConfigDiagnostics):
   for (const name of Object.keys(env)) {
     if (!/^(LXD|ROLLCALL)_/.test(name) || KNOWN_VARIABLES.includes(name) || read(env, name) === undefined)
       continue;
+    if (CLIENT_VARIABLES.includes(name)) continue;
     const suggestion = suggest(name, KNOWN_VARIABLES);
     if (suggestion === undefined || read(env, suggestion) !== undefined) continue;
     findings.problem(variable(name), `unknown variable ${quote(name)}`, `did you mean ${suggestion}?`);
