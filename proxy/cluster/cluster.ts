@@ -1,5 +1,6 @@
 /** The interfaces of the runtime object for one cluster. */
 import type { ClusterConfig } from '../config/config.ts';
+import type { RunOutcome } from '../domain/maintenance-history.ts';
 import type { HistoryReader } from '../history/history.ts';
 import type { RequestResult } from '../lxd/client.ts';
 import type { ClusterView } from '../wire/delta.ts';
@@ -8,7 +9,6 @@ import type { IncidentSummary } from '../wire/incident.ts';
 import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
 import type { EventFrames, RecentFrames } from './event-frames.ts';
-import type { RunOutcome } from './state/ended-run.ts';
 import type { MemberDetails, SharedDetail } from './state/member-details.ts';
 
 /** The interface that features use to read a cluster's state and send it requests. */

@@ -5,6 +5,7 @@ import { systemClock } from '../clock.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/stored-pin.ts';
 import { withoutDismissed } from '../domain/instance-problems.ts';
+import { endedRunOf } from '../domain/maintenance-history.ts';
 import { DAY_MS } from '../domain/time.ts';
 import { savedInstances } from '../history/saved-instances.ts';
 import {
@@ -34,7 +35,6 @@ import type { Spacing } from './polling/spacing.ts';
 import type { RotatedCertificate } from './polling/certificate-rotation.ts';
 import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
-import { endedRunOf } from './state/ended-run.ts';
 import { createMemberDetails } from './state/member-details.ts';
 import { shiftTimestamps } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';

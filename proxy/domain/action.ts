@@ -24,6 +24,7 @@ const VERBS = {
   freeze: ['freeze', 'is freezing', 'froze'],
   unfreeze: ['unfreeze', 'is unfreezing', 'unfroze'],
   move: ['move', 'is moving', 'moved'],
+  run: ['run', 'is running', 'ran'],
 } as const satisfies Record<string, readonly [string, string, string]>;
 type Verb = keyof typeof VERBS;
 
@@ -78,15 +79,24 @@ export type DescribedAction = {
   by: string | null;
   state: 'running' | 'done' | 'failed' | 'unknown';
   instances?: InstanceOutcomeCounts | null;
+  aborted?: true;
 };
 
 const isVerb = (verb: string): verb is Verb => Object.hasOwn(VERBS, verb);
 
 /** Returns a sentence such as `ana evacuated node-3: 5 instances moved, 2 stopped`. */
-export function describeAction({ verb, what, by, state, instances = null }: DescribedAction): string {
+export function describeAction({
+  verb,
+  what,
+  by,
+  state,
+  instances = null,
+  aborted,
+}: DescribedAction): string {
   const actor = by ?? 'An operator';
   const [infinitive, progressive, done] = isVerb(verb) ? VERBS[verb] : [verb, verb, verb];
   if (state === 'running') return `${actor} ${progressive} ${what}`;
+  if (aborted) return `${actor} ${done} ${what}, which was aborted`;
   const left = instances === null ? '' : describeInstanceOutcomes(instances, verb);
   const after = (prefix: string): string => (left === '' ? '' : `${prefix} ${left}`);
   if (state === 'done') return `${actor} ${done} ${what}${after(':')}`;

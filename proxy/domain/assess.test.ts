@@ -166,6 +166,14 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverri
     members: [one, two, evacuated('node-3', DAY, { probe: silentFor, evacuatedBy: 'cluster' })],
   },
   'evacuation-incomplete': { members: [one, two, evacuated('node-3', FOR_MS, { leftRunning: 2 })] },
+  'maintenance-failed': {
+    members: threeHealthy(),
+    maintenanceRun: {
+      ...{ id: 'run-1', startedAtMs: 0, member: 'node-3', position: 1, total: 3 },
+      ...{ step: 'verifying', stepSinceMs: 0 },
+      pause: { kind: 'failure', message: 'db-1 is not running.', atMs: NOW_MS - FOR_MS },
+    },
+  },
   'evacuated-too-long': { members: [one, two, evacuated('node-3', DAY + FOR_MS)] },
   'evacuated-at-shutdown': {
     members: [one, two, evacuated('node-3', FOR_MS, { evacuatedAtShutdown: true })],

@@ -1,11 +1,12 @@
 /**
  * Extracts history events from a view update: lifecycle events, and operations and actions that have ended.
  */
-import type { ActionRun } from '../wire/action.ts';
 import type { Delta } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
 import { MAX_OPERATIONS, type Operation } from '../wire/operation.ts';
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { memberOfAction, partsOfAction } from '../domain/action.ts';
+import { actionOfRun } from '../domain/maintenance-history.ts';
 import { isFinal } from '../domain/operation.ts';
 import type { NewOccurrence } from './store.ts';
 
@@ -63,25 +64,44 @@ export function createOperationTracker(): OperationTracker {
 }
 
 /**
- * The returned function emits one event for each action that has ended. It adds the ID to `recorded`, because
- * a finished action may stay listed for an hour.
+ * The returned function emits one event for each action and maintenance run that has ended. It adds the ID to
+ * `recorded`, because they stay in the snapshot for up to a day.
  */
-export function createActionTracker(recorded: Set<string>): (runs: readonly ActionRun[]) => NewOccurrence[] {
-  return (runs) => {
+export function createActionTracker(
+  recorded: Set<string>,
+): (snapshot: Pick<ClusterSnapshot, 'actions' | 'endedMaintenanceRun'>) => NewOccurrence[] {
+  return ({ actions: runs = [], endedMaintenanceRun: whole }) => {
     const finished = runs.flatMap(({ state, endedAtMs, ...run }) =>
       state === 'running' || endedAtMs === null ? [] : [{ ...run, state, endedAtMs }],
     );
     const ended = finished.filter(({ id }) => !recorded.has(id));
     for (const { id } of ended) recorded.add(id);
-    return ended.map(({ id, action, by, startedAtMs, endedAtMs, state, message, instances, stopped }) => ({
-      kind: 'action',
-      atMs: endedAtMs,
-      member: memberOfAction(action),
-      action: {
-        ...{ id, ...partsOfAction(action), by, startedAtMs, state, message, instances },
-        ...(stopped.length > 0 && { stopped }),
-      },
-    }));
+    const events = ended.map(
+      ({
+        id,
+        action,
+        by,
+        startedAtMs,
+        endedAtMs,
+        state,
+        message,
+        instances,
+        stopped,
+        maintenanceRun,
+      }): NewOccurrence => ({
+        kind: 'action',
+        atMs: endedAtMs,
+        member: memberOfAction(action),
+        action: {
+          ...{ id, ...partsOfAction(action), by, startedAtMs, state, message, instances },
+          ...(stopped.length > 0 && { stopped }),
+          ...(maintenanceRun !== undefined && { maintenanceRun }),
+        },
+      }),
+    );
+    if (whole === undefined || recorded.has(whole.id)) return events;
+    recorded.add(whole.id);
+    return [...events, { kind: 'action', atMs: whole.endedAtMs, member: null, action: actionOfRun(whole) }];
   };
 }
 

@@ -36,6 +36,10 @@ const EndedAction = z.object({
   instances: z.nullable(InstanceOutcomeCounts),
   /** Names of the instances that the action stopped. The list may be truncated. */
   stopped: z.exactOptional(z.array(z.string())),
+  /** The ID of the rolling maintenance run that started the action. Equals `id` for the run itself. */
+  maintenanceRun: z.exactOptional(z.string()),
+  /** Set for a run that an operator aborted. Its `state` is `failed`. */
+  aborted: z.exactOptional(z.literal(true)),
 });
 
 /**

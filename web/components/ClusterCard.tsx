@@ -1,4 +1,5 @@
 import { Link } from 'react-router';
+import { describeRunPosition, describeRunStep } from '~domain/maintenance-run.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { keepUnits } from '../lib/keep-units.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
@@ -14,6 +15,7 @@ type ClusterCardProps = { summary: ClusterSummary; nowMs: number; heading: 'h2' 
 export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardProps) {
   const paths = usePaths();
   const look = LEVEL_STYLES[summary.level];
+  const { maintenanceRun: run } = summary;
   const statesQuorum = summary.sentence.includes(summary.quorumSentence.replace(/\..*/s, ''));
   return (
     <article
@@ -32,6 +34,17 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
         <bdi>{keepUnits(summary.sentence)}</bdi>
       </p>
       {!statesQuorum && <p className="line-clamp-2 text-soft">{summary.quorumSentence}</p>}
+      {run !== undefined && (
+        <p className="flex items-center gap-1.5 font-medium">
+          <StatusShape shape={run.pause === null ? 'evacuated' : 'attention'} className="size-3" />
+          <Link
+            to={paths.maintenance(summary.key, run.id)}
+            className="relative min-w-0 wrap-anywhere hover:underline"
+          >
+            <UntrustedText text={`${describeRunPosition(run)} · ${describeRunStep(run)}`} />
+          </Link>
+        </p>
+      )}
       <CardMembers summary={summary} />
       <footer className="flex flex-wrap items-center gap-x-4 gap-y-1 border-t border-line pt-2 text-sm text-soft">
         {memberCounts(summary).map(({ label, shape }) => (

@@ -73,8 +73,9 @@ export function pageSummary(
   const sentence = proxyLost
     ? lostSentence(ageMs)
     : `No data from this cluster for ${formatDuration(ageMs)}.`;
+  const { maintenanceRun: _outdated, ...rest } = summary;
   return {
-    ...summary,
+    ...rest,
     level: 'unknown',
     statuses: { Unknown: summary.memberCount },
     sentence,

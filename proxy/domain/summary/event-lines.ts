@@ -5,6 +5,7 @@ import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
 import { describeAction } from '../action.ts';
 import { instancesIn } from '../instance-events.ts';
 import { instanceLabel } from '../instance.ts';
+import { foldRunActions } from '../maintenance-history.ts';
 import { type EventCategory, type EventCount, categoryOf } from './event-counts.ts';
 import { colon, countLine, counted, formatNameList, uniqueOf } from './phrases.ts';
 
@@ -12,7 +13,9 @@ import { colon, countLine, counted, formatNameList, uniqueOf } from './phrases.t
 const MAX_ACTIONS = 20;
 
 export function actionLines(occurrences: readonly Occurrence[]): SummaryEntry[] {
-  const actions = occurrences.filter((each) => each.kind === 'action').toSorted((a, b) => a.atMs - b.atMs);
+  const actions = foldRunActions(occurrences.filter((each) => each.kind === 'action')).toSorted(
+    (a, b) => a.atMs - b.atMs,
+  );
   const line = (text: string, of: typeof actions): SummaryEntry => ({
     kind: 'actions',
     text,

@@ -76,7 +76,9 @@ it('never tells old numbers as new ones', () => {
 it('is all in the manual, and nothing else', () => {
   const manual = readFileSync(new URL('../../../docs/metrics.md', import.meta.url), 'utf8');
   const written = [
-    ...manual.matchAll(/^\| `(rollcall_(?:cluster|pool|member|instance|incident)_\w+)`(.*?) \|/gm),
+    ...manual.matchAll(
+      /^\| `(rollcall_(?:cluster|pool|member|instance|incident|maintenance)_\w+)`(.*?) \|/gm,
+    ),
   ].map(([, name = '', labels = '']) => [name, [...labels.matchAll(/`(\w+)`/g)].map(([, label]) => label)]);
   expect(written).toEqual(METRIC_FAMILIES.map(({ name, labels }) => [name, labels]));
 });
@@ -115,4 +117,19 @@ it('does not report 0 running instances for an unreachable member', () => {
   expect(
     told({ members: [offline('node-2', undefined, { vitals: vitals({ instances }) })] }, /member_instances/),
   ).toEqual(['rollcall_member_instances{member="node-2",status="unknown"} 3']);
+});
+
+it('reports the progress of a maintenance run only while it is active', () => {
+  expect(told({ members }, /maintenance_/)).toEqual(['rollcall_maintenance_active{} 0']);
+  const maintenanceRun = {
+    ...{ id: 'run-1', startedAtMs: 0, member: 'node-3', position: 2, total: 5, stepSinceMs: 9000 },
+    ...{ step: 'gates', pause: { kind: 'gate', message: '', atMs: 9000 } },
+  } as const;
+  expect(told({ members, maintenanceRun }, /maintenance_.* [1-9]/)).toEqual([
+    'rollcall_maintenance_active{} 1',
+    'rollcall_maintenance_paused{reason="gate"} 1',
+    'rollcall_maintenance_members{} 5',
+    'rollcall_maintenance_position{} 2',
+    'rollcall_maintenance_step_start_time_seconds{member="node-3",step="gates"} 9',
+  ]);
 });

@@ -51,6 +51,8 @@ export const StoredOccurrence = z.discriminatedUnion('kind', [
         null,
       ),
       stopped: z.exactOptional(z.array(text)),
+      maintenanceRun: z.exactOptional(text),
+      aborted: z.exactOptional(z.literal(true)),
     }),
   }),
 ]);

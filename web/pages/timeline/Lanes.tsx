@@ -13,6 +13,7 @@ import { LaneLabel } from './LaneLabel.tsx';
 import { LastingWarnings } from './LastingWarnings.tsx';
 import { BrushMark, Crosshair, SelectedTimeMark } from '../../components/lanes/Overlays.tsx';
 import { CursorValue } from './CursorValue.tsx';
+import { RunLinks } from './RunLinks.tsx';
 import { SlideLayer } from './SlideLayer.tsx';
 import { Tracks } from './Tracks.tsx';
 import { type HistoryExtent, periodBetween } from './bounds.ts';
@@ -288,6 +289,12 @@ export function Lanes({
           {activeMs !== null && <Crosshair px={labelPx + toPx(activeMs, bounds, widthPx)} />}
         </div>
       </div>
+      <RunLinks
+        cluster={cluster}
+        events={timeline.eventsIn('operations')}
+        bounds={bounds}
+        nowMs={timeline.nowMs}
+      />
       <LastingWarnings warnings={timeline.lasting} />
     </>
   );

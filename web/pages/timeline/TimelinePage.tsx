@@ -187,6 +187,7 @@ export function TimelinePage() {
           />
         ) : (
           <TimelineTable
+            cluster={cluster}
             timeline={timeline}
             history={history}
             filter={filter}

@@ -10,9 +10,11 @@ import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { TimelineFilter } from '../../url/timeline-filter.ts';
 import type { TimelineEvent } from './timeline-event.ts';
 import type { TimelineHistory, TimelineData } from './timeline-data.ts';
+import { RunLink } from './RunLinks.tsx';
 import { entriesOf } from './table-entries.ts';
 
 type TimelineTableProps = {
+  cluster: string;
   timeline: TimelineData;
   history: TimelineHistory;
   filter: TimelineFilter;
@@ -27,7 +29,15 @@ const LIVE_STEP_MS = 10_000;
 const COLUMNS = ['from', 'who', 'what', 'lasting'] as const;
 
 /** Shows the same data as the lanes, in a table. */
-export function TimelineTable({ timeline, history, filter, bounds, live, nowMs }: TimelineTableProps) {
+export function TimelineTable({
+  cluster,
+  timeline,
+  history,
+  filter,
+  bounds,
+  live,
+  nowMs,
+}: TimelineTableProps) {
   const step = (atMs: number, round: (steps: number) => number): number =>
     live ? round(atMs / LIVE_STEP_MS) * LIVE_STEP_MS : atMs;
   const [fromMs, toMs] = [step(bounds.fromMs, Math.floor), step(bounds.toMs, Math.ceil)];
@@ -43,7 +53,7 @@ export function TimelineTable({ timeline, history, filter, bounds, live, nowMs }
       rows={entries}
       keyOf={keyOf}
       columns={COLUMNS}
-      columnDefs={useMemo(() => createColumns(timeline.endMs), [timeline.endMs])}
+      columnDefs={useMemo(() => createColumns(cluster, timeline.endMs), [cluster, timeline.endMs])}
       head="who"
       nowMs={nowMs}
       estimateHeightPx={guessPx}
@@ -57,6 +67,7 @@ const guessPx = (_entry: TimelineEvent, stacked: boolean): number => (stacked ? 
 
 /** The duration of an ongoing entry is measured up to `endMs`. */
 const createColumns = (
+  cluster: string,
   endMs: number,
 ): Readonly<Record<(typeof COLUMNS)[number], TableColumn<TimelineEvent>>> => ({
   from: {
@@ -76,11 +87,15 @@ const createColumns = (
     label: 'Event',
     track: 'minmax(0,2fr)',
     narrow: 'max-md:order-3 max-md:col-span-3',
-    cell: ({ shape, text, by }) => (
+    cell: ({ shape, text, by, maintenanceRun: run }) => (
       <span className="flex items-center gap-2 max-md:justify-end">
         {shape !== null && <StatusShape shape={shape} className="size-3" />}
         <span className="one-line">
-          <UntrustedText text={text} />
+          {run === undefined ? (
+            <UntrustedText text={text} />
+          ) : (
+            <RunLink cluster={cluster} run={run} text={text} />
+          )}
           <span className="text-soft">
             <UntrustedText prefix=" by " text={by} />
           </span>

@@ -4,12 +4,14 @@ import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
+import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { foldMoves, instancesIn } from '~domain/instance-events.ts';
 import { type NearbyInstances, actorOf, describeEvents } from '../../lib/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
+import { foldRuns } from './maintenance-runs.ts';
 import { actionSpans, operationSpans } from './operations.ts';
 import { warningSpans } from './warnings.ts';
 
@@ -18,6 +20,7 @@ export type EventSources = {
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   alerts: readonly Alert[];
+  runs?: readonly MaintenanceRun[] | undefined;
   live:
     | (Pick<ClusterView, 'changes' | 'events'> &
         Pick<ClusterSnapshot, 'operations' | 'warnings' | 'members' | 'actions'>)
@@ -104,7 +107,9 @@ function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): T
 }
 
 /** Returns the deduplicated events, sorted by start time, oldest first. */
-export function collectEvents({ changes, occurrences, alerts, live }: EventSources): TimelineEvent[] {
+export function collectEvents(sources: EventSources): TimelineEvent[] {
+  const { spans, rest } = foldRuns(sources);
+  const { changes, occurrences, alerts, live } = rest;
   const received = [
     ...(live?.events ?? []),
     ...occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
@@ -114,6 +119,7 @@ export function collectEvents({ changes, occurrences, alerts, live }: EventSourc
   const all = [
     ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
     ...events.map((event) => fromEvent(event, nearby)),
+    ...spans,
     ...operationSpans(occurrences, live?.operations ?? []),
     ...actionSpans(occurrences, live?.actions ?? []),
     ...warningSpans(occurrences, live?.warnings ?? [], live?.members ?? []),

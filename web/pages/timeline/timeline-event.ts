@@ -17,6 +17,8 @@ export type TimelineEvent = {
   by: string | null;
   /** The status icon, or null if the event is not a problem. */
   shape: StatusShapeKind | null;
+  /** The ID of the maintenance run that the event represents. */
+  maintenanceRun?: string;
 };
 
 const severityOf = ({ shape }: TimelineEvent): number =>

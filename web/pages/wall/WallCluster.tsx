@@ -2,6 +2,7 @@ import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
 import { ClusterMembers } from './ClusterMembers.tsx';
 import { FittingText } from './FittingText.tsx';
+import { WallMaintenance } from './WallMaintenance.tsx';
 import { WallSentence } from './WallSentence.tsx';
 import { responderText } from './responder.ts';
 import { useWallDisplay } from './wall-display.ts';
@@ -47,6 +48,11 @@ export function WallCluster({ summary, namesMembers = false }: WallClusterProps)
         <WallSentence text={keepUnits(summary.sentence)} />
       </p>
       {responder !== null && <FittingText texts={[responder]} className="leading-[1.3] font-semibold" />}
+      {summary.maintenanceRun !== undefined && (
+        <div style={smallText}>
+          <WallMaintenance run={summary.maintenanceRun} />
+        </div>
+      )}
       {namesMembers && (
         <div style={smallText} className="mt-auto pt-[0.4em]">
           <ClusterMembers summary={summary} named />

@@ -4,6 +4,7 @@ import { type ClusterDashboard, useDashboard } from '../../components/useDashboa
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { WallFooter } from './WallFooter.tsx';
+import { WallMaintenance } from './WallMaintenance.tsx';
 import { WallMembers } from './WallMembers.tsx';
 import { WallResponder } from './WallResponder.tsx';
 import { WallVerdict } from './WallVerdict.tsx';
@@ -21,6 +22,9 @@ export function WallDashboard({ cluster }: { cluster: string }) {
   const board = useDashboard(cluster);
   const { view, verdict, stale } = board;
   const { name } = view.snapshot.cluster;
+  const { maintenanceRun: run, actions = [] } = view.snapshot;
+  // The line of the maintenance run stands for its actions.
+  const otherActions = actions.filter((action) => action.maintenanceRun === undefined);
   useLevelTitle(verdict.level, name);
   useWatchdog(board);
   return (
@@ -35,7 +39,8 @@ export function WallDashboard({ cluster }: { cluster: string }) {
         </p>
         <WallVerdict board={board} />
         <WallResponder incident={view.snapshot.incident} nowMs={board.nowMs} />
-        <WallActions runs={wallRuns(view.snapshot.actions ?? [], board.nowMs)} />
+        {run !== undefined && <WallMaintenance run={run} padding="0.3em min(0.75em, 5cqw) 0" />}
+        <WallActions runs={wallRuns(otherActions, board.nowMs)} />
         <WallMembers board={board} />
         <WallFooter board={board} />
         {stale && <div aria-hidden="true" className="wall-hatched pointer-events-none absolute inset-0" />}

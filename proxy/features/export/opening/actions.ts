@@ -1,5 +1,6 @@
 /** Describes operator actions in the opening paragraph. */
 import { describeAction } from '../../../domain/action.ts';
+import { foldRunActions } from '../../../domain/maintenance-history.ts';
 import type { Occurrence } from '../../../wire/occurrence.ts';
 import { formatUtc } from '../format-time.ts';
 import type { Report } from '../report.ts';
@@ -17,7 +18,7 @@ export const actionsIn = ({ happenings, fromMs, toMs }: Report): ActionEvent[] =
 
 export function describeActions(report: Report): string[] {
   const { fromMs, toMs } = report;
-  const actions = actionsIn(report);
+  const actions = foldRunActions(actionsIn(report));
   const omitted = actions.length - MAX_ACTIONS;
   const firstMs = Math.min(fromMs, ...actions.map(({ action }) => action.startedAtMs));
   const isOneDay = dayOf(firstMs) === dayOf(toMs - 1);
