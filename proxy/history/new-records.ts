@@ -224,7 +224,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       isFirst = true;
     },
     recordView({ snapshot }, delta) {
-      const occurrences = [...lifecycleOccurrences(delta), ...endedActions(snapshot.actions ?? [])];
+      const occurrences = [...lifecycleOccurrences(delta), ...endedActions(snapshot)];
       if (delta.operations !== null || isFirst) {
         occurrences.push(...operations.ended(snapshot.operations, snapshot.observedAtMs));
       }
