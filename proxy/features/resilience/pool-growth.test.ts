@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { poolMetric, toStoredValue } from '../../domain/metrics.ts';
+import { GIB, online, vitals } from '../../domain/testing/snapshots.ts';
+import { DAY_0, HOUR, batch } from '../../history/testing/batches.ts';
+import { openMemory } from '../../history/testing/memory-store.ts';
+import { valueOf } from '../../history/testing/store-suite.ts';
+import type { SamplesQuery } from '../../history/store.ts';
+import { poolGrowthOf, readGrowthRates } from './pool-growth.ts';
+
+const NAMES = ['node-1', 'node-2'];
+const SPACE = { name: 'data', usedBytes: 50 * GIB, totalBytes: 100 * GIB };
+const WEEK = 7 * 24;
+
+/** Records two weeks of usage on two members, and returns the growth as of `atHour`. */
+async function growthAt(atHour: number, gibAt: (hour: number) => number, remote = true) {
+  const store = openMemory();
+  const metric = poolMetric(SPACE.name);
+  const samples = NAMES.flatMap((member) =>
+    Array.from({ length: 2 * WEEK }, (_, hour) => {
+      const value = toStoredValue(metric, gibAt(hour) * GIB);
+      return { member, metric, atMs: DAY_0 + hour * HOUR, count: 1, min: value, sum: value, max: value };
+    }),
+  );
+  valueOf(await store.write(batch(1, DAY_0, { samples })));
+  const history = {
+    samples: (query: Omit<SamplesQuery, 'cluster'>) => store.samples({ cluster: 'prod', ...query }),
+  };
+  const snapshot = { pools: [{ ...SPACE, driver: null, remote, members: 2 }] };
+  const rates = valueOf(await readGrowthRates(history, snapshot, DAY_0 + atHour * HOUR));
+  const members = NAMES.map((name) => online(name, [], { vitals: vitals({ fullestPool: SPACE }) }));
+  return poolGrowthOf(members, snapshot, rates).map(({ member, bytesPerDay }) => [member, bytesPerDay / GIB]);
+}
+
+test.each<[string, (hour: number) => number, number]>([
+  ['steady growth', (hour) => hour / 8, 3],
+  ['a nightly backup that is deleted again', (hour) => (hour % 24 > 20 ? 30 : 10), 0],
+  ['a single import', (hour) => (hour > 100 ? 60 : 10), 0],
+  ['growth that a cleanup interrupted', (hour) => hour / 8 + (hour > 100 ? 0 : 40), 3],
+  ['growth that starts after the requested time', (hour) => Math.max(0, hour - WEEK), 0],
+])('measures %s', async (_name, gibAt, gibPerDay) => {
+  expect(await growthAt(WEEK, gibAt)).toEqual([[null, gibPerDay]]);
+});
+
+test('lists a local pool for each member', async () => {
+  expect(await growthAt(WEEK, (hour) => hour / 8, false)).toEqual(NAMES.map((name) => [name, 3]));
+});
+
+test('reports no growth from less than a day of history', async () => {
+  expect(await growthAt(23, (hour) => hour)).toEqual([]);
+});

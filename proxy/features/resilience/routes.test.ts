@@ -1,0 +1,170 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as z from 'zod/mini';
+import type { ClusterConfig } from '../../config/config.ts';
+import { makeScratch } from '../../history/testing/scratch.ts';
+import { type Sim, startSim } from '../../sim/sim.ts';
+import { clusterOf, startService } from '../../testing/service.ts';
+import { Resilience, ResilienceSummary, ScenarioDetail } from '../../wire/resilience.ts';
+
+const WAIT = { timeout: 15_000, interval: 100 };
+const OPTIONS = { timeout: 40_000 };
+const HEALING = { 'cluster.healing_threshold': '30' };
+
+type Setup = {
+  version?: 'lxd-5.0' | 'lxd-5.21' | 'incus-7';
+  certificate: 'client' | 'viewer' | 'restricted' | 'projects';
+  monitoring?: ClusterConfig['monitoring'];
+};
+
+/** Starts three members with healing on. Only node-2 has instances. */
+async function start({ version = 'lxd-5.21', certificate, monitoring }: Setup) {
+  const [scratch, sim] = await Promise.all([makeScratch(), startSim({ members: 3, instances: 0, version })]);
+  await sim.control.setServerConfig(HEALING);
+  await createInstances(sim);
+  const cluster = { ...clusterOf(sim, 'prod', sim[certificate]), ...(monitoring && { monitoring }) };
+  const service = await startService({ dataDir: scratch.path('.'), clusters: [cluster] });
+  onTestFinished(async () => {
+    await service.close();
+    await sim.close();
+    await scratch.dispose();
+  });
+  const request = (path: string) => fetch(`${service.url}/api/clusters/prod/${path}`);
+  const get = async <T>(schema: z.ZodMiniType<T>, path: string): Promise<T> =>
+    z.parse(schema, await (await request(path)).json());
+  /** Waits until the settings are read and `matcher` matches. */
+  const waitFor = (matcher: object, query = (): string => ''): Promise<Resilience> =>
+    vi.waitFor(async () => {
+      const resilience = await get(Resilience, `resilience${query()}`);
+      expect(resilience.observedAtMs).not.toBeNull();
+      expect(resilience.limits.join()).not.toContain('had not been read');
+      expect(resilience).toMatchObject(matcher);
+      return resilience;
+    }, WAIT);
+  const metrics = async () => (await fetch(`${service.url}/metrics`)).text();
+  return { sim, request, get, waitFor, metrics };
+}
+
+async function createInstances({ control }: Sim): Promise<void> {
+  const config = { 'limits.memory': '1GiB', 'boot.autostart': '' };
+  const base = { member: 'node-2', status: 'Running', pool: 'remote', config } as const;
+  await control.createInstance({ ...base, name: 'movable' });
+  await control.createInstance({ ...base, name: 'local', pool: 'local' });
+  await control.createInstance({ ...base, name: 'manual', config: { ...config, 'boot.autostart': 'false' } });
+  const share = { type: 'disk', source: '/srv/private', path: '/mnt' };
+  await control.createInstance({ ...base, name: 'shared', devices: { share } });
+}
+
+const atNow = (): string => `?at=${new Date().toISOString()}`;
+const resultsOf = ({ outcomes }: ScenarioDetail) =>
+  outcomes.map(({ instances }) =>
+    Object.fromEntries(instances.map((each) => [each.name, each.cause ?? each.outcome])),
+  );
+const HEALED = {
+  movable: 'restarts',
+  local: 'local-storage',
+  manual: 'no-autostart',
+  shared: 'local-device',
+};
+
+test('uses the healing setting of the server, and keeps the earlier one in history', OPTIONS, async () => {
+  const { sim, get, request, waitFor, metrics } = await start({
+    certificate: 'client',
+    monitoring: { healing: false },
+  });
+  const expected = {
+    instancesReadable: true,
+    healing: { state: 'on', source: 'server', thresholdMs: 30_000 },
+  };
+  await waitFor(expected);
+  expect(resultsOf(await get(ScenarioDetail, 'resilience/scenario?member=node-2'))).toEqual([HEALED]);
+  const labels = 'cluster="prod",kind="member",name="node-2"';
+  expect((await metrics()).split('\n')).toEqual(
+    expect.arrayContaining([
+      `rollcall_resilience_quorum_survives{${labels}} 1`,
+      `rollcall_resilience_instances_down{${labels},healing="on"} 3`,
+      `rollcall_resilience_instances_restarted{${labels},healing="on"} 1`,
+      `rollcall_resilience_committed_memory_bytes{cluster="prod",member="node-2"} ${4 * 2 ** 30}`,
+      'rollcall_resilience_findings{cluster="prod",code="mixed-versions"} 0',
+    ]),
+  );
+
+  let earlier = '';
+  await vi.waitFor(async () => {
+    earlier = atNow();
+    expect(resultsOf(await get(ScenarioDetail, `resilience/scenario${earlier}&member=node-2`))).toEqual([
+      HEALED,
+    ]);
+  }, WAIT);
+  await sim.control.setServerConfig({});
+  await sim.control.sendLifecycle('node-1', 'config-updated', '/1.0');
+  await waitFor({ healing: { state: 'off', source: 'server' } });
+  await waitFor({ healing: { state: 'off' } }, atNow);
+  expect(await get(Resilience, `resilience${earlier}`)).toMatchObject(expected);
+
+  for (const path of ['instances', `instances${earlier}`, 'projects/default/instances/shared'])
+    expect(await (await request(path)).text()).not.toMatch(/placement|srv\/private/);
+});
+
+test('shows both outcomes to a viewer, who cannot read the setting', OPTIONS, async () => {
+  const { get, waitFor } = await start({ certificate: 'viewer' });
+  const { summary, findingCount } = await waitFor({ instancesReadable: true, healing: { state: 'unknown' } });
+  expect(await get(ResilienceSummary, 'resilience/summary')).toMatchObject({ summary, findingCount });
+  const single = await get(ScenarioDetail, 'resilience/scenario?member=node-2&member=node-2');
+  expect(resultsOf(single)).toEqual([HEALED, expect.objectContaining({ movable: 'healing-off' })]);
+  expect(await get(ScenarioDetail, 'resilience/scenario?member=node-2&member=node-3')).toMatchObject({
+    kind: 'selection',
+    quorum: { state: 'lost', remaining: 1 },
+  });
+});
+
+test('uses the configured setting, live and in history, with a restricted certificate', OPTIONS, async () => {
+  const { waitFor, metrics } = await start({
+    version: 'incus-7',
+    certificate: 'restricted',
+    monitoring: { healing: true },
+  });
+  const scenario = { quorum: { state: 'holds' }, outcomes: [] };
+  const expected = {
+    instancesReadable: false,
+    healing: { state: 'on', source: 'configuration' },
+    scenarios: [scenario, scenario, scenario].map((each) =>
+      expect.objectContaining({ ...each, quorum: expect.objectContaining(each.quorum) }),
+    ),
+  };
+  await waitFor(expected);
+  await waitFor(expected, atNow);
+  const text = await metrics();
+  expect(text).toMatch(/^rollcall_resilience_quorum_survives/m);
+  expect(text).not.toMatch(/^rollcall_resilience_(?:instances|committed)|code="overload"/m);
+});
+
+test('reports healing as off on LXD 5.0, and names the visible projects', OPTIONS, async () => {
+  const { waitFor } = await start({
+    version: 'lxd-5.0',
+    certificate: 'projects',
+    monitoring: { healing: true },
+  });
+  await waitFor({
+    healing: { state: 'off', source: 'version' },
+    limits: expect.arrayContaining([expect.stringMatching(/^Only instances.*: default/)]),
+  });
+});
+
+test('rejects invalid requests and predicts nothing before recording started', OPTIONS, async () => {
+  const { request, get, waitFor } = await start({ certificate: 'viewer' });
+  await waitFor({});
+  const before = 'at=2020-01-01T00:00:00Z';
+  const many = Array.from({ length: 501 }, (_, index) => `n${index}`).join();
+  for (const [path, status, code] of [
+    ['resilience/scenario', 400, 'no-members'],
+    [`resilience/scenario?member=${many}`, 400, 'too-many-members'],
+    ['resilience/scenario?member=node-1&member=node-9', 404, 'unknown-member'],
+    [`resilience/scenario?member=node-1&${before}`, 404, 'unknown-member'],
+    ['resilience?at=yesterday', 400, 'bad-moment'],
+    ['resilience/summary?member=node-1', 400, 'unknown-parameter'],
+  ] as const) {
+    const response = await request(path);
+    expect([response.status, await response.json()]).toMatchObject([status, { code }]);
+  }
+  expect(await get(Resilience, `resilience?${before}`)).toMatchObject({ observedAtMs: null, scenarios: [] });
+});
