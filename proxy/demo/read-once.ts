@@ -5,6 +5,7 @@ import { pollCluster } from '../cluster/polling/poll-cluster.ts';
 import { createMemberDetails } from '../cluster/state/member-details.ts';
 import { type PolledClusterInfo, firstSnapshot } from '../cluster/state/snapshot.ts';
 import type { ClusterConfig } from '../config/config.ts';
+import { compareInstances } from '../domain/instance.ts';
 import { createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
@@ -32,6 +33,7 @@ export async function readOnce(
   const isComplete = ({ members, rings }: ClusterSnapshot): boolean =>
     members.length > 0 &&
     rings.instances.observedAtMs !== null &&
+    details.placementSettings() !== null &&
     members.every(
       ({ server_name: name, probe }) =>
         probe.state === 'answering' &&
@@ -63,6 +65,12 @@ export async function readOnce(
   polling.stop();
   await client.close();
   if (snapshot === null) return null;
-  const instances = details.allInstances().value ?? [];
-  return { snapshot, instances, detail: details.detail, hardware: details.hardware };
+  const instances = (details.instances.list() ?? []).toSorted(compareInstances);
+  const settings = details.placementSettings();
+  const configuredHealing = config.monitoring?.healing;
+  const placement = settings && {
+    ...settings,
+    ...(configuredHealing !== undefined && { configuredHealing }),
+  };
+  return { snapshot, instances, placement, detail: details.detail, hardware: details.hardware };
 }

@@ -1,6 +1,7 @@
 /** Computes the state of the demo cluster at any time in its generated history. */
 import { goDuration, goTime } from '../sim/go-format.ts';
 import { countByMember } from '../domain/instance.ts';
+import type { PlacementFact } from '../history/stored/placement.ts';
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { ClusterSnapshot, Member, PartState, Probe, SlowPollState, Since } from '../wire/snapshot.ts';
@@ -25,6 +26,7 @@ export type DemoClusterState = {
   detail(member: string): MemberDetail | undefined;
   hardware(member: string): HardwareResponse | undefined;
   instances: readonly Instance[];
+  placement: PlacementFact | null;
 };
 
 type MemberTransition = {
@@ -204,6 +206,7 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
       return {
         snapshot,
         instances,
+        placement: now.placement,
         detail: (name) => pastDetail(now.detail(name), lastResponseMs(name, atMs), endMs),
         hardware(name) {
           const current = now.hardware(name);

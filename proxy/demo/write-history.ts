@@ -83,6 +83,7 @@ function recordsOf(past: DemoTimeline, endMs: number): Records {
     detail: (name) => state.detail(name),
     hardware: (name) => state.hardware(name),
     allInstances: () => state.instances,
+    placement: () => state.placement,
   });
   const viewTimes = past.changeTimes.flatMap((turnMs) => VIEW_OFFSETS_MS.map((ms) => turnMs + ms));
   const times = new Set([past.firstMs, ...viewTimes.toSorted((a, b) => a - b), endMs]);

@@ -20,7 +20,12 @@ type ReadResult<T> = Promise<Result<T, StoreFailure>>;
 export type RangeQuery = Omit<ListQuery, 'cluster'>;
 
 /** All instances with their `placement`, and the cluster's settings, which are null if none were recorded. */
-type RecordedPlacement = { instances: InstancesResponse; settings: PlacementFact | null };
+type RecordedPlacement = {
+  instances: InstancesResponse;
+  settings: PlacementFact | null;
+  /** The pools of every member, including those without recorded usage. */
+  pools: { name: string; remote: boolean | null }[];
+};
 
 export type InstanceReader = {
   /** Returns the instance at `atMs` and its history in the range that ends then. */

@@ -221,10 +221,13 @@ export function createHistoryReader({
     allInstances: (atMs) => read(async (unreadable) => forApi(await allInstancesAt(atMs, unreadable))),
     placement: (atMs) =>
       read(async (unreadable) => {
-        const { facts } = await factsAtTime(atMs, ['placement'], unreadable);
+        const { facts } = await factsAtTime(atMs, ['placement', 'pools'], unreadable);
+        const decoded = decodeFacts(facts);
+        unreadable.push(...decoded.unreadable);
+        const pools = [...decoded.pools.values()].flatMap(({ value }) => value ?? []);
         const fact = facts.find(({ kind }) => kind === 'placement');
         const settings = (fact && readRow(PlacementFact, fact, unreadable)) ?? null;
-        return { instances: await allInstancesAt(atMs, unreadable), settings };
+        return { instances: await allInstancesAt(atMs, unreadable), settings, pools };
       }),
     series: (member, range, atMs) =>
       readMember(member, atMs, ['pools'], async ({ pools }) => {

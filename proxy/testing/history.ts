@@ -43,7 +43,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
     hardware: () => told(undefined),
     instances: () => told(undefined),
     allInstances: () => told({ part: NOT_READ, value: null }),
-    placement: () => told({ instances: { part: NOT_READ, value: null }, settings: null }),
+    placement: () => told({ instances: { part: NOT_READ, value: null }, settings: null, pools: [] }),
     instance: (instance, _range, atMs) =>
       told({
         ...instance,

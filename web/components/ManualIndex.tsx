@@ -12,6 +12,8 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
       ['incidents', 'Acknowledging and silences'],
       ['incident-review', 'From the timeline to a report'],
       ['actions', 'Evacuate, restore and edit members'],
+      ['resilience', 'What happens if a member fails'],
+      ['maintenance', 'Reboot members one at a time'],
       ['wall', 'An unattended status screen'],
     ],
   },

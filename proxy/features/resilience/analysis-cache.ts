@@ -31,7 +31,7 @@ function cacheKeyOf(observation: Observation, cluster: Cluster): unknown[] {
   const structure = [
     [product, serverVersion, clustered],
     membersOf(observation).map((member) => ({ ...member, memory: member.memory?.totalBytes })),
-    snapshot.pools.map(({ name, remote, members }) => [name, remote, members]),
+    observation.pools,
     cluster.members.usage.freshMembers(atMs),
     healingOf(observation),
   ];

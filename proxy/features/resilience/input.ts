@@ -121,7 +121,7 @@ export function inputOf(observation: Observation): ResilienceInput | null {
     members: membersOf(observation),
     instancesReadable: instances !== null,
     instances: instances?.map((each) => instanceOf(each, usage.get(instanceId(each)))) ?? [],
-    pools: snapshot.pools,
+    pools: observation.pools,
     networks: settings?.networks?.map((network) => ({ ...network, managed: true })) ?? null,
     projects: settings?.projects ?? null,
     placementGroups: settings?.placementGroups ?? null,

@@ -1,5 +1,6 @@
 /** Collects the data that a prediction is based on, from the current state or from history. */
 import type { Cluster } from '../../cluster/cluster.ts';
+import type { PlacementState } from '../../domain/placement/types.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { type Result, ok } from '../../result.ts';
 import type { InstanceUsage } from '../../wire/instance-usage.ts';
@@ -15,6 +16,7 @@ export type Observation = {
   instances: readonly MonitoredInstance[] | null;
   /** A function, because matching the readings to thousands of instances is not needed for a cached result. */
   usage(): readonly InstanceUsage[];
+  pools: PlacementState['pools'];
   settings: PlacementSettings | null;
   configuredHealing: boolean | undefined;
   /** Null if the history could not be read. */
@@ -27,14 +29,24 @@ const readable = (
   { rings }: ClusterSnapshot,
 ): Observation['instances'] => (rings.instances.status === 'refused' ? null : list);
 
+/** Lists each pool once. Unlike `snapshot.pools`, it includes pools whose usage is unknown. */
+function distinctPools(reported: PlacementState['pools']): PlacementState['pools'] {
+  const remoteByName = new Map<string, boolean | null>();
+  for (const { name, remote } of reported) remoteByName.set(name, remoteByName.get(name) ?? remote);
+  return Array.from(remoteByName, ([name, remote]) => ({ name, remote }));
+}
+
 export function observeLive(cluster: Cluster, growth: GrowthRates | null, nowMs: number): Observation {
   const { snapshot } = cluster.view();
-  const { instances, usage, placementSettings } = cluster.members;
+  const { instances, usage, placementSettings, detail } = cluster.members;
   return {
     atMs: nowMs,
     snapshot,
     instances: readable(instances.list(), snapshot),
     usage: () => usage.readings(usage.freshMembers(nowMs), nowMs),
+    pools: distinctPools(
+      snapshot.members.flatMap(({ server_name }) => detail(server_name)?.pools.value ?? []),
+    ),
     settings: placementSettings(),
     configuredHealing: cluster.monitoring()?.healing,
     growth,
@@ -53,7 +65,7 @@ export async function observePast(
   if (!view.ok) return view;
   if (!usage.ok) return usage;
   if (!placement.ok) return placement;
-  const { instances, settings } = placement.value;
+  const { instances, settings, pools } = placement.value;
   const { snapshot } = view.value.view;
   const growth = await readGrowthRates(history, snapshot, atMs);
   if (!growth.ok) return growth;
@@ -64,6 +76,7 @@ export async function observePast(
     snapshot: { ...snapshot, rings },
     instances: readable(instances.value, snapshot),
     usage: () => usage.value.value ?? [],
+    pools: distinctPools(pools),
     settings,
     configuredHealing: settings?.configuredHealing,
     growth: growth.value,

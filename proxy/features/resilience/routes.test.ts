@@ -12,7 +12,7 @@ const HEALING = { 'cluster.healing_threshold': '30' };
 
 type Setup = {
   version?: 'lxd-5.0' | 'lxd-5.21' | 'incus-7';
-  certificate: 'client' | 'viewer' | 'restricted' | 'projects';
+  certificate: 'admin' | 'viewer' | 'restricted' | 'projects';
   monitoring?: ClusterConfig['monitoring'];
 };
 
@@ -68,7 +68,7 @@ const HEALED = {
 
 test('uses the healing setting of the server, and keeps the earlier one in history', OPTIONS, async () => {
   const { sim, get, request, waitFor, metrics } = await start({
-    certificate: 'client',
+    certificate: 'admin',
     monitoring: { healing: false },
   });
   const expected = {
@@ -76,7 +76,9 @@ test('uses the healing setting of the server, and keeps the earlier one in histo
     healing: { state: 'on', source: 'server', thresholdMs: 30_000 },
   };
   await waitFor(expected);
-  expect(resultsOf(await get(ScenarioDetail, 'resilience/scenario?member=node-2'))).toEqual([HEALED]);
+  await vi.waitFor(async () => {
+    expect(resultsOf(await get(ScenarioDetail, 'resilience/scenario?member=node-2'))).toEqual([HEALED]);
+  }, WAIT);
   const labels = 'cluster="prod",kind="member",name="node-2"';
   expect((await metrics()).split('\n')).toEqual(
     expect.arrayContaining([
@@ -107,10 +109,13 @@ test('uses the healing setting of the server, and keeps the earlier one in histo
 
 test('shows both outcomes to a viewer, who cannot read the setting', OPTIONS, async () => {
   const { get, waitFor } = await start({ certificate: 'viewer' });
-  const { summary, findingCount } = await waitFor({ instancesReadable: true, healing: { state: 'unknown' } });
-  expect(await get(ResilienceSummary, 'resilience/summary')).toMatchObject({ summary, findingCount });
-  const single = await get(ScenarioDetail, 'resilience/scenario?member=node-2&member=node-2');
-  expect(resultsOf(single)).toEqual([HEALED, expect.objectContaining({ movable: 'healing-off' })]);
+  await waitFor({ instancesReadable: true, healing: { state: 'unknown' } });
+  await vi.waitFor(async () => {
+    const single = await get(ScenarioDetail, 'resilience/scenario?member=node-2&member=node-2');
+    expect(resultsOf(single)).toEqual([HEALED, expect.objectContaining({ movable: 'healing-off' })]);
+    const { summary, findingCount } = await get(Resilience, 'resilience');
+    expect(await get(ResilienceSummary, 'resilience/summary')).toMatchObject({ summary, findingCount });
+  }, WAIT);
   expect(await get(ScenarioDetail, 'resilience/scenario?member=node-2&member=node-3')).toMatchObject({
     kind: 'selection',
     quorum: { state: 'lost', remaining: 1 },
