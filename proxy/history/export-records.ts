@@ -1,9 +1,10 @@
-/** Selects the rows of `records` for an export: incidents, silences, alerts and action runs. */
+/** Selects the rows of `records` for an export: incidents, silences, alerts, actions and maintenance runs. */
 import { sql } from 'kysely';
 import * as z from 'zod/mini';
 import { type Snapshot, type TableRow, readPages } from './sql/table-pages.ts';
 import { STATE_KIND } from './stored/alert-records.ts';
 import { INCIDENT_KIND, StoredDelivery, deliveryKind } from './stored/incident-records.ts';
+import { LATEST_RUN_KIND, StoredMaintenanceRun } from './stored/maintenance-run.ts';
 import { parseJson } from './stored/read.ts';
 
 /** Queued messages would be sent a second time, and the status of a channel describes this installation. */
@@ -31,7 +32,11 @@ export async function createRecordSelector(
   cluster: string | undefined,
 ): Promise<(rows: TableRow[]) => TableRow[]> {
   const isSelected = cluster === undefined ? () => true : await createClusterFilter(snapshot, cluster);
-  return (rows) => rows.filter((row) => !OMITTED_KINDS.has(row['kind']) && isSelected(row)).map(failIfQueued);
+  return (rows) =>
+    rows
+      .filter((row) => !OMITTED_KINDS.has(row['kind']) && isSelected(row))
+      .map(failIfQueued)
+      .map(pauseIfRunning);
 }
 
 async function createClusterFilter(snapshot: Snapshot, cluster: string): Promise<(row: TableRow) => boolean> {
@@ -52,6 +57,18 @@ async function createClusterFilter(snapshot: Snapshot, cluster: string): Promise
 }
 
 const isDelivery = ({ kind }: TableRow): boolean => String(kind).startsWith(deliveryKind(''));
+
+/** An import must not evacuate members by itself, possibly long after the export or next to the original. */
+function pauseIfRunning(row: TableRow): TableRow {
+  const run =
+    row['kind'] === LATEST_RUN_KIND
+      ? StoredMaintenanceRun.safeParse(parseJson(String(row['body']))).data
+      : undefined;
+  if (run === undefined || run.end !== null || run.pause !== null) return row;
+  const message = 'The run was imported from an export. Check the cluster, then resume or abort the run.';
+  const pause = { kind: 'operator', message, atMs: Number(row['at_ms']) };
+  return { ...row, body: JSON.stringify({ ...run, pause }) };
+}
 
 /** Without its message, a queued delivery would appear to be waiting forever. */
 function failIfQueued(row: TableRow): TableRow {

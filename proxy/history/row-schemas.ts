@@ -26,6 +26,13 @@ import {
 import { InstanceProblemFact, PendingStopFact, StoredDismissal } from './stored/instance-problem.ts';
 import { InstanceFact } from './stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
+import {
+  LATEST_RUN_KIND,
+  StoredDowntime,
+  StoredMaintenanceRun,
+  downtimeKind,
+  finishedRunKind,
+} from './stored/maintenance-run.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import { PlacementFact } from './stored/placement.ts';
 import { WarningFact } from './stored/warning.ts';
@@ -65,10 +72,13 @@ const RECORDS = new Map<string, z.ZodMiniType>([
   ['firing', StoredMessage],
   ['channel-status', StoredChannelStatus],
   ['action', StoredActionRun],
+  [LATEST_RUN_KIND, StoredMaintenanceRun],
   ['instance-dismissal', StoredDismissal],
 ]);
 
 export function recordSchema(kind: string): z.ZodMiniType | undefined {
   if (kind.startsWith(summaryKind(''))) return StoredIncidentSummary;
+  if (kind.startsWith(finishedRunKind(''))) return StoredMaintenanceRun;
+  if (kind.startsWith(downtimeKind(''))) return StoredDowntime;
   return kind.startsWith(deliveryKind('')) ? StoredDelivery : RECORDS.get(kind);
 }

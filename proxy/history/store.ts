@@ -164,6 +164,9 @@ export type StoredToken = Display & { role: Role | null; expiresAtMs: number | n
  */
 export type StoredRecord = { kind: string; id: string; atMs: number; untilMs: number | null; body: Json };
 
+/** The `atMs` that a record must have for a write to succeed. Null means that the record must not exist. */
+export type ExpectedRecord = { kind: string; id: string; atMs: number | null };
+
 export type RecordsQuery = {
   kinds: readonly string[];
   id?: string | undefined;
@@ -275,8 +278,11 @@ export type HistoryStore = {
    */
   putToken(token: StoredToken, forgetBeforeMs: number): StoreResult<void>;
   records(query: RecordsQuery): StoreResult<ParsedRows<StoredRecord>>;
-  /** Atomically inserts or updates the records by kind and ID, and deletes expired records of those kinds. */
-  putRecords(records: readonly StoredRecord[], nowMs: number): StoreResult<void>;
+  /**
+   * Atomically inserts or updates the records by kind and ID, and deletes expired records of those kinds. Fails
+   * with `conflict` if `expected`, which must name one of the records, does not match the stored one.
+   */
+  putRecords(records: readonly StoredRecord[], nowMs: number, expected?: ExpectedRecord): StoreResult<void>;
   /** Does a bounded amount of rollup and deletion. Returns true if more work remains. */
   upkeep(retention: Retention, nowMs: number): StoreResult<boolean>;
   size(): StoreResult<StoreSize>;

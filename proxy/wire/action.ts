@@ -107,6 +107,8 @@ export const ActionRun = z.object({
   ),
   /** The server's error message, or the reason why the result is unknown. */
   message: z.nullable(z.string()),
+  /** The ID of the rolling maintenance run that started the action. */
+  maintenanceRun: z.exactOptional(z.string()),
 });
 export type ActionRun = z.infer<typeof ActionRun>;
 

@@ -22,6 +22,8 @@ export const AuditKind = z.enum([
   'silence-created',
   'silence-ended',
   'cluster-added',
+  'maintenance-started',
+  'maintenance-command',
 ]);
 export type AuditKind = z.infer<typeof AuditKind>;
 

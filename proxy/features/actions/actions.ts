@@ -28,12 +28,29 @@ import { createRunPublisher } from './visible-runs.ts';
 
 type StartResult = Result<ActionStarted, Rejection>;
 
+/** The rolling maintenance run that starts an action. */
+type ParentRun = {
+  id: string;
+  /** Called after the checks, just before the action is stored and sent. False cancels the action. */
+  confirm(): Promise<boolean>;
+};
+
 export type Actions = {
   /** Lists a cluster's running actions and those that ended in the last day, newest first. */
   runs(cluster: string): ActionRun[];
   /** Repeating a request with the same `id` returns the existing run. */
-  start(cluster: Cluster, request: ActionRequest, requester: Requester): Promise<StartResult>;
-  /** Returns a `busy` error if a running action involves the same member, group or instance. */
+  start(
+    cluster: Cluster,
+    request: ActionRequest,
+    requester: Requester,
+    parent?: ParentRun,
+  ): Promise<StartResult>;
+  /** Returns null if the store has no such action, and an error if the store cannot be read. */
+  find(id: string): Promise<Result<ActionRun | null, string>>;
+  /**
+   * Returns a `busy` error if a running action involves the same member, group or instance, or if the action
+   * would interfere with rolling maintenance.
+   */
   conflictWith(cluster: string, action: Action): ApiError | null;
   /** Loads the stored runs, resumes the unfinished ones and starts publishing their progress. */
   startTracking(): Promise<void>;
@@ -48,6 +65,7 @@ export type ActionsDeps = {
   now(): number;
   /** The other Rollcall processes that share the database. Null if the database is not shared. */
   peers: Peers | null;
+  maintenanceConflict(cluster: string, action: Action): ApiError | null;
 };
 
 const POLL_INTERVAL_MS = SECOND_MS;
@@ -96,17 +114,21 @@ export function createActions(deps: ActionsDeps): Actions {
       pollIntervalMs: POLL_INTERVAL_MS,
       signal: stopping.signal,
     });
-  const conflictWith: Actions['conflictWith'] = (cluster, action) =>
+  const actionConflict: Actions['conflictWith'] = (cluster, action) =>
     findConflict([...runs.list(), ...[...starting.values()].map(({ stored }) => stored)], cluster, action);
+  const conflictWith: Actions['conflictWith'] = (cluster, action) =>
+    deps.maintenanceConflict(cluster, action) ?? actionConflict(cluster, action);
 
   const startRun = async (
     cluster: Cluster,
     request: ActionRequest,
     stored: StoredRun,
+    parent: ParentRun | undefined,
   ): Promise<StartResult> => {
     const { action } = request;
     const prepared = await prepare(cluster, request, now);
     if (!prepared.ok) return prepared;
+    if ((await parent?.confirm()) === false) return err(NOT_CONFIRMED);
     const { steps, plan, failure } = prepared.value;
     stored.plan = plan;
     stored.run = { ...stored.run, progress: initialProgress(action, prepared.value) };
@@ -129,7 +151,13 @@ export function createActions(deps: ActionsDeps): Actions {
   return {
     runs: (key) => runs.list().flatMap(({ cluster, run }) => (cluster === key ? run : [])),
     conflictWith,
-    async start(cluster, request, requester) {
+    async find(id) {
+      const known = runs.get(id);
+      if (known !== undefined) return ok(known.run);
+      const loaded = await runs.loadRuns();
+      return loaded.ok ? ok(loaded.value.find(({ run }) => run.id === id)?.run ?? null) : loaded;
+    },
+    async start(cluster, request, requester, parent) {
       const { id, action } = request;
       const pending = starting.get(id);
       const existing = runs.get(id) ?? pending?.stored;
@@ -139,10 +167,11 @@ export function createActions(deps: ActionsDeps): Actions {
         const first = await pending?.result;
         return first?.ok === false ? first : ok({ ...existing.run, joinToken: null });
       }
-      const conflict = conflictWith(cluster.key, action);
+      const conflict = (parent === undefined ? conflictWith : actionConflict)(cluster.key, action);
       if (conflict !== null) return err({ status: 409, error: conflict });
       const stored = newRun(cluster.key, request, requester, now());
-      const result = startRun(cluster, request, stored).finally(() => starting.delete(id));
+      if (parent !== undefined) stored.run.maintenanceRun = parent.id;
+      const result = startRun(cluster, request, stored, parent).finally(() => starting.delete(id));
       starting.set(id, { stored, result });
       return result;
     },
@@ -194,6 +223,10 @@ function initialProgress(action: Action, { steps, plan }: PreparedAction): Actio
   return plan.length === 0 ? null : { done: 0, total: countedInstances(plan).length };
 }
 
+const NOT_CONFIRMED: Rejection = {
+  status: 409,
+  error: apiError('busy', 'The action was not started because its maintenance run has changed.'),
+};
 const ID_TAKEN: Rejection = {
   status: 409,
   error: apiError('id-taken', 'This ID is already used by a different action.', 'Send a new id.'),

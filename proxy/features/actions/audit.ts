@@ -7,7 +7,7 @@ import type { StoredRun } from './stored-run.ts';
  * The audit page matches the start and end entries of an action by this many leading characters of the run
  * ID.
  */
-const ID_PREFIX_LENGTH = 8;
+export const ID_PREFIX_LENGTH = 8;
 
 export function writeAudit(audit: Audit, { cluster, run, requester }: StoredRun): void {
   const { verb, what } = partsOfAction(run.action);

@@ -1,9 +1,31 @@
 import type { Feature } from '../../http/feature.ts';
 import { createActions } from './actions.ts';
+import { conflictWithRun } from './rolling/conflicts.ts';
+import { createDriver } from './rolling/driver.ts';
+import { createLatestRuns } from './rolling/latest-runs.ts';
+import { createMaintenance } from './rolling/maintenance.ts';
+import { registerMaintenance } from './rolling/routes.ts';
+import { createRollingStore } from './rolling/store.ts';
 import { registerActions } from './routes.ts';
 
 export const actionsFeature: Feature = (app, deps) => {
-  const actions = createActions(deps);
+  const store = createRollingStore(deps);
+  const runs = createLatestRuns({ ...deps, store });
+  const actions = createActions({
+    ...deps,
+    maintenanceConflict: (cluster, action) => conflictWithRun(runs.get(cluster).run, action),
+  });
+  const driver = createDriver({ ...deps, runs, actions });
   registerActions(app, { ...deps, actions });
-  return { start: actions.startTracking, stop: actions.stop };
+  registerMaintenance(app, { ...deps, maintenance: createMaintenance({ ...deps, store, runs }) });
+  return {
+    async start() {
+      await actions.startTracking();
+      await driver.start();
+    },
+    stop() {
+      driver.stop();
+      actions.stop();
+    },
+  };
 };

@@ -1,14 +1,11 @@
 /** The routes under `/api/clusters/:cluster/actions`. */
 import type { FastifyInstance } from 'fastify';
-import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { Authenticator } from '../../auth/authenticator.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError } from '../../http/plugins/errors.ts';
 import { requireSameOrigin } from '../../http/plugins/same-origin.ts';
 import { requireJson } from '../../http/request/body.ts';
 import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
-import type { Viewer } from '../../auth/viewer.ts';
 import {
   ActionPreview,
   ActionRequest,
@@ -17,9 +14,8 @@ import {
   JoinTokens,
   PreviewRequest,
 } from '../../wire/action.ts';
-import { INVOCATION } from '../../invocation.ts';
 import { ApiError } from '../../wire/api.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { CSRF_NOTE, ERROR_RESPONSES, actionsDenied, refusalFor, requesterOf, unreachable } from './access.ts';
 import { actAs } from './acting.ts';
 import type { Actions } from './actions.ts';
 import { assessAction, refusedPreview } from './preview/preview.ts';
@@ -30,16 +26,6 @@ export type ActionRoutesDeps = { actions: Actions; clusters: Clusters; access: A
 const BODY_LIMIT = 128 * 1024;
 /** A start request needs a higher limit, because its `acceptedRisks` field has a few entries per instance. */
 const START_BODY_LIMIT = 2 * 1024 * 1024;
-const CSRF_NOTE =
-  ' The body is JSON. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
-const ERROR_RESPONSES = {
-  400: ApiError,
-  403: ApiError,
-  404: ApiError,
-  413: ApiError,
-  415: ApiError,
-  503: ApiError,
-};
 
 export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): void {
   const { actions, clusters, access, now } = deps;
@@ -150,11 +136,9 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
     async (request, reply) => {
       const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const viewer = viewerOf(request);
-      const refusal = refusalFor(viewer, cluster.value);
+      const refusal = refusalFor(viewerOf(request), cluster.value);
       if (refusal !== null) return reply.code(403).send(actionsDenied(refusal));
-      const { name, by } = viewer;
-      const requester = { name, by, address: access.clientOf(request.raw).address };
+      const requester = requesterOf(request, access);
       const started = await actions.start(cluster.value, ActionRequest.parse(request.body), requester);
       return started.ok
         ? reply.code(202).header('cache-control', 'no-store').send(started.value)
@@ -162,19 +146,3 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
     },
   );
 }
-
-/** Returns why the user cannot start actions in the cluster and how to fix it, or null if they can. */
-function refusalFor({ role, by }: Viewer, cluster: Cluster): string | null {
-  if (role !== 'operator') return 'Actions require the operator role, and your role is viewer.';
-  const actor = cluster.actor();
-  if (actor === null)
-    return `Actions are disabled for this cluster. To enable them, run ${INVOCATION.command} enroll --actions TOKEN --name NAME (docs/actions.md).`;
-  if (by === 'open' && !actor.withoutLogIn)
-    return 'Actions require a login. Configure "access" in rollcall.yaml, or set "withoutLogIn" for local use only (docs/actions.md).';
-  return null;
-}
-
-const unreachable = ({ message }: Failure): ApiError =>
-  apiError('cluster-unreachable', `The request to the cluster failed: ${message}`, 'Try again.');
-
-const actionsDenied = (refusal: string): ApiError => apiError('actions-refused', refusal);

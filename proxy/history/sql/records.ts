@@ -1,6 +1,8 @@
 /** Stores generic records, such as alert state. The owner of each kind defines its body. */
-import type { ParsedRows, RecordsQuery, StoredRecord } from '../store.ts';
+import type { ExpectedRecord, ParsedRows, RecordsQuery, StoredRecord } from '../store.ts';
 import { HISTORY_RECORD_PREFIX } from '../stored/incident-records.ts';
+import { FINISHED_RUN_PREFIX } from '../stored/maintenance-run.ts';
+import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
 
 export async function listRecords(db: Sql, query: RecordsQuery): Promise<ParsedRows<StoredRecord>> {
@@ -26,8 +28,34 @@ export async function listRecords(db: Sql, query: RecordsQuery): Promise<ParsedR
   return found;
 }
 
-export async function putRecords(db: Sql, records: readonly StoredRecord[], nowMs: number): Promise<void> {
+/** Checks with a write, which locks the row, so that only one of two concurrent transactions passes. */
+async function requireRecord(trx: Sql, { kind, id, atMs }: ExpectedRecord): Promise<void> {
+  const write =
+    atMs === null
+      ? trx
+          .insertInto('records')
+          .values({ kind, id, at_ms: 0, until_ms: null, body: 'null' })
+          .onConflict((on) => on.columns(['kind', 'id']).doNothing())
+          .returning('id')
+      : trx
+          .updateTable('records')
+          .set({ at_ms: atMs })
+          .where('kind', '=', kind)
+          .where('id', '=', id)
+          .where('at_ms', '=', atMs)
+          .returning('id');
+  if ((await write.execute()).length === 0)
+    throw new StoreError('conflict', 'the record has changed since it was read');
+}
+
+export async function putRecords(
+  db: Sql,
+  records: readonly StoredRecord[],
+  nowMs: number,
+  expected?: ExpectedRecord,
+): Promise<void> {
   await db.transaction().execute(async (trx) => {
+    if (expected !== undefined) await requireRecord(trx, expected);
     for (const { kind, id, atMs, untilMs, body } of records) {
       const updates = { at_ms: atMs, until_ms: untilMs, body: JSON.stringify(body) };
       await trx
@@ -42,14 +70,16 @@ export async function putRecords(db: Sql, records: readonly StoredRecord[], nowM
   });
 }
 
-/** Deletes expired records of all kinds, and the incidents from before `fromMs`. */
+/** Deletes expired records of all kinds, and the incidents and maintenance runs from before `fromMs`. */
 export async function expireRecords(db: Sql, fromMs: number, nowMs: number): Promise<void> {
   await db
     .deleteFrom('records')
     .where(({ or, and, eb }) =>
       or([
         eb('until_ms', '<=', nowMs),
-        and([eb('kind', 'like', `${HISTORY_RECORD_PREFIX}%`), eb('at_ms', '<', fromMs)]),
+        ...[HISTORY_RECORD_PREFIX, FINISHED_RUN_PREFIX].map((prefix) =>
+          and([eb('kind', 'like', `${prefix}%`), eb('at_ms', '<', fromMs)]),
+        ),
       ]),
     )
     .execute();

@@ -86,7 +86,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): HistoryStore {
     tokens: () => run(() => listTokens(db)),
     putToken: (display, forgetBeforeMs) => run(() => putToken(db, display, forgetBeforeMs)),
     records: (query) => run(() => listRecords(db, query)),
-    putRecords: (records, nowMs) => run(() => putRecords(db, records, nowMs)),
+    putRecords: (records, nowMs, expected) => run(() => putRecords(db, records, nowMs, expected)),
     upkeep: (retention, nowMs) => run(() => upkeep(retention, nowMs)),
     size: () => reading(async (snapshot) => sizeOf(snapshot, await backend.bytes())),
     backup: (path) => run(() => backend.backup(path)),

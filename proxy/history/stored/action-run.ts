@@ -70,6 +70,7 @@ const Run = z.object({
   stopped: z._default(texts, []),
   placements: z.exactOptional(z.array(InstanceState)),
   message: textOrNull,
+  maintenanceRun: z.exactOptional(text),
 });
 
 const Outcome = z.enum([

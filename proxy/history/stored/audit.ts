@@ -20,6 +20,8 @@ export const StoredAuditKind = z.enum([
   'silence-created',
   'silence-ended',
   'cluster-added',
+  'maintenance-started',
+  'maintenance-command',
 ]);
 export type StoredAuditKind = z.infer<typeof StoredAuditKind>;
 

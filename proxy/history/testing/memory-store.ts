@@ -178,8 +178,10 @@ export function openMemory(): MemoryStore {
     putToken: missing,
     records: (query) =>
       stored({ items: structuredClone(selectRecords(records.values(), query)), unreadable: [] }),
-    async putRecords(written, nowMs) {
+    async putRecords(written, nowMs, expected) {
       if (failure !== null) return err(failure);
+      if (expected !== undefined && (records.get(recordKey(expected))?.atMs ?? null) !== expected.atMs)
+        return err({ kind: 'conflict', message: 'the record has changed since it was read' });
       for (const record of written) records.set(recordKey(record), structuredClone(record));
       const kinds = new Set(written.map(({ kind }) => kind));
       for (const [key, { kind, untilMs }] of records)

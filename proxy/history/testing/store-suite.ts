@@ -146,6 +146,28 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       ]);
     });
 
+    test('accepts only one of two writes that expect the same record', async () => {
+      const key = { kind: 'guarded', id: 'a' };
+      const put = (atMs: number, expectedMs: number | null) => {
+        const records = [key.id, String(atMs)].map((id) => ({ ...key, id, atMs, untilMs: null, body: {} }));
+        return store.putRecords(records, DAY_0, { ...key, atMs: expectedMs });
+      };
+      let current: number | null = null;
+      for (const atMs of [DAY_0, DAY_0 + 2]) {
+        const results: Awaited<ReturnType<typeof put>>[] = await Promise.all([
+          put(atMs, current),
+          put(atMs + 1, current),
+        ]);
+        expect(results.map((each) => (each.ok ? 'ok' : each.error.kind)).toSorted()).toEqual([
+          'conflict',
+          'ok',
+        ]);
+        current = results[0]?.ok === true ? atMs : atMs + 1;
+      }
+      const { items } = valueOf(await store.records({ kinds: [key.kind] }));
+      expect([items.length, items.find(({ id }) => id === key.id)?.atMs]).toEqual([3, current]);
+    });
+
     test('selects records by kind, ID and time, and pages by descending ID', async () => {
       const records = ['a', 'b', 'c', 'd'].map((id, index) => ({
         kind: id === 'd' ? 'other' : 'wanted',

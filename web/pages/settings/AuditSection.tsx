@@ -42,6 +42,8 @@ const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
   'silence-created': 'created a silence',
   'silence-ended': 'ended a silence',
   'cluster-added': 'added a cluster',
+  'maintenance-started': 'started rolling maintenance',
+  'maintenance-command': 'sent a maintenance command',
 };
 
 const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {

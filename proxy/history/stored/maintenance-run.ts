@@ -1,0 +1,106 @@
+/** Rows of `records` for rolling maintenance. */
+import * as z from 'zod/mini';
+import { StoredAuthMethod } from './audit.ts';
+
+/** The newest run of each cluster, by cluster. Its `atMs` increases with every write and acts as a revision. */
+export const LATEST_RUN_KIND = 'maintenance-latest';
+
+/** Records whose kind has this prefix are deleted when `atMs` is older than the retention of changes. */
+export const FINISHED_RUN_PREFIX = 'maintenance/';
+export const finishedRunKind = (cluster: string): string => `${FINISHED_RUN_PREFIX}run/${cluster}`;
+export const downtimeKind = (cluster: string): string => `${FINISHED_RUN_PREFIX}downtime/${cluster}`;
+
+const text = z.string();
+const textOrNull = z.nullable(text);
+const numberOrNull = z.nullable(z.number());
+
+const SeenInstance = z.object({ project: text, name: text, status: text, location: text, lastStart: text });
+
+const Baseline = z.object({
+  takenAtMs: z.number(),
+  kernel: text,
+  pid: numberOrNull,
+  uptimeS: numberOrNull,
+  running: z.nullable(
+    z.array(z.extend(SeenInstance, { isEphemeral: z.boolean(), isDisplaced: z.boolean() })),
+  ),
+});
+
+const Member = z.object({
+  name: text,
+  step: z.enum([
+    'waiting',
+    'gates',
+    'evacuating',
+    'ready',
+    'returning',
+    'restoring',
+    'verifying',
+    'done',
+    'skipped',
+  ]),
+  stepSinceMs: z.number(),
+  gates: z.array(
+    z.object({
+      id: text,
+      label: text,
+      state: z.enum(['passed', 'failed', 'unknown', 'overridden']),
+      message: text,
+    }),
+  ),
+  /** The IDs of the overridden gates. They apply to one evacuation. */
+  overrides: z.array(text),
+  evidence: z.nullable(z.enum(['uptime', 'kernel', 'daemon-restart', 'continue'])),
+  kernelBefore: textOrNull,
+  kernelAfter: textOrNull,
+  /** Set if the member was skipped after its evacuation had started, so it must be restored first. */
+  isSkipped: z.boolean(),
+  /** Null until the first evacuation is requested. */
+  turn: z.nullable(
+    z.object({
+      baseline: Baseline,
+      startedAtMs: z.number(),
+      sightings: z.array(z.object({ atMs: z.number(), instances: z.array(SeenInstance) })),
+      /** Whether the latest evacuation completed. */
+      wasEvacuated: z.boolean(),
+      verifiedAtMs: numberOrNull,
+    }),
+  ),
+});
+
+export const StoredMaintenanceRun = z.object({
+  cluster: text,
+  id: text,
+  requester: z.object({ name: textOrNull, by: StoredAuthMethod, address: text }),
+  waitFor: z.enum(['reboot', 'continue']),
+  startedAtMs: z.number(),
+  end: z.nullable(z.object({ state: z.enum(['done', 'aborted']), atMs: z.number() })),
+  pause: z.nullable(
+    z.object({ kind: z.enum(['operator', 'gate', 'failure', 'blocked']), message: text, atMs: z.number() }),
+  ),
+  /** When the current step was entered or last resumed. Timeouts count from here. */
+  attemptSinceMs: z.number(),
+  /** The action that the current step waits for. It is stored before the action starts. */
+  request: z.nullable(z.object({ id: text, atMs: z.number(), isFirstEvacuation: z.boolean() })),
+  /** The number of actions that have ended. The ID of the next action is derived from it. */
+  endedActions: z.number(),
+  members: z.array(Member),
+  log: z.array(z.object({ atMs: z.number(), by: textOrNull, text })),
+});
+export type StoredMaintenanceRun = z.infer<typeof StoredMaintenanceRun>;
+
+export const StoredDowntime = z.object({
+  cluster: text,
+  instances: z.array(
+    z.object({
+      project: text,
+      name: text,
+      member: text,
+      interruptions: z.number(),
+      downtimeMs: numberOrNull,
+      isExact: z.boolean(),
+      status: text,
+      location: text,
+    }),
+  ),
+});
