@@ -156,6 +156,18 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                         await import('./pages/instance/InstancePage.tsx');
                       return [InstancePage, loadInstance];
                     }),
+                    page('resilience', async () => {
+                      const { FailuresPage, loadFailures } = await import('./pages/resilience/failures/FailuresPage.tsx');
+                      return [FailuresPage, loadFailures];
+                    }),
+                    page('maintenance', async () => {
+                      const { MaintenancePage, loadMaintenance } = await import('./pages/resilience/maintenance/MaintenancePage.tsx');
+                      return [MaintenancePage, loadMaintenance];
+                    }),
+                    page('maintenance/:run', async () => {
+                      const { RunPage, loadRun } = await import('./pages/resilience/run/RunPage.tsx');
+                      return [RunPage, loadRun];
+                    }),
                     page('compare', async () => {
                       const { ComparePage, loadCompare } = await import('./pages/compare/ComparePage.tsx');
                       return [ComparePage, loadCompare];

@@ -5,13 +5,14 @@ import { type Board, expect, expectApart, test } from '../fixtures.ts';
 const NAV_ITEMS = [
   ['Instances', 'Instances'],
   ['Timeline', 'Timeline'],
+  ['Resilience', 'Resilience'],
   ['Incidents', 'Incidents'],
   ['Add cluster', 'Add a cluster'],
   ['Settings', 'Settings'],
   ['Help', 'Help'],
 ] as const;
 
-const UNDER_MORE = new Set(['Wall', 'Add cluster', 'Settings', 'Help']);
+const UNDER_MORE = new Set(['Resilience', 'Wall', 'Add cluster', 'Settings', 'Help']);
 
 const PHONE = { width: 390, height: 844 };
 
@@ -20,6 +21,7 @@ const HELP_LINKS = {
   Overview: 'All 3 members are online and reachable. Instances are not monitored.',
   Instances: 'Instances',
   Timeline: 'Timeline',
+  Resilience: 'Resilience',
   Wall: 'All 3 members are online and reachable. Instances are not monitored.',
   Compare: 'Compare two times',
   Clusters: 'All 3 members are online and reachable. Instances are not monitored.',
@@ -47,7 +49,7 @@ test('the menu and the help page lead to every page at every width', async ({ bo
 
   for (const size of [{ width: 1440, height: 900 }, PHONE]) {
     await page.setViewportSize(size);
-    await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 8);
+    await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 9);
     const reveal = async (label: string): Promise<Locator> => {
       if (size === PHONE && UNDER_MORE.has(label)) await menu.getByRole('button', { name: 'More' }).click();
       return menu.getByRole('link', { name: label });

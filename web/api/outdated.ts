@@ -48,9 +48,16 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   else invalidateOlderInstances(queryClient, after.snapshot);
   if (instancesChanged || isNewStep || before.events[0]?.id !== after.events[0]?.id) invalidate('instance');
   if (isNewStep) invalidate('series');
-  if (stepOf(before, USAGE_STEP_MS) !== stepOf(after, USAGE_STEP_MS)) invalidate('usage');
-  if (statusHistoryGrew(before, after)) invalidate('trails');
+  const hasNewUsage = stepOf(before, USAGE_STEP_MS) !== stepOf(after, USAGE_STEP_MS);
+  const membersChanged = statusHistoryGrew(before, after);
+  if (hasNewUsage) invalidate('usage');
+  if (membersChanged) invalidate('trails');
+  if (instancesChanged || membersChanged || hasNewUsage || stateChanged || resourcesChanged) invalidate('resilience');
+  if (maintenanceStepOf(before) !== maintenanceStepOf(after)) invalidate('maintenance');
 }
+
+const maintenanceStepOf = ({ snapshot: { maintenanceRun: run } }: ClusterView): string =>
+  [run?.id, run?.member, run?.step, run?.pause?.kind].join();
 
 /**
  * Comparing two views misses a change between the list's response and the first view, and does not repeat a

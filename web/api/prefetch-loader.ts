@@ -9,6 +9,7 @@ type PrefetchContext = {
   member: string;
   project: string;
   instance: string;
+  run: string;
   at: At;
   params: URLSearchParams;
 };
@@ -20,11 +21,11 @@ const MAX_WAIT_MS = 400;
 export const prefetchLoader =
   (fetches: (context: PrefetchContext) => Promise<void>[]) =>
   (queryClient: QueryClient): LoaderFunction =>
-  async ({ params: { cluster = '', member = '', project = '', instance = '' }, request }) => {
+  async ({ params: { cluster = '', member = '', project = '', instance = '', run = '' }, request }) => {
     const params = new URL(request.url).searchParams;
     const timeout = new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS));
     await Promise.race([
-      Promise.all(fetches({ queryClient, cluster, member, project, instance, at: parseAt(params), params })),
+      Promise.all(fetches({ queryClient, cluster, member, project, instance, run, at: parseAt(params), params })),
       timeout,
     ]);
     return null;

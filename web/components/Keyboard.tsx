@@ -116,6 +116,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
       case 'overview':
       case 'timeline':
       case 'instances':
+      case 'resilience':
       case 'wall': {
         const place = clusterItems.find(({ name }) => name === action);
         return place !== undefined && go(place.to);

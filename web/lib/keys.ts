@@ -16,6 +16,7 @@ export type ShortcutAction =
   | 'clusters'
   | 'timeline'
   | 'instances'
+  | 'resilience'
   | 'wall'
   | 'full-screen'
   | 'previous'
@@ -52,6 +53,7 @@ export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[]
       { keys: 'g o', description: 'Cluster overview', action: 'overview' },
       { keys: 'g t', description: 'Cluster timeline', action: 'timeline' },
       { keys: 'g i', description: 'Cluster instances', action: 'instances' },
+      { keys: 'g r', description: 'Cluster resilience', action: 'resilience' },
       { keys: 'g w', description: 'Wall display', action: 'wall' },
       { keys: 'g h', description: 'All clusters', action: 'clusters' },
       { keys: '[', description: 'Previous member', action: 'previous' },

@@ -11,6 +11,9 @@ import { useAt } from '../url/at.tsx';
 const RecordingNote = lazy(async () => ({
   default: (await import('../components/RecordingNote.tsx')).RecordingNote,
 }));
+const MaintenanceRunLine = lazy(async () => ({
+  default: (await import('../components/MaintenanceRunLine.tsx')).MaintenanceRunLine,
+}));
 const ActionRuns = lazy(async () => ({
   default: (await import('../components/actions/ActionRuns.tsx')).ActionRuns,
 }));
@@ -20,12 +23,12 @@ const ActionRuns = lazy(async () => ({
  * stale.
  */
 export function ClusterFrame() {
-  const { cluster = '' } = useParams();
+  const { cluster = '', run: openRun } = useParams();
   useFollow(cluster);
   const live = useAt() === 'live';
   const dashboard = useDashboard(cluster);
   const { snapshot } = dashboard.view;
-  const { recording, cluster: identity, actions = [] } = snapshot;
+  const { recording, cluster: identity, actions = [], maintenanceRun } = snapshot;
   return (
     <div
       data-stale={dashboard.stale || undefined}
@@ -38,6 +41,11 @@ export function ClusterFrame() {
       {live && recording.state === 'failing' && (
         <Suspense>
           <RecordingNote recording={recording} nowMs={dashboard.nowMs} />
+        </Suspense>
+      )}
+      {live && maintenanceRun !== undefined && maintenanceRun.id !== openRun && (
+        <Suspense>
+          <MaintenanceRunLine run={maintenanceRun} stale={dashboard.stale} />
         </Suspense>
       )}
       <Outlet />

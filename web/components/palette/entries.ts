@@ -106,6 +106,8 @@ function pageEntries({
         paths.timeline(cluster),
         'history incident export report notes availability uptime',
       ),
+      page('Resilience', name, paths.resilience(cluster), 'what if failures capacity healing findings'),
+      page('Maintenance', name, paths.maintenance(cluster), 'rolling reboot update patch runs'),
       page('Compare two times', name, reviewPaths.compare(cluster, null, null), 'differences diff'),
       page('Wall', name, paths.wall(cluster)),
     );

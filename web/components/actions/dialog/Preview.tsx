@@ -10,9 +10,9 @@ const WEIGHTS = {
   warning: { shape: 'attention', prefix: 'Warning: ' },
 } as const;
 
-type PreviewProps = { preview: ActionPreview; isOutdated: boolean; worsened: boolean; nowMs: number };
+type PreviewProps = { label?: string; preview: ActionPreview; isOutdated: boolean; worsened: boolean; nowMs: number };
 
-export function Preview({ preview, isOutdated, worsened, nowMs }: PreviewProps) {
+export function Preview({ label = 'Preview', preview, isOutdated, worsened, nowMs }: PreviewProps) {
   const { instances, observedAtMs } = preview;
   const section = useRef<HTMLElement>(null);
   const newRisks = worsened ? JSON.stringify(preview.risks) : null;
@@ -26,12 +26,12 @@ export function Preview({ preview, isOutdated, worsened, nowMs }: PreviewProps) 
   return (
     <section
       ref={section}
-      aria-label="Preview"
+      aria-label={label}
       aria-busy={isOutdated}
       className={`flex scroll-mt-3 flex-col gap-2.5 ${isOutdated ? 'opacity-60' : ''}`}
     >
       <div className="flex items-baseline justify-between gap-3">
-        <h3 className="font-medium">Preview</h3>
+        <h3 className="font-medium">{label}</h3>
         <p className="text-sm text-faint">
           As of <Timestamp atMs={observedAtMs} nowMs={nowMs} />
         </p>

@@ -1,0 +1,37 @@
+import { Link, useParams } from 'react-router';
+import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
+import { STEP_LABELS } from '../lib/maintenance-steps.ts';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
+import { usePaths } from '../url/paths.ts';
+import { StatusShape, TONES } from './StatusShape.tsx';
+
+/** Links to the active maintenance run. */
+export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; stale: boolean }) {
+  const { cluster = '' } = useParams();
+  const paths = usePaths();
+  const shape = stale ? 'unknown' : run.pause === null ? 'evacuated' : 'attention';
+  return (
+    <section
+      aria-label="Maintenance run"
+      className={`${TONES[shape]} tint-tone -mb-1 flex items-center gap-2.5 rounded-md border border-line px-5 py-1.5`}
+    >
+      <StatusShape shape={shape} />
+      <p className="min-w-0 md:one-line">
+        <strong className="font-semibold">
+          Maintenance: <UntrustedText text={run.member} />, {run.position} of {run.total}.
+        </strong>{' '}
+        <span className="text-soft">
+          {stale && 'Last known state: '}
+          {run.pause === null ? STEP_LABELS[run.step] : 'Paused'}.
+          {run.pause !== null && <UntrustedText prefix=" " text={run.pause.message} className="max-md:hidden" />}
+        </span>
+      </p>
+      <Link
+        to={paths.maintenance(cluster, run.id)}
+        className="ml-auto shrink-0 text-accent underline underline-offset-3"
+      >
+        View run
+      </Link>
+    </section>
+  );
+}

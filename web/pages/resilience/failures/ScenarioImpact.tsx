@@ -1,0 +1,127 @@
+import { useQuery } from '@tanstack/react-query';
+import { useParams } from 'react-router';
+import type { FailureScenario, InstanceImpact } from '~wire/resilience.ts';
+import { scenarioQuery } from '../../../api/resilience.ts';
+import { InstanceLink } from '../../../components/InstanceLink.tsx';
+import { StatusShape } from '../../../components/StatusShape.tsx';
+import { LongTable } from '../../../ui/LongTable.tsx';
+import type { TableColumn } from '../../../ui/TableRow.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useAt } from '../../../url/at.tsx';
+import { Pending } from '../Pending.tsx';
+
+const MAX_TARGET_NAMES = 3;
+
+const OUTCOMES = {
+  'stays-down': { label: 'Stays down', shape: 'offline' },
+  unknown: { label: 'Unknown', shape: 'unknown' },
+  restarts: { label: 'Restarts', shape: 'online' },
+} as const;
+
+const COLUMNS = ['name', 'project', 'member', 'outcome', 'reason'] as const;
+const SINGLE_MEMBER_COLUMNS = COLUMNS.filter((name) => name !== 'member');
+
+const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<InstanceImpact>>> = {
+  name: {
+    label: 'Instance',
+    track: 'minmax(7rem,1fr)',
+    narrow: 'max-md:col-span-3',
+    cell: (impact) => <InstanceLink instance={impact} label={impact.name} />,
+  },
+  project: {
+    label: 'Project',
+    track: 'minmax(5rem,0.6fr)',
+    narrow: 'max-md:order-1 max-md:col-span-3 max-md:text-sm',
+    cell: ({ project }) => <UntrustedText text={project} className="text-soft" />,
+  },
+  member: {
+    label: 'Member',
+    track: 'minmax(5rem,0.6fr)',
+    narrow: 'max-md:order-1 max-md:col-span-3 max-md:text-sm',
+    cell: ({ member }) => <UntrustedText text={member} className="text-soft" />,
+  },
+  outcome: {
+    label: 'Outcome',
+    track: '6.5rem',
+    narrow: 'max-md:col-span-3',
+    cell: ({ outcome }) => (
+      <span className="flex items-center gap-1.5">
+        <StatusShape shape={OUTCOMES[outcome].shape} className="size-3" />
+        {OUTCOMES[outcome].label}
+      </span>
+    ),
+  },
+  reason: {
+    label: 'Reason',
+    track: 'minmax(14rem,3.5fr)',
+    narrow: 'max-md:order-2 max-md:col-span-6 max-md:text-sm',
+    cell: ({ reason, targets }) => (
+      <span className="whitespace-normal text-soft">
+        <UntrustedText text={reason} full />
+        <UntrustedText prefix=" " text={describeTargets(targets)} />
+      </span>
+    ),
+  },
+};
+
+function describeTargets(targets: readonly string[]): string | null {
+  if (targets.length === 0) return null;
+  const omitted = targets.length - MAX_TARGET_NAMES;
+  const names = `${targets.slice(0, MAX_TARGET_NAMES).join(', ')}${omitted > 0 ? ` and ${omitted} more` : ''}`;
+  return `${targets.length === 1 ? 'Target' : 'Possible targets'}: ${names}.`;
+}
+
+const describeQuorum = ({ state, voters, remaining, needed }: FailureScenario['quorum']): string =>
+  state === 'unknown'
+    ? 'The effect on quorum is unknown.'
+    : `Voters left: ${remaining} of ${voters}. Quorum needs ${needed}.`;
+
+const keyOf = ({ project, name }: InstanceImpact): string => `${project}/${name}`;
+const estimateHeightPx = (_: InstanceImpact, stacked: boolean): number => (stacked ? 96 : 35);
+
+/** Lists the affected instances, once for each possible healing setting. */
+export function ScenarioImpact({ members }: { members: readonly string[] }) {
+  const { cluster = '' } = useParams();
+  const query = useQuery(scenarioQuery(cluster, members, useAt()));
+  if (query.data === undefined || query.isError) return <Pending query={query} subject="the instances" />;
+  const { quorum, outcomes } = query.data;
+  return (
+    <div className="mx-3 mb-3 divide-y divide-line overflow-hidden rounded-sm border border-line bg-surface">
+      <p className="px-5 py-2 text-sm text-soft">
+        {members.length > 1 && (
+          <>
+            Members: <UntrustedText text={members.join(', ')} />.{' '}
+          </>
+        )}
+        {quorum.voters > 0 && describeQuorum(quorum)}
+        {outcomes.length === 0 && ' The effect on instances is unknown.'}
+        {outcomes[0]?.instances.length === 0 && ' No running instance is affected.'}
+      </p>
+      {outcomes.map(({ healing, summary, instances }) => {
+        const condition = healing ? 'If healing is on' : 'If healing is off';
+        const suffix = outcomes.length > 1 ? `, ${condition.toLowerCase()}` : '';
+        return (
+          instances.length > 0 && (
+            <div key={condition}>
+              {outcomes.length > 1 && (
+                <h3 className="px-5 py-2">
+                  <strong className="font-semibold">{condition}:</strong> <UntrustedText text={summary} full />
+                </h3>
+              )}
+              <LongTable
+                label={`Instances of ${members.join(', ')}${suffix}`}
+                rows={instances}
+                keyOf={keyOf}
+                columns={members.length > 1 ? COLUMNS : SINGLE_MEMBER_COLUMNS}
+                columnDefs={COLUMN_DEFS}
+                head="name"
+                estimateHeightPx={estimateHeightPx}
+                className="max-h-112!"
+              />
+            </div>
+          )
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,78 @@
+import { useState } from 'react';
+import { INSTANCE_OUTCOMES } from '~wire/instance-plan.ts';
+import type { MaintenancePlan } from '~wire/maintenance-run.ts';
+import { OutcomeLabel } from '../../../components/actions/dialog/OutcomeLabel.tsx';
+import { formatCount } from '../../../lib/units.ts';
+import { Field, Input } from '../../../ui/Field.tsx';
+import { FormDialog } from '../../../ui/FormDialog.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+
+type StartDialogProps = {
+  plan: MaintenancePlan;
+  clusterName: string;
+  request: { isPending: boolean; error: Error | null };
+  onSubmit(): void;
+  onClose(): void;
+};
+
+/** Asks for the cluster's name if any of the evacuations would need a typed confirmation on its own. */
+export function StartDialog({ plan: { members }, clusterName, request, onSubmit, onClose }: StartDialogProps) {
+  const [typed, setTyped] = useState('');
+  const [isSubmitted, setIsSubmitted] = useState(false);
+  const needsName = members.some(({ evacuation }) => evacuation.toType !== null);
+  const isConfirmed = !needsName || typed === clusterName;
+  const instances = members.flatMap(({ evacuation }) => evacuation.instances);
+  return (
+    <FormDialog
+      title="Start maintenance"
+      submitLabel="Start"
+      request={request}
+      onSubmit={() => (isConfirmed ? onSubmit() : setIsSubmitted(true))}
+      onClose={onClose}
+    >
+      <p>
+        Rollcall evacuates <UntrustedText text={members[0]?.name ?? null} className="font-semibold" /> as soon as
+        its gates pass.
+        {members.length > 1 && (
+          <>
+            {' '}
+            It then continues with <UntrustedText text={members.slice(1).map(({ name }) => name).join(', ')} />, one
+            at a time and without another confirmation.
+          </>
+        )}{' '}
+        The run goes on if you close this page.
+      </p>
+      {instances.length > 0 && (
+        <ul aria-label="Predicted outcomes for instances" className="flex flex-wrap gap-x-5 gap-y-1">
+          {INSTANCE_OUTCOMES.map((outcome) => {
+            const count = instances.filter((instance) => instance.outcome === outcome).length;
+            return (
+              count > 0 && (
+                <li key={outcome}>
+                  <OutcomeLabel outcome={outcome} /> {formatCount(count)}
+                </li>
+              )
+            );
+          })}
+        </ul>
+      )}
+      {needsName && (
+        <Field
+          label={`Type ${clusterName} to confirm`}
+          error={isSubmitted && !isConfirmed ? 'The text does not match the name of the cluster.' : null}
+        >
+          {(control) => (
+            <Input
+              {...control}
+              value={typed}
+              onChange={(event) => setTyped(event.target.value)}
+              spellCheck={false}
+              autoCapitalize="none"
+              className="w-64"
+            />
+          )}
+        </Field>
+      )}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,47 @@
+import type { MaintenanceCommand, MaintenanceCommandName, MaintenanceRun } from '~wire/maintenance-run.ts';
+import { GatedButton } from '../../../ui/GatedButton.tsx';
+import { isBlocking } from '../GateList.tsx';
+
+const ORDER = ['continue', 'resume', 'override', 'pause', 'skip', 'abort'] as const;
+
+type RunCommandsProps = {
+  run: MaintenanceRun;
+  disabledReason: string | null;
+  isPending: boolean;
+  onCommand(command: MaintenanceCommand): void;
+};
+
+/** A button for each command that the run accepts now. */
+export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCommandsProps) {
+  const member = run.members.find(({ name }) => name === run.current);
+  if (member === undefined) return null;
+  const labels: Record<MaintenanceCommandName, string> = {
+    continue: 'Continue',
+    resume: run.pause?.kind === 'gate' ? 'Check again' : run.pause?.kind === 'failure' ? 'Retry step' : 'Resume',
+    override: 'Override…',
+    pause: 'Pause',
+    skip: 'Skip member…',
+    abort: 'Abort…',
+  };
+  const bodyOf = (command: MaintenanceCommandName): MaintenanceCommand => ({
+    command,
+    ...(['continue', 'override', 'skip'].includes(command) && { member: member.name }),
+    ...(command === 'override' && { gates: member.gates.filter(isBlocking).map(({ id }) => id) }),
+  });
+  const accepted = ORDER.filter((command) => run.commands.includes(command));
+  const primary = accepted.find((command) => command === 'continue' || command === 'resume');
+  return (
+    <div role="group" aria-label="Commands" aria-busy={isPending} className="flex flex-wrap gap-2">
+      {accepted.map((command) => (
+        <GatedButton
+          key={command}
+          look={command === primary && disabledReason === null ? 'primary' : 'secondary'}
+          disabledReason={disabledReason}
+          onClick={() => onCommand(bodyOf(command))}
+        >
+          {labels[command]}
+        </GatedButton>
+      ))}
+    </div>
+  );
+}

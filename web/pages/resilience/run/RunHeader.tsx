@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react';
+import { useParams } from 'react-router';
+import { formatPreciseDuration } from '~domain/duration.ts';
+import type { MaintenanceRun } from '~wire/maintenance-run.ts';
+import { RunSummary } from '../../../components/actions/runs/RunSummary.tsx';
+import { Sentence } from '../../../components/Sentence.tsx';
+import { StatusShape, TONES } from '../../../components/StatusShape.tsx';
+import { Timestamp } from '../../../components/Timestamp.tsx';
+import { useDashboard } from '../../../components/useDashboard.ts';
+import { Message } from '../../../ui/Message.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { GateList } from '../GateList.tsx';
+import { RUN_STATES } from '../run-state.ts';
+import { headlineOf } from './headline.ts';
+
+type RunHeaderProps = { run: MaintenanceRun; stale: boolean; nowMs: number; children: ReactNode };
+
+export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
+  const { cluster = '' } = useParams();
+  const { actions = [] } = useDashboard(cluster).view.snapshot;
+  const index = run.members.findIndex(({ name }) => name === run.current);
+  const member = run.members[index];
+  const isReady = run.state === 'running' && member?.step === 'ready';
+  const { label, shape } = stale ? ({ label: 'Status unknown', shape: 'unknown' } as const) : RUN_STATES[run.state];
+  const headline = headlineOf(run);
+  // An outdated "ready" must not invite a reboot: the member may be back in service.
+  const { title, detail } = stale
+    ? { title: 'The state of this run is unknown.', detail: `Do not reboot a host until it is known again. Last known: ${headline.title}` }
+    : headline;
+  const action = actions.find(({ maintenanceRun, state }) => maintenanceRun === run.id && state === 'running');
+  const tint = stale ? 'hatched' : isReady ? '[--tint:18%]' : '';
+  return (
+    <section
+      aria-label="Run status"
+      className={`${TONES[shape]} ${tint} tint-tone flex flex-col gap-3 rounded-md border border-line border-l-[6px] border-l-(--glow) py-3.5 pr-5 pl-[0.9375rem]`}
+    >
+      <div className="flex flex-col gap-1">
+        <p className="flex flex-wrap items-center gap-x-2.5">
+          <StatusShape shape={shape} className="size-4" />
+          <span className="font-semibold text-tone">{isReady && !stale ? 'Action needed' : label}</span>{' '}
+          <span className="text-sm text-soft">
+            {member !== undefined && `Member ${index + 1} of ${run.members.length} · `}
+            Started <Timestamp atMs={run.startedAtMs} nowMs={nowMs} />
+            <UntrustedText prefix=" by " text={run.by} />
+            {run.endedAtMs !== null && ` · Took ${formatPreciseDuration(run.endedAtMs - run.startedAtMs)}`}
+          </span>
+        </p>
+        <div role="status" className="flex flex-col gap-1">
+          <h2 className={`font-medium tracking-[-0.012em] ${isReady && !stale ? 'text-verdict' : 'text-xl'}`}>
+            <Sentence text={title} members={member === undefined ? [] : [member.name]} />
+          </h2>
+          <p className="max-w-[90ch] text-pretty text-soft empty:hidden md:text-lg">
+            <Message text={detail} />
+          </p>
+        </div>
+      </div>
+      {action !== undefined && !stale && <RunSummary run={action} nowMs={nowMs} />}
+      {run.pause?.kind === 'gate' && member !== undefined && <GateList gates={member.gates} />}
+      {children}
+    </section>
+  );
+}

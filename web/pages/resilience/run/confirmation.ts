@@ -1,0 +1,60 @@
+import type { Gate, MaintenanceCommand, MaintenanceRun } from '~wire/maintenance-run.ts';
+import type { MaintenanceStep } from '~wire/maintenance-summary.ts';
+
+export type Confirmation = {
+  command: MaintenanceCommand;
+  title: string;
+  submitLabel: string;
+  /** What the command does, one paragraph each. */
+  effects: string[];
+  /** The gates that the command overrides. */
+  gates: Gate[];
+};
+
+const OUT_OF_SERVICE: ReadonlySet<MaintenanceStep> = new Set(['evacuating', 'ready', 'returning']);
+
+/** Returns null for commands that need no confirmation. */
+export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand): Confirmation | null {
+  const name = command.member ?? run.current;
+  const member = run.members.find((each) => each.name === name);
+  if (member === undefined) return null;
+  const { step } = member;
+  if (command.command === 'override')
+    return {
+      command,
+      title: `Override the gates for ${name}`,
+      submitLabel: 'Override and evacuate',
+      effects: [
+        `Rollcall will evacuate ${name} although these gates did not pass, which can cause an outage.`,
+        'The override applies only to this member and is recorded in the audit log.',
+      ],
+      gates: member.gates.filter(({ id }) => command.gates?.includes(id)),
+    };
+  if (command.command === 'skip')
+    return {
+      command,
+      title: `Skip ${name}`,
+      submitLabel: 'Skip member',
+      effects: [
+        step === 'waiting' || step === 'gates'
+          ? `${name} will not be evacuated in this run.`
+          : `If ${name} is still evacuated, Rollcall restores it first. Make sure that no work is in progress on the host.`,
+        'The run continues with the remaining members.',
+      ],
+      gates: [],
+    };
+  if (command.command === 'abort')
+    return {
+      command,
+      title: 'Abort the run',
+      submitLabel: 'Abort run',
+      effects: [
+        'The run ends and cannot be resumed. Aborting changes nothing on the cluster: an evacuation or restore in progress continues.',
+        OUT_OF_SERVICE.has(step)
+          ? `${name} stays evacuated until you restore it from its page. To have the run restore it, skip the member instead.`
+          : 'A member that is evacuated by then stays evacuated until you restore it from its page.',
+      ],
+      gates: [],
+    };
+  return null;
+}

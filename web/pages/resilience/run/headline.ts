@@ -1,0 +1,50 @@
+import type { MaintenanceRun } from '~wire/maintenance-run.ts';
+import { describeProgress } from '../run-state.ts';
+
+export type Headline = { title: string; detail: string };
+
+/** Describes the state of a run and what the operator should do next. */
+export function headlineOf(run: MaintenanceRun): Headline {
+  const member = run.members.find(({ name }) => name === run.current);
+  if (member === undefined || run.endedAtMs !== null) {
+    const isAborted = run.state === 'aborted';
+    return {
+      title: `${isAborted ? 'Maintenance was aborted' : 'Maintenance is complete'}: ${describeProgress(run)}.`,
+      // The last entry of an aborted run names the member that was left evacuated.
+      detail: isAborted ? (run.log.at(-1)?.text ?? '') : '',
+    };
+  }
+  const { name, step } = member;
+  if (run.pause !== null) {
+    const titles = {
+      operator: `The run is paused at ${name}.`,
+      gate: `The run is paused before evacuating ${name}.`,
+      failure: `The run is paused after a failure on ${name}.`,
+      blocked: 'All members must be upgraded now.',
+    };
+    return { title: titles[run.pause.kind], detail: run.pause.message };
+  }
+  switch (step) {
+    case 'evacuating':
+      return { title: `Evacuating ${name}.`, detail: 'Do not reboot the host yet.' };
+    case 'ready':
+      return {
+        title: `${name} is ready for maintenance.`,
+        detail:
+          run.waitFor === 'reboot'
+            ? 'Update and reboot the host now. Rollcall restores the member after the reboot. If no reboot is needed, press Continue.'
+            : 'Do the work on the host now, then press Continue to restore the member.',
+      };
+    case 'returning':
+      return { title: `Waiting for ${name} to return.`, detail: 'Rollcall restores it as soon as it is available.' };
+    case 'restoring':
+      return { title: `Restoring ${name}.`, detail: 'Its instances are moving back and starting.' };
+    case 'verifying':
+      return {
+        title: `Verifying ${name}.`,
+        detail: 'Its pools must be available, and every instance that was running must be running again.',
+      };
+    default:
+      return { title: `Checking the gates for ${name}.`, detail: 'It is evacuated only if every gate passes.' };
+  }
+}
