@@ -194,3 +194,19 @@ it.each([
   markOutdated(client, view, view);
   expect(client.getQueryState(queryKey)?.isInvalidated).toBe(isInvalidated);
 });
+
+describe('resilience and maintenance', () => {
+  function invalidates(topic: string, before: ClusterView, after: ClusterView): boolean | undefined {
+    const client = new QueryClient();
+    const queryKey = ['cluster', 'prod', topic, 'detail'];
+    client.setQueryData(queryKey, {});
+    markOutdated(client, before, after);
+    return client.getQueryState(queryKey)?.isInvalidated;
+  }
+
+  it('refetches the prediction when the members change, and not for an unchanged view', () => {
+    const grown = viewOf({ members: ['node-1', 'node-2', 'node-3'].map((name) => online(name)) });
+    expect(invalidates('resilience', viewOf(), grown)).toBe(true);
+    expect(invalidates('resilience', viewOf(), viewOf())).toBe(false);
+  });
+});

@@ -1,0 +1,116 @@
+import type { Page } from '@playwright/test';
+import { accessSettings, expect, expectAccessible, expectNoSidewaysScroll, openAs, test } from '../fixtures.ts';
+
+test.use({
+  acting: true,
+  certificate: 'viewer',
+  settings: accessSettings,
+  failedRequestsExpected: true,
+  plans: { prod: { members: 3, speed: 10, instances: 12 } },
+});
+
+/** A step can wait for several polls and for a member's vote. */
+const STEP = { timeout: 45_000 };
+
+const statusOf = (page: Page) => page.getByRole('region', { name: 'Run status' });
+const press = (page: Page, name: string) => statusOf(page).getByRole('button', { name }).click();
+
+async function startRun(page: Page): Promise<string[]> {
+  const order = page.getByRole('list', { name: 'Order' }).getByRole('button', { name: /^\d node-\d/ });
+  await expect(order.first()).toBeVisible();
+  const names = (await order.allInnerTexts()).map((text) => /node-\d/.exec(text)?.[0] ?? '');
+  await page.getByRole('button', { name: 'Start maintenance' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Start maintenance' });
+  await dialog.getByRole('textbox', { name: 'Type prod to confirm' }).fill('prod');
+  await expectAccessible(page, 'start dialog');
+  await dialog.getByRole('button', { name: 'Start' }).click();
+  await expect(page).toHaveURL(/\/maintenance\/[\da-f-]{36}$/);
+  return names;
+}
+
+test('takes a cluster through a run and reports the downtime', async ({ page, sim }) => {
+  test.setTimeout(180_000);
+  const status = statusOf(page);
+  await openAs(page, 'ana', '/clusters/prod/maintenance');
+  await page.getByRole('button', { name: 'Select all' }).click();
+  await page.getByRole('button', { name: /^3 node-\d leader All gates pass/ }).click(STEP);
+  await expect(page.getByRole('table', { name: 'Instances' })).toBeVisible();
+  await expectAccessible(page, 'plan');
+  const [first = '', second = '', leader = ''] = await startRun(page);
+
+  await expect(status).toContainText(`${first} is ready for maintenance.`, STEP);
+  await expect(page.getByRole('region', { name: 'Actions' })).toBeHidden();
+  await expectAccessible(page, 'ready');
+
+  await test.step('other pages link to the run', async () => {
+    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Overview' }).click();
+    const line = page.getByRole('region', { name: 'Maintenance run' });
+    await expect(line).toContainText(`Maintenance: ${first}, 1 of 3.`);
+    await line.getByRole('link', { name: 'View run' }).click();
+  });
+
+  await test.step('a run that cannot be refreshed is not shown as live', async () => {
+    await expect(status).toContainText('Action needed');
+    await page.route('**/api/clusters/prod/maintenance/*', (route) => route.abort());
+    await expect(status.getByRole('heading')).toHaveText('The state of this run is unknown.');
+    await expect(status.getByRole('button', { name: 'Continue' })).toBeDisabled();
+    await page.unrouteAll();
+    await expect(status).toContainText('Action needed');
+  });
+
+  await sim.control.reboot({ member: first, kernel: '6.8.0-99-generic' });
+  await expect(status).toContainText(`${second} is ready for maintenance.`, STEP);
+  await expect(page.getByRole('region', { name: 'Progress' })).toContainText('6.8.0-99-generic');
+
+  await press(page, 'Pause');
+  await expect(status).toContainText(`The run is paused at ${second}.`);
+  await press(page, 'Resume');
+  await press(page, 'Continue');
+  await expect(status).toContainText(`${leader} is ready for maintenance.`, STEP);
+  await press(page, 'Skip member');
+  await expect(page.getByRole('dialog')).toContainText('Rollcall restores it first');
+  await page.getByRole('dialog').getByRole('button', { name: 'Skip member' }).click();
+
+  await expect(status).toContainText('Maintenance is complete: 2 of 3 members done, 1 skipped.', STEP);
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect((await page.reload())?.status()).toBe(200);
+  await expect(page.getByRole('region', { name: 'Downtime' })).toContainText(/([1-9]\d*) of \1 ended up running/);
+  await expectNoSidewaysScroll(page, 'with the report');
+  await expectAccessible(page, 'report');
+  await page.getByRole('link', { name: 'Maintenance', exact: true }).click();
+  await expect(page.getByRole('table', { name: 'Runs' })).toContainText('Completed');
+});
+
+test('explains a failed gate and confirms an override and an abort', async ({ page, sim }) => {
+  test.setTimeout(120_000);
+  const status = statusOf(page);
+  await openAs(page, 'ana', '/clusters/prod/maintenance');
+  await sim.control.kill('node-3');
+  await expect(page.getByRole('checkbox', { name: 'node-3 Offline' })).toBeVisible(STEP);
+  await page.getByRole('checkbox', { name: 'node-2' }).check();
+  await expect(page.getByRole('list', { name: 'Order' })).toContainText('Would pause at');
+  await startRun(page);
+
+  await expect(status).toContainText('The run is paused before evacuating node-2.', STEP);
+  await expect(status.getByRole('list', { name: 'Gates' })).toContainText(/Failed\s*Quorum/);
+  await expectAccessible(page, 'paused at a gate');
+  await press(page, 'Override');
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('list', { name: 'Gates' })).toContainText(/Failed\s*Quorum/);
+  await dialog.getByRole('button', { name: 'Override and evacuate' }).click();
+  await expect(status).toContainText('node-2 is ready for maintenance.', STEP);
+
+  await press(page, 'Abort');
+  await expect(dialog).toContainText('node-2 stays evacuated');
+  await dialog.getByRole('button', { name: 'Abort run' }).click();
+  await expect(status).toContainText(/Maintenance was aborted.*node-2/);
+  await expect(status.getByRole('button')).toHaveCount(0);
+});
+
+test('tells a viewer why a run cannot be started', async ({ page }) => {
+  await openAs(page, 'VIEWER', '/clusters/prod/maintenance');
+  await expect(page.getByRole('region', { name: 'Plan' })).toContainText(/You cannot start a run.*operator/i);
+  await expect(page.getByRole('checkbox', { name: 'node-1' })).toBeDisabled();
+  await page.goto('/clusters/prod/maintenance/0b0e2b0c-7a55-4f0e-9d0b-3f1d6a1c2e44');
+  await expect(page.getByText('Run not found')).toBeVisible();
+});
