@@ -157,11 +157,13 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                       return [InstancePage, loadInstance];
                     }),
                     page('resilience', async () => {
-                      const { FailuresPage, loadFailures } = await import('./pages/resilience/failures/FailuresPage.tsx');
+                      const { FailuresPage, loadFailures } =
+                        await import('./pages/resilience/failures/FailuresPage.tsx');
                       return [FailuresPage, loadFailures];
                     }),
                     page('maintenance', async () => {
-                      const { MaintenancePage, loadMaintenance } = await import('./pages/resilience/maintenance/MaintenancePage.tsx');
+                      const { MaintenancePage, loadMaintenance } =
+                        await import('./pages/resilience/maintenance/MaintenancePage.tsx');
                       return [MaintenancePage, loadMaintenance];
                     }),
                     page('maintenance/:run', async () => {

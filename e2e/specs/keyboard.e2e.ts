@@ -63,7 +63,17 @@ test.describe('with a certificate that is told of operations', () => {
       'Go to time',
       'Find',
       'User menu',
-      ...['Overview', 'Instances', 'Timeline', 'Resilience', 'Wall', 'Incidents', 'Add cluster', 'Settings', 'Help'],
+      ...[
+        'Overview',
+        'Instances',
+        'Timeline',
+        'Resilience',
+        'Wall',
+        'Incidents',
+        'Add cluster',
+        'Settings',
+        'Help',
+      ],
     ];
     const totals = [/Rollcall’s certificate: /, 'What if a member fails?'];
     const arrangements = [/Table/, /Failure domains/, /Groups/];

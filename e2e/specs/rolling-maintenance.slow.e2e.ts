@@ -1,5 +1,12 @@
 import type { Page } from '@playwright/test';
-import { accessSettings, expect, expectAccessible, expectNoSidewaysScroll, openAs, test } from '../fixtures.ts';
+import {
+  accessSettings,
+  expect,
+  expectAccessible,
+  expectNoSidewaysScroll,
+  openAs,
+  test,
+} from '../fixtures.ts';
 
 test.use({
   acting: true,
@@ -74,7 +81,9 @@ test('takes a cluster through a run and reports the downtime', async ({ page, si
   await expect(status).toContainText('Maintenance is complete: 2 of 3 members done, 1 skipped.', STEP);
   await page.setViewportSize({ width: 390, height: 844 });
   expect((await page.reload())?.status()).toBe(200);
-  await expect(page.getByRole('region', { name: 'Downtime' })).toContainText(/([1-9]\d*) of \1 ended up running/);
+  await expect(page.getByRole('region', { name: 'Downtime' })).toContainText(
+    /([1-9]\d*) of \1 ended up running/,
+  );
   await expectNoSidewaysScroll(page, 'with the report');
   await expectAccessible(page, 'report');
   await page.getByRole('link', { name: 'Maintenance', exact: true }).click();
@@ -108,7 +117,7 @@ test('explains a failed gate and confirms an override and an abort', async ({ pa
 });
 
 test('tells a viewer why a run cannot be started', async ({ page }) => {
-  await openAs(page, 'VIEWER', '/clusters/prod/maintenance');
+  await openAs(page, 'ben', '/clusters/prod/maintenance');
   await expect(page.getByRole('region', { name: 'Plan' })).toContainText(/You cannot start a run.*operator/i);
   await expect(page.getByRole('checkbox', { name: 'node-1' })).toBeDisabled();
   await page.goto('/clusters/prod/maintenance/0b0e2b0c-7a55-4f0e-9d0b-3f1d6a1c2e44');

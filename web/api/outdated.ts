@@ -52,7 +52,8 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   const membersChanged = statusHistoryGrew(before, after);
   if (hasNewUsage) invalidate('usage');
   if (membersChanged) invalidate('trails');
-  if (instancesChanged || membersChanged || hasNewUsage || stateChanged || resourcesChanged) invalidate('resilience');
+  if (instancesChanged || membersChanged || hasNewUsage || stateChanged || resourcesChanged)
+    invalidate('resilience');
   if (maintenanceStepOf(before) !== maintenanceStepOf(after)) invalidate('maintenance');
 }
 

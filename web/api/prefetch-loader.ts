@@ -25,7 +25,9 @@ export const prefetchLoader =
     const params = new URL(request.url).searchParams;
     const timeout = new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS));
     await Promise.race([
-      Promise.all(fetches({ queryClient, cluster, member, project, instance, run, at: parseAt(params), params })),
+      Promise.all(
+        fetches({ queryClient, cluster, member, project, instance, run, at: parseAt(params), params }),
+      ),
       timeout,
     ]);
     return null;

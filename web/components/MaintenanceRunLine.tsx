@@ -23,7 +23,9 @@ export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; st
         <span className="text-soft">
           {stale && 'Last known state: '}
           {run.pause === null ? STEP_LABELS[run.step] : 'Paused'}.
-          {run.pause !== null && <UntrustedText prefix=" " text={run.pause.message} className="max-md:hidden" />}
+          {run.pause !== null && (
+            <UntrustedText prefix=" " text={run.pause.message} className="max-md:hidden" />
+          )}
         </span>
       </p>
       <Link

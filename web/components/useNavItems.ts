@@ -25,7 +25,13 @@ const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined
   item('overview', 'Overview', 'overview', paths.cluster(key)),
   item('instances', 'Instances', 'instances', paths.instances(key)),
   item('timeline', 'Timeline', 'timeline', paths.timeline(scope), /^\/clusters\/[^/]+\/compare$/),
-  item('resilience', 'Resilience', 'resilience', paths.resilience(key), /^\/clusters\/[^/]+\/maintenance(\/|$)/),
+  item(
+    'resilience',
+    'Resilience',
+    'resilience',
+    paths.resilience(key),
+    /^\/clusters\/[^/]+\/maintenance(\/|$)/,
+  ),
   item('wall', 'Wall', 'system', paths.wall(scope)),
 ];
 

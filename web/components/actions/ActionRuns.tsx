@@ -25,7 +25,9 @@ export function ActionRuns({ snapshot, nowMs }: { snapshot: ClusterSnapshot; now
   const { dismissed, dismiss } = useDismissedRuns();
   // The failures that the user had seen when collapsing the panel. A new failure expands it again.
   const [seenFailures, setSeenFailures] = useState<readonly string[] | null>(null);
-  const runs = (snapshot.actions ?? []).filter(({ id, maintenanceRun }) => maintenanceRun === undefined && !dismissed.includes(id));
+  const runs = (snapshot.actions ?? []).filter(
+    ({ id, maintenanceRun }) => maintenanceRun === undefined && !dismissed.includes(id),
+  );
   if (runs.length === 0) return null;
   const failures = runs.filter(needsAttention).map(({ id }) => id);
   const collapsed = seenFailures !== null && failures.every((id) => seenFailures.includes(id));

@@ -14,7 +14,8 @@ export function ResilienceLine() {
   const { data, isError } = useQuery({
     queryKey: keyOf(at, 'cluster', cluster, 'resilience', 'summary'),
     // The dynamic import keeps the schemas out of the initial bundle.
-    queryFn: async ({ signal }) => (await import('../../api/resilience.ts')).fetchSummary(cluster, at, signal),
+    queryFn: async ({ signal }) =>
+      (await import('../../api/resilience.ts')).fetchSummary(cluster, at, signal),
     gcTime: 0,
   });
   return (

@@ -1,7 +1,9 @@
 import type { StatusShapeKind } from '~domain/member-status.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 
-export const RUN_STATES: Readonly<Record<MaintenanceRun['state'], { label: string; shape: StatusShapeKind }>> = {
+export const RUN_STATES: Readonly<
+  Record<MaintenanceRun['state'], { label: string; shape: StatusShapeKind }>
+> = {
   running: { label: 'Running', shape: 'evacuated' },
   paused: { label: 'Paused', shape: 'attention' },
   done: { label: 'Completed', shape: 'online' },

@@ -17,6 +17,8 @@ export function useSelectedMembers(available: readonly string[]): MemberSelectio
     ignored: requested.filter((name) => !available.includes(name)),
     select,
     toggle: (member) =>
-      update((names) => (names.includes(member) ? names.filter((name) => name !== member) : [...names, member])),
+      update((names) =>
+        names.includes(member) ? names.filter((name) => name !== member) : [...names, member],
+      ),
   };
 }

@@ -10,7 +10,13 @@ const WEIGHTS = {
   warning: { shape: 'attention', prefix: 'Warning: ' },
 } as const;
 
-type PreviewProps = { label?: string; preview: ActionPreview; isOutdated: boolean; worsened: boolean; nowMs: number };
+type PreviewProps = {
+  label?: string;
+  preview: ActionPreview;
+  isOutdated: boolean;
+  worsened: boolean;
+  nowMs: number;
+};
 
 export function Preview({ label = 'Preview', preview, isOutdated, worsened, nowMs }: PreviewProps) {
   const { instances, observedAtMs } = preview;

@@ -27,7 +27,11 @@ const LEGEND = [
 ] as const;
 
 /** One bar for each member. The figures beside a bar are its text alternative. */
-export const CapacityChart = memo(function CapacityChart({ capacity }: { capacity: readonly MemberCapacity[] }) {
+export const CapacityChart = memo(function CapacityChart({
+  capacity,
+}: {
+  capacity: readonly MemberCapacity[];
+}) {
   const [showsAll, setShowsAll] = useState(false);
   const scaleBytes = scaleOf(capacity);
   const shown = showsAll ? capacity : capacity.slice(0, INITIAL_ROWS);
@@ -50,7 +54,10 @@ export const CapacityChart = memo(function CapacityChart({ capacity }: { capacit
           Show all {formatCount(capacity.length)} members
         </Button>
       )}
-      <div aria-hidden="true" className="flex flex-wrap gap-x-5 gap-y-1 border-t border-line px-5 py-2 text-sm text-soft">
+      <div
+        aria-hidden="true"
+        className="flex flex-wrap gap-x-5 gap-y-1 border-t border-line px-5 py-2 text-sm text-soft"
+      >
         {LEGEND.map(([label, mark]) => (
           <span key={label} className="flex items-center gap-1.5">
             <span className={`w-5 forced-color-adjust-none ${mark}`} />
@@ -82,7 +89,10 @@ function Bar({ member, scaleBytes }: { member: MemberCapacity; scaleBytes: numbe
         ))}
       </div>
       {totalBytes !== null && (
-        <div style={{ width: percent(totalBytes) }} className={`pointer-events-none absolute top-0 h-7 ${PHYSICAL}`} />
+        <div
+          style={{ width: percent(totalBytes) }}
+          className={`pointer-events-none absolute top-0 h-7 ${PHYSICAL}`}
+        />
       )}
       {totalBytes !== null && committedBytes !== null && committedBytes > totalBytes && (
         <div
@@ -90,12 +100,18 @@ function Bar({ member, scaleBytes }: { member: MemberCapacity; scaleBytes: numbe
           className={`pointer-events-none absolute top-0 h-7 ${EXCESS}`}
         />
       )}
-      {usedBytes !== null && <div style={{ width: percent(usedBytes) }} className={`absolute top-8 h-1 ${USED}`} />}
+      {usedBytes !== null && (
+        <div style={{ width: percent(usedBytes) }} className={`absolute top-8 h-1 ${USED}`} />
+      )}
     </div>
   );
 }
 
-function Figures({ member: { totalBytes, usedBytes, committedBytes, instances } }: { member: MemberCapacity }) {
+function Figures({
+  member: { totalBytes, usedBytes, committedBytes, instances },
+}: {
+  member: MemberCapacity;
+}) {
   const share = committedBytes !== null && totalBytes ? committedBytes / totalBytes : null;
   const isOver = share !== null && share > 1;
   const unsized = instances.filter(({ bytes }) => bytes === null).length;

@@ -14,7 +14,14 @@ export function CapacityPanel({ capacity }: { capacity: readonly MemberCapacity[
     <Panel
       title="Memory capacity"
       tools={
-        <Choice label="View" options={VIEWS} labels={LABELS} selected={view} onSelect={setView} className="ml-auto" />
+        <Choice
+          label="View"
+          options={VIEWS}
+          labels={LABELS}
+          selected={view}
+          onSelect={(choice) => setView(choice)}
+          className="ml-auto"
+        />
       }
     >
       {view === 'chart' ? <CapacityChart capacity={capacity} /> : <CapacityTable capacity={capacity} />}

@@ -29,7 +29,8 @@ export function FailuresPage() {
   const { cluster = '' } = useParams();
   const { moment, snapshot } = useDashboard(cluster).view;
   const query = useQuery(resilienceQuery(cluster, useAt()));
-  if (moment?.state === 'before') return <NoHistory firstMs={moment.firstMs} cluster={snapshot.cluster.name} />;
+  if (moment?.state === 'before')
+    return <NoHistory firstMs={moment.firstMs} cluster={snapshot.cluster.name} />;
   return (
     <ResilienceFrame tab="failures" pageTitle="Resilience">
       {query.data === undefined ? (

@@ -105,7 +105,8 @@ export function ScenarioImpact({ members }: { members: readonly string[] }) {
             <div key={condition}>
               {outcomes.length > 1 && (
                 <h3 className="px-5 py-2">
-                  <strong className="font-semibold">{condition}:</strong> <UntrustedText text={summary} full />
+                  <strong className="font-semibold">{condition}:</strong>{' '}
+                  <UntrustedText text={summary} full />
                 </h3>
               )}
               <LongTable

@@ -106,7 +106,11 @@ function ScenarioList({ scenarios, control }: ScenarioListProps) {
         ))}
       </ul>
       {shown.length < scenarios.length && (
-        <Button look="link" onClick={() => setShowsAll(true)} className="border-t border-line px-5 py-2 text-left">
+        <Button
+          look="link"
+          onClick={() => setShowsAll(true)}
+          className="border-t border-line px-5 py-2 text-left"
+        >
           Show all {formatCount(scenarios.length)}
         </Button>
       )}

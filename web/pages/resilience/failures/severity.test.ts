@@ -2,8 +2,19 @@ import { expect, it } from 'vitest';
 import type { FailureOutcome, FailureScenario } from '~wire/resilience.ts';
 import { shapeOfScenario } from './severity.ts';
 
-const harmless: FailureOutcome = { healing: true, restarts: 2, staysDown: [], unknown: 0, overloads: [], summary: '' };
-const harmful: FailureOutcome = { ...harmless, healing: false, staysDown: [{ cause: 'healing-off', count: 2 }] };
+const harmless: FailureOutcome = {
+  healing: true,
+  restarts: 2,
+  staysDown: [],
+  unknown: 0,
+  overloads: [],
+  summary: '',
+};
+const harmful: FailureOutcome = {
+  ...harmless,
+  healing: false,
+  staysDown: [{ cause: 'healing-off', count: 2 }],
+};
 
 const shapeOf = (state: FailureScenario['quorum']['state'], outcomes: FailureOutcome[]) =>
   shapeOfScenario({

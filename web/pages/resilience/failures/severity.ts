@@ -7,7 +7,8 @@ const SHAPES = ['offline', 'attention', 'unknown', 'online'] as const satisfies 
 /** A scenario is only marked as harmless if every outcome is known and harmless. */
 export function shapeOfScenario({ quorum, outcomes }: FailureScenario): (typeof SHAPES)[number] {
   if (quorum.state === 'lost') return 'offline';
-  if (outcomes.some(({ staysDown, overloads }) => staysDown.length + overloads.length > 0)) return 'attention';
+  if (outcomes.some(({ staysDown, overloads }) => staysDown.length + overloads.length > 0))
+    return 'attention';
   const isKnown = outcomes.length > 0 && outcomes.every(({ unknown }) => unknown === 0);
   return quorum.state === 'holds' && isKnown ? 'online' : 'unknown';
 }

@@ -68,9 +68,9 @@ function Maintenance() {
               <Plan members={selection.selected} />
             ) : (
               <EmptyState title="Select the members to maintain" action={HOW_IT_WORKS}>
-                Rollcall takes one member at a time, with the leader last. It checks that the cluster can spare
-                the member, evacuates it, waits while you update or reboot the host, and restores it. Nothing
-                changes until you start the run.
+                Rollcall takes one member at a time, with the leader last. It checks that the cluster can
+                spare the member, evacuates it, waits while you update or reboot the host, and restores it.
+                Nothing changes until you start the run.
               </EmptyState>
             ))}
         </Panel>

@@ -33,8 +33,8 @@ export function Plan({ members }: { members: readonly string[] }) {
             'Updating the plan…'
           ) : (
             <>
-              Predicted from data of <Timestamp atMs={plan.observedAtMs} nowMs={nowMs} />. The gates are checked
-              again at each member’s turn.
+              Predicted from data of <Timestamp atMs={plan.observedAtMs} nowMs={nowMs} />. The gates are
+              checked again at each member’s turn.
             </>
           )}
         </p>
@@ -45,7 +45,11 @@ export function Plan({ members }: { members: readonly string[] }) {
           </Notice>
         )}
       </div>
-      <ol aria-label="Order" aria-busy={isPlaceholderData} className="divide-y divide-line border-y border-line">
+      <ol
+        aria-label="Order"
+        aria-busy={isPlaceholderData}
+        className="divide-y divide-line border-y border-line"
+      >
         {plan.members.map((member, index) => (
           <PlannedMember key={member.name} member={member} position={index + 1} nowMs={nowMs} />
         ))}
@@ -57,7 +61,11 @@ export function Plan({ members }: { members: readonly string[] }) {
 
 type PlannedMemberProps = { member: MaintenancePlan['members'][number]; position: number; nowMs: number };
 
-function PlannedMember({ member: { name, isLeader, gates, evacuation }, position, nowMs }: PlannedMemberProps) {
+function PlannedMember({
+  member: { name, isLeader, gates, evacuation },
+  position,
+  nowMs,
+}: PlannedMemberProps) {
   const [isOpen, setIsOpen] = useState(false);
   const blocking = gates.filter(isBlocking);
   const counts = INSTANCE_OUTCOMES.map((outcome) => ({
@@ -75,7 +83,10 @@ function PlannedMember({ member: { name, isLeader, gates, evacuation }, position
               {isLeader && <span className="text-sm text-faint">leader </span>}
             </span>
             <span className="flex items-start gap-1.5">
-              <StatusShape shape={blocking.length > 0 ? 'attention' : 'online'} className="mt-[3px] size-3.5" />
+              <StatusShape
+                shape={blocking.length > 0 ? 'attention' : 'online'}
+                className="mt-[3px] size-3.5"
+              />
               <UntrustedText
                 text={
                   blocking.length > 0
@@ -86,7 +97,9 @@ function PlannedMember({ member: { name, isLeader, gates, evacuation }, position
               />
             </span>{' '}
             <span className="flex flex-wrap gap-x-4">
-              {evacuation.refusal !== null && <span className="font-medium text-offline">Evacuation blocked</span>}
+              {evacuation.refusal !== null && (
+                <span className="font-medium text-offline">Evacuation blocked</span>
+              )}
               {counts.map(({ outcome, count }) => (
                 <span key={outcome}>
                   <OutcomeLabel outcome={outcome} /> {formatCount(count)}{' '}

@@ -30,7 +30,11 @@ export function RunList({ runs, stale, nowMs }: RunListProps) {
     return {
       key: run.id,
       cells: [
-        <Link key="run" to={paths.maintenance(cluster, run.id)} className="text-accent underline underline-offset-3">
+        <Link
+          key="run"
+          to={paths.maintenance(cluster, run.id)}
+          className="text-accent underline underline-offset-3"
+        >
           <Timestamp atMs={run.startedAtMs} nowMs={nowMs} />
         </Link>,
         <span key="state">

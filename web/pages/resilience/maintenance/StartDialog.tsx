@@ -16,7 +16,13 @@ type StartDialogProps = {
 };
 
 /** Asks for the cluster's name if any of the evacuations would need a typed confirmation on its own. */
-export function StartDialog({ plan: { members }, clusterName, request, onSubmit, onClose }: StartDialogProps) {
+export function StartDialog({
+  plan: { members },
+  clusterName,
+  request,
+  onSubmit,
+  onClose,
+}: StartDialogProps) {
   const [typed, setTyped] = useState('');
   const [isSubmitted, setIsSubmitted] = useState(false);
   const needsName = members.some(({ evacuation }) => evacuation.toType !== null);
@@ -31,13 +37,19 @@ export function StartDialog({ plan: { members }, clusterName, request, onSubmit,
       onClose={onClose}
     >
       <p>
-        Rollcall evacuates <UntrustedText text={members[0]?.name ?? null} className="font-semibold" /> as soon as
-        its gates pass.
+        Rollcall evacuates <UntrustedText text={members[0]?.name ?? null} className="font-semibold" /> as soon
+        as its gates pass.
         {members.length > 1 && (
           <>
             {' '}
-            It then continues with <UntrustedText text={members.slice(1).map(({ name }) => name).join(', ')} />, one
-            at a time and without another confirmation.
+            It then continues with{' '}
+            <UntrustedText
+              text={members
+                .slice(1)
+                .map(({ name }) => name)
+                .join(', ')}
+            />
+            , one at a time and without another confirmation.
           </>
         )}{' '}
         The run goes on if you close this page.

@@ -48,7 +48,13 @@ export function StartRun({ plan, isCurrent }: { plan: MaintenancePlan; isCurrent
       <fieldset className="flex min-w-0 flex-col gap-1">
         <legend className="mb-1 text-sm font-medium text-soft">Restore each member</legend>
         {WAIT_OPTIONS.map(({ value, label, hint }) => (
-          <Checkbox key={value} type="radio" name="wait-for" checked={waitFor === value} onChange={() => setWaitFor(value)}>
+          <Checkbox
+            key={value}
+            type="radio"
+            name="wait-for"
+            checked={waitFor === value}
+            onChange={() => setWaitFor(value)}
+          >
             <span>
               {label} <span className="text-sm text-faint max-xl:block xl:ml-1">{hint}</span>
             </span>

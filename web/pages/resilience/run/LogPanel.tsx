@@ -8,7 +8,11 @@ export function LogPanel({ log, nowMs }: { log: MaintenanceRun['log']; nowMs: nu
   return (
     <Panel title="Log" count="newest first">
       {/* Keyboard users must be able to scroll. */}
-      <ol aria-label="Log entries" tabIndex={0} className="max-h-[70dvh] overflow-y-auto px-5 py-2 -outline-offset-2">
+      <ol
+        aria-label="Log entries"
+        tabIndex={0}
+        className="max-h-[70dvh] overflow-y-auto px-5 py-2 -outline-offset-2"
+      >
         {log
           .map(({ atMs, by, text }, index) => (
             <li key={index} className="flex items-baseline gap-3 py-1">

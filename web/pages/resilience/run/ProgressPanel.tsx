@@ -22,7 +22,9 @@ function notesOf({ evidence, kernelBefore, kernelAfter, gates }: RunMember): str
   const overridden = gates.filter(({ state }) => state === 'overridden').map(({ label }) => label);
   const notes: string[] = evidence === null ? [] : [EVIDENCE[evidence]];
   if (kernelBefore !== null && kernelAfter !== null)
-    notes.push(kernelBefore === kernelAfter ? 'Kernel unchanged.' : `Kernel ${kernelBefore} → ${kernelAfter}.`);
+    notes.push(
+      kernelBefore === kernelAfter ? 'Kernel unchanged.' : `Kernel ${kernelBefore} → ${kernelAfter}.`,
+    );
   if (overridden.length > 0) notes.push(`Overridden: ${overridden.join(', ')}.`);
   return notes.join(' ');
 }
@@ -61,11 +63,15 @@ export function ProgressPanel({ run, stale, nowMs, disabledReason, onCommand }: 
               <MemberLink name={name} className="one-line w-fit max-w-full font-medium" />
               <StepBar step={step} shape={shape} />
               <div>
-                <p className={`flex items-center gap-1.5 ${isIdle ? 'text-faint' : isCurrent ? 'font-semibold' : ''}`}>
+                <p
+                  className={`flex items-center gap-1.5 ${isIdle ? 'text-faint' : isCurrent ? 'font-semibold' : ''}`}
+                >
                   {isIdle ? <span className="w-3.5" /> : <StatusShape shape={shape} />}
                   {labelOf(member, run)}{' '}
                   {isCurrent && !stale && (
-                    <span className="text-sm font-normal text-faint">{formatDuration(nowMs - stepSinceMs)}</span>
+                    <span className="text-sm font-normal text-faint">
+                      {formatDuration(nowMs - stepSinceMs)}
+                    </span>
                   )}
                 </p>
                 <p className="pl-5 text-sm text-soft empty:hidden">

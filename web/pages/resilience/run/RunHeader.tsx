@@ -21,13 +21,20 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
   const index = run.members.findIndex(({ name }) => name === run.current);
   const member = run.members[index];
   const isReady = run.state === 'running' && member?.step === 'ready';
-  const { label, shape } = stale ? ({ label: 'Status unknown', shape: 'unknown' } as const) : RUN_STATES[run.state];
+  const { label, shape } = stale
+    ? ({ label: 'Status unknown', shape: 'unknown' } as const)
+    : RUN_STATES[run.state];
   const headline = headlineOf(run);
   // An outdated "ready" must not invite a reboot: the member may be back in service.
   const { title, detail } = stale
-    ? { title: 'The state of this run is unknown.', detail: `Do not reboot a host until it is known again. Last known: ${headline.title}` }
+    ? {
+        title: 'The state of this run is unknown.',
+        detail: `Do not reboot a host until it is known again. Last known: ${headline.title}`,
+      }
     : headline;
-  const action = actions.find(({ maintenanceRun, state }) => maintenanceRun === run.id && state === 'running');
+  const action = actions.find(
+    ({ maintenanceRun, state }) => maintenanceRun === run.id && state === 'running',
+  );
   const tint = stale ? 'hatched' : isReady ? '[--tint:18%]' : '';
   return (
     <section

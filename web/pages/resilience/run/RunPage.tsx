@@ -33,7 +33,10 @@ export function RunPage() {
   return (
     <ResilienceFrame tab="maintenance" pageTitle="Maintenance run">
       {isUnknownRun(query.error) ? (
-        <EmptyState title="Run not found" action={<ButtonLink to={paths.maintenance(cluster)}>Show all runs</ButtonLink>}>
+        <EmptyState
+          title="Run not found"
+          action={<ButtonLink to={paths.maintenance(cluster)}>Show all runs</ButtonLink>}
+        >
           This cluster has no maintenance run with this ID.
         </EmptyState>
       ) : query.data === undefined ? (
@@ -70,7 +73,12 @@ function Run({ run, refreshError }: { run: MaintenanceReport; refreshError: Erro
     <div data-stale={stale || undefined} className="flex flex-col gap-3">
       {isActive && !proxyLost && <ErrorNotice error={refreshError} title="The run could not be refreshed." />}
       <RunHeader run={run} stale={stale} nowMs={nowMs}>
-        <RunCommands run={run} disabledReason={disabledReason} isPending={mutation.isPending} onCommand={onCommand} />
+        <RunCommands
+          run={run}
+          disabledReason={disabledReason}
+          isPending={mutation.isPending}
+          onCommand={onCommand}
+        />
         {isActive && refusal !== null && (
           <p className="text-sm text-soft">
             <Message prefix="You cannot control this run. " text={refusal} />
@@ -80,7 +88,13 @@ function Run({ run, refreshError }: { run: MaintenanceReport; refreshError: Erro
       </RunHeader>
       <div className="grid grid-cols-[minmax(0,1fr)] items-start gap-3 xl:grid-cols-[minmax(0,1fr)_26rem]">
         <div className="flex flex-col gap-3">
-          <ProgressPanel run={run} stale={stale} nowMs={nowMs} disabledReason={disabledReason} onCommand={onCommand} />
+          <ProgressPanel
+            run={run}
+            stale={stale}
+            nowMs={nowMs}
+            disabledReason={disabledReason}
+            onCommand={onCommand}
+          />
           <DowntimePanel run={run} />
         </div>
         <LogPanel log={run.log} nowMs={nowMs} />

@@ -2,7 +2,10 @@ import { formatPreciseDuration } from '~domain/duration.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 import type { InstanceDowntime } from '~wire/maintenance-run.ts';
 
-export function formatDowntime({ downtimeMs, isExact }: Pick<InstanceDowntime, 'downtimeMs' | 'isExact'>): string {
+export function formatDowntime({
+  downtimeMs,
+  isExact,
+}: Pick<InstanceDowntime, 'downtimeMs' | 'isExact'>): string {
   if (downtimeMs === null) return 'Not observed';
   if (downtimeMs === 0) return isExact ? 'None' : 'None observed';
   if (isExact) return formatPreciseDuration(downtimeMs);

@@ -36,7 +36,10 @@ export function headlineOf(run: MaintenanceRun): Headline {
             : 'Do the work on the host now, then press Continue to restore the member.',
       };
     case 'returning':
-      return { title: `Waiting for ${name} to return.`, detail: 'Rollcall restores it as soon as it is available.' };
+      return {
+        title: `Waiting for ${name} to return.`,
+        detail: 'Rollcall restores it as soon as it is available.',
+      };
     case 'restoring':
       return { title: `Restoring ${name}.`, detail: 'Its instances are moving back and starting.' };
     case 'verifying':
@@ -45,6 +48,9 @@ export function headlineOf(run: MaintenanceRun): Headline {
         detail: 'Its pools must be available, and every instance that was running must be running again.',
       };
     default:
-      return { title: `Checking the gates for ${name}.`, detail: 'It is evacuated only if every gate passes.' };
+      return {
+        title: `Checking the gates for ${name}.`,
+        detail: 'It is evacuated only if every gate passes.',
+      };
   }
 }
