@@ -260,6 +260,12 @@ async function runCommand({ command, given: typed }: Extract<CommandLine, { kind
     print(await commands.runService(command, installation));
     return;
   }
+  if (commands.isMaintenanceCommand(command)) {
+    const onProgress = (text: string): void => void process.stderr.write(text);
+    const sources = { given, env, cwd, files: systemFiles, readSettings };
+    print(await commands.maintenanceCommand(command, { ...sources, onProgress }));
+    return;
+  }
   const settings = readSettings();
   if (command === 'health') {
     print(await commands.healthCommand(settings));

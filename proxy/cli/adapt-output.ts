@@ -8,7 +8,12 @@ const DATA_COMMANDS: ReadonlySet<string> = new Set(['completion', 'passwd', 'tok
 /** Adapts the commands that `output` suggests to the way Rollcall was installed. */
 export function adaptOutput(output: Output, commandLine: CommandLine, invocation: string): Output {
   const run = commandLine.kind === 'run' ? commandLine : null;
-  const isData = run !== null && (DATA_COMMANDS.has(run.command) || run.given.switches.has('scriptlet'));
+  // The maintenance commands print the server's text, which the server has already adapted.
+  const isData =
+    run !== null &&
+    (DATA_COMMANDS.has(run.command) ||
+      run.command.startsWith('maintenance ') ||
+      run.given.switches.has('scriptlet'));
   const inStdout = run?.given.switches.has('json') ? JSON.stringify(invocation).slice(1, -1) : invocation;
   return {
     exitCode: output.exitCode,

@@ -10,6 +10,7 @@ export { doctorCommand } from './doctor.ts';
 export { enrollCommand } from './enroll.ts';
 export { healthCommand } from './health.ts';
 export { history } from './history/history.ts';
+export { isMaintenanceCommand, maintenanceCommand } from './maintenance/maintenance.ts';
 export { restoreDataOwnership } from './service/data-ownership.ts';
 export { passwdCommand } from './passwd.ts';
 export { isServiceCommand as isOfService, runService } from './service/service.ts';

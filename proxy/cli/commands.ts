@@ -4,7 +4,7 @@ export const VALUES = {
     placeholder: 'FILE',
     help: 'configuration file (default: rollcall.yaml, if it exists)',
   },
-  cluster: { placeholder: 'NAME', help: 'include only the cluster NAME' },
+  cluster: { placeholder: 'NAME', help: 'use only the cluster NAME' },
   name: { placeholder: 'NAME', help: 'cluster name, also used in URLs (default: lxd or incus)' },
   remote: { placeholder: 'NAME', help: 'create the token through the lxc or incus remote NAME' },
   client: { placeholder: 'PROGRAM', help: 'lxc or incus, if both match --local or --remote' },
@@ -21,6 +21,17 @@ export const VALUES = {
     placeholder: 'FINGERPRINT',
     help: 'accept a new certificate (SHA-256) for the cluster given by --name',
   },
+  url: { placeholder: 'URL', help: 'the Rollcall server (default: ROLLCALL_URL, or the configured address)' },
+  'token-file': { placeholder: 'FILE', help: 'file that contains the API token (default: ROLLCALL_TOKEN)' },
+  'ca-file': { placeholder: 'FILE', help: 'CA certificate of the server at --url' },
+  run: { placeholder: 'ID', help: 'UUID of the run (default: the latest run, or a new one for start)' },
+  members: { placeholder: 'A,B', help: 'members to maintain (default: all)' },
+  'wait-for': {
+    placeholder: 'EVENT',
+    help: "reboot or continue: ends a member's maintenance (default: reboot)",
+  },
+  timeout: { placeholder: 'TIME', help: 'maximum time to wait, such as 30m (default: 1h)' },
+  gates: { placeholder: 'A,B', help: 'IDs of the gates to override, such as capacity or check:ceph' },
 } as const;
 
 /** Boolean options. */
@@ -35,6 +46,7 @@ export const SWITCHES = {
   force: { help: 'replace FILE if it exists' },
   'with-tokens': { help: 'include API tokens and display links' },
   'keep-damaged': { help: 'import damaged rows as they are instead of failing' },
+  'dry-run': { help: 'print the plan without starting a run' },
 } as const;
 
 export type ValueName = keyof typeof VALUES;
@@ -53,12 +65,14 @@ export type CommandInfo = {
   options: readonly OptionName[];
   /** The positional argument. */
   operand?: {
-    name: 'FILE' | 'TOKEN' | 'NAME' | 'CHANNEL';
+    name: 'FILE' | 'TOKEN' | 'NAME' | 'CHANNEL' | 'MEMBER';
     required: boolean;
     /** Options that make a required operand optional. */
     unless?: readonly OptionName[];
   };
 };
+
+const MAINTENANCE_OPTIONS = ['cluster', 'run', 'json', 'url', 'token-file', 'ca-file', 'config'] as const;
 
 /** All `rollcall` commands. Add a new command here and to `main.ts`, which runs it. */
 export const COMMANDS = [
@@ -216,6 +230,74 @@ export const COMMANDS = [
       'delivery fails. Rollcall does not need to be running.',
     options: ['config'],
     operand: { name: 'CHANNEL', required: false },
+  },
+  {
+    name: 'maintenance start',
+    summary: 'start rolling maintenance of a cluster',
+    details:
+      'Starts a run that evacuates and restores the members one at a time, leader last, and returns immediately.\n' +
+      'Rollcall must be running with actions enabled. If login is enabled, set ROLLCALL_TOKEN to an operator token or pass\n' +
+      '--token-file. Repeating the command with the same --run starts no second run. See docs/maintenance.md.',
+    options: ['members', 'wait-for', 'dry-run', ...MAINTENANCE_OPTIONS],
+  },
+  {
+    name: 'maintenance status',
+    summary: 'show the progress or the report of a run',
+    details:
+      'Prints the step of each member and the reason for a pause. After the run has ended, also prints the downtime of\n' +
+      'each instance.',
+    options: MAINTENANCE_OPTIONS,
+  },
+  {
+    name: 'maintenance wait',
+    summary: 'wait until a member is ready, and print its name',
+    details:
+      'Waits until a member is ready for maintenance, or the run pauses or ends. Keeps waiting while Rollcall restarts.\n' +
+      'Standard output contains only the name of the ready member.\n' +
+      'Exit code: 0 if a member is ready, 3 if the run is done, 4 if it is paused, 5 if it was aborted, 6 on timeout.',
+    options: ['timeout', ...MAINTENANCE_OPTIONS],
+  },
+  {
+    name: 'maintenance continue',
+    summary: 'report that the work on a member is finished',
+    details:
+      'Lets the run restore MEMBER as soon as it is back. Also succeeds if the run has already continued, for example\n' +
+      'because it detected the reboot.',
+    options: MAINTENANCE_OPTIONS,
+    operand: { name: 'MEMBER', required: true },
+  },
+  {
+    name: 'maintenance pause',
+    summary: 'pause a run',
+    details: 'Pauses the run before its next request. An evacuation or restore that is in progress finishes.',
+    options: MAINTENANCE_OPTIONS,
+  },
+  {
+    name: 'maintenance resume',
+    summary: 'resume a paused run',
+    details: 'Checks the gates again or, after a failure, repeats the failed step.',
+    options: MAINTENANCE_OPTIONS,
+  },
+  {
+    name: 'maintenance override',
+    summary: 'evacuate a member although gates did not pass',
+    details:
+      'Overrides the gates given by --gates, for MEMBER only. The override is recorded in the audit log.',
+    options: ['gates', ...MAINTENANCE_OPTIONS],
+    operand: { name: 'MEMBER', required: true },
+  },
+  {
+    name: 'maintenance skip',
+    summary: 'skip a member',
+    details: 'Skips the current or a waiting MEMBER. A member that is already evacuated is restored first.',
+    options: MAINTENANCE_OPTIONS,
+    operand: { name: 'MEMBER', required: true },
+  },
+  {
+    name: 'maintenance abort',
+    summary: 'end a run without changing the cluster',
+    details: 'Ends the run. An evacuated member stays evacuated until you restore it.',
+    options: MAINTENANCE_OPTIONS,
   },
   {
     name: 'service install',

@@ -23,16 +23,22 @@ export async function healthCommand(settings: ConfigResult): Promise<Output> {
   return errorOutput(`${what}; start it, or check its log`, EXIT.failed);
 }
 
+/** The address at which a client on this machine reaches the server. */
+export const localAddressOf = ({ host, port }: ListenAddress): ListenAddress => ({
+  // A server on :: also accepts IPv4, and many containers have no ::1.
+  host: host === '0.0.0.0' || host === '::' ? LOOPBACK : host,
+  port,
+});
+
 /**
  * Requests `/healthz` from a server on this machine, and returns its URL or the first error. Tries both
  * schemes, because a change to `tls` applies only after a restart.
  */
 export async function probeHealth(
-  { host, port }: ListenAddress,
+  listen: ListenAddress,
   prefersTls: boolean,
 ): Promise<Result<string, string>> {
-  // A server on :: also accepts IPv4, and many containers have no ::1.
-  const address = { host: host === '0.0.0.0' || host === '::' ? LOOPBACK : host, port };
+  const address = localAddressOf(listen);
   const first = await requestHealth(address, prefersTls);
   if (first.ok) return first;
   const second = await requestHealth(address, !prefersTls);

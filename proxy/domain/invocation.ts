@@ -9,6 +9,7 @@ const COMMAND_NAMES = [
   'token (?:create|list|revoke)',
   'service (?:install|status|remove)',
   'alerts test',
+  'maintenance (?:start|status|wait|continue|pause|resume|override|skip|abort)',
 ].join('|');
 
 /** The first group excludes paths and longer names, such as `tls/rollcall`. */

@@ -37,6 +37,11 @@ export function targetsService(
   exists: (path: string) => boolean,
 ): boolean {
   if (command === 'start' || !infoOf(command).options.includes('config')) return false;
+  if (
+    infoOf(command).options.includes('url') &&
+    (given.values.url ?? read(env, 'ROLLCALL_URL')) !== undefined
+  )
+    return false;
   if (given.values.config !== undefined) return resolve(cwd, given.values.config) === CONFIG_FILE;
   if (cwd === CONFIG_DIR) return true;
   if (clusterVariablesIn(env).length > 0 || read(env, 'ROLLCALL_DATA') !== undefined) return false;
@@ -49,7 +54,8 @@ export function targetsService(
  */
 export function needsRoot(command: CommandName, { operand, values }: CommandArgs): boolean {
   if (command === 'enroll' || command.startsWith('user ')) return true;
-  return (infoOf(command).operand?.name === 'FILE' && operand !== null) || 'password-file' in values;
+  if ('password-file' in values || 'token-file' in values) return true;
+  return infoOf(command).operand?.name === 'FILE' && operand !== null;
 }
 
 function infoOf(command: CommandName): Pick<CommandInfo, 'options' | 'operand'> {

@@ -5,7 +5,7 @@ const ROOT = '../../../docs/';
 const SOURCES = import.meta.glob<string>(
   [
     '../../../docs/*.md',
-    '../../../docs/{kiosk,metrics,reverse-proxy}/*',
+    '../../../docs/{ansible,kiosk,metrics,reverse-proxy}/*',
     // For contributors only.
     '!../../../docs/architecture.md',
   ],
