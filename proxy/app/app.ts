@@ -6,7 +6,7 @@ import fastify, { type FastifyInstance, LogController } from 'fastify';
 import { createJsonSchemaTransform, serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod';
 import { stripBasePath } from '../auth/base-path.ts';
 import { createAudit } from '../http/audit.ts';
-import type { FeatureDeps, FeatureLifecycle } from '../http/feature.ts';
+import type { Feature, FeatureDeps, FeatureLifecycle } from '../http/feature.ts';
 import { installationFor } from '../http/installation.ts';
 import { registerAuthorization } from '../http/plugins/authorize.ts';
 import { limitConnections } from '../http/plugins/connections.ts';
@@ -19,7 +19,7 @@ import { createQuota } from '../http/quota.ts';
 import type { TlsServer } from '../http/tls/server.ts';
 import { FEATURES } from './features.ts';
 
-export type AppDeps = Omit<FeatureDeps, 'audit' | 'gauges' | 'acceptUpgrades'>;
+export type AppDeps = Omit<FeatureDeps, 'audit' | 'gauges' | 'acceptUpgrades'> & { demoFeature?: Feature };
 
 type UpgradeMatcher = (request: IncomingMessage) => boolean;
 
@@ -58,7 +58,8 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
     acceptUpgrades: (matches) => void upgradeMatchers.push(matches),
   };
   const lifecycles: FeatureLifecycle[] = [];
-  for (const feature of FEATURES) lifecycles.push((await feature(app, featureDeps)) ?? {});
+  const features = deps.demoFeature === undefined ? FEATURES : [deps.demoFeature, ...FEATURES];
+  for (const feature of features) lifecycles.push((await feature(app, featureDeps)) ?? {});
   await registerStatic(app, {
     staticDir,
     root: access.root,

@@ -107,6 +107,7 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   const tls = config.tls === null ? null : createTlsServer(config.tls.pair, rejectPlainHttp);
   let reloading: ConfigReloader | null = null;
   const app = await buildApp({
+    ...(demo !== null && { demoFeature: demo.feature }),
     reloadProblem: () => reloading?.problem() ?? null,
     config,
     clusters,

@@ -1,12 +1,16 @@
 /** The demo: a simulated cluster with generated history, used when no cluster is configured. */
 import type { ClusterConfig } from '../config/config.ts';
 import type { HistoryStore } from '../history/store.ts';
+import type { Feature } from '../http/feature.ts';
 import { startDemo as startSimulatedCluster } from '../sim/demo.ts';
+import { createActionSupport } from './action-support.ts';
 import { readOnce } from './read-once.ts';
 import { writeDemoHistory } from './write-history.ts';
 
 export type Demo = {
   cluster: ClusterConfig;
+  /** Adapts the simulated cluster to the user's actions and maintenance runs. */
+  feature: Feature;
   /** Writes 30 days of generated history. Returns an error message, or null on success. */
   writeHistory(
     store: HistoryStore,
@@ -16,7 +20,8 @@ export type Demo = {
 };
 
 /**
- * Starts the simulated cluster. Rollcall connects to it like a real one: over TLS, with a read-only identity.
+ * Starts the simulated cluster. Rollcall connects to it like a real one: over TLS, with a read-only identity
+ * for monitoring and a second certificate for actions.
  */
 export async function startDemo(now: () => number): Promise<Demo> {
   const sim = await startSimulatedCluster();
@@ -29,11 +34,19 @@ export async function startDemo(now: () => number): Promise<Demo> {
     serverFingerprint: sim.serverFingerprint,
     clientCertNotAfterMs: Number.POSITIVE_INFINITY,
     files: null,
+    actions: {
+      clientCertPem: sim.admin.certPem,
+      clientKeyPem: sim.admin.keyPem,
+      clientCertNotAfterMs: Number.POSITIVE_INFINITY,
+      // Actions affect only the simulation, so they are safe on any listen address.
+      withoutLogIn: true,
+    },
     from: 'demo',
     serverCertNotAfterMs: null,
   };
   return {
     cluster,
+    feature: createActionSupport(sim, cluster.key),
     async writeHistory(store, { rollCallIntervalMs, probeIntervalMs }) {
       const { key, name } = cluster;
       const watched = { key, name, demo: true, rollCallIntervalMs, probeIntervalMs };

@@ -31,6 +31,7 @@ it('does one thing after the other, and leaves as many instances as it found', a
   const watched: ActivityControl = {
     members: control.members,
     instances: control.instances,
+    cancelOperation: control.cancelOperation,
     startOperation: spied('operation', control.startOperation),
     createInstance: spied('create', control.createInstance),
     startInstance: spied('start', control.startInstance),

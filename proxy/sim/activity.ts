@@ -2,7 +2,7 @@ import type { InstanceView, SimControl } from './control.ts';
 import type { Methods } from './fault.ts';
 import { pick } from './random.ts';
 import { runScenario } from './scenario.ts';
-import type { ScenarioStep, ScenarioOptions } from './scenario.ts';
+import type { Scenario, ScenarioStep, ScenarioOptions } from './scenario.ts';
 
 export type ActivityControl = Methods<
   Pick<
@@ -10,6 +10,7 @@ export type ActivityControl = Methods<
     | 'members'
     | 'instances'
     | 'startOperation'
+    | 'cancelOperation'
     | 'startInstance'
     | 'stopInstance'
     | 'createInstance'
@@ -89,6 +90,27 @@ const scenes = activities.map((activity): ScenarioStep<ActivityControl> => ({
   },
 }));
 
-/** Runs instance activities and operations in a loop, independently of member faults. */
-export const startActivity = (control: ActivityControl, options: ScenarioOptions = {}): { stop(): void } =>
-  runScenario(control, scenes, 4, options);
+/** More than the number of operations that the activities run at the same time. */
+const MAX_TRACKED_OPERATIONS = 10;
+
+/**
+ * Runs instance activities and operations in a loop, independently of member faults. Operations outlast their
+ * step, so `suspend` also cancels them.
+ */
+export function startActivity(control: ActivityControl, options: ScenarioOptions = {}): Scenario {
+  let operations: string[] = [];
+  const startOperation: ActivityControl['startOperation'] = async (operation) => {
+    const id = await control.startOperation(operation);
+    operations = [...operations, id].slice(-MAX_TRACKED_OPERATIONS);
+    return id;
+  };
+  const scenario = runScenario({ ...control, startOperation }, scenes, 4, options);
+  return {
+    ...scenario,
+    async suspend() {
+      await scenario.suspend();
+      // Canceling a finished operation fails.
+      await Promise.allSettled(operations.splice(0).map((id) => control.cancelOperation(id)));
+    },
+  };
+}

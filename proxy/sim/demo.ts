@@ -2,6 +2,10 @@ import { startActivity } from './activity.ts';
 import { startSim } from './sim.ts';
 import type { Sim, SimOptions } from './sim.ts';
 import { startScenario } from './scenario.ts';
+import type { Scenario } from './scenario.ts';
+
+/** `script` controls the faults and the activity together. */
+export type DemoSim = Sim & { script: Omit<Scenario, 'stop'> };
 
 const demoMembers = [
   { name: 'ash', failureDomain: 'hall-a', description: 'Rack A2, top', groups: ['general'] },
@@ -25,7 +29,7 @@ export const demoSeed = 788;
 /** Starts the demo cluster and runs its scripted faults and activity until it is closed. */
 export async function startDemo(
   options: Pick<SimOptions, 'version' | 'speed' | 'seed' | 'basePort'> = {},
-): Promise<Sim> {
+): Promise<DemoSim> {
   const demoOptions = { seed: demoSeed, ...options };
   const memberNames = demoMembers.map(({ name }) => name);
   const sim = await startSim({ ...demoOptions, name: 'demo', memberNames, instances: 36 });
@@ -46,6 +50,10 @@ export async function startDemo(
   const stories = [startScenario(control, demoOptions), startActivity(control, demoOptions)];
   return {
     ...sim,
+    script: {
+      suspend: async () => void (await Promise.all(stories.map((story) => story.suspend()))),
+      resume: () => stories.forEach((story) => story.resume()),
+    },
     async close() {
       for (const story of stories) story.stop();
       await sim.close();

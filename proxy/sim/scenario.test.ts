@@ -123,3 +123,23 @@ it('is played by five members in three halls', async () => {
   expect(await demo.control.instances()).toHaveLength(36);
   expect(members.every(({ groups, description }) => groups.length > 0 && description !== '')).toBe(true);
 });
+
+it('undoes the current fault when it is suspended, and starts no other until it is resumed', async () => {
+  const clock = fakeClock();
+  const { control, calls } = recorder();
+  const scenario = startScenario(control, { clock });
+  const advance = async (seconds: number): Promise<string[]> => {
+    for (let second = 0; second < seconds; second++) {
+      clock.advance(1000);
+      await settle();
+    }
+    return calls.map((call) => call.split(' ')[0] ?? '');
+  };
+  expect(await advance(80)).toEqual(['evacuate', 'restore', 'freeze']);
+  await scenario.suspend();
+  expect(calls.at(-1)).toMatch(/^thaw/);
+  expect(await advance(600)).toHaveLength(4);
+  scenario.resume();
+  expect((await advance(1)).at(-1)).toBe('changeLeader');
+  scenario.stop();
+});

@@ -1,4 +1,4 @@
-import { closableClock, sleep, systemClock } from '../clock.ts';
+import { closableClock, systemClock } from '../clock.ts';
 import type { Clock } from '../clock.ts';
 import type { MemberView, SimControl } from './control.ts';
 import type { Methods } from './fault.ts';
@@ -22,7 +22,7 @@ export type ScenarioControl = Methods<
 type StepContext<Control> = {
   control: Control;
   random: Random;
-  /** Waits for `seconds` divided by the simulation speed. */
+  /** Waits for `seconds` divided by the simulation speed. Returns early if the scenario is suspended. */
   wait: (seconds: number) => Promise<void>;
   /** Picks a random healthy member that matches `fits`, if any. */
   pickMember: (fits: (member: MemberView) => boolean) => Promise<MemberView | undefined>;
@@ -34,19 +34,32 @@ export type ScenarioStep<Control> = {
   quietSeconds: number;
 };
 
-/**
- * Runs the steps in a loop. `stop` interrupts the current step without undoing it. A step that fails, for
- * example because a user also changed the cluster, is skipped.
- */
+export type Scenario = {
+  /** Fast-forwards the current step, so that it undoes its changes, and starts no further step. */
+  suspend(): Promise<void>;
+  resume(): void;
+  /** Interrupts the current step without undoing it. */
+  stop(): void;
+};
+
+/** Runs the steps in a loop. A step that fails, for example because a user also changed the cluster, is skipped. */
 export function runScenario<Control extends Pick<ScenarioControl, 'members'>>(
   control: Control,
   steps: readonly ScenarioStep<Control>[],
   startDelaySeconds: number,
   { speed = 1, seed = 1, ...options }: ScenarioOptions,
-): { stop(): void } {
+): Scenario {
   const clock = closableClock(options.clock ?? systemClock);
   const random = seededRandom(seed);
-  const wait = (seconds: number) => sleep(clock, (seconds * 1000) / speed);
+  let suspension: PromiseWithResolvers<void> | null = null;
+  let currentStep = Promise.resolve();
+  let endWait: (() => void) | undefined;
+  const wait = (seconds: number): Promise<void> =>
+    new Promise((resolve) => {
+      endWait = resolve;
+      if (suspension === null) clock.setTimeout(resolve, (seconds * 1000) / speed);
+      else resolve();
+    });
   const pickMember: StepContext<Control>['pickMember'] = async (fits) => {
     const members = await control.members();
     const fit = members.filter((member) => member.status === 'Online' && !member.frozen && fits(member));
@@ -56,13 +69,26 @@ export function runScenario<Control extends Pick<ScenarioControl, 'members'>>(
     await wait(startDelaySeconds);
     for (;;) {
       for (const { act, quietSeconds } of steps) {
-        await act({ control, random, wait, pickMember }).catch(() => {});
+        while (suspension !== null) await suspension.promise;
+        currentStep = act({ control, random, wait, pickMember }).catch(() => {});
+        await currentStep;
         await wait(quietSeconds);
       }
     }
   };
   void go();
-  return { stop: () => clock.close() };
+  return {
+    suspend() {
+      suspension ??= Promise.withResolvers();
+      endWait?.();
+      return currentStep;
+    },
+    resume() {
+      suspension?.resolve();
+      suspension = null;
+    },
+    stop: () => clock.close(),
+  };
 }
 
 const follower = (member: MemberView): boolean => !member.leader;
@@ -125,5 +151,5 @@ const steps: readonly ScenarioStep<ScenarioControl>[] = [
  * Runs the demo scenario: an evacuation, a freeze, a leader change, a slow member and a restart, with pauses
  * in between.
  */
-export const startScenario = (control: ScenarioControl, options: ScenarioOptions = {}): { stop(): void } =>
+export const startScenario = (control: ScenarioControl, options: ScenarioOptions = {}): Scenario =>
   runScenario(control, steps, 15, options);
