@@ -10,6 +10,7 @@ const execute = promisify(execFile);
 export type Need =
   | 'lxd'
   | 'pylxd'
+  | 'ansible'
   | 'chromium'
   | 'nginx'
   | 'haproxy'
@@ -39,6 +40,11 @@ const REQUIREMENTS: Record<Need, Requirement> = {
     debianPackages: ['python3-pylxd'],
     // Only Debian's Python can import Debian's packages.
     isPresent: () => succeeds('/usr/bin/python3', ['-c', 'import pylxd']),
+  },
+  ansible: {
+    title: 'Ansible',
+    debianPackages: ['ansible-core'],
+    isPresent: async () => inPath('ansible-playbook'),
   },
   chromium: {
     title: 'Chromium',

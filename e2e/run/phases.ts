@@ -72,6 +72,7 @@ const SYSTEM: Phase = {
     'prometheus',
     'postgresql',
     'pgbouncer',
+    'ansible',
   ],
   web: true,
   run: vitest('system'),

@@ -24,6 +24,11 @@ type JsonResponse = { status: number; body: unknown };
 export type ActionsFixture = {
   cluster: TestCluster;
   url: string;
+  /** Rollcall's directory, which contains `rollcall.yaml` and the operator token `rollcall.token`. */
+  dir: string;
+  token: string;
+  /** Kills Rollcall with SIGKILL and starts it again at the same URL. */
+  crashProxy(): Promise<void>;
   /** Runs shell commands in Rollcall's directory and returns their output. */
   shell(commands: string): Promise<string>;
   /** Returns the response body of a path below the cluster's API URL. */
@@ -63,7 +68,7 @@ export async function startActionsFixture(
   expect(doctorOutput).toMatch(/operators can change .*cluster members/);
   expect(doctorOutput).not.toContain('ended with');
 
-  const proxy = await startProxy({ cwd: dir });
+  let proxy = await startProxy({ cwd: dir });
   onFinished(async () => void (await proxy.stop()));
   const [makeProgram = ''] = await commandsBelow('From a program');
   await shell(makeProgram);
@@ -100,6 +105,12 @@ export async function startActionsFixture(
   return {
     cluster,
     url: proxy.url,
+    dir,
+    token: secret,
+    async crashProxy() {
+      await proxy.kill();
+      proxy = await startProxy({ cwd: dir, env: { ROLLCALL_LISTEN: new URL(proxy.url).host } });
+    },
     shell,
     read: async (path) => (await get(path)).text(),
     statuses,

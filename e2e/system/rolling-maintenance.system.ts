@@ -1,0 +1,174 @@
+// Takes real clusters through rolling maintenance. A daemon restart stands in for the reboot.
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, it, onTestFinished } from 'vitest';
+import * as z from 'zod/mini';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
+import { IncidentsResponse } from '../../proxy/wire/incident.ts';
+import { MaintenanceReport } from '../../proxy/wire/maintenance-run.ts';
+import type { MaintenanceStep } from '../../proxy/wire/maintenance-summary.ts';
+import { findIncus } from '../clusters/incus.ts';
+import { findLxd } from '../clusters/lxd.ts';
+import { eventually } from '../contract/eventually.ts';
+import { type RollingFixture, startRollingFixture } from './rolling-fixture.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+const EXIT = { ready: 0, done: 3, paused: 4, aborted: 5 };
+const EVACUATE_AND_RESTORE = ['Evacuating cluster member', 'Restoring cluster member'];
+
+const noAnsible = process.env['ROLLCALL_SKIP_ANSIBLE'];
+const VARIANTS = [
+  { title: 'LXD, from a script', software: await findLxd(), drive: driveWithScript, killAt: 'evacuating' },
+  {
+    title: 'Incus 7, from the playbook',
+    software: noAnsible ? { missing: noAnsible } : await findIncus(7),
+    drive: driveWithPlaybook,
+    killAt: 'restoring',
+  },
+] as const;
+
+for (const { title, software, drive, killAt } of VARIANTS) {
+  const missing = 'missing' in software ? `: ${software.missing}` : '';
+  it.skipIf('missing' in software)(
+    `${title}: a run survives SIGKILL, and a second run pauses when a member is dead${missing}`,
+    async () => {
+      if ('missing' in software) return;
+      const fixture = await startRollingFixture(software, onTestFinished);
+      const leader = await fixture.cluster.leader();
+      const [restarted] = await Promise.all([drive(fixture), crashDuringSecondTurn(fixture, killAt)]);
+      expect(restarted.toSorted()).toEqual(fixture.cluster.memberNames.toSorted());
+      expect(restarted.at(-1)).toBe(leader);
+      await expectCompleteRun(fixture);
+      await expectPauseAtGate(fixture);
+    },
+  );
+}
+
+/** Relies on Rollcall to detect the restart. Returns the restarted members in order. */
+async function driveWithScript({ maintenance, restartDaemon, statuses, latestRun }: RollingFixture) {
+  const started = await maintenance('start');
+  expect(started, started.stderr).toMatchObject({ code: 0 });
+  const restarted: string[] = [];
+  for (;;) {
+    const { code, stdout, stderr } = await maintenance('wait');
+    if (code === EXIT.done) return restarted;
+    expect(code, stderr).toBe(EXIT.ready);
+    const member = stdout.trim();
+    // The first member stays down until the cluster notices, as in a real reboot.
+    await restartDaemon(member, async () => {
+      if (restarted.length === 0)
+        await eventually(async () => expect(await statuses()).toMatchObject({ [member]: 'Offline' }));
+    });
+    restarted.push(member);
+    await eventually(async () =>
+      expect((await latestRun())?.members.find(({ name }) => name === member)).toMatchObject({
+        evidence: 'daemon-restart',
+      }),
+    );
+  }
+}
+
+/** Runs the playbook from the manual, with member tasks that request a daemon restart from this process. */
+async function driveWithPlaybook({ cluster, dir, url, token, restartDaemon }: RollingFixture) {
+  const restarted: string[] = [];
+  const server = createServer((request, response) => {
+    const member = request.url?.slice(1) ?? '';
+    restarted.push(member);
+    restartDaemon(member).then(
+      () => response.end(),
+      (error: unknown) => response.writeHead(500).end(String(error)),
+    );
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const { port } = z.object({ port: z.number() }).parse(server.address());
+
+  // Each host has its own interpreter, so a task can report which host it was delegated to.
+  const hosts = cluster.memberNames.map(
+    (name) => `${name} ansible_python_interpreter="/usr/bin/env MEMBER=${name} /usr/bin/python3"`,
+  );
+  const inventory = ['[cluster]', ...hosts, '[cluster:vars]', 'ansible_connection=local'];
+  await writeFile(join(dir, 'inventory.ini'), inventory.join('\n'));
+  const uri = `http://127.0.0.1:${port}/{{ target.stdout }}`;
+  const tasks = [
+    { 'ansible.builtin.command': 'printenv MEMBER', register: 'target' },
+    { 'ansible.builtin.uri': { url: uri, timeout: 240, use_proxy: false, return_content: true } },
+  ];
+  await writeFile(join(dir, 'restart.json'), JSON.stringify(tasks));
+  const variables = {
+    rollcall: `'${process.execPath}' '${join(ROOT, 'compiled/main.js')}'`,
+    member_tasks: join(dir, 'restart.json'),
+  };
+  const playbook = join(ROOT, 'docs/ansible/rolling-maintenance.yaml');
+  const env = {
+    PATH: process.env['PATH'],
+    HOME: dir,
+    LC_ALL: 'C.UTF-8',
+    ROLLCALL_URL: url,
+    ROLLCALL_TOKEN: token,
+  };
+  const args = ['--inventory', 'inventory.ini', '--extra-vars', JSON.stringify(variables), playbook];
+  const running = promisify(execFile)('ansible-playbook', args, { cwd: dir, env });
+  onTestFinished(() => void running.child.kill());
+  // Ansible prints the errors of tasks to standard output.
+  await running.catch((error: Error & { stdout: string }) => expect.fail(error.message + error.stdout));
+  return restarted;
+}
+
+async function crashDuringSecondTurn(fixture: RollingFixture, step: MaintenanceStep): Promise<void> {
+  const { latestRun, operations, crashProxy } = fixture;
+  await eventually(async () => expect((await latestRun())?.members[0]?.step).toBe('done'));
+  // Wait for the cluster's event, so that Rollcall dies while the operation is running.
+  await eventually(() => expect(operations()).toHaveLength(step === 'evacuating' ? 3 : 4), { pauseMs: 10 });
+  expect((await latestRun())?.members[1]?.step).toBe(step);
+  await crashProxy();
+}
+
+async function expectCompleteRun(fixture: RollingFixture): Promise<void> {
+  const { cluster, initialInstances, maintenance } = fixture;
+  expect(await fixture.instances()).toEqual(initialInstances);
+  expect(fixture.operations()).toEqual(cluster.memberNames.flatMap(() => EVACUATE_AND_RESTORE));
+
+  const report = MaintenanceReport.parse(JSON.parse((await maintenance('status', '--json')).stdout));
+  expect(report).toMatchObject({
+    state: 'done',
+    by: 'scripts',
+    members: cluster.memberNames.map(() => ({ step: 'done' })),
+  });
+  const downtime = report.downtime.toSorted((a, b) => a.name.localeCompare(b.name));
+  expect(downtime).toMatchObject(initialInstances);
+  for (const { downtimeMs } of downtime) expect(downtimeMs).toBeGreaterThan(0);
+  const headers = { authorization: `Bearer ${fixture.token}` };
+  const incidents = await fetch(`${fixture.url}/api/incidents`, { headers });
+  expect.soft(IncidentsResponse.parse(await incidents.json()).items).toEqual([]);
+}
+
+async function expectPauseAtGate(fixture: RollingFixture): Promise<void> {
+  const { cluster, maintenance, latestRun, operations, read } = fixture;
+  const leader = await cluster.leader();
+  const [member = '', dead = ''] = cluster.memberNames.filter((name) => name !== leader);
+  const before = operations();
+  await cluster.kill(dead);
+  const started = await maintenance('start', '--members', member);
+  expect(started, started.stderr).toMatchObject({ code: 0 });
+
+  expect(await maintenance('wait')).toMatchObject({ code: EXIT.paused, stdout: '' });
+  const run = await latestRun();
+  expect(run).toMatchObject({
+    pause: { kind: 'gate', message: expect.stringContaining(dead) },
+    members: [{ name: member, step: 'gates' }],
+  });
+  expect(run?.members[0]?.gates.find(({ id }) => id === 'quorum')?.state).toMatch(/^(?:failed|unknown)$/);
+  await eventually(async () =>
+    expect(ClusterResponse.parse(JSON.parse(await read(''))).snapshot.incident).toBeDefined(),
+  );
+
+  expect(await maintenance('abort')).toMatchObject({ code: 0 });
+  expect(await maintenance('wait')).toMatchObject({ code: EXIT.aborted });
+  expect(operations()).toEqual(before);
+  expect(await fixture.statuses()).toMatchObject({ [member]: 'Online' });
+}
