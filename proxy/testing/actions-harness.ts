@@ -57,13 +57,14 @@ export async function serve(
   actions: object | null = { withoutLogIn: true },
   access: Config['access'] = null,
   reader: PemPair = sim.restricted,
+  settings: Partial<Config> = {},
 ): Promise<void> {
   const { certPem: clientCertPem, keyPem: clientKeyPem } = sim.admin;
   const cluster = clusterOf(sim, 'prod', reader);
   const pair = { clientCertPem, clientKeyPem, clientCertNotAfterMs: cluster.clientCertNotAfterMs };
   const configured: ClusterConfig =
     actions === null ? cluster : { ...cluster, actions: { ...pair, withoutLogIn: false, ...actions } };
-  service = await startService({ dataDir, clusters: [configured], access }, { openStore });
+  service = await startService({ dataDir, clusters: [configured], access, ...settings }, { openStore });
   await waitFor(async () => expect(await statusOf('node-2')).toBeTypeOf('string'));
 }
 
