@@ -37,7 +37,7 @@ export function unplannedDowntime(
   return evacuatedAtMs <= ended.endedAtMs ? 'aborted' : null;
 }
 
-const STEP_LABELS = {
+export const STEP_LABELS = {
   waiting: 'waiting',
   gates: 'checking gates',
   evacuating: 'evacuating',
