@@ -13,13 +13,13 @@ test('predicts single and joint failures, and follows the cluster', async ({ boa
   await expect(lineOf('node-2')).toContainText('quorum holds');
   await expect(page.getByRole('region', { name: 'Memory capacity' }).getByRole('listitem')).toHaveCount(3);
 
-  await lineOf('node-2').click();
+  await lineOf('node-1').click();
   const running = (await sim.control.instances())
-    .filter(({ member, status }) => member === 'node-2' && status === 'Running')
+    .filter(({ member, status }) => member === 'node-1' && status === 'Running')
     .map(({ name }) => name);
   expect(running).not.toHaveLength(0);
   for (const healing of ['on', 'off']) {
-    const table = failures.getByRole('table', { name: `Instances of node-2, if healing is ${healing}` });
+    const table = failures.getByRole('table', { name: `Instances of node-1, if healing is ${healing}` });
     for (const name of running) await expect(table.getByRole('link', { name, exact: true })).toBeVisible();
   }
 

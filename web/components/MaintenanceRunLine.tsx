@@ -1,6 +1,7 @@
 import { Link, useParams } from 'react-router';
+import { describeRunPosition, describeRunStep } from '~domain/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
-import { STEP_LABELS } from '../lib/maintenance-steps.ts';
+
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 import { StatusShape, TONES } from './StatusShape.tsx';
@@ -18,11 +19,10 @@ export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; st
       <StatusShape shape={shape} />
       <p className="min-w-0 md:one-line">
         <strong className="font-semibold">
-          Maintenance: <UntrustedText text={run.member} />, {run.position} of {run.total}.
+          <UntrustedText text={describeRunPosition(run)} />.
         </strong>{' '}
         <span className="text-soft">
-          {stale && 'Last known state: '}
-          {run.pause === null ? STEP_LABELS[run.step] : 'Paused'}.
+          {stale ? 'Last known state' : 'Now'}: {describeRunStep(run)}.
           {run.pause !== null && (
             <UntrustedText prefix=" " text={run.pause.message} className="max-md:hidden" />
           )}

@@ -6,6 +6,7 @@ import { runPieces } from '../../lib/action-run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ToastPanel } from '../../ui/ToastPanel.tsx';
 import { useDashboard } from '../useDashboard.ts';
+import { separateActions } from './runs/maintenance-actions.ts';
 import { RunCounts } from './runs/RunCounts.tsx';
 import { RunFailure } from './runs/RunFailure.tsx';
 import { RunSummary } from './runs/RunSummary.tsx';
@@ -18,16 +19,14 @@ const sentenceOf = (run: ActionRun): string =>
     .map(({ text }) => text)
     .join('');
 
-/** Running and recently ended actions, shown to every user. A maintenance run shows its actions on its own page. */
+/** Running and recently ended actions, shown to every user.  */
 export function ActionRuns({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const { cluster = '' } = useParams();
   const { stale } = useDashboard(cluster);
   const { dismissed, dismiss } = useDismissedRuns();
   // The failures that the user had seen when collapsing the panel. A new failure expands it again.
   const [seenFailures, setSeenFailures] = useState<readonly string[] | null>(null);
-  const runs = (snapshot.actions ?? []).filter(
-    ({ id, maintenanceRun }) => maintenanceRun === undefined && !dismissed.includes(id),
-  );
+  const runs = separateActions(snapshot).filter(({ id }) => !dismissed.includes(id));
   if (runs.length === 0) return null;
   const failures = runs.filter(needsAttention).map(({ id }) => id);
   const collapsed = seenFailures !== null && failures.every((id) => seenFailures.includes(id));

@@ -15,13 +15,14 @@ const EXCESS = 'tone-attention border-y-2 border-r-2 border-dotted border-(--mar
 const BLOCKS: Readonly<Record<Block['kind'], string>> = {
   limit: 'bg-soft text-surface',
   usage: 'border border-dashed border-soft text-soft',
-  merged: 'bg-line text-ink',
+  merged: 'bg-edge text-ink',
 };
 
 const LEGEND = [
   ['Physical', `h-3 ${PHYSICAL}`],
   ['Instance limit', `h-3 ${BLOCKS.limit}`],
-  ['Usage of an instance without a limit', `h-3 ${BLOCKS.usage}`],
+  ['Instance usage (no limit)', `h-3 ${BLOCKS.usage}`],
+['Small instances', `h-3 ${BLOCKS.merged}`],
   ['Used', `h-1 ${USED}`],
   ['Overcommitted', `h-3 ${EXCESS}`],
 ] as const;
@@ -91,7 +92,7 @@ function Bar({ member, scaleBytes }: { member: MemberCapacity; scaleBytes: numbe
       {totalBytes !== null && (
         <div
           style={{ width: percent(totalBytes) }}
-          className={`pointer-events-none absolute top-0 h-7 ${PHYSICAL}`}
+          className={`pointer-events-none absolute top-0 h-7 ${PHYSICAL} ${committedBytes === null ? 'hatched' : ''}`}
         />
       )}
       {totalBytes !== null && committedBytes !== null && committedBytes > totalBytes && (

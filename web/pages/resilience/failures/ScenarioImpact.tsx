@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { memo } from 'react';
 import { useParams } from 'react-router';
 import type { FailureScenario, InstanceImpact } from '~wire/resilience.ts';
 import { scenarioQuery } from '../../../api/resilience.ts';
@@ -12,6 +13,7 @@ import { Pending } from '../Pending.tsx';
 
 const MAX_TARGET_NAMES = 3;
 
+/** Worst first. */
 const OUTCOMES = {
   'stays-down': { label: 'Stays down', shape: 'offline' },
   unknown: { label: 'Unknown', shape: 'unknown' },
@@ -76,11 +78,12 @@ const describeQuorum = ({ state, voters, remaining, needed }: FailureScenario['q
     ? 'The effect on quorum is unknown.'
     : `Voters left: ${remaining} of ${voters}. Quorum needs ${needed}.`;
 
+const rankOf = ({ outcome }: InstanceImpact): number => Object.keys(OUTCOMES).indexOf(outcome);
 const keyOf = ({ project, name }: InstanceImpact): string => `${project}/${name}`;
 const estimateHeightPx = (_: InstanceImpact, stacked: boolean): number => (stacked ? 96 : 35);
 
 /** Lists the affected instances, once for each possible healing setting. */
-export function ScenarioImpact({ members }: { members: readonly string[] }) {
+export const ScenarioImpact = memo(function ScenarioImpact({ members }: { members: readonly string[] }) {
   const { cluster = '' } = useParams();
   const query = useQuery(scenarioQuery(cluster, members, useAt()));
   if (query.data === undefined || query.isError) return <Pending query={query} subject="the instances" />;
@@ -111,7 +114,7 @@ export function ScenarioImpact({ members }: { members: readonly string[] }) {
               )}
               <LongTable
                 label={`Instances of ${members.join(', ')}${suffix}`}
-                rows={instances}
+                rows={instances.toSorted((a, b) => rankOf(a) - rankOf(b))}
                 keyOf={keyOf}
                 columns={members.length > 1 ? COLUMNS : SINGLE_MEMBER_COLUMNS}
                 columnDefs={COLUMN_DEFS}
@@ -122,7 +125,7 @@ export function ScenarioImpact({ members }: { members: readonly string[] }) {
             </div>
           )
         );
-      })}
-    </div>
-  );
-}
+            })}
+</div>
+);
+});

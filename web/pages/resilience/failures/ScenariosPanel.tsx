@@ -122,6 +122,8 @@ function ScenarioRow({ scenario, children }: { scenario: FailureScenario; childr
   const [isOpen, setIsOpen] = useState(false);
   const { summary } = scenario;
   const conditionEnd = summary.indexOf(': ') + 1;
+  // If healing is unknown, each outcome is a sentence, and they are easier to compare on separate lines.
+  const [effect = '', ...alternatives] = summary.slice(conditionEnd).trim().split(/(?<=\.) (?=With(?:out)? healing)/);
   return (
     <>
       <div className="flex items-start px-3.5">
@@ -130,7 +132,8 @@ function ScenarioRow({ scenario, children }: { scenario: FailureScenario; childr
           <StatusShape shape={shapeOfScenario(scenario)} className="mt-[3px] size-3.5" />
           <span className="min-w-0">
             <UntrustedText text={summary.slice(0, conditionEnd)} className="font-semibold" full />{' '}
-            <UntrustedText text={summary.slice(conditionEnd).trim()} className="text-soft" full />
+            <UntrustedText text={effect} className="text-soft" full />
+{alternatives.map((text) => (<span key={text} className="block text-soft"><UntrustedText prefix=" " text={text} full /></span>))}
           </span>
         </Disclosure>
       </div>

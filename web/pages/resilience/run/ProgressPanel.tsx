@@ -1,9 +1,10 @@
 import { formatDuration } from '~domain/duration.ts';
+import { STEP_LABELS } from '~domain/maintenance-run.ts';
 import type { StatusShapeKind } from '~domain/member-status.ts';
 import type { MaintenanceCommand, MaintenanceRun, RunMember } from '~wire/maintenance-run.ts';
 import { MemberLink } from '../../../components/MemberLink.tsx';
 import { StatusShape, TONES } from '../../../components/StatusShape.tsx';
-import { STEP_LABELS } from '../../../lib/maintenance-steps.ts';
+
 import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -31,10 +32,10 @@ function notesOf({ evidence, kernelBefore, kernelAfter, gates }: RunMember): str
 
 function labelOf({ step }: RunMember, { state }: MaintenanceRun): string {
   if (step === 'done' || step === 'skipped') return STEP_LABELS[step];
-  if (step === 'waiting') return state === 'aborted' ? 'Not started' : STEP_LABELS.waiting;
+  if (step === 'waiting') return state === 'aborted' ? 'not started' : STEP_LABELS.waiting;
   if (state === 'running') return STEP_LABELS[step];
   // "Ready for maintenance" would be misleading for a run that has stopped.
-  return `${RUN_STATES[state].label}: ${step === 'ready' ? 'evacuated' : STEP_LABELS[step].toLowerCase()}`;
+  return `${RUN_STATES[state].label}: ${step === 'ready' ? 'evacuated' : STEP_LABELS[step]}`;
 }
 
 type ProgressPanelProps = {
@@ -67,7 +68,7 @@ export function ProgressPanel({ run, stale, nowMs, disabledReason, onCommand }: 
                   className={`flex items-center gap-1.5 ${isIdle ? 'text-faint' : isCurrent ? 'font-semibold' : ''}`}
                 >
                   {isIdle ? <span className="w-3.5" /> : <StatusShape shape={shape} />}
-                  {labelOf(member, run)}{' '}
+                  <span className="first-letter:uppercase">{labelOf(member, run)}</span>{' '}
                   {isCurrent && !stale && (
                     <span className="text-sm font-normal text-faint">
                       {formatDuration(nowMs - stepSinceMs)}

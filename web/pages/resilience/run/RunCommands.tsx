@@ -2,7 +2,7 @@ import type { MaintenanceCommand, MaintenanceCommandName, MaintenanceRun } from 
 import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { isBlocking } from '../GateList.tsx';
 
-const ORDER = ['continue', 'resume', 'override', 'pause', 'skip', 'abort'] as const;
+const ORDER = ['resume', 'continue', 'override', 'pause', 'skip', 'abort'] as const;
 
 type RunCommandsProps = {
   run: MaintenanceRun;
@@ -29,7 +29,9 @@ export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCo
     ...(['continue', 'override', 'skip'].includes(command) && { member: member.name }),
     ...(command === 'override' && { gates: member.gates.filter(isBlocking).map(({ id }) => id) }),
   });
-  const accepted = ORDER.filter((command) => run.commands.includes(command));
+  // `commands` also contains `skip` if only a waiting member can be skipped.
+const canSkip = member.step === 'gates' || member.step === 'ready' || run.pause?.kind === 'failure';
+const accepted = ORDER.filter((command) => run.commands.includes(command) && (command !== 'skip' || canSkip));
   const primary = accepted.find((command) => command === 'continue' || command === 'resume');
   return (
     <div role="group" aria-label="Commands" aria-busy={isPending} className="flex flex-wrap gap-2">

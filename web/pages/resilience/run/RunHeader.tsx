@@ -2,6 +2,8 @@ import type { ReactNode } from 'react';
 import { useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/duration.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
+import { latestActionOf } from '../../../components/actions/runs/maintenance-actions.ts';
+import { RunFailure } from '../../../components/actions/runs/RunFailure.tsx';
 import { RunSummary } from '../../../components/actions/runs/RunSummary.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../../components/StatusShape.tsx';
@@ -32,9 +34,8 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
         detail: `Do not reboot a host until it is known again. Last known: ${headline.title}`,
       }
     : headline;
-  const action = actions.find(
-    ({ maintenanceRun, state }) => maintenanceRun === run.id && state === 'running',
-  );
+  const action = stale || member === undefined ? undefined : latestActionOf(run.id, actions);
+const hasFailed = run.pause?.kind === 'failure' && (action?.state === 'failed' || action?.state === 'unknown');
   const tint = stale ? 'hatched' : isReady ? '[--tint:18%]' : '';
   return (
     <section
@@ -61,7 +62,7 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
           </p>
         </div>
       </div>
-      {action !== undefined && !stale && <RunSummary run={action} nowMs={nowMs} />}
+      {action !== undefined && (action.state === 'running' || hasFailed) && (<div><RunSummary run={action} nowMs={nowMs} />{hasFailed && <RunFailure run={action} offersRecovery={false} />}</div>)}
       {run.pause?.kind === 'gate' && member !== undefined && <GateList gates={member.gates} />}
       {children}
     </section>
