@@ -43,7 +43,7 @@ export const runQuery = (cluster: string, id: string) =>
   });
 
 export const isUnknownRun = (error: Error | null): boolean =>
-  error instanceof ProxyFailure && error.code === 'unknown-run';
+  error instanceof ProxyFailure && error.code === 'not-found';
 
 export const planQuery = (cluster: string, members: readonly string[]) =>
   queryOptions({

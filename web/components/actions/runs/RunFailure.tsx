@@ -29,7 +29,8 @@ export function RunFailure({ run, offersRecovery = true }: { run: ActionRun; off
   // Show recovery advice only for the latest attempt, because a later attempt makes the advice obsolete.
   const isLatest = member !== undefined && lastMaintenance(member.server_name, snapshot)?.run?.id === run.id;
   const risk = isLatest && action.kind === 'evacuate' ? powerOffRisk(run, member) : null;
-  const offers = offersRecovery && isLatest && mayAct ? recoveryOffers(member, { snapshot, verdict, nowMs }) : [];
+  const offers =
+    offersRecovery && isLatest && mayAct ? recoveryOffers(member, { snapshot, verdict, nowMs }) : [];
   return (
     <div className="mt-1 flex flex-wrap items-end gap-x-6 gap-y-3 pb-1 sm:pl-6">
       <div className="flex min-w-0 grow basis-96 flex-col gap-1 break-words">

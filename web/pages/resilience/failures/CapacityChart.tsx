@@ -22,7 +22,7 @@ const LEGEND = [
   ['Physical', `h-3 ${PHYSICAL}`],
   ['Instance limit', `h-3 ${BLOCKS.limit}`],
   ['Instance usage (no limit)', `h-3 ${BLOCKS.usage}`],
-['Small instances', `h-3 ${BLOCKS.merged}`],
+  ['Small instances', `h-3 ${BLOCKS.merged}`],
   ['Used', `h-1 ${USED}`],
   ['Overcommitted', `h-3 ${EXCESS}`],
 ] as const;

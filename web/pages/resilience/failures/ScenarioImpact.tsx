@@ -125,7 +125,7 @@ export const ScenarioImpact = memo(function ScenarioImpact({ members }: { member
             </div>
           )
         );
-            })}
-</div>
-);
+      })}
+    </div>
+  );
 });

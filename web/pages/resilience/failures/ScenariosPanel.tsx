@@ -123,7 +123,10 @@ function ScenarioRow({ scenario, children }: { scenario: FailureScenario; childr
   const { summary } = scenario;
   const conditionEnd = summary.indexOf(': ') + 1;
   // If healing is unknown, each outcome is a sentence, and they are easier to compare on separate lines.
-  const [effect = '', ...alternatives] = summary.slice(conditionEnd).trim().split(/(?<=\.) (?=With(?:out)? healing)/);
+  const [effect = '', ...alternatives] = summary
+    .slice(conditionEnd)
+    .trim()
+    .split(/(?<=\.) (?=With(?:out)? healing)/);
   return (
     <>
       <div className="flex items-start px-3.5">
@@ -133,7 +136,11 @@ function ScenarioRow({ scenario, children }: { scenario: FailureScenario; childr
           <span className="min-w-0">
             <UntrustedText text={summary.slice(0, conditionEnd)} className="font-semibold" full />{' '}
             <UntrustedText text={effect} className="text-soft" full />
-{alternatives.map((text) => (<span key={text} className="block text-soft"><UntrustedText prefix=" " text={text} full /></span>))}
+            {alternatives.map((text) => (
+              <span key={text} className="block text-soft">
+                <UntrustedText prefix=" " text={text} full />
+              </span>
+            ))}
           </span>
         </Disclosure>
       </div>

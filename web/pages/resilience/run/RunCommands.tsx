@@ -30,8 +30,10 @@ export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCo
     ...(command === 'override' && { gates: member.gates.filter(isBlocking).map(({ id }) => id) }),
   });
   // `commands` also contains `skip` if only a waiting member can be skipped.
-const canSkip = member.step === 'gates' || member.step === 'ready' || run.pause?.kind === 'failure';
-const accepted = ORDER.filter((command) => run.commands.includes(command) && (command !== 'skip' || canSkip));
+  const canSkip = member.step === 'gates' || member.step === 'ready' || run.pause?.kind === 'failure';
+  const accepted = ORDER.filter(
+    (command) => run.commands.includes(command) && (command !== 'skip' || canSkip),
+  );
   const primary = accepted.find((command) => command === 'continue' || command === 'resume');
   return (
     <div role="group" aria-label="Commands" aria-busy={isPending} className="flex flex-wrap gap-2">

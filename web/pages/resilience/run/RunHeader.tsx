@@ -35,7 +35,8 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
       }
     : headline;
   const action = stale || member === undefined ? undefined : latestActionOf(run.id, actions);
-const hasFailed = run.pause?.kind === 'failure' && (action?.state === 'failed' || action?.state === 'unknown');
+  const hasFailed =
+    run.pause?.kind === 'failure' && (action?.state === 'failed' || action?.state === 'unknown');
   const tint = stale ? 'hatched' : isReady ? '[--tint:18%]' : '';
   return (
     <section
@@ -62,7 +63,12 @@ const hasFailed = run.pause?.kind === 'failure' && (action?.state === 'failed' |
           </p>
         </div>
       </div>
-      {action !== undefined && (action.state === 'running' || hasFailed) && (<div><RunSummary run={action} nowMs={nowMs} />{hasFailed && <RunFailure run={action} offersRecovery={false} />}</div>)}
+      {action !== undefined && (action.state === 'running' || hasFailed) && (
+        <div>
+          <RunSummary run={action} nowMs={nowMs} />
+          {hasFailed && <RunFailure run={action} offersRecovery={false} />}
+        </div>
+      )}
       {run.pause?.kind === 'gate' && member !== undefined && <GateList gates={member.gates} />}
       {children}
     </section>
