@@ -213,8 +213,8 @@ const TYPE_LABELS = new Map<string, string>([
 ]);
 
 function describe(value: unknown, path: SettingPath): string {
-  // A single value in place of a channel is probably its URL, which is a secret.
-  const mayBeSecret = path[0] === 'alerts' && path.length <= 3;
+  // A single value in place of a channel or check is probably its URL, which is a secret.
+  const mayBeSecret = (path[0] === 'alerts' && path.length <= 3) || path[2] === 'maintenance';
   if (typeof value === 'string' && value !== '' && mayBeSecret) return 'a single value';
   if (typeof value === 'string') return value === '' ? 'empty' : `the single value ${quote(value)}`;
   return Array.isArray(value) ? 'a list' : 'a map';

@@ -6,7 +6,7 @@ import { productName } from '../../../domain/member-status.ts';
 import { isStandalone } from '../../../domain/standalone.ts';
 import { type Result, err, ok } from '../../../result.ts';
 import type { Action, ActionPreview } from '../../../wire/action.ts';
-import type { Failure } from '../../../wire/snapshot.ts';
+import type { ClusterSnapshot, Failure } from '../../../wire/snapshot.ts';
 import { NO_CERTIFICATE, actAs } from '../acting.ts';
 import { readCurrentSettings } from '../current-settings.ts';
 import { fixedIn, notOffered } from '../requests.ts';
@@ -66,7 +66,8 @@ export async function assessAction(
   if (forbidden !== null) return refused(forbidden);
 
   const polled = cluster.view().snapshot;
-  const snapshot = withMembers(polled, members.value, polled.cluster.answeringMember, now());
+  const listed = withMembers(polled, members.value, polled.cluster.answeringMember, now());
+  const snapshot = withUnavailable(listed, polled);
   const isEdit = action.kind === 'edit-member' || action.kind === 'edit-group';
   const [context, current] = await Promise.all([
     readContext(acting, action, { snapshot, server, nowMs: now() }, otherMembers),
@@ -80,4 +81,14 @@ export async function assessAction(
     context,
     preview: { ...preview, fixed, current: current.ok ? current.value : null },
   });
+}
+
+/** A new member list does not include the unavailable pools and networks, which are polled separately. */
+function withUnavailable(listed: ClusterSnapshot, polled: ClusterSnapshot): ClusterSnapshot {
+  const byUrl = new Map(polled.members.map(({ url, unavailable }) => [url, unavailable]));
+  const members = listed.members.map((member) => {
+    const unavailable = byUrl.get(member.url);
+    return unavailable === undefined ? member : { ...member, unavailable };
+  });
+  return { ...listed, members };
 }

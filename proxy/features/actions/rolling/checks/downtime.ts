@@ -7,7 +7,7 @@ import type { LifecycleEvent } from '../../../../wire/event.ts';
 import type { InstanceDowntime } from '../../../../wire/maintenance-run.ts';
 import { type Observation, addUpDowntime } from './instance-downtime.ts';
 import { listInstances } from './instances.ts';
-import type { SeenInstance, Turn } from './types.ts';
+import type { Baseline, SeenInstance, Turn } from './types.ts';
 
 const EVENT_PAGES = { size: 1000, max: 100 };
 
@@ -21,7 +21,7 @@ const EVENT_KINDS: ReadonlyMap<string, 'stop' | 'start' | 'move'> = new Map([
 type Instances = ReadonlyMap<string, SeenInstance>;
 type Stay = {
   turn: Turn;
-  before: SeenInstance & { isDisplaced: boolean };
+  before: NonNullable<Baseline['running']>[number];
   sightings: { atMs: number; instances: Instances }[];
 };
 
@@ -94,9 +94,8 @@ function observationsOf(key: string, { turn, before, sightings }: Stay): Observa
     seen(startedAtMs, before, false),
     ...sightings.map(({ atMs, instances }) => seen(atMs, instances.get(key), true)),
   ];
-  // The verification accepts a deleted ephemeral instance, so it proves nothing about one that has vanished.
-  const hasVanished = sightings.at(-1)?.instances.has(key) === false;
-  if (verifiedAtMs === null || hasVanished) return observations;
+  // The verification accepts a deleted ephemeral instance, so it does not prove that one is running.
+  if (verifiedAtMs === null || before.isEphemeral) return observations;
   const location = before.isDisplaced ? null : turn.member;
   return [
     ...observations,

@@ -32,7 +32,11 @@ export async function evaluateGates(
 export const isSettling = (gates: readonly GateResult[]): boolean =>
   gates.some(({ state, isTransient }) => isTransient === true && (state === 'failed' || state === 'unknown'));
 
-const evacuationOf = (member: string): Action => ({ kind: 'evacuate', member, mode: 'auto' });
+const evacuationOf = (member: string): Extract<Action, { kind: 'evacuate' }> => ({
+  kind: 'evacuate',
+  member,
+  mode: 'auto',
+});
 
 /** Reads the cluster and runs the HTTP checks once, for all of `names`. */
 export async function surveyCluster(
@@ -50,14 +54,16 @@ export async function surveyCluster(
   const polled = cluster.view().snapshot;
   const read = assessed.ok ? assessed.value.context : undefined;
   const members = read?.snapshot.members ?? polled.members;
-  const incident = incidentGate(polled, members, failures, nowMs);
+  const incident = (name: string): GateResult => incidentGate(name, polled, members, failures, nowMs);
 
   if (!assessed.ok || read === undefined) {
     const refusal = assessed.ok
       ? (assessed.value.preview.refusal ?? 'The cluster could not be read.')
       : `The cluster could not be read: ${assessed.error.message}`;
-    const gates = [incident, ...unknownPreviewGates(refusal), ...checks];
-    const assessMember = () => ({ gates, evacuation: refusedPreview(refusal, nowMs) });
+    const assessMember: Survey['assessMember'] = (name) => ({
+      gates: [incident(name), ...unknownPreviewGates(refusal), ...checks],
+      evacuation: refusedPreview(refusal, nowMs),
+    });
     return { members, refusal, failure: assessed.ok ? null : assessed.error, assessMember };
   }
   const context = withProbes(read, failures);
@@ -66,9 +72,10 @@ export async function surveyCluster(
     refusal: null,
     failure: null,
     assessMember(name) {
-      const assessment = assess(evacuationOf(name), context);
+      // A failed evacuation can leave the member Evacuated, and the run checks the gates again to repeat it.
+      const assessment = assess({ ...evacuationOf(name), retry: true }, context);
       return {
-        gates: [incident, ...previewGates(name, assessment, context), ...checks],
+        gates: [incident(name), ...previewGates(name, assessment, context), ...checks],
         evacuation: { ...assessment.preview, fixed: assessed.value.preview.fixed },
       };
     },

@@ -2,11 +2,14 @@
 import { assess } from '../../../../domain/assess.ts';
 import { shapeOf } from '../../../../domain/member-status.ts';
 import type { ClusterSnapshot, Failure, Member } from '../../../../wire/snapshot.ts';
+import type { ReasonCode } from '../../../../wire/verdict.ts';
 import { notResponding } from './member-reads.ts';
 import type { GateResult } from './types.ts';
 
 const GATE = { id: 'incident', label: 'No open incident' };
 const MAX_PROBLEMS = 3;
+/** A failed evacuation causes these problems, so they must not prevent a second attempt on the same member. */
+const OWN_EVACUATION: ReadonlySet<ReasonCode> = new Set(['evacuation-incomplete', 'few-voters']);
 
 const summarize = (problems: readonly string[]): string =>
   problems.slice(0, MAX_PROBLEMS).join(' ') +
@@ -17,6 +20,7 @@ const summarize = (problems: readonly string[]): string =>
  * requests: the current `members`, and the failures of those that did not respond.
  */
 export function incidentGate(
+  member: string,
   polled: ClusterSnapshot,
   members: readonly Member[],
   failures: ReadonlyMap<string, Failure>,
@@ -37,7 +41,10 @@ export function incidentGate(
 
   // Every member responds, so the remaining problems may be left over from the previous member's turn.
   const pending = { ...GATE, isTransient: true } as const;
-  const { reasons } = assess(polled, nowMs);
+  const reasons = assess(polled, nowMs).reasons.filter(
+    ({ code, members: affected }) =>
+      !(OWN_EVACUATION.has(code) && affected.length === 1 && affected[0] === member),
+  );
   const textsOf = (...levels: string[]): string[] =>
     reasons.flatMap(({ level, text }) => (levels.includes(level) ? text : []));
   const problems = textsOf('critical', 'degraded');

@@ -95,7 +95,7 @@ function checkCapacity(member: string, { preview, plan, blocker }: Assessment, c
   const doubts = [
     ...describe('unknown', 'The outcome is unknown for'),
     ...shortfalls(false),
-    ...plan.limits.flatMap(({ major, text }) => (major ? text : [])),
+    ...plan.limits.flatMap(({ kind, major, text }) => (major || kind === 'free-memory' ? text : [])),
   ];
   if (doubts.length > 0)
     return unknown(`${doubts.join(' ')} Review the plan, and override this gate if it is acceptable.`);
