@@ -1,5 +1,6 @@
 /** A real cluster with running containers, and the means to drive and observe rolling maintenance on it. */
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 import * as z from 'zod/mini';
 import { MaintenanceRuns, type MaintenanceRun } from '../../proxy/wire/maintenance-run.ts';
@@ -22,8 +23,8 @@ export type RollingFixture = ActionsFixture & {
   /** Runs `rollcall maintenance ARGS` against the server's URL. */
   maintenance(...args: string[]): Promise<ProcessResult>;
   latestRun(): Promise<MaintenanceRun | undefined>;
-  /** Stops the member's daemon, runs `whileDown`, checks that the cluster has quorum, and starts the daemon. */
-  restartDaemon(member: string, whileDown?: () => Promise<void>): Promise<void>;
+  /** Stops the member's daemon for at least `downMs`, checks that the cluster has quorum, and starts it again. */
+  restartDaemon(member: string, downMs?: number): Promise<void>;
   /** The evacuations and restores that the cluster has announced in events, oldest first. */
   operations(): string[];
 };
@@ -75,12 +76,12 @@ export async function startRollingFixture(
     instances: () => instancesAt(first),
     maintenance: (...args) => runProxy({ cwd: dir, args: ['maintenance', ...args, ...connection] }),
     latestRun: async () => MaintenanceRuns.parse(JSON.parse(await fixture.read('/maintenance'))).runs[0],
-    async restartDaemon(member, whileDown) {
+    async restartDaemon(member, downMs = 0) {
       const other = member === first ? second : first;
       const hosted = (await instancesAt(other)).filter(({ location }) => location === member);
       expect(hosted.filter(({ status }) => status === 'Running')).toEqual([]);
       await cluster.stop(member);
-      await whileDown?.();
+      await sleep(downMs);
       // A write needs quorum, and the stopped daemon cannot help to regain it.
       const json = { description: `${member} is down` };
       await eventually(

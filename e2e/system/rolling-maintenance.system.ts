@@ -20,6 +20,9 @@ const ROOT = join(import.meta.dirname, '../..');
 const EXIT = { ready: 0, done: 3, paused: 4, aborted: 5 };
 const EVACUATE_AND_RESTORE = ['Evacuating cluster member', 'Restoring cluster member'];
 
+/** Longer than the offline threshold, so that the cluster notices the outage as it does in a real reboot. */
+const LONG_REBOOT_MS = 25_000;
+
 const noAnsible = process.env['ROLLCALL_SKIP_ANSIBLE'];
 const VARIANTS = [
   { title: 'LXD, from a script', software: await findLxd(), drive: driveWithScript, killAt: 'evacuating' },
@@ -49,7 +52,7 @@ for (const { title, software, drive, killAt } of VARIANTS) {
 }
 
 /** Relies on Rollcall to detect the restart. Returns the restarted members in order. */
-async function driveWithScript({ maintenance, restartDaemon, statuses, latestRun }: RollingFixture) {
+async function driveWithScript({ maintenance, restartDaemon, latestRun }: RollingFixture) {
   const started = await maintenance('start');
   expect(started, started.stderr).toMatchObject({ code: 0 });
   const restarted: string[] = [];
@@ -58,11 +61,7 @@ async function driveWithScript({ maintenance, restartDaemon, statuses, latestRun
     if (code === EXIT.done) return restarted;
     expect(code, stderr).toBe(EXIT.ready);
     const member = stdout.trim();
-    // The first member stays down until the cluster notices, as in a real reboot.
-    await restartDaemon(member, async () => {
-      if (restarted.length === 0)
-        await eventually(async () => expect(await statuses()).toMatchObject({ [member]: 'Offline' }));
-    });
+    await restartDaemon(member, restarted.length === 0 ? LONG_REBOOT_MS : 0);
     restarted.push(member);
     await eventually(async () =>
       expect((await latestRun())?.members.find(({ name }) => name === member)).toMatchObject({
@@ -144,7 +143,7 @@ async function expectCompleteRun(fixture: RollingFixture): Promise<void> {
   for (const { downtimeMs } of downtime) expect(downtimeMs).toBeGreaterThan(0);
   const headers = { authorization: `Bearer ${fixture.token}` };
   const incidents = await fetch(`${fixture.url}/api/incidents`, { headers });
-  expect.soft(IncidentsResponse.parse(await incidents.json()).items).toEqual([]);
+  expect(IncidentsResponse.parse(await incidents.json()).items).toEqual([]);
 }
 
 async function expectPauseAtGate(fixture: RollingFixture): Promise<void> {
