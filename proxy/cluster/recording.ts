@@ -17,7 +17,7 @@ export type RecordingDeps = {
   watched: PolledClusterInfo;
   members: MemberDetails;
   /** Returns the `healing` option of the cluster's configuration. */
-  configuredHealing(): boolean | undefined;
+  configuredHealing?(): boolean | undefined;
   /** Returns the operations that are currently running. */
   operations(): readonly Operation[];
   /** Receives the highest stored change ID when another proxy may have written changes. */
@@ -111,7 +111,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           allInstances: members.instances.list,
           pendingStops: members.instances.pendingStops,
           placement() {
-            const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing()];
+            const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing?.()];
             return settings && configuredHealing !== undefined
               ? { ...settings, configuredHealing }
               : settings;

@@ -12,7 +12,7 @@ const HEALING = { 'cluster.healing_threshold': '30' };
 
 type Setup = {
   version?: 'lxd-5.0' | 'lxd-5.21' | 'incus-7';
-  certificate: 'admin' | 'viewer' | 'restricted' | 'projects';
+  certificate: 'admin' | 'viewer' | 'restricted' | 'restrictedWithProjects';
   monitoring?: ClusterConfig['monitoring'];
 };
 
@@ -80,15 +80,17 @@ test('uses the healing setting of the server, and keeps the earlier one in histo
     expect(resultsOf(await get(ScenarioDetail, 'resilience/scenario?member=node-2'))).toEqual([HEALED]);
   }, WAIT);
   const labels = 'cluster="prod",kind="member",name="node-2"';
-  expect((await metrics()).split('\n')).toEqual(
-    expect.arrayContaining([
-      `rollcall_resilience_quorum_survives{${labels}} 1`,
-      `rollcall_resilience_instances_down{${labels},healing="on"} 3`,
-      `rollcall_resilience_instances_restarted{${labels},healing="on"} 1`,
-      `rollcall_resilience_committed_memory_bytes{cluster="prod",member="node-2"} ${4 * 2 ** 30}`,
-      'rollcall_resilience_findings{cluster="prod",code="mixed-versions"} 0',
-    ]),
-  );
+  await vi.waitFor(async () => {
+    expect((await metrics()).match(/^rollcall_resilience.*/gm)).toEqual(
+      expect.arrayContaining([
+        `rollcall_resilience_quorum_survives{${labels}} 1`,
+        `rollcall_resilience_instances_down{${labels},healing="on"} 3`,
+        `rollcall_resilience_instances_restarted{${labels},healing="on"} 1`,
+        `rollcall_resilience_committed_memory_bytes{cluster="prod",member="node-2"} ${4 * 2 ** 30}`,
+        'rollcall_resilience_findings{cluster="prod",code="mixed-versions"} 0',
+      ]),
+    );
+  }, WAIT);
 
   let earlier = '';
   await vi.waitFor(async () => {
@@ -98,7 +100,7 @@ test('uses the healing setting of the server, and keeps the earlier one in histo
     ]);
   }, WAIT);
   await sim.control.setServerConfig({});
-  await sim.control.sendLifecycle('node-1', 'config-updated', '/1.0');
+  await sim.control.sendLifecycle({ member: 'node-1', action: 'config-updated', source: '/1.0' });
   await waitFor({ healing: { state: 'off', source: 'server' } });
   await waitFor({ healing: { state: 'off' } }, atNow);
   expect(await get(Resilience, `resilience${earlier}`)).toMatchObject(expected);
@@ -138,15 +140,17 @@ test('uses the configured setting, live and in history, with a restricted certif
   };
   await waitFor(expected);
   await waitFor(expected, atNow);
-  const text = await metrics();
-  expect(text).toMatch(/^rollcall_resilience_quorum_survives/m);
-  expect(text).not.toMatch(/^rollcall_resilience_(?:instances|committed)|code="overload"/m);
+  await vi.waitFor(async () => {
+    const text = await metrics();
+    expect(text).toMatch(/^rollcall_resilience_quorum_survives/m);
+    expect(text).not.toMatch(/^rollcall_resilience_(?:instances|committed)|code="overload"/m);
+  }, WAIT);
 });
 
 test('reports healing as off on LXD 5.0, and names the visible projects', OPTIONS, async () => {
   const { waitFor } = await start({
     version: 'lxd-5.0',
-    certificate: 'projects',
+    certificate: 'restrictedWithProjects',
     monitoring: { healing: true },
   });
   await waitFor({

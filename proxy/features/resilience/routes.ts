@@ -35,10 +35,10 @@ export function registerResilience(
   deps: Pick<FeatureDeps, 'clusters' | 'now'>,
   cacheOf: (cluster: Cluster) => AnalysisCache,
 ): void {
-  const send = <T>(
+  const send = (
     request: FastifyRequest,
     reply: FastifyReply,
-    respond: (covered: CoveredAnalysis) => T | undefined,
+    respond: (covered: CoveredAnalysis) => object | undefined,
     unknown?: (cluster: Cluster) => ApiError,
   ): Promise<FastifyReply> =>
     sendLiveOrHistorical(request, reply, deps, {
