@@ -115,7 +115,8 @@ export const downForMaintenance: VerdictRule = (situation) => {
 /** Instances that an evacuation stopped have no problem of their own, so only the run knows that they are missing. */
 export const runFailedToRestore: VerdictRule = (situation) => {
   const { maintenanceRun: run } = situation.snapshot;
-  if (run?.pause?.kind !== 'failure' || (run.step !== 'restoring' && run.step !== 'verifying')) return [];
+  if (run?.pause?.kind !== 'failure' || !['returning', 'restoring', 'verifying'].includes(run.step))
+    return [];
   const { message, atMs } = run.pause;
   return reasonForAll(
     membersWhere(situation, () => true).filter(({ server_name }) => server_name === run.member),

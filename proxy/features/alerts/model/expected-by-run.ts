@@ -1,5 +1,5 @@
 /** Recognizes the side effects of a rolling maintenance run, which must not open an incident. */
-import { allowsDowntime, isWorkingOnMember, unplannedDowntime } from '../../../domain/maintenance-run.ts';
+import { allowsDowntime, isWorkingOnMember } from '../../../domain/maintenance-run.ts';
 import { MINUTE_MS } from '../../../domain/time.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import type { Finding } from './findings.ts';
@@ -17,7 +17,6 @@ export function isExpectedByRun(
   if (run === undefined || !isWorkingOnMember(run)) return false;
   const member = members.find(({ server_name }) => server_name === run.member);
   if (member === undefined || (subject.member !== null && subject.member !== run.member)) return false;
-  if (cause === 'member-down') return unplannedDowntime(member, snapshot, nowMs) === null;
   if (cause === 'evacuation-incomplete') {
     // The run checks the result itself and pauses if it is bad. After a restart, it knows more than polling.
     if (run.pause?.kind === 'failure') return false;

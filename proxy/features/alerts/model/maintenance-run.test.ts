@@ -68,6 +68,12 @@ describe('alerts during a run', () => {
     expect(alertsIn(cluster, 18)).toEqual([expect.stringMatching(/: node-4 is unreachable$/)]);
   });
 
+  test('the current member is watched again after an operator restores it by hand', () => {
+    const cluster = ready();
+    cluster.memberOverrides = {};
+    expect(alertsIn(cluster.stop('node-3'), 18)).toEqual([expect.stringContaining('node-3 is unreachable')]);
+  });
+
   test('lost quorum raises an alert', () => {
     const cluster = ready().stop('node-3', 'node-2');
     expect(alertsIn(cluster, 30)).toEqual([expect.stringMatching(/quorum is lost/i)]);
