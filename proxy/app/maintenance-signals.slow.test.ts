@@ -43,6 +43,7 @@ const downForLong = (name: string): Promise<void> =>
     expect(observedAtMs - Math.max(probe?.since.atMs ?? 0, watchedSinceMs)).toBeGreaterThan(5000);
   });
 
+const iso = (atMs: number): string => new Date(atMs).toISOString();
 const get = async (path: string): Promise<string> => (await service.app.inject(`/api${path}`)).payload;
 
 it.each(['lxd-5.0', 'lxd-6', 'incus-7'] as const)(
@@ -77,10 +78,10 @@ it.each(['lxd-5.0', 'lxd-6', 'incus-7'] as const)(
     expect(messages()[0]?.link).toBe(`https://rollcall.test/clusters/prod/maintenance/${id}`);
     expect(pager.requests).toEqual([]);
     expect(JSON.parse(await get('/incidents')).items).toEqual([]);
-    const range = `from=${(await reportOf(id)).startedAtMs - 1000}&to=${Date.now()}`;
+    const range = `from=${iso((await reportOf(id)).startedAtMs - 1000)}&to=${iso(Date.now())}`;
     const events = await get(`/clusters/prod/events?${range}&kind=action`);
     expect(events.match(/rolling maintenance \(2 of 2 members done\)/g), events).toHaveLength(1);
-    const past = ClusterResponse.parse(JSON.parse(await get(`/clusters/prod?at=${downAtMs}`)));
+    const past = ClusterResponse.parse(JSON.parse(await get(`/clusters/prod?at=${iso(downAtMs)}`)));
     expect(past.snapshot.maintenanceRun).toMatchObject({ id, member: 'node-1', step: 'ready' });
   },
   180_000,

@@ -14,6 +14,7 @@ import {
   rangeStatusHistoryQuery,
 } from '../../api/history-queries.ts';
 import { keepPreviousForCluster } from '../../api/keep-previous.ts';
+import { runsQuery } from '../../api/maintenance.ts';
 import { useThrottledValue } from '../../ui/useThrottledValue.ts';
 import type { FetchRange } from './fetch-range.ts';
 import type { EventSources } from './collect-events.ts';
@@ -58,11 +59,13 @@ export function useTimelineHistory(
   const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
   const reachesNow = tail !== null;
   const { data: alerts = NO_ALERTS } = useQuery(clusterAlertsQuery(cluster));
+  const runs = useQuery(runsQuery(cluster)).data?.runs;
   const sources = useMemo(
     (): EventSources => ({
       changes: [...(newer.changes?.items ?? []), ...(older.changes?.items ?? [])],
       occurrences: [...(newer.events?.items ?? []), ...(older.events?.items ?? [])],
       alerts,
+      runs,
       live: reachesNow
         ? { changes, events, operations, warnings, members, ...(actions && { actions }) }
         : null,
@@ -73,6 +76,7 @@ export function useTimelineHistory(
       newer.changes,
       newer.events,
       alerts,
+      runs,
       reachesNow,
       changes,
       events,
@@ -150,5 +154,12 @@ function tailKeyOf({ changes, events, snapshot }: ClusterView): string {
   const operations = snapshot.operations.map(({ id, status_code: code }) => `${id} ${code}`);
   const warnings = snapshot.warnings.map(({ uuid }) => uuid);
   const actions = snapshot.actions?.map(({ id, state }) => `${id} ${state}`);
-  return JSON.stringify([changes[0]?.id, events[0]?.id, operations, warnings, actions]);
+  return JSON.stringify([
+    changes[0]?.id,
+    events[0]?.id,
+    operations,
+    warnings,
+    actions,
+    snapshot.endedMaintenanceRun?.id,
+  ]);
 }
