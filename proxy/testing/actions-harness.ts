@@ -28,11 +28,13 @@ export const EVACUATE = { kind: 'evacuate', member: 'node-2', mode: 'auto' } as 
 export const RESTORE = { kind: 'restore', member: 'node-2', moveBack: true } as const satisfies Action;
 
 let dataDir: string;
+let storeWrapper: ((store: HistoryStore) => HistoryStore) | null = null;
 export let sim: Sim;
 export let service: Service;
 
 export function useHarness(): void {
   beforeEach(async () => {
+    storeWrapper = null;
     dataDir = await mkdtemp(join(tmpdir(), 'rollcall-actions-'));
   });
   afterEach(async () => {
@@ -45,7 +47,12 @@ export function useHarness(): void {
 export async function openStore(): Promise<HistoryStore> {
   const store = await openSqlite(join(dataDir, 'rollcall.db'));
   if (!store.ok) throw new Error(store.error.message);
-  return store.value;
+  return storeWrapper?.(store.value) ?? store.value;
+}
+
+/** Wraps every store that this test opens from now on, for example to make writes fail. */
+export function wrapStore(wrapper: (store: HistoryStore) => HistoryStore): void {
+  storeWrapper = wrapper;
 }
 
 export async function startCluster(options: SimOptions): Promise<void> {

@@ -154,8 +154,11 @@ export function createActions(deps: ActionsDeps): Actions {
     async find(id) {
       const known = runs.get(id);
       if (known !== undefined) return ok(known.run);
-      const loaded = await runs.loadRuns();
-      return loaded.ok ? ok(loaded.value.find(({ run }) => run.id === id)?.run ?? null) : loaded;
+      const stored = await runs.loadRun(id);
+      if (!stored.ok) return stored;
+      // The notification about this action was lost, and its process may have died since.
+      if (stored.value !== null) await ownership.syncRuns();
+      return ok(stored.value?.run ?? null);
     },
     async start(cluster, request, requester, parent) {
       const { id, action } = request;

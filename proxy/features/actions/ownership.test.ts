@@ -65,3 +65,14 @@ it('resumes a run once the store is readable', async () => {
   await ownership.retryFailed();
   expect(resumed).toEqual(['run-1']);
 });
+
+it('does not start a run that another process has already finished', async () => {
+  const { runs } = start();
+  const { run, ...rest } = runningAction();
+  await runs.saveRun({ ...rest, run: { ...run, state: 'done', endedAtMs: 2 } });
+  const claims = { claim: async () => true, claimAll: async () => true, has: () => true, release() {} };
+  const peers = { claims, listen() {} };
+  const ownership = createOwnership({ runs, peers, log: { error() {} }, onSynced() {}, resumeRun() {} });
+  expect(await ownership.claimRun(runningAction())).toMatchObject({ status: 409 });
+  expect(await runs.loadRun(run.id)).toMatchObject({ value: { run: { state: 'done' } } });
+});

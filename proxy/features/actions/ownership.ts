@@ -94,7 +94,13 @@ export function createOwnership({ runs, peers, log, onSynced, resumeRun }: Owner
     try {
       // Reload the runs, because another process may have just stored one whose notification has not arrived
       // yet.
-      if (peers !== null) await syncRuns();
+      if (peers !== null) {
+        await syncRuns();
+        // Another process may have executed this very action while this one was frozen.
+        const twin = await runs.loadRun(run.id);
+        if (!twin.ok) return NOT_RECORDED;
+        if (twin.value !== null) return SIMULTANEOUS;
+      }
       const conflict = findConflict(runs.list(), cluster, run.action);
       if (conflict !== null) return { status: 409, error: conflict };
       return owns(stored) && (await runs.saveRun(stored)) ? null : NOT_RECORDED;

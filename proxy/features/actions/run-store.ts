@@ -16,6 +16,7 @@ export type RunStore = {
   saveRun(stored: StoredRun): Promise<boolean>;
   /** Reads the stored runs without changing those in memory. */
   loadRuns(): Promise<Result<StoredRun[], string>>;
+  loadRun(id: string): Promise<Result<StoredRun | null, string>>;
 };
 
 export type RunStoreDeps = {
@@ -30,6 +31,12 @@ export function createRunStore({ store, log, now }: RunStoreDeps): RunStore {
   /** Keeps retries from logging the same failure every second. */
   const failedIds = new Set<string>();
   let lastWrite: Promise<unknown> = Promise.resolve();
+  const load = async (id?: string): Promise<Result<StoredRun[], string>> => {
+    const records = await store.records({ kinds: [RECORD_KIND], id });
+    return records.ok
+      ? ok(parse(StoredActionRun, records.value).map(fromRecord))
+      : err(records.error.message);
+  };
   return {
     get: (id) => byId.get(id),
     set: (stored) => void byId.set(stored.run.id, stored),
@@ -54,11 +61,10 @@ export function createRunStore({ store, log, now }: RunStoreDeps): RunStore {
       else failedIds.add(record.id);
       return written.ok;
     },
-    async loadRuns() {
-      const records = await store.records({ kinds: [RECORD_KIND] });
-      return records.ok
-        ? ok(parse(StoredActionRun, records.value).map(fromRecord))
-        : err(records.error.message);
+    loadRuns: () => load(),
+    async loadRun(id) {
+      const loaded = await load(id);
+      return loaded.ok ? ok(loaded.value[0] ?? null) : loaded;
     },
   };
 }

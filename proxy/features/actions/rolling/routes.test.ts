@@ -91,7 +91,7 @@ it('allows one active run, rejects conflicting actions unless paused, and valida
   await readyAt(id, 'node-3');
 
   const commands = `/${id}/commands`;
-  expect(await outcome(commands, { command: 'continue' })).toEqual([400, 'bad-body']);
+  expect(await outcome(commands, { command: 'continue' })).toEqual([400, 'bad-request']);
   expect(await outcome(commands, { command: 'continue', member: 'node-2' })).toEqual([409, 'not-applicable']);
   expect(await outcome(`/${randomUUID()}/commands`, { command: 'abort' })).toEqual([404, 'not-found']);
   const rejected = await begin(EVACUATE);

@@ -175,7 +175,7 @@ function missingField({ command, member, gates }: MaintenanceCommand): Outcome |
   const missing = (field: string, remedy: string): Outcome =>
     err({
       status: 400,
-      error: apiError('bad-body', `The command "${command}" requires "${field}".`, remedy),
+      error: apiError('bad-request', `The command "${command}" requires "${field}".`, remedy),
     });
   if (member === undefined && (command === 'continue' || command === 'override' || command === 'skip'))
     return missing('member', 'Send the name of the member.');

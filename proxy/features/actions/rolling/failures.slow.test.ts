@@ -1,0 +1,145 @@
+import { expect, it } from 'vitest';
+import { err } from '../../../result.ts';
+import {
+  serve,
+  service,
+  sim,
+  snapshot,
+  useHarness,
+  wrapStore,
+  writes,
+} from '../../../testing/actions-harness.ts';
+import {
+  AT_HOME,
+  placements,
+  postTo,
+  readyAt,
+  reportOf,
+  send,
+  settled,
+  startRun,
+  startWithInstances,
+  stateRequest,
+} from '../../../testing/maintenance-harness.ts';
+import { waitFor } from '../../../testing/wait-for.ts';
+import type { MaintenanceRun } from '../../../wire/maintenance-run.ts';
+
+useHarness();
+
+const paused = (id: string): Promise<MaintenanceRun> =>
+  waitFor(async () => {
+    const run = await reportOf(id);
+    expect(run.state).toBe('paused');
+    return run;
+  });
+
+/** The evacuation moves `on-node-2`, and then fails at an ephemeral instance. */
+async function failEvacuation(version: 'lxd-5.21' | 'lxd-6'): Promise<string> {
+  await startWithInstances({ version });
+  const config = { 'cluster.evacuate': 'migrate' };
+  await sim.control.createInstance({
+    name: 'p-build',
+    member: 'node-2',
+    status: 'Running',
+    ephemeral: true,
+    config,
+  });
+  await sim.control.createInstance({ name: 'q-mail', member: 'node-2', status: 'Running', config });
+  const id = await startRun(['node-2']);
+  expect((await settled(id)).pause).toMatchObject({
+    kind: 'gate',
+    message: expect.stringContaining('p-build'),
+  });
+  await send(id, { command: 'override', member: 'node-2', gates: ['capacity'] });
+  expect((await settled(id)).pause?.kind).toBe('failure');
+  expect(await writes()).toEqual([stateRequest('node-2')]);
+  return id;
+}
+
+it.each(['lxd-5.21', 'lxd-6'] as const)('repeats a failed evacuation on resume (%s)', async (version) => {
+  const id = await failEvacuation(version);
+  await send(id, { command: 'resume' });
+  await readyAt(id, 'node-2');
+  await send(id, { command: 'continue', member: 'node-2' });
+  expect(await settled(id)).toMatchObject({ state: 'done' });
+  expect(await placements()).toEqual([...AT_HOME, 'q-mail Running node-2']);
+});
+
+it.each(['lxd-5.21', 'lxd-6'] as const)('undoes a failed evacuation on skip (%s)', async (version) => {
+  const id = await failEvacuation(version);
+  await send(id, { command: 'skip', member: 'node-2' });
+  expect(await settled(id)).toMatchObject({ state: 'done', members: [{ step: 'skipped' }] });
+  expect(await placements()).toEqual([...AT_HOME, 'q-mail Running node-2']);
+});
+
+it('postpones a member that became the leader during the run', async () => {
+  await startWithInstances({ version: 'lxd-5.21', members: 3 });
+  const id = await startRun(['node-1', 'node-2', 'node-3']);
+  await readyAt(id, 'node-2');
+  await sim.control.changeLeader('node-3');
+  await send(id, { command: 'continue', member: 'node-2' });
+  await readyAt(id, 'node-1');
+  expect((await reportOf(id)).members.map(({ name }) => name)).toEqual(['node-2', 'node-1', 'node-3']);
+});
+
+it('keeps the gates current while paused, and waits for resume', async () => {
+  await startWithInstances();
+  await sim.control.kill('node-3');
+  const id = await startRun(['node-2']);
+  const { pause } = await paused(id);
+  await sim.control.start('node-3');
+  await waitFor(async () => expect((await reportOf(id)).commands).not.toContain('override'));
+  expect((await reportOf(id)).pause).toMatchObject({ kind: 'gate', atMs: pause?.atMs });
+  expect(await writes()).toEqual([]);
+  await send(id, { command: 'resume' });
+  await readyAt(id, 'node-2');
+});
+
+it('pauses when an upgrade blocks the member', async () => {
+  await startWithInstances();
+  const id = await startRun(['node-2'], 'reboot');
+  await readyAt(id, 'node-2');
+  await sim.control.block('node-2');
+  expect((await paused(id)).pause).toMatchObject({
+    kind: 'blocked',
+    message: expect.stringContaining('All members must be upgraded now'),
+  });
+});
+
+it('withdraws "ready" when another client restores the member', async () => {
+  await startWithInstances();
+  const id = await startRun(['node-2']);
+  await readyAt(id, 'node-2');
+  await sim.control.restore('node-2');
+  expect(await paused(id)).toMatchObject({ pause: { kind: 'failure' }, members: [{ step: 'gates' }] });
+});
+
+it('pauses when the actions certificate is removed', async () => {
+  await startWithInstances();
+  const id = await startRun(['node-2']);
+  await readyAt(id, 'node-2');
+  await service.close();
+  await serve(null);
+  expect((await paused(id)).pause?.message).toContain('actions certificate');
+  expect((await postTo(`/${id}/commands`, { command: 'resume' })).statusCode).toBe(403);
+});
+
+it('sends nothing and accepts no command while the store is unwritable', async () => {
+  let isFull = false;
+  wrapStore((store) => ({
+    ...store,
+    putRecords: async (...args) =>
+      isFull ? err({ kind: 'disk-full', message: 'the disk is full' }) : store.putRecords(...args),
+  }));
+  await startWithInstances();
+  const id = await startRun(['node-2']);
+  isFull = true;
+  expect((await postTo(`/${id}/commands`, { command: 'abort' })).statusCode).toBe(503);
+  await waitFor(async () =>
+    expect((await snapshot()).maintenanceRun?.pause?.message).toContain('cannot write'),
+  );
+  expect(await writes()).toEqual([]);
+  isFull = false;
+  await waitFor(async () => expect((await reportOf(id)).state).toBe('running'));
+  await readyAt(id, 'node-2');
+});
