@@ -95,11 +95,21 @@ it('keeps the gates current while paused, and waits for resume', async () => {
   await readyAt(id, 'node-2');
 });
 
+it('pauses when the member is removed, and can skip it', async () => {
+  await startWithInstances({ members: 4 });
+  const id = await startRun(['node-4']);
+  await readyAt(id, 'node-4');
+  await sim.control.remove('node-4');
+  expect((await paused(id)).pause?.message).toContain('no longer a member');
+  await send(id, { command: 'skip', member: 'node-4' });
+  expect(await settled(id)).toMatchObject({ state: 'done', members: [{ step: 'skipped' }] });
+});
+
 it('pauses when an upgrade blocks the member', async () => {
-  await startWithInstances();
+  await startWithInstances({ version: 'lxd-6' });
   const id = await startRun(['node-2'], 'reboot');
   await readyAt(id, 'node-2');
-  await sim.control.block('node-2');
+  await sim.control.upgrade('node-2');
   expect((await paused(id)).pause).toMatchObject({
     kind: 'blocked',
     message: expect.stringContaining('All members must be upgraded now'),

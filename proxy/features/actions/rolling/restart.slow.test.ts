@@ -1,14 +1,25 @@
 // Restarts Rollcall during a run. A takeover by another proxy: e2e/system/postgres-maintenance.system.ts.
 import { expect, it } from 'vitest';
+import { DAY_MS } from '../../../domain/time.ts';
 import type { StoredRecord } from '../../../history/store.ts';
 import { StoredActionRun } from '../../../history/stored/action-run.ts';
 import { LATEST_RUN_KIND, StoredMaintenanceRun } from '../../../history/stored/maintenance-run.ts';
+import { valueOf } from '../../../history/testing/store-suite.ts';
 import { err } from '../../../result.ts';
-import { serve, service, useHarness, wrapStore, writes } from '../../../testing/actions-harness.ts';
+import {
+  listActions,
+  openStore,
+  serve,
+  service,
+  useHarness,
+  wrapStore,
+  writes,
+} from '../../../testing/actions-harness.ts';
 import {
   AT_HOME,
   placements,
   postTo,
+  readyAt,
   reportOf,
   startRun,
   startWithInstances,
@@ -81,3 +92,32 @@ it.each([
     expect(await placements()).toEqual(AT_HOME);
   },
 );
+
+it('decides from the cluster if the stored action has expired', async () => {
+  wrapStore((store) => ({
+    ...store,
+    putRecords: async (records, ...rest) =>
+      records.map(progressOf).includes('step ready') ? KILLED : store.putRecords(records, ...rest),
+  }));
+  await startWithInstances();
+  const id = await startRun(['node-2']);
+  await waitFor(async () => expect((await listActions()).runs).toMatchObject([{ state: 'done' }]));
+  await service.close();
+
+  wrapStore((store) => store);
+  const store = await openStore();
+  const { items } = valueOf(await store.records({ kinds: [LATEST_RUN_KIND, 'action'] }));
+  const aged = items.map((record): StoredRecord => {
+    if (record.kind === 'action') return { ...record, untilMs: 0 };
+    const run = StoredMaintenanceRun.parse(record.body);
+    const request = run.request && { ...run.request, atMs: run.request.atMs - 2 * DAY_MS };
+    return { ...record, body: { ...run, request } };
+  });
+  valueOf(await store.putRecords(aged, Date.now()));
+  await store.close();
+  await serve();
+
+  await readyAt(id, 'node-2');
+  expect((await listActions()).runs).toEqual([]);
+  expect(await writes()).toEqual([stateRequest('node-2')]);
+});
