@@ -28,7 +28,7 @@ export const refusedPreview = (refusal: string, observedAtMs: number): ActionPre
 });
 
 /** `context` is missing if the action was refused before the cluster's state was read. */
-export type LiveAssessment = Assessment & { context?: Context };
+type LiveAssessment = Assessment & { context?: Context };
 
 /** With `otherMembers`, the returned context can also be used to assess evacuations of those members. */
 export async function assessAction(

@@ -16,7 +16,7 @@ const leaderOf = (members: readonly Roles[]): string | undefined =>
   members.find(({ roles }) => isLeader(roles))?.server_name;
 
 /** The leader goes last, so that the run causes only one election. The others keep their order. */
-export function leaderLast(names: readonly string[], members: readonly Roles[]): string[] {
+function leaderLast(names: readonly string[], members: readonly Roles[]): string[] {
   const leader = leaderOf(members);
   return names.toSorted((a, b) => Number(a === leader) - Number(b === leader));
 }
