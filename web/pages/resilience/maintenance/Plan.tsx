@@ -77,7 +77,7 @@ function PlannedMember({
       <div className="flex px-3.5">
         <Disclosure isOpen={isOpen} onToggle={() => setIsOpen(!isOpen)}>
           <span className="min-w-4 shrink-0 text-faint">{position} </span>
-          <span className="grid min-w-0 flex-1 gap-x-4 gap-y-0.5 xl:grid-cols-[10rem_17rem_minmax(0,1fr)]">
+          <span className="grid min-w-0 flex-1 gap-x-4 gap-y-0.5 xl:grid-cols-[10rem_14rem_minmax(0,1fr)]">
             <span>
               <UntrustedText text={name} className="font-semibold" />{' '}
               {isLeader && <span className="text-sm text-faint">leader </span>}
@@ -90,7 +90,7 @@ function PlannedMember({
               <UntrustedText
                 text={
                   blocking.length > 0
-                    ? `Would pause at: ${blocking.map(({ label }) => label).join(', ')}`
+                    ? `Would pause at ${blocking.length} of ${gates.length} gates`
                     : 'All gates pass'
                 }
                 className={blocking.length > 0 ? 'font-medium' : 'text-soft'}
@@ -110,7 +110,7 @@ function PlannedMember({
         </Disclosure>
       </div>
       {isOpen && (
-        <div className="flex flex-col gap-4 px-5 pt-1 pb-4 [&_thead]:static">
+        <div className="flex flex-col gap-4 px-5 pt-2 pb-4 [&_thead]:static">
           <GateList gates={gates} />
           {evacuation.refusal !== null && <RefusalNotice reason={evacuation.refusal} />}
           <Preview

@@ -39,8 +39,11 @@ const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<Instanc
     track: 'minmax(10rem,1.4fr)',
     narrow: 'max-md:order-1 max-md:col-span-3 max-md:text-sm',
     cell: (row) => (
-      <span className={`flex items-center gap-1.5 ${isBack(row) ? 'text-soft' : 'font-medium'}`}>
-        <StatusShape shape={isBack(row) ? 'online' : 'attention'} className="size-3" />
+      <span className={`flex items-center gap-1.5 ${row.status === 'Running' ? 'text-soft' : 'font-medium'}`}>
+        <StatusShape
+          shape={isBack(row) ? 'online' : row.status === 'Running' ? 'evacuated' : 'attention'}
+          className="size-3"
+        />
         <UntrustedText text={`${row.status} on ${row.location}`} className="one-line" />
       </span>
     ),
@@ -78,6 +81,11 @@ export function DowntimePanel({ run: { downtime, endedAtMs } }: { run: Maintenan
       {downtime.some(({ isExact, downtimeMs }) => !isExact && downtimeMs !== null) && (
         <p className="border-t border-line px-5 py-2 text-sm text-soft">
           “At most” marks an upper bound: Rollcall did not see exactly when the instance stopped or started.
+        </p>
+      )}
+      {!isActive && downtime.some(({ status }) => status !== 'Running') && (
+        <p className="border-t border-line px-5 py-2 text-sm text-soft">
+          Some instances were not running when the run ended. Their downtime after that is not included.
         </p>
       )}
     </Panel>

@@ -17,8 +17,7 @@ export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCo
   if (member === undefined) return null;
   const labels: Record<MaintenanceCommandName, string> = {
     continue: 'Continue',
-    resume:
-      run.pause?.kind === 'gate' ? 'Check again' : run.pause?.kind === 'failure' ? 'Retry step' : 'Resume',
+    resume: run.pause?.kind === 'failure' ? 'Resume and retry' : 'Resume',
     override: 'Override…',
     pause: 'Pause',
     skip: 'Skip member…',
