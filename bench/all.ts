@@ -7,7 +7,7 @@ import { machineLine } from './harness/machine.ts';
 import { type BenchmarkReport, formatBudgets } from './harness/report.ts';
 import { inScope } from './harness/scope.ts';
 
-const BENCHMARKS = ['first-rows', 'scroll', 'proxy'];
+const BENCHMARKS = ['first-rows', 'scroll', 'proxy', 'resilience'];
 /** Stops a hung benchmark, so that the other results are still printed. */
 const TIMEOUT_MS = 5 * 60_000;
 

@@ -9,6 +9,7 @@ import type { MaintenanceAction } from './evacuation/rejection.ts';
 import { ControlError, fault, faultWith, Name, Text } from './fault.ts';
 import { urlsOf } from './fleet.ts';
 import type { Fleet, Node } from './fleet.ts';
+import { heal } from './healing.ts';
 import { instanceFaults } from './instance-fault-control.ts';
 import { maintain } from './maintenance.ts';
 import type { LoggedRequest } from './shared-server.ts';
@@ -193,12 +194,10 @@ export function createControl({
       runMaintenance('evacuate', node),
     ),
     restore: onMember('Restores an evacuated member.', (node) => runMaintenance('restore', node)),
-    heal: onMember('Marks an unresponsive member Evacuated, as cluster healing does.', ({ member }) => {
+    heal: onMember('Heals an unresponsive member now, regardless of the threshold.', ({ member }) => {
       if (member.responsive)
         throw new ControlError('not-possible', `${member.name} is up and needs no healing`);
-      member.evacuation = 'evacuated';
-      world.reviewVotes();
-      cluster.events.lifecycle('cluster-member-healed', `/1.0/cluster/members/${member.name}`, world.actor());
+      if (!heal(member, cluster)) throw new ControlError('not-possible', `healing of ${member.name} failed`);
     }),
     block: onMember('Sets the status to Blocked, as a version mismatch does.', ({ member }) => {
       member.blocked = true;

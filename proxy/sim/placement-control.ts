@@ -43,6 +43,7 @@ export function placementControls(cluster: Cluster, memberNamed: (name: string) 
       z.tuple([Config]),
       (config) => {
         cluster.serverConfig = config;
+        cluster.events.lifecycle('config-updated', '/1.0', world.actor());
       },
     ),
     setPoolAvailable: fault(

@@ -9,6 +9,7 @@ import type { SharedServerOptions, LoggedRequest } from './shared-server.ts';
 import { chooseVersion } from './versions.ts';
 import type { VersionName, Product } from './versions.ts';
 import type { Services } from './handlers/services.ts';
+import { scheduleHealing } from './healing.ts';
 import { Instances } from './instances/instances.ts';
 import { ListCache } from './instances/list-cache.ts';
 import { EventBus } from './lifecycle.ts';
@@ -208,6 +209,7 @@ export async function startSim(options: SimOptions = {}) {
       await world.upgrades.whenServing(member);
     },
   };
+  scheduleHealing(cluster);
   const eventSockets = new EventSockets({ clock, events, version, pingIntervalMs: timings.pingIntervalMs });
   const served: SharedServerOptions = { fleet, cluster, eventSockets, log };
   sharedServer.open(served);

@@ -26,6 +26,7 @@ const atSpeedOne = {
   shutdownMs: 500,
   metricsCacheMs: 8000,
   evacuationMs: 3000,
+  healingIntervalMs: 60_000,
   /** How long a removed member's port is closed while its daemon restarts standalone. */
   replacementMs: 400,
   /**

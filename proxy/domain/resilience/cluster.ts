@@ -3,10 +3,12 @@ import type { Healing } from '../../wire/resilience.ts';
 import { placementGroupOf } from '../placement/placement-groups.ts';
 import { type PlacementRules, rulesFor } from '../placement/rules.ts';
 import type { PlacementInstance } from '../placement/types.ts';
+import { type Mobility, mobilityOf } from './mobility.ts';
 import type { ResilienceInput } from './types.ts';
 
 export type IndexedCluster = ResilienceInput & {
   rules: PlacementRules;
+  mobilityOf: (instance: PlacementInstance) => Mobility;
   instancesOn: (member: string) => readonly PlacementInstance[];
   /** Returns the instances in the same placement group, including the given one. */
   peersOf: (instance: PlacementInstance) => readonly PlacementInstance[];
@@ -23,12 +25,18 @@ export function indexCluster(input: ResilienceInput): IndexedCluster {
   const byMember = Map.groupBy(instances, ({ location }) => location);
   const grouped = instances.filter((instance) => placementGroupOf(instance) !== '');
   const byGroup = Map.groupBy(grouped, placementGroupKey);
+  const mobilities = new Map<PlacementInstance, Mobility>();
   return {
     ...input,
     instances,
     rules,
     healing: rules.hasHealing && !input.isStandalone ? input.healing : UNSUPPORTED,
     hasScriptlet: rules.hasScriptlet ? input.hasScriptlet : false,
+    mobilityOf(instance) {
+      const mobility = mobilities.get(instance) ?? mobilityOf(instance, input, rules);
+      mobilities.set(instance, mobility);
+      return mobility;
+    },
     instancesOn: (member) => byMember.get(member) ?? [],
     peersOf: (instance) => byGroup.get(placementGroupKey(instance)) ?? [],
   };

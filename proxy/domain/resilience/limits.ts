@@ -5,7 +5,6 @@ import { placementGroupOf } from '../placement/placement-groups.ts';
 import { nameList } from '../reasons/phrases.ts';
 import { counted } from '../summary/phrases.ts';
 import type { IndexedCluster } from './cluster.ts';
-import { mobilityOf } from './mobility.ts';
 import type { ResilienceMember } from './types.ts';
 
 const namesOf = (members: readonly ResilienceMember[]): string =>
@@ -28,7 +27,7 @@ export function listLimits(cluster: IndexedCluster, capacity: readonly MemberCap
 function healingLimits(cluster: IndexedCluster): (string | false)[] {
   const { rules, hasScriptlet } = cluster;
   const running = cluster.instances.filter(isRunning);
-  const kinds = Map.groupBy(running, (instance) => mobilityOf(instance, cluster).kind);
+  const kinds = Map.groupBy(running, (instance) => cluster.mobilityOf(instance).kind);
   const movable = kinds.get('movable') ?? [];
   const unclear = kinds.get('unknown')?.length ?? 0;
   const unread = unclear > 0 && `It is unknown whether healing can move ${counted(unclear, 'instance')}.`;

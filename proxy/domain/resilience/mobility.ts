@@ -3,8 +3,8 @@ import type { DownCause } from '../../wire/resilience.ts';
 import { isRootDisk } from '../placement/instance.ts';
 import { methodOf, ownMode } from '../placement/method.ts';
 import { localVolumeObstacle } from '../placement/obstacles.ts';
-import type { PlacementInstance } from '../placement/types.ts';
-import type { IndexedCluster } from './cluster.ts';
+import type { PlacementRules } from '../placement/rules.ts';
+import type { PlacementInstance, PlacementState } from '../placement/types.ts';
 
 export type Mobility = {
   /** Whether the server looks for a target. It does so before it checks the root disk. */
@@ -15,18 +15,22 @@ export type Mobility = {
   | { kind: 'bound'; cause: DownCause; reason: string }
 );
 
-export function mobilityOf(instance: PlacementInstance, cluster: IndexedCluster): Mobility {
+export function mobilityOf(
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): Mobility {
   const pool = Object.values(instance.expanded_devices).find(isRootDisk)?.['pool'];
   if (pool === undefined)
     return { kind: 'unknown', seeksTarget: true, reason: 'The devices of the instance are unknown.' };
-  const isRemote = cluster.pools.find(({ name }) => name === pool)?.remote ?? null;
-  const { kind, reason } = methodOf(instance, 'auto', cluster, cluster.rules);
+  const isRemote = state.pools.find(({ name }) => name === pool)?.remote ?? null;
+  const { kind, reason } = methodOf(instance, 'auto', state, rules);
   const seeksTarget = kind !== 'stop';
   if (isRemote === false) {
     const local = `The root disk is in pool ${pool}, which is local to ${instance.location}.`;
     return { kind: 'bound', seeksTarget, cause: 'local-storage', reason: local };
   }
-  if (kind === 'stop') return { kind: 'bound', seeksTarget, ...stopCause(instance, reason, cluster) };
+  if (kind === 'stop') return { kind: 'bound', seeksTarget, ...stopCause(instance, reason, state, rules) };
   if (isRemote === null)
     return {
       kind: 'unknown',
@@ -39,9 +43,10 @@ export function mobilityOf(instance: PlacementInstance, cluster: IndexedCluster)
 function stopCause(
   instance: PlacementInstance,
   reason: string,
-  cluster: IndexedCluster,
+  state: PlacementState,
+  rules: PlacementRules,
 ): { cause: DownCause; reason: string } {
   if (ownMode(instance) !== 'auto') return { cause: 'stop-mode', reason };
-  const volume = localVolumeObstacle(instance, cluster, cluster.rules);
+  const volume = localVolumeObstacle(instance, state, rules);
   return volume === null ? { cause: 'local-device', reason } : { cause: 'local-storage', reason: volume };
 }

@@ -5,7 +5,7 @@ import { inServerOrder } from '../placement/order.ts';
 import { applyPlacementGroup, placementGroupOf } from '../placement/placement-groups.ts';
 import type { PlacementInstance, PlacementState, PlannedInstance } from '../placement/types.ts';
 import { type IndexedCluster, placementGroupKey } from './cluster.ts';
-import { type Mobility, mobilityOf } from './mobility.ts';
+import type { Mobility } from './mobility.ts';
 
 export type Move = {
   instance: PlacementInstance;
@@ -49,7 +49,7 @@ export function listMoves(cluster: IndexedCluster, failed: readonly string[]): M
   const movedByGroup = new Map<string, PlannedInstance[]>();
 
   const moveOf = (instance: PlacementInstance): Move => {
-    const mobility = mobilityOf(instance, cluster);
+    const mobility = cluster.mobilityOf(instance);
     const { names, reason } = lookUp(instance);
     const move = { instance, mobility, candidates: names, reason, isForced: cluster.hasScriptlet === true };
     const group = cluster.rules.hasPlacementGroups ? placementGroupOf(instance) : '';

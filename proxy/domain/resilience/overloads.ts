@@ -1,7 +1,6 @@
 /** Finds the members that run out of memory when healing starts instances on them. */
 import type { Overload } from '../../wire/resilience.ts';
 import { memoryNeededBy } from '../placement/memory.ts';
-import type { PlacementInstance } from '../placement/types.ts';
 import type { IndexedCluster } from './cluster.ts';
 import type { Distribution } from './distribution.ts';
 import type { Move } from './moves.ts';
@@ -11,43 +10,46 @@ export type Arrival = { move: Move; targets: readonly string[]; isCertain: boole
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
+const descending = (a: number, b: number): number => b - a;
+
+/** The memory of a group of arrivals. Any number of forced moves can go to one member. */
+type Demand = { forcedBytes: number; largestFirst: number[] };
+
 /** Returns the worst case for each member, highest first. */
 export function findOverloads(
   arrivals: readonly Arrival[],
   { maxMovesTo }: Distribution,
   cluster: IndexedCluster,
 ): Overload[] {
-  const groups = [...Map.groupBy(arrivals, ({ targets }) => targets)];
-  const sizeOf = createSizeLookup();
+  const groups = [...Map.groupBy(arrivals, ({ targets }) => targets)].map(([targets, group]) => ({
+    targets,
+    isCertain: cluster.hasScriptlet !== null && targets.length === 1 && group.every((each) => each.isCertain),
+    demandOn: createDemandLookup(group.map(({ move }) => move)),
+  }));
   const overloads = cluster.members.flatMap(({ server_name: member, memory }): Overload[] => {
     if (memory === null || memory.totalBytes <= 0) return [];
-    const fixed: number[] = [];
-    const counted: number[] = [];
-    let isCertain = cluster.hasScriptlet !== null;
-    for (const [targets, group] of groups) {
-      if (!targets.includes(member)) continue;
-      for (const arrival of group) {
-        isCertain &&= arrival.isCertain && targets.length === 1;
-        (arrival.move.isForced ? fixed : counted).push(sizeOf(arrival.move.instance, memory.totalBytes));
-      }
-    }
-    const freeBytes = Math.max(0, memory.totalBytes - memory.usedBytes);
-    const largest = [...Float64Array.from(counted).toSorted().toReversed().subarray(0, maxMovesTo(member))];
-    const neededBytes = sum(fixed) + sum(largest);
-    if (neededBytes <= freeBytes) return [];
-    return [{ member, share: (memory.usedBytes + neededBytes) / memory.totalBytes, isCertain }];
+    const arriving = groups.filter(({ targets }) => targets.includes(member));
+    const demands = arriving.map(({ demandOn }) => demandOn(memory.totalBytes));
+    const count = maxMovesTo(member);
+    const largest = demands.flatMap(({ largestFirst }) => largestFirst.slice(0, count)).toSorted(descending);
+    const neededBytes = sum(demands.map(({ forcedBytes }) => forcedBytes)) + sum(largest.slice(0, count));
+    if (neededBytes <= Math.max(0, memory.totalBytes - memory.usedBytes)) return [];
+    const share = (memory.usedBytes + neededBytes) / memory.totalBytes;
+    return [{ member, share, isCertain: arriving.every(({ isCertain }) => isCertain) }];
   });
   return overloads.toSorted((a, b) => b.share - a.share);
 }
 
-/** Parses each limit once instead of once per target. Only a percentage depends on the target. */
-function createSizeLookup(): (instance: PlacementInstance, hostBytes: number) => number {
-  const sizes = new Map<PlacementInstance, number>();
-  return (instance, hostBytes) => {
-    const cached = sizes.get(instance);
-    if (cached !== undefined) return cached;
-    const bytes = memoryNeededBy(instance, hostBytes) ?? 0;
-    if (instance.expanded_config['limits.memory']?.endsWith('%') !== true) sizes.set(instance, bytes);
-    return bytes;
+/** Sizes the instances once for all targets, unless a limit is a percentage of the target's memory. */
+function createDemandLookup(moves: readonly Move[]): (hostBytes: number) => Demand {
+  const demandOn = (hostBytes: number): Demand => {
+    const sizesOf = (isForced: boolean): number[] =>
+      moves
+        .filter((move) => move.isForced === isForced)
+        .map(({ instance }) => memoryNeededBy(instance, hostBytes) ?? 0);
+    return { forcedBytes: sum(sizesOf(true)), largestFirst: sizesOf(false).toSorted(descending) };
   };
+  if (moves.some(({ instance }) => instance.expanded_config['limits.memory']?.endsWith('%'))) return demandOn;
+  const demand = demandOn(0);
+  return () => demand;
 }

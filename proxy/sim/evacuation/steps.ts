@@ -8,7 +8,7 @@ import type { Context } from './context.ts';
 import { hasLocalVolume, isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
 import { chooseTarget, projectAllows } from './targets.ts';
 
-const ORIGIN = 'volatile.evacuate.origin';
+export const ORIGIN = 'volatile.evacuate.origin';
 
 /** `member` is being evacuated or restored. `client` is undefined for the control API. */
 export type Run = { context: Context; member: Member; mode: string; client: Requestor | undefined };

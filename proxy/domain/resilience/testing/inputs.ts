@@ -18,10 +18,10 @@ export const hosts = (...options: Partial<ResilienceMember>[]): ResilienceMember
   ['node-1', 'node-2', 'node-3'].map((name, index) => host(name, options[index]));
 
 /** An instance whose root disk is on remote storage. */
-export const remote: typeof instance = (name, options = {}) =>
+export const remote: typeof instance = (name, options) =>
   instance(name, {
     ...options,
-    devices: { root: { type: 'disk', path: '/', pool: 'ceph' }, ...options.devices },
+    devices: { root: { type: 'disk', path: '/', pool: 'ceph' }, ...options?.devices },
   });
 
 export const healing = (state: 'on' | 'off' | 'unknown'): Pick<ResilienceInput, 'healing'> => ({
