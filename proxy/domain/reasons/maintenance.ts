@@ -84,14 +84,16 @@ export const evacuationIncomplete: VerdictRule = (situation) =>
       );
     });
 
-function describeStart(member: Member, nowMs: number): string {
+function describeStart(member: Member, { snapshot, nowMs }: Situation): string {
   const { statusSince } = member;
   const maintenance = evacuationBehind(member);
   if (maintenance === null) {
     const age = formatDuration(nowMs - statusSince.atMs);
     return `Evacuated ${statusSince.witnessed ? '' : 'at least '}${age} ago.`;
   }
-  const by = maintenance.by === null ? '' : ` by ${maintenance.by}`;
+  // For the run of an anonymous user, `by` is the fingerprint of Rollcall's own certificate.
+  const isByRun = snapshot.maintenanceRun?.member === member.server_name;
+  const by = maintenance.by === null || isByRun ? '' : ` by ${maintenance.by}`;
   return `Evacuated${by} ${formatDuration(nowMs - maintenance.startedAtMs)} ago.`;
 }
 
@@ -100,7 +102,7 @@ export const downForMaintenance: VerdictRule = (situation) => {
   const planned = down.filter((member) => isDownForMaintenance(member, situation.snapshot, situation.nowMs));
   return reasonForAll(planned, (members) => {
     const [only, ...others] = members;
-    const start = only === undefined || others.length > 0 ? '' : ` ${describeStart(only, situation.nowMs)}`;
+    const start = only === undefined || others.length > 0 ? '' : ` ${describeStart(only, situation)}`;
     const since = earliestSince(members, ({ probe }) => probe.since);
     return createReason(
       'down-for-maintenance',

@@ -50,7 +50,7 @@ export function WallCluster({ summary, namesMembers = false }: WallClusterProps)
       {responder !== null && <FittingText texts={[responder]} className="leading-[1.3] font-semibold" />}
       {summary.maintenanceRun !== undefined && (
         <div style={smallText}>
-          <WallMaintenance run={summary.maintenanceRun} />
+          <WallMaintenance run={summary.maintenanceRun} onCard />
         </div>
       )}
       {namesMembers && (

@@ -39,7 +39,7 @@ export function WallDashboard({ cluster }: { cluster: string }) {
         </p>
         <WallVerdict board={board} />
         <WallResponder incident={view.snapshot.incident} nowMs={board.nowMs} />
-        {run !== undefined && <WallMaintenance run={run} padding="0.3em min(0.75em, 5cqw) 0" />}
+        {run !== undefined && <WallMaintenance run={run} />}
         <WallActions runs={wallRuns(otherActions, board.nowMs)} />
         <WallMembers board={board} />
         <WallFooter board={board} />

@@ -3,22 +3,32 @@ import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { FittingText } from './FittingText.tsx';
 
-/** Shows the active maintenance run on one line, with the reason for a pause if it fits. */
-export function WallMaintenance({ run, padding }: { run: MaintenanceSummary; padding?: string }) {
-  const { member, position, total, pause } = run;
+type WallMaintenanceProps = { run: MaintenanceSummary; onCard?: boolean };
+
+/** Shows the active maintenance run, with the reason for a pause if it fits. A narrow card needs two lines. */
+export function WallMaintenance({ run, onCard = false }: WallMaintenanceProps) {
+  const { pause } = run;
   const [where, step] = [describeRunPosition(run), describeRunStep(run)];
-  const withReason = pause === null ? [] : [`${where} · ${step}: ${pause.message}`];
-  const short =
-    pause === null ? [where] : [`${where} · paused`, `Paused: ${member}, ${position} of ${total}`];
+  const details = pause === null ? [step] : [`${step}: ${pause.message}`, step];
   return (
     <div
       role="group"
       aria-label="Maintenance"
-      style={{ padding }}
-      className="flex shrink-0 items-center gap-[0.4em] leading-[1.3] font-semibold"
+      style={{ padding: onCard ? '0.2em 0 0' : '0.3em min(0.75em, 5cqw) 0' }}
+      className="shrink-0 leading-[1.3]"
     >
-      <StatusShape shape={pause === null ? 'evacuated' : 'attention'} className="size-[0.8em]" />
-      <FittingText texts={[...withReason, `${where} · ${step}`, ...short]} className="flex-1" />
+      <div className="flex items-center gap-[0.4em] font-semibold">
+        <StatusShape shape={pause === null ? 'evacuated' : 'attention'} className="size-[0.8em]" />
+        <FittingText
+          texts={onCard ? [where] : [...details.map((text) => `${where} · ${text}`), where]}
+          className="flex-1"
+        />
+      </div>
+      {onCard && (
+        <div style={{ paddingLeft: '1.2em' }} className="flex">
+          <FittingText texts={details} className="flex-1" />
+        </div>
+      )}
     </div>
   );
 }
