@@ -52,7 +52,11 @@ export const AREAS: readonly Area[] = [
     changed: ['proxy/domain/placement/'],
     tests: ['proxy/domain/', 'proxy/features/actions/', `${PAGES}actions`, 'e2e/system/placement'],
   },
-  { changed: ['e2e/system/placement/'], tests: ['e2e/system/placement'] },
+  {
+    changed: ['proxy/domain/placement/', 'proxy/domain/resilience/'],
+    tests: ['proxy/domain/', 'proxy/features/resilience/', 'e2e/system/resilience'],
+  },
+  { changed: ['e2e/system/placement/'], tests: ['e2e/system/placement', 'e2e/system/resilience'] },
   { changed: ['docs/ansible/'], tests: ['e2e/system/rolling-maintenance'] },
   { changed: ['docs/kiosk/', 'e2e/kiosk/'], tests: ['e2e/kiosk/', `${PAGES}wall-kiosk`] },
   { changed: ['docs/install.md'], tests: ['e2e/launcher/package', 'e2e/launcher/release'] },
