@@ -50,10 +50,17 @@ export const AREAS: readonly Area[] = [
   },
   {
     changed: ['proxy/domain/placement/'],
-    tests: ['proxy/domain/', 'proxy/features/actions/', `${PAGES}actions`, 'e2e/system/placement'],
+    tests: [
+      'proxy/domain/',
+      'proxy/features/actions/',
+      'proxy/features/resilience/',
+      `${PAGES}actions`,
+      'e2e/system/placement',
+      'e2e/system/resilience',
+    ],
   },
   {
-    changed: ['proxy/domain/placement/', 'proxy/domain/resilience/'],
+    changed: ['proxy/domain/resilience/'],
     tests: ['proxy/domain/', 'proxy/features/resilience/', 'e2e/system/resilience'],
   },
   { changed: ['e2e/system/placement/'], tests: ['e2e/system/placement', 'e2e/system/resilience'] },
