@@ -1,4 +1,5 @@
 /** Starts, lists and controls rolling maintenance runs. A change is acknowledged only after it is stored. */
+import * as z from 'zod/mini';
 import type { Cluster } from '../../../cluster/cluster.ts';
 import type { StoreFailure } from '../../../history/store.ts';
 import type { Audit } from '../../../http/audit.ts';
@@ -52,6 +53,7 @@ export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps):
 
   /** Reads from the store, because another proxy may have just changed the run. */
   const find = async (cluster: Cluster, id: string): Outcome<RollingRun | undefined> => {
+    if (!z.uuid().safeParse(id).success) return ok(undefined);
     const reloaded = await runs.reload();
     if (!reloaded.ok) return err(notRead(reloaded.error));
     const active = activeRun(cluster);

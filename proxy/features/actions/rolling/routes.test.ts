@@ -94,6 +94,10 @@ it('allows one active run, rejects conflicting actions unless paused, and valida
   expect(await outcome(commands, { command: 'continue' })).toEqual([400, 'bad-request']);
   expect(await outcome(commands, { command: 'continue', member: 'node-2' })).toEqual([409, 'not-applicable']);
   expect(await outcome(`/${randomUUID()}/commands`, { command: 'abort' })).toEqual([404, 'not-found']);
+  expect(await outcome('/not-a-uuid/commands', { command: 'abort' })).toEqual([404, 'not-found']);
+  expect((await service.app.inject(`${MAINTENANCE}/not-a-uuid`)).statusCode).toBe(404);
+  expect((await postTo(commands, { command: 'reboot' })).statusCode).toBe(400);
+  expect((await postTo('/plan', { members: [] })).statusCode).toBe(400);
   const rejected = await begin(EVACUATE);
   expect([rejected.statusCode, rejected.json().message]).toEqual([409, expect.stringContaining('node-3')]);
   await send(id, { command: 'pause' });

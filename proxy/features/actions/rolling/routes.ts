@@ -32,7 +32,7 @@ const BASE = '/api/clusters/:cluster/maintenance';
 /** Large enough for the names of 1,000 members. */
 const BODY_LIMIT = 512 * 1024;
 const WRITING = { bodyLimit: BODY_LIMIT, onRequest: [requireSameOrigin, requireJson] };
-const RunParams = z.extend(ClusterParams, { id: z.uuid() });
+const RunParams = z.extend(ClusterParams, { id: z.string() });
 
 export function registerMaintenance(app: FastifyInstance, deps: MaintenanceRoutesDeps): void {
   const { maintenance, clusters, access } = deps;
@@ -126,7 +126,7 @@ export function registerMaintenance(app: FastifyInstance, deps: MaintenanceRoute
         description:
           'Includes the downtime of each instance. While the run is active, it is the downtime so far.',
         params: RunParams,
-        response: { 200: MaintenanceReport, 400: ApiError, 404: ApiError, 503: ApiError },
+        response: { 200: MaintenanceReport, 404: ApiError, 503: ApiError },
       },
     },
     respond(200, (request, cluster) => maintenance.report(cluster, RunParams.parse(request.params).id)),
