@@ -79,7 +79,7 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
   const look = LEVEL_STYLES[verdict.level];
   const since = sinceOf(board);
   const { sentence, below: detail } = verdictText(board);
-  const below = [detail, instanceErrorNote(board)].filter((text) => text !== null).join(' · ');
+  const below = [detail, instanceErrorNote(board)].filter((text) => text !== null).join(' ');
   const { name } = view.snapshot.cluster;
   const display = useWallDisplay();
   const hydrating = useHydrating();

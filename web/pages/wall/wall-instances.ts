@@ -96,7 +96,9 @@ function unknownInstances(counts: InstanceCounts, total: number): WallInstances 
     total,
     countLabels: [`${count} ${total === 1 ? 'instance' : 'instances'} unknown`, `${count} unknown`, count],
     lastKnownLabel:
-      running === undefined ? null : `${formatCount(running)} ${running === 1 ? 'was' : 'were'} running`,
+      running === undefined
+        ? null
+        : `${running === 0 ? 'none' : formatCount(running)} ${running === 1 ? 'was' : 'were'} running`,
   };
 }
 
