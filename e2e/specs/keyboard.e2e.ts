@@ -75,7 +75,7 @@ test.describe('with a certificate that is told of operations', () => {
         'Help',
       ],
     ];
-    const totals = [/Rollcall’s certificate: /, 'What if a member fails?'];
+    const totals = [/Rollcall’s certificate: /, /What if a member fails\?/];
     const arrangements = [/Table/, /Failure domains/, /Groups/];
     const tools = [
       /Filter members/,

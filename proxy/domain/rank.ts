@@ -16,7 +16,7 @@ const PREFIX = 1;
 const WORD_START = 2;
 const INSIDE = 3;
 const SUBSEQUENCE = 4;
-/** Rank penalty that puts a match in the secondary text below every match in the name. */
+/** Rank penalty that puts a match in the secondary text below the matches in the name. */
 const SECONDARY_TEXT = 5;
 
 /**
@@ -53,10 +53,13 @@ function sumOfRanks(words: readonly string[], target: RankTarget): number | null
 function wordRank(word: string, { name, around }: RankTarget): number | null {
   const inName = substringRank(word, name);
   if (inName !== null) return inName;
-  if (isSubsequence(word, name)) return SUBSEQUENCE;
+  const isAbbreviation = isSubsequence(word, name);
+  if (isAbbreviation && isWordStart(name, name.indexOf(word.charAt(0)))) return SUBSEQUENCE;
   // Ignore mid-word matches here, because a short query would match almost every target.
   const nearby = substringRank(word, around);
-  return nearby === null || nearby === INSIDE ? null : SECONDARY_TEXT + nearby;
+  if (nearby !== null && nearby !== INSIDE) return SECONDARY_TEXT + nearby;
+  // Scattered letters that start mid-word are often a coincidence, such as "silence" in "resilience".
+  return isAbbreviation ? SECONDARY_TEXT + SUBSEQUENCE : null;
 }
 
 /** Ranks a substring match by its position. Returns null if there is no match. */

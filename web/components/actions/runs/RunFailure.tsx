@@ -15,8 +15,14 @@ import { type PlacementGroup, groupPlacements, powerOffRisk } from './placements
 
 const INITIAL_NAMES = 8;
 
+type RunFailureProps = {
+  run: ActionRun;
+  /** A paused maintenance run shows the error itself, and has its own commands for recovery. */
+  inMaintenance?: boolean;
+};
+
 /** Shows why an action failed, the state in which it left the instances, and how to recover. */
-export function RunFailure({ run, offersRecovery = true }: { run: ActionRun; offersRecovery?: boolean }) {
+export function RunFailure({ run, inMaintenance = false }: RunFailureProps) {
   const { cluster = '' } = useParams();
   const { view, verdict, nowMs } = useDashboard(cluster);
   const mayAct = useCanAct(cluster);
@@ -30,9 +36,9 @@ export function RunFailure({ run, offersRecovery = true }: { run: ActionRun; off
   const isLatest = member !== undefined && lastMaintenance(member.server_name, snapshot)?.run?.id === run.id;
   const risk = isLatest && action.kind === 'evacuate' ? powerOffRisk(run, member) : null;
   const offers =
-    offersRecovery && isLatest && mayAct ? recoveryOffers(member, { snapshot, verdict, nowMs }) : [];
+    !inMaintenance && isLatest && mayAct ? recoveryOffers(member, { snapshot, verdict, nowMs }) : [];
   return (
-    <div className="mt-1 flex flex-wrap items-end gap-x-6 gap-y-3 pb-1 sm:pl-6">
+    <div className={`flex flex-wrap items-end gap-x-6 gap-y-3 pb-1 ${inMaintenance ? '' : 'mt-1 sm:pl-6'}`}>
       <div className="flex min-w-0 grow basis-96 flex-col gap-1 break-words">
         {risk !== null && (
           <p className="text-attention">
@@ -43,7 +49,9 @@ export function RunFailure({ run, offersRecovery = true }: { run: ActionRun; off
           </p>
         )}
         <p className="text-soft">
-          {message !== null && <UntrustedText text={/[.!?]$/.test(message) ? message : `${message}.`} full />}{' '}
+          {message !== null && !inMaintenance && (
+            <UntrustedText text={/[.!?]$/.test(message) ? message : `${message}.`} full />
+          )}{' '}
           {placements.length === 0 &&
             progress !== null &&
             progress.total > 0 &&

@@ -89,7 +89,7 @@ export const ScenarioImpact = memo(function ScenarioImpact({ members }: { member
   if (query.data === undefined || query.isError) return <Pending query={query} subject="the instances" />;
   const { quorum, outcomes } = query.data;
   return (
-    <div className="mx-3 mb-3 divide-y divide-line overflow-hidden rounded-sm border border-line bg-surface">
+    <div className="mx-3 mt-1 mb-3 divide-y divide-line overflow-hidden rounded-sm border border-line bg-surface">
       <p className="px-5 py-2 text-sm text-soft">
         {members.length > 1 && (
           <>

@@ -4,12 +4,12 @@ import { formatPreciseDuration } from '~domain/duration.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { latestActionOf } from '../../../components/actions/runs/maintenance-actions.ts';
 import { RunFailure } from '../../../components/actions/runs/RunFailure.tsx';
-import { RunSummary } from '../../../components/actions/runs/RunSummary.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../../components/StatusShape.tsx';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { useDashboard } from '../../../components/useDashboard.ts';
 import { Message } from '../../../ui/Message.tsx';
+import { Meter } from '../../../ui/Meter.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { GateList } from '../GateList.tsx';
 import { RUN_STATES } from '../run-state.ts';
@@ -37,6 +37,7 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
   const action = stale || member === undefined ? undefined : latestActionOf(run.id, actions);
   const hasFailed =
     run.pause?.kind === 'failure' && (action?.state === 'failed' || action?.state === 'unknown');
+  const progress = action?.state === 'running' ? action.progress : null;
   const tint = stale ? 'hatched' : isReady ? '[--tint:18%]' : '';
   return (
     <section
@@ -63,12 +64,13 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
           </p>
         </div>
       </div>
-      {action !== undefined && (action.state === 'running' || hasFailed) && (
-        <div>
-          <RunSummary run={action} nowMs={nowMs} />
-          {hasFailed && <RunFailure run={action} offersRecovery={false} />}
-        </div>
+      {progress !== null && progress.total > 0 && (
+        <p className="flex items-center gap-3 text-soft">
+          <Meter share={progress.done / progress.total} className="w-40" />
+          {progress.done} of {progress.total} instances
+        </p>
       )}
+      {hasFailed && <RunFailure run={action} inMaintenance />}
       {run.pause?.kind === 'gate' && member !== undefined && <GateList gates={member.gates} />}
       {children}
     </section>
