@@ -28,6 +28,15 @@ export type SlideState = {
   commit(): void;
 };
 
+/**
+ * A range that is not in the URL yet. It applies to the period `key`, and to `pendingKey` if the movement
+ * continued before the previous commit was rendered.
+ */
+type LocalRange = { key: string; pendingKey: string | null; bounds: Bounds };
+
+const appliesTo = (range: LocalRange | null, key: string): range is LocalRange =>
+  range !== null && (range.key === key || range.pendingKey === key);
+
 /** Attribute that marks the descendants to transform. */
 export const SLIDE_ATTRIBUTE = 'data-slid';
 
@@ -43,18 +52,22 @@ export function useSlide(
   setPeriod: (period: Period) => void,
 ): SlideState {
   const key = JSON.stringify(period);
-  const [moved, setMoved] = useState<{ key: string; bounds: Bounds } | null>(null);
-  const latest = useRef<{ key: string; bounds: Bounds } | null>(null);
+  const [moved, setMoved] = useState<LocalRange | null>(null);
+  const latest = useRef<LocalRange | null>(null);
+  const pendingKey = useRef<string | null>(null);
+  useLayoutEffect(() => {
+    pendingKey.current = null;
+  }, [key]);
   // The period in the URL has changed, so discard the local range.
-  if (moved !== null && moved.key !== key) setMoved(null);
-  const moving = moved !== null && moved.key === key;
+  if (moved !== null && !appliesTo(moved, key)) setMoved(null);
+  const moving = appliesTo(moved, key);
   const bounds = moving ? moved.bounds : committed;
   const drawn = useMemo(() => {
     const line: TimelineScale = { bounds, widthPx };
     return moving ? withOverscan(line) : withoutOverscan(line);
   }, [bounds, widthPx, moving]);
 
-  const visible = (): Bounds => (moving && latest.current?.key === key ? latest.current.bounds : bounds);
+  const visible = (): Bounds => (moving && appliesTo(latest.current, key) ? latest.current.bounds : bounds);
   const slide = (): void => {
     const { movePx, scale } = slideOf(drawn, { bounds: visible(), widthPx });
     const transform = movePx === 0 && scale === 1 ? '' : `translateX(${movePx}px) scaleX(${scale})`;
@@ -70,14 +83,19 @@ export function useSlide(
     moving,
     visible,
     move(next) {
-      latest.current = { key, bounds: next };
-      if (!moving || needsRerender(drawn, { bounds: next, widthPx })) setMoved({ key, bounds: next });
+      latest.current = { key, pendingKey: pendingKey.current, bounds: next };
+      const isSameMovement = moving && moved.pendingKey === pendingKey.current;
+      if (!isSameMovement || needsRerender(drawn, { bounds: next, widthPx })) setMoved(latest.current);
       else slide();
     },
     commit() {
       const { fromMs, toMs } = visible();
-      if (isSameRange({ fromMs, toMs }, committed)) setMoved(null);
-      else setPeriod({ kind: 'between', fromMs: Math.round(fromMs), toMs: Math.round(toMs) });
+      if (pendingKey.current === null && isSameRange({ fromMs, toMs }, committed)) return setMoved(null);
+      const next: Period = { kind: 'between', fromMs: Math.round(fromMs), toMs: Math.round(toMs) };
+      const nextKey = JSON.stringify(next);
+      pendingKey.current = nextKey === key ? null : nextKey;
+      if (nextKey === key) setMoved(null);
+      return setPeriod(next);
     },
   };
 }
