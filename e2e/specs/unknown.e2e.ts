@@ -105,7 +105,13 @@ test(
     );
     await expect(board.staleBanner).toBeHidden();
     await expect(staleWarning).toBeHidden();
-    expect(requests.filter((path) => !path.startsWith('/api/stream?cluster=prod'))).toEqual([]);
+    // After each stream failure, the page requests the cluster list to learn whether it has to log in.
+    // The status strips load their history separately from the stream.
+    const isReconnect = (path: string): boolean =>
+      path.startsWith('/api/stream?cluster=prod') ||
+      path === '/api/clusters' ||
+      path === '/api/clusters/prod/trails';
+    expect(requests.filter((path) => !isReconnect(path))).toEqual([]);
   },
 );
 

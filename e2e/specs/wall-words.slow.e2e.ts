@@ -132,7 +132,9 @@ test('clusters with long names are told apart, and counted where there is no roo
       await expectNoOverflow(others.getByRole('list'), state);
       const names = await others.getByRole('heading').allInnerTexts();
       expect(names.length, state).toBeGreaterThan(0);
-      const last = await others.getByRole('listitem').last().innerText();
+      // A card has its own count of the members that do not fit.
+      const counts = others.getByRole('listitem').filter({ hasNot: page.getByRole('region') });
+      const last = (await counts.allInnerTexts()).at(-1) ?? '';
       // The cluster with the worst status is in the main area.
       await expectDistinctNames([`${LONG}alpha`, ...names], restIn(last), state);
     }
