@@ -1,8 +1,9 @@
 // Takes real clusters through rolling maintenance. A daemon restart stands in for the reboot.
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
@@ -50,6 +51,18 @@ for (const { title, software, drive, killAt } of VARIANTS) {
     },
   );
 }
+
+// The runs above replace these tasks, which would patch and reboot this machine.
+it.skipIf(noAnsible)('the default member tasks are valid with only ansible-core', async () => {
+  const dir = await mkdtemp(join(tmpdir(), 'rollcall-ansible-'));
+  onTestFinished(() => rm(dir, { recursive: true, force: true }));
+  const tasks = [{ 'ansible.builtin.import_tasks': join(ROOT, 'docs/ansible/patch-and-reboot.yaml') }];
+  await writeFile(join(dir, 'play.json'), JSON.stringify([{ hosts: 'cluster', tasks }]));
+  const env = { PATH: process.env['PATH'], HOME: dir, LC_ALL: 'C.UTF-8' };
+  const args = ['--list-tasks', 'play.json'];
+  const { stdout } = await promisify(execFile)('ansible-playbook', args, { cwd: dir, env });
+  expect(stdout).toMatch(/Upgrade the packages.*Reboot/s);
+});
 
 /** Relies on Rollcall to detect the restart. Returns the restarted members in order. */
 async function driveWithScript({ maintenance, restartDaemon, latestRun }: RollingFixture) {

@@ -8,6 +8,7 @@ import type { Environment } from '../../config/environment.ts';
 import type { Files } from '../../config/files.ts';
 import { parseConfig } from '../../config/parse-config.ts';
 import { makePair } from '../../config/testing/certificates.ts';
+import { parse, problemsOf } from '../../config/testing/settings.ts';
 import { DAY_MS } from '../../domain/time.ts';
 import { escapeLines } from '../../escape-control-characters.ts';
 import type { MaintenanceReport } from '../../wire/maintenance-run.ts';
@@ -115,6 +116,10 @@ describe('connection', () => {
   test('uses the configured address without a URL', async () => {
     const { address } = await serve();
     expect(await run(['status'], { ROLLCALL_LISTEN: address })).toMatchObject({ exitCode: 0 });
+  });
+
+  test('its variables are not reported as misspelled configuration', () => {
+    expect(problemsOf(parse(null, { ROLLCALL_URL: 'https://localhost', ROLLCALL_TOKEN: 'one' }))).toEqual([]);
   });
 
   test('keeps the base path of the URL', async () => {
