@@ -122,8 +122,14 @@ it('does not report 0 running instances for an unreachable member', () => {
 it('reports the progress of a maintenance run only while it is active', () => {
   expect(told({ members }, /maintenance_/)).toEqual(['rollcall_maintenance_active{} 0']);
   const maintenanceRun = {
-    ...{ id: 'run-1', startedAtMs: 0, member: 'node-3', position: 2, total: 5, stepSinceMs: 9000 },
-    ...{ step: 'gates', pause: { kind: 'gate', message: '', atMs: 9000 } },
+    id: 'run-1',
+    startedAtMs: 0,
+    member: 'node-3',
+    position: 2,
+    total: 5,
+    stepSinceMs: 9000,
+    step: 'gates',
+    pause: { kind: 'gate', message: '', atMs: 9000 },
   } as const;
   expect(told({ members, maintenanceRun }, /maintenance_.* [1-9]/)).toEqual([
     'rollcall_maintenance_active{} 1',

@@ -35,8 +35,14 @@ const collect = (sources: Partial<EventSources>) =>
 
 it('shows a finished run as one entry in place of its evacuation', () => {
   const change = {
-    ...{ id: 1, kind: 'maintenance', atMs: 11_000, member: 'node-1' },
-    ...{ before: null, after: 'evacuation started', note: null, sinceMs: null },
+    id: 1,
+    kind: 'maintenance',
+    atMs: 11_000,
+    member: 'node-1',
+    before: null,
+    after: 'evacuation started',
+    note: null,
+    sinceMs: null,
   } as const;
   expect(collect({ occurrences: [evacuation('a'), wholeRun('done')], changes: [change] })).toMatchObject([
     {
