@@ -54,7 +54,10 @@ function serverConfig(member: Member, { world, serverConfig: extra }: Cluster): 
     ...(world.isClustered ? { 'cluster.https_address': new URL(member.url).host } : {}),
     'core.https_address': new URL(member.clientUrl).host,
   };
-  return world.databaseState() === 'ready' ? { ...own, ...clusterConfig, ...extra } : own;
+  // A faster simulation has a shorter threshold. Like a real server, it omits the default.
+  const thresholdS = world.timings.offlineThresholdMs / 1000;
+  const threshold = thresholdS === 20 ? {} : { 'cluster.offline_threshold': String(thresholdS) };
+  return world.databaseState() === 'ready' ? { ...own, ...clusterConfig, ...threshold, ...extra } : own;
 }
 
 /** `GET /1.0/resources`. Needs the database only to resolve `?target=`. */

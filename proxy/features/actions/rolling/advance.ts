@@ -14,6 +14,7 @@ import { detectReboot, readKernel } from './checks/reboot.ts';
 import type { Sighting } from './checks/types.ts';
 import { detectBlockingUpgrade } from './checks/upgrade.ts';
 import { verifyMember } from './checks/verify.ts';
+import type { HeartbeatWait } from './heartbeat-wait.ts';
 import { isFullyEvacuated, isFullyRestored, readListing, readPlacement } from './member-state.ts';
 import { type RollingMember, type RollingRun, blockingGates } from './run.ts';
 import type { RunEvent } from './transition.ts';
@@ -25,6 +26,7 @@ export type StepContext = {
   actions: Pick<Actions, 'start' | 'find'>;
   /** When this proxy took over the run, or 0 if it has always driven it. Timeouts restart then. */
   tookOverAtMs: number;
+  heartbeatWait: HeartbeatWait;
   /** Applies the event and stores the result. False if that failed or the run has changed in the meantime. */
   record(event: RunEvent): Promise<boolean>;
   now(): number;
@@ -162,7 +164,12 @@ async function restore(context: StepContext): Observed {
   const { name } = member;
   const notYet = (reason: string): RunEvent | null => failAfter(context, RETURN_TIMEOUT_MS, reason);
   const readiness = await checkReadiness(cluster, name);
-  if (!readiness.ok) return notYet(readiness.message);
+  if (!readiness.ok) {
+    context.heartbeatWait.reset();
+    return notYet(readiness.message);
+  }
+  const attempt = `${name} ${run.attemptSinceMs}`;
+  if (!(await context.heartbeatWait.isOver(cluster, attempt, context.now()))) return null;
   const placement = await readPlacement(cluster, name);
   if (!placement.ok) return notYet(`The state of ${name} could not be read: ${placement.error.message}`);
   if (placement.value.isBusy) return notYet(`Another evacuation or restore of ${name} is still running.`);

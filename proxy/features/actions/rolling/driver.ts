@@ -5,6 +5,7 @@ import type { Clusters } from '../../../cluster/clusters.ts';
 import { SECOND_MS } from '../../../domain/time.ts';
 import type { Peers } from '../ownership.ts';
 import { type StepContext, advance } from './advance.ts';
+import { type HeartbeatWait, createHeartbeatWait } from './heartbeat-wait.ts';
 import type { LatestRuns } from './latest-runs.ts';
 import { type RollingRun, currentMember } from './run.ts';
 import { type RunEvent, transition } from './transition.ts';
@@ -27,6 +28,7 @@ type Seat = {
   tookOverAtMs: number;
   /** Since when the cluster or its actions certificate has been missing from the configuration. */
   unconfiguredSinceMs: number | null;
+  heartbeatWait: HeartbeatWait;
 };
 
 /** Intervals are counted in ticks, so that a clock that is set backwards cannot delay a check. */
@@ -78,6 +80,7 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
       cluster,
       actions,
       tookOverAtMs: seat.tookOverAtMs,
+      heartbeatWait: seat.heartbeatWait,
       record,
       now,
     });
@@ -120,6 +123,7 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
         checked: null,
         tookOverAtMs,
         unconfiguredSinceMs: null,
+        heartbeatWait: createHeartbeatWait(),
       };
       seats.set(claim, seat);
       void checkIfDue(run, seat);
