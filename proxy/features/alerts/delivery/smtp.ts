@@ -23,7 +23,8 @@ export async function sendMail(
       ...(login !== null && { auth: { user: login.user, pass: login.password } }),
       ...(caPem !== null && { tls: { ca: caPem } }),
       connectionTimeout: timeoutMs,
-      greetingTimeout: timeoutMs,
+      // Must expire before the other timeouts, because only this error indicates a wrong TLS mode.
+      greetingTimeout: timeoutMs * 0.9,
       socketTimeout: timeoutMs,
       disableFileAccess: true,
       disableUrlAccess: true,
