@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { LxdClient } from '../../lxd/client.ts';
 import { toEvent } from '../../lxd/read/events.ts';
 import { connectAs, identityFor } from '../../lxd/testing/connect.ts';
@@ -8,6 +8,8 @@ import { startSim } from '../../sim/sim.ts';
 import { startTime } from '../../testing/time.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
 import { frame, upgradeResponse } from './testing/websocket.ts';
+
+const PING_INTERVAL_MS = 10_000;
 
 /** Starts a three-member cluster and a listener that connects to `target`, or to no server if it is null. */
 async function begin() {
@@ -21,6 +23,8 @@ async function begin() {
   const heard: string[] = [];
   let isListening = false;
   let tries = 0;
+  let bytesRead = () => 0;
+  const startedMs = time.clock.nowMs();
   const eventRequests = async () =>
     (await sim.control.requests()).filter(({ path }) => path.startsWith('/1.0/events'));
   return {
@@ -37,7 +41,9 @@ async function begin() {
         client: {
           openEvents(origin, path) {
             tries += 1;
-            return timed.openEvents(origin, path);
+            const socket = timed.openEvents(origin, path);
+            bytesRead = () => socket.bytesRead();
+            return socket;
           },
         },
         pickOrigin: () => target.origin,
@@ -57,6 +63,12 @@ async function begin() {
     /** The members that received an events request, in order. */
     listenedTo: async (): Promise<string[]> => (await eventRequests()).map(({ member }) => member),
     lost: (): Promise<void> => time.until(() => expect(isListening).toBe(false)),
+    /** Advances the clock just past the server's next ping and waits in real time until the ping arrives. */
+    async nextPing(): Promise<void> {
+      const before = bytesRead();
+      await time.pass(PING_INTERVAL_MS - ((time.clock.nowMs() - startedMs) % PING_INTERVAL_MS) + 1);
+      await vi.waitFor(() => expect(bytesRead()).toBeGreaterThan(before), { timeout: 10_000, interval: 1 });
+    },
     /** Waits for the socket to open, triggers an event and expects to receive it. */
     async expectHearing(): Promise<void> {
       await time.until(() => expect(isListening).toBe(true), 10_000);
@@ -104,10 +116,10 @@ describe('events', () => {
   });
 
   it('are heard of another when the line is silent, and of the same for as long as it pings', async () => {
-    const { sim, target, pass, listen, lost, listenedTo, expectHearing } = await begin();
+    const { sim, target, pass, listen, lost, listenedTo, expectHearing, nextPing } = await begin();
     listen();
     await expectHearing();
-    await pass(300_000);
+    for (let pings = 0; pings < 30; pings += 1) await nextPing();
     expect(await listenedTo()).toEqual(['node-1']);
     await sim.control.freeze('node-1');
     target.origin = sim.endpoints[1] ?? null;
