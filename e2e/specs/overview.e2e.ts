@@ -18,6 +18,7 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
   await expect(board.verdict).toContainText('3 of 3 voters up: can lose 1');
   await expect(board.header).toContainText(/live · \d s ago/);
 
+  await expect(page.getByText('The cluster survives the loss of any one member.')).toBeVisible();
   await expect(page.getByRole('main').getByText(/quorum/i)).toHaveCount(1);
   await expect(board.cell('node-1', 'Database')).toHaveText('leader');
   await expect(board.rows.filter({ hasText: 'voter' })).toHaveCount(2);

@@ -27,7 +27,7 @@ it('lists members that are up, then their failure domains', () => {
 });
 
 it.each<[string, ResilienceInput]>([
-  ['If any one member fails, quorum holds and no instance stays down.', inputOf([remote('web')])],
+  ['The cluster survives the loss of any one member, and no instance stays down.', inputOf([remote('web')])],
   ['If node-2 or node-3 fails, quorum is lost.', inputOf([instance('db')], { members: hosts(DOWN) })],
   [
     'If node-3 fails, 2 instances stay down.',
@@ -36,7 +36,7 @@ it.each<[string, ResilienceInput]>([
   ['If node-3 fails, 1 instance stays down without healing.', inputOf([remote('web')], healing('unknown'))],
   ['If node-3 fails, node-1 may reach 125% of its memory.', inputOf([large])],
   [
-    'If any one member fails, quorum holds. The effect on instances is unknown.',
+    'The cluster survives the loss of any one member. The effect on instances is unknown.',
     inputOf([], { instancesReadable: false }),
   ],
   ['No member is known to be up.', inputOf([], { members: [] })],

@@ -95,6 +95,6 @@ export function describeWorstFailure(scenarios: readonly FailureScenario[], isSt
   if (scenarios.some(({ quorum }) => quorum.state === 'unknown'))
     return 'It is unknown whether quorum holds if a member fails.';
   return isEffectKnown
-    ? 'If any one member fails, quorum holds and no instance stays down.'
-    : 'If any one member fails, quorum holds. The effect on instances is unknown.';
+    ? 'The cluster survives the loss of any one member, and no instance stays down.'
+    : 'The cluster survives the loss of any one member. The effect on instances is unknown.';
 }
