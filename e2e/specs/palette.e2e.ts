@@ -59,6 +59,8 @@ test('it leads to the parts of a member', async ({ board, page }) => {
     'Overviewprod',
     'Instancesprod',
     'Timelineprod',
+    'Resilienceprod',
+    'Maintenanceprod',
     'Compare two timesprod',
     'Wallprod',
     'Incidentssilences, channels',
