@@ -6,7 +6,7 @@
   serial: 1
   vars:
     rollcall: rollcall
-    rollcall_options: "" # for example, --cluster prod
+    rollcall_options: '' # for example, --cluster prod
     member_tasks: patch-and-reboot.yaml
   tasks:
     - name: Start the run
@@ -19,7 +19,7 @@
 
     # The play has one pass per host, but Rollcall decides which member each pass works on.
     - name: Wait until a member is evacuated
-      ansible.builtin.command: "{{ rollcall }} maintenance wait {{ rollcall_options }}"
+      ansible.builtin.command: '{{ rollcall }} maintenance wait {{ rollcall_options }}'
       delegate_to: localhost
       register: ready
       changed_when: false
@@ -30,9 +30,9 @@
       block:
         - name: Patch and reboot
           ansible.builtin.include_tasks:
-            file: "{{ member_tasks }}"
+            file: '{{ member_tasks }}'
             apply:
-              delegate_to: "{{ ready.stdout }}"
+              delegate_to: '{{ ready.stdout }}'
 
         - name: Let Rollcall restore the member
           ansible.builtin.command: >-
@@ -44,7 +44,7 @@
           delay: 10
 
     - name: Wait until the run is done
-      ansible.builtin.command: "{{ rollcall }} maintenance wait {{ rollcall_options }}"
+      ansible.builtin.command: '{{ rollcall }} maintenance wait {{ rollcall_options }}'
       delegate_to: localhost
       when: inventory_hostname == ansible_play_hosts_all | last
       register: finished
