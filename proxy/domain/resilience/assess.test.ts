@@ -29,6 +29,7 @@ it('lists members that are up, then their failure domains', () => {
 it.each<[string, ResilienceInput]>([
   ['The cluster survives the loss of any one member, and no instance stays down.', inputOf([remote('web')])],
   ['If node-2 or node-3 fails, quorum is lost.', inputOf([instance('db')], { members: hosts(DOWN) })],
+  ['Quorum is already lost.', inputOf([instance('db')], { members: hosts(DOWN, DOWN) })],
   [
     'If node-3 fails, 2 instances stay down.',
     inputOf([instance('a', { location: 'node-1' }), instance('b'), instance('c')]),

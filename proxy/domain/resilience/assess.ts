@@ -2,7 +2,7 @@
 import type { FailureScenario } from '../../wire/resilience.ts';
 import { capacityOf } from './capacity.ts';
 import { indexCluster } from './cluster.ts';
-import { predictScenario } from './failure.ts';
+import { predictScenario, quorumAfter } from './failure.ts';
 import { listFindings } from './findings.ts';
 import { listLimits } from './limits.ts';
 import { describeWorstFailure } from './sentences.ts';
@@ -34,7 +34,10 @@ export function assessResilience(input: ResilienceInput): Assessment {
   const capacity = cluster.members.map((member) => capacityOf(member, cluster));
   const findings = listFindings(cluster, memberFailures);
   return {
-    summary: describeWorstFailure(memberFailures, cluster.isStandalone),
+    summary:
+      quorumAfter(cluster, []).state === 'lost'
+        ? 'Quorum is already lost.'
+        : describeWorstFailure(memberFailures, cluster.isStandalone),
     findingCount: findings.length,
     healing: cluster.healing,
     instancesReadable: cluster.instancesReadable,

@@ -29,7 +29,7 @@ export function predictScenario(cluster: IndexedCluster, subject: Subject): Pred
   return { ...scenario, summary: describeScenario(scenario, cluster.isStandalone) };
 }
 
-function quorumAfter({ members, isStandalone }: IndexedCluster, failed: readonly string[]): Quorum {
+export function quorumAfter({ members, isStandalone }: IndexedCluster, failed: readonly string[]): Quorum {
   const voters = isStandalone ? [] : members.filter(({ isVoter }) => isVoter);
   if (voters.length === 0) return { state: 'unknown', voters: 0, remaining: 0, needed: 0 };
   const remaining = voters.filter(
