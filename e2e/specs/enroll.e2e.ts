@@ -62,6 +62,8 @@ test.describe('with no cluster configured', () => {
     const { page } = board;
     await board.open();
     const [other, wall] = [await newVisitor(), await newVisitor()];
+    // The URL changes from / only after hydration.
+    await expect(page).toHaveURL(/\/clusters\/demo$/);
     const demo = page.url();
     await other.open(demo);
     await wall.page.goto(demo.replace('/clusters/', '/wall/'));

@@ -104,6 +104,7 @@ const NAV_HREFS = {
   Overview: '/clusters/prod',
   Instances: '/clusters/prod/instances',
   Timeline: '/clusters/prod/timeline',
+  Resilience: '/clusters/prod/resilience',
   Wall: '/wall/prod',
   Incidents: '/incidents',
   'Add cluster': '/enrol',
