@@ -7,6 +7,9 @@ import { evaluateGates, isSettling } from './gates.ts';
 import { buildPlan } from './plan.ts';
 import { startCluster } from '../../../../testing/polled-cluster.ts';
 
+/** The member list is stale after three intervals, which a busy machine can exceed at the default interval. */
+const SLOW_POLL_MS = 60_000;
+
 const gatesOf = (cluster: Cluster, member = 'node-2') => evaluateGates(cluster, member, Date.now);
 const gateOf = async (cluster: Cluster, id: string, member?: string) =>
   (await gatesOf(cluster, member)).find((gate) => gate.id === id);
@@ -14,14 +17,14 @@ const failedWith = (text: string) => ({ state: 'failed', message: expect.stringC
 
 describe('gates', () => {
   it.each(['lxd-5.0', 'lxd-6', 'incus-7'] as const)('all pass on a healthy %s cluster', async (version) => {
-    const { cluster } = await startCluster({ version });
+    const { cluster } = await startCluster({ version, pollMs: SLOW_POLL_MS });
     expect(await gatesOf(cluster)).toMatchObject(
       ['incident', 'quorum', 'capacity', 'operations'].map((id) => ({ id, state: 'passed' })),
     );
   });
 
   it('fails for a member that was killed since the last poll', async () => {
-    const { sim, cluster } = await startCluster({ pollMs: 60_000 });
+    const { sim, cluster } = await startCluster({ pollMs: SLOW_POLL_MS });
     await sim.control.kill('node-3');
     const [incident, quorum] = await gatesOf(cluster);
     expect(incident).toMatchObject(failedWith('node-3 is not responding'));
@@ -120,7 +123,10 @@ describe('buildPlan', () => {
   it('puts the leader last, previews each member and runs each check once', async () => {
     const { url, requests } = await startReceiver();
     const check = { name: 'ceph', url, login: null, token: null, caPem: null, timeoutMs: 60_000 };
-    const { cluster } = await startCluster({ monitoring: { maintenanceChecks: [check] } });
+    const { cluster } = await startCluster({
+      monitoring: { maintenanceChecks: [check] },
+      pollMs: SLOW_POLL_MS,
+    });
     const plan = await buildPlan(cluster, ['node-1', 'node-3', 'node-2'], Date.now);
     const members = plan.ok ? plan.value.members : [];
     expect(members).toMatchObject([
