@@ -164,3 +164,19 @@ test(
     await expect(title).toHaveText(HEALTHY);
   },
 );
+
+test.describe('with instances on the tiles', () => {
+  test.use({ certificate: 'viewer', viewport: { width: 1920, height: 1080 } });
+
+  test('a last known status is not truncated', { tag: '@slow' }, async ({ page, rollcall, sim }) => {
+    const tile = wallOf(page).tiles.filter({ hasText: 'node-3' });
+    await page.goto('/wall');
+    await expect(tile).toContainText('running');
+    await sim.control.kill('node-3');
+    await expect(tile).toContainText('Offline');
+    await rollcall.kill();
+    await expectStale(page);
+    await expect(tile).toContainText('was Offline');
+    await expect(tile).toHaveAccessibleName(/was unreachable/);
+  });
+});

@@ -109,13 +109,15 @@ function tileClasses({ shape, past }: MemberShape, heat: boolean): string {
  * the probe result is current, it comes first and the last known status follows.
  */
 function StatusAndProbe({ member, grid }: Pick<WallTileProps, 'member' | 'grid'>) {
-  const { status, shortStatus, probeLabel, probeHeadlines, leader } = member;
+  const { status, shortStatus, probeLabel, probeHeadlines, leader, lxd } = member;
   const { secondaryEm, instances } = grid;
   const leadsWithProbe = probeHeadlines.length > 0;
   // A member without metrics has room for another line.
   const hasProbeLine =
     grid.hasProbeLine || (leadsWithProbe && grid.metrics !== 'none' && member.metrics.length === 0);
   const notes = leadsWithProbe ? [status] : statusNotes(member, instances !== 'none');
+  // A label such as "was Evacuated" needs the whole line.
+  const showsNotes = hasProbeLine || leadsWithProbe || !lxd.past || lxd.shape === 'unknown';
   const role = leader ? 'leader · ' : '';
   return (
     <div className={`flex ${hasProbeLine ? 'flex-col gap-[0.12em]' : 'items-baseline gap-[0.3em]'}`}>
@@ -125,20 +127,22 @@ function StatusAndProbe({ member, grid }: Pick<WallTileProps, 'member' | 'grid'>
       >
         <FittingText texts={leadsWithProbe ? probeHeadlines : [status, shortStatus]} />
       </p>
-      <p
-        style={{ fontSize: `${secondaryEm}em` }}
-        className={`flex min-h-[1lh] items-baseline ${hasProbeLine ? '' : 'max-w-[55%] justify-end'}`}
-      >
-        {notes.length > 0 ? (
-          <FittingText texts={notes} className={leadsWithProbe ? 'text-soft' : ''} />
-        ) : (
-          <FittingText
-            plain
-            texts={[`${role}${probeLabel}`, leader ? 'leader' : '']}
-            className="text-[0.8em] text-soft"
-          />
-        )}
-      </p>
+      {showsNotes && (
+        <p
+          style={{ fontSize: `${secondaryEm}em` }}
+          className={`flex min-h-[1lh] items-baseline ${hasProbeLine ? '' : 'max-w-[55%] justify-end'}`}
+        >
+          {notes.length > 0 ? (
+            <FittingText texts={notes} className={leadsWithProbe ? 'text-soft' : ''} />
+          ) : (
+            <FittingText
+              plain
+              texts={[`${role}${probeLabel}`, leader ? 'leader' : '']}
+              className="text-[0.8em] text-soft"
+            />
+          )}
+        </p>
+      )}
     </div>
   );
 }
