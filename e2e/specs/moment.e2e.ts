@@ -322,3 +322,20 @@ test.describe('several clusters', () => {
     await expect(board.title).toHaveText(HEALTHY);
   });
 });
+
+test(
+  'the history does not claim that metrics were read while the member was down',
+  { tag: '@slow' },
+  async ({ board, page, rollcall, sim }) => {
+    await board.open('/clusters/prod');
+    await waitUntilHealthy(rollcall);
+    await expect(board.cell('node-3', 'Memory')).toContainText('%');
+    await loseMember(board, () => sim.control.kill('node-3'));
+    await expect(board.row('node-3')).toContainText('Metrics read at');
+    const downMs = Date.now();
+    await page.goto(`/clusters/prod?at=${rfc(downMs)}`);
+    await expect(board.row('node-3')).toContainText('Last known metrics');
+    await page.goto(`/clusters/prod/members/node-3/storage?at=${rfc(downMs)}`);
+    await expect(page.getByText('Last known values').first()).toHaveText('Last known values');
+  },
+);

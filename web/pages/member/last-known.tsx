@@ -5,6 +5,7 @@ import type { SlowPolls } from '~wire/snapshot.ts';
 import { DatedValue } from '../../components/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
+import { isExactReadTime } from '../../lib/read-time.ts';
 import { useMember } from './member-context.tsx';
 
 export function useIsDown(): boolean {
@@ -27,13 +28,18 @@ export function MemberValue({ atMs, poll, children }: MemberValueProps) {
 
 /** Goes at the top of a panel whose values were read at `atMs`. */
 export function LastKnownNote({ atMs }: { atMs: number | null }) {
-  const { nowMs } = useMember();
+  const { view, nowMs } = useMember();
   if (!useIsDown() || atMs === null) return null;
   return (
     <p className="hatched flex items-center gap-2 border-b border-line px-5 py-1.5 text-sm text-soft">
       <StatusShape shape="unknown" className="size-3 shrink-0" />
       <span>
-        Last known values, read at <Timestamp atMs={atMs} nowMs={nowMs} />
+        Last known values
+        {isExactReadTime(atMs, view.snapshot) && (
+          <>
+            , read at <Timestamp atMs={atMs} nowMs={nowMs} />
+          </>
+        )}
       </span>
     </p>
   );

@@ -11,6 +11,7 @@ import { LongTable } from '../../ui/LongTable.tsx';
 import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
 import { LATENCY_ONLY_COLUMN_DEFS, MEMBER_COLUMN_DEFS, showsOnlyLatency } from './member-columns.tsx';
+import { isExactReadTime } from '../../lib/read-time.ts';
 import { type MemberRow, detailLinesOf, lastReadAtMs, toRow } from './member-rows.ts';
 
 type MemberTableProps = {
@@ -49,7 +50,7 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
       head="name"
       nowMs={nowMs}
       rowClassName={rowClassOf}
-      extraCells={(row, count) => renderExtraCells(row, count, nowMs)}
+      extraCells={(row, count) => renderExtraCells(row, count, snapshot, nowMs)}
       sort={sort}
       onSort={(column) => onSort(SORT.next(sort, column))}
       estimateHeightPx={estimateHeightPx}
@@ -66,7 +67,12 @@ const rowClassOf = ({ changed }: MemberRow): string => (changed ? 'compact-row j
 const estimateHeightPx = (row: MemberRow, stacked: boolean): number =>
   (stacked ? 53 : 35) + 20 * Math.max(detailLinesOf(row).length, lastReadAtMs(row) === null ? 0 : 1);
 
-function renderExtraCells(row: MemberRow, columns: number, nowMs: number): ReactNode {
+function renderExtraCells(
+  row: MemberRow,
+  columns: number,
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+): ReactNode {
   const lines = detailLinesOf(row);
   const readAtMs = lastReadAtMs(row);
   return (
@@ -80,7 +86,13 @@ function renderExtraCells(row: MemberRow, columns: number, nowMs: number): React
             <UntrustedText text={lines.at(-1) ?? null} className="line-clamp-2" />
             {readAtMs !== null && (
               <span className="text-faint">
-                Metrics read at <Timestamp atMs={readAtMs} nowMs={nowMs} />
+                {isExactReadTime(readAtMs, snapshot) ? (
+                  <>
+                    Metrics read at <Timestamp atMs={readAtMs} nowMs={nowMs} />
+                  </>
+                ) : (
+                  'Last known metrics'
+                )}
               </span>
             )}
           </div>
