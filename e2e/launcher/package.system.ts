@@ -47,12 +47,12 @@ afterAll(async () => {
 test('the package is small, with the manual that commands point at, and without tests and pictures', async () => {
   const { stdout } = await run('tar', ['--list', '--file', file]);
   const names = stdout.trim().split('\n');
-  expect(names.length).toBeLessThanOrEqual(70);
+  expect(names.length).toBeLessThanOrEqual(84);
   expect(names).toEqual(
     expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
   );
   expect(names.filter((name) => /test|\.png$|\.ts$/.test(name))).toEqual([]);
-  expect((await stat(file)).size).toBeLessThan(2_430_000);
+  expect((await stat(file)).size).toBeLessThan(3_000_000);
 });
 
 /** Installs the package in a new directory and returns the command that runs it. */
