@@ -14,7 +14,7 @@ import { CA_BUNDLE, DEBIAN_SKIP_REASON, installDebian, runInDebian } from './deb
 import { commitClone, packRollcall } from './fresh-clone.ts';
 import { launchInstance } from './instance.ts';
 import { nodeEighteen, cleanEnvironment } from './old-node.ts';
-import { podmanIn } from './podman.ts';
+import { podmanIn, unmountPodmanStorage } from './podman.ts';
 import {
   TIMEOUT_MS,
   isResponding,
@@ -41,6 +41,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await cluster?.close();
+  await unmountPodmanStorage(join(home, 'podman'));
   await rm(home, { recursive: true, force: true });
 });
 

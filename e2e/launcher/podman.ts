@@ -18,3 +18,8 @@ export function podmanIn(directory: string): Podman {
     return stdout;
   };
 }
+
+/** Podman sometimes leaves its storage directory mounted, which prevents its removal. */
+export async function unmountPodmanStorage(directory: string): Promise<void> {
+  await execute('umount', ['--lazy', `${directory}/store/overlay`]).catch(() => {});
+}

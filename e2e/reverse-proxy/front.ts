@@ -81,12 +81,12 @@ export async function startFront(kind: Kind, options: FrontOptions): Promise<Fro
   const servername = 'rollcall.example.org';
   try {
     await pollFor(async () => {
-      if (child.exitCode !== null) throw new Error(`${kind.program} ended:\n${said()}`);
+      if ((child.exitCode ?? child.signalCode) !== null) throw new Error('the process exited');
       return fetchServerFingerprint(httpsPort, { servername }).catch(() => undefined);
-    }, `serves nothing:\n${said()}`);
+    }, 'serves nothing');
   } catch (error) {
     await stop();
-    throw error;
+    throw new Error(`${kind.program} did not start:\n${said()}`, { cause: error });
   }
   return { httpsPort, httpPort, stop };
 }
