@@ -1,25 +1,28 @@
 /**
- * `node e2e/screenshots.ts [board|review]` regenerates docs/screenshots from a real three-member LXD cluster.
- * Requires root on Linux.
+ * `node e2e/screenshots.ts [board|review|maintenance]` regenerates docs/screenshots from real three-member LXD
+ * clusters. Requires root on Linux.
  */
 import { argv, stderr } from 'node:process';
+import { startContainers } from './screenshots/containers.ts';
 import { captureDashboard } from './screenshots/dashboard.ts';
+import { captureMaintenance } from './screenshots/maintenance.ts';
 import { captureReview } from './screenshots/review.ts';
 import { withEnvironment } from './screenshots/environment.ts';
 
+/** Each set starts with a new, healthy cluster. */
 const SUBJECTS = new Map([
-  ['board', captureDashboard],
-  ['review', captureReview],
+  ['board', () => withEnvironment(captureDashboard, startContainers)],
+  ['review', () => withEnvironment(captureReview)],
+  ['maintenance', captureMaintenance],
 ]);
 
 const wanted = argv.slice(2);
 const unknown = wanted.find((subject) => !SUBJECTS.has(subject));
 if (unknown !== undefined) {
-  stderr.write(`Unknown screenshot set ${unknown}. The sets are ${[...SUBJECTS.keys()].join(' and ')}.\n`);
+  stderr.write(`Unknown screenshot set ${unknown}. The sets are ${[...SUBJECTS.keys()].join(', ')}.\n`);
   process.exitCode = 2;
 } else {
   for (const [subject, take] of SUBJECTS) {
-    // Each set starts with a new, healthy cluster.
-    if (wanted.length === 0 || wanted.includes(subject)) await withEnvironment(take);
+    if (wanted.length === 0 || wanted.includes(subject)) await take();
   }
 }

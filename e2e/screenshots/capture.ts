@@ -8,11 +8,8 @@ const OUTPUT_DIR = join(import.meta.dirname, '../../docs/screenshots');
 export type ScreenshotVariant = { colorScheme: 'dark' | 'light'; width: number; height: number };
 export const WIDE_DARK: ScreenshotVariant = { colorScheme: 'dark', width: 1440, height: 900 };
 export const WALL_DARK: ScreenshotVariant = { colorScheme: 'dark', width: 1920, height: 1080 };
-export const VARIANTS: readonly ScreenshotVariant[] = [
-  WIDE_DARK,
-  { colorScheme: 'light', width: 1440, height: 900 },
-  { colorScheme: 'dark', width: 390, height: 844 },
-];
+export const WIDE_LIGHT: ScreenshotVariant = { ...WIDE_DARK, colorScheme: 'light' };
+export const PHONE_DARK: ScreenshotVariant = { colorScheme: 'dark', width: 390, height: 844 };
 
 /** Captures the full page in each variant, as `SUBJECT-dark-1440.png` and so on. */
 export async function captureVariants(

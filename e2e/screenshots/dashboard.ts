@@ -1,5 +1,13 @@
-import { VARIANTS, WALL_DARK, WIDE_DARK, applyVariant, captureAnimated, captureVariants } from './capture.ts';
-import type { ScreenshotEnvironment } from './environment.ts';
+import {
+  PHONE_DARK,
+  WALL_DARK,
+  WIDE_DARK,
+  WIDE_LIGHT,
+  applyVariant,
+  captureAnimated,
+  captureVariants,
+} from './capture.ts';
+import { CLUSTER, type ScreenshotEnvironment } from './environment.ts';
 
 /** Takes screenshots while members fail and recover. Leaves the cluster without quorum. */
 export async function captureDashboard({ cluster, page, url, watch }: ScreenshotEnvironment): Promise<void> {
@@ -8,38 +16,42 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   const row = (name: string) => page.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) });
 
   await page.goto(url);
-  await headline(/^All 3 members are online and reachable\.$/);
+  await headline(/^All 3 members are online and reachable\./);
   await row(cluster.memberNames[0] ?? '')
     .filter({ hasText: /Online.*1\d\ss/ })
     .waitFor();
-  await captureVariants(page, 'healthy', VARIANTS);
+  await captureVariants(page, 'healthy', [WIDE_LIGHT]);
+  await page.goto(`${url}/clusters/${CLUSTER}/resilience`);
+  await page
+    .getByText(/stays? down \(local storage\)/)
+    .first()
+    .waitFor();
+  await captureVariants(page, 'resilience', [WIDE_DARK]);
   await page.goto(`${url}/settings`);
   await page.getByRole('heading', { level: 1, name: 'Settings' }).waitFor();
   await captureVariants(page, 'settings', [WIDE_DARK]);
-  await page.goBack();
+  await page.goto(url);
 
   const leader = await cluster.leader();
   const [follower = '', other = ''] = cluster.memberNames.filter((name) => name !== leader).toReversed();
   await cluster.freeze(follower);
   await headline(new RegExp(`^${follower} has been offline for`));
   await row(follower).filter({ hasText: 'no response' }).waitFor();
-  await captureVariants(page, 'offline', VARIANTS);
-  await row(follower).click();
-  await headline(new RegExp(`^${follower}$`));
-  // Charts are lazy-loaded.
-  await page.locator('canvas').nth(2).waitFor();
-  await captureVariants(page, 'member', [WIDE_DARK]);
-  await page.goBack();
+  await page.getByRole('link', { name: 'View incident' }).waitFor();
+  await captureVariants(page, 'offline', [WIDE_DARK, WIDE_LIGHT]);
   await captureWall({ cluster, page, url, watch });
 
   await cluster.thaw(follower);
-  await headline(/^All 3 members are online and reachable\.$/);
+  await headline(/^All 3 members are online and reachable\./);
   await cluster.kill(other);
   await cluster.kill(leader);
   await headline(/^Quorum is lost: 1 of 3 voters reachable/);
   // Wait until the status reported by LXD is stale and only the probe result remains.
-  await row(leader).filter({ hasText: 'Unknown' }).waitFor();
-  await captureVariants(page, 'quorum-lost', VARIANTS);
+  await row(leader)
+    .filter({ hasText: /Unknown/ })
+    .waitFor();
+  await page.getByText('Quorum is already lost.').waitFor();
+  await captureVariants(page, 'quorum-lost', [WIDE_DARK, PHONE_DARK]);
 }
 
 /** Captures the wall with one member offline, and again with the proxy frozen. */
@@ -50,6 +62,7 @@ async function captureWall({ page, url, watch }: ScreenshotEnvironment): Promise
   await applyVariant(page, WALL_DARK);
   await page.goto(`${url}/wall`);
   await headline(/has been offline for/).waitFor();
+  await page.getByText(/^live · /).waitFor();
   await captureAnimated(page, 'wall-dark-1920.png');
   watch.freeze();
   await headline(/^No data for/).waitFor();

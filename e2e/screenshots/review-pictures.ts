@@ -5,6 +5,8 @@ import { CLUSTER } from './environment.ts';
 
 /** The quiet period shown before the incident. */
 const QUIET_MS = 60_000;
+/** Time for the queries and lazy chunks that follow hydration. */
+const QUERIES_MS = 3000;
 /** An A4 page at 96 dpi. */
 const A4: ScreenshotVariant = { colorScheme: 'light', width: 794, height: 1123 };
 
@@ -32,7 +34,7 @@ export async function captureIncident(page: Page, url: string, incident: Inciden
   const visit = async (address: string, what: RegExp): Promise<void> => {
     await page.goto(address);
     await page.getByRole('heading', { level: 1, name: what }).waitFor();
-    await page.waitForLoadState('networkidle');
+    await waitUntilLoaded(page);
   };
 
   await visit(`${home}?${query({ at: isoOf(crashSeen.atMs + 5000) })}`, /./);
@@ -72,6 +74,12 @@ export async function captureIncident(page: Page, url: string, incident: Inciden
   });
   await page.evaluate('scrollTo(0, 0)');
   await capture(page, 'review-10-report.png', false);
+}
+
+/** The scripts load after the first frame, so the network is briefly idle before hydration. */
+async function waitUntilLoaded(page: Page): Promise<void> {
+  await page.waitForFunction(() => Reflect.get(globalThis, 'pressedEarly') === null);
+  await page.waitForTimeout(QUERIES_MS);
 }
 
 const isoOf = (atMs: number): string => new Date(Math.round(atMs)).toISOString();

@@ -16,7 +16,7 @@ import { runDoctorToCompletion } from './doctor.ts';
 import { commandsBelow, makeShell } from './documented.ts';
 
 const SHORT_THRESHOLD_S = 11;
-const PASSWORD = 'correct horse';
+export const PASSWORD = 'correct horse';
 const account = (name: string) => ({ name, password: cheapHash(PASSWORD), role: 'operator' });
 
 type JsonResponse = { status: number; body: unknown };
