@@ -9,7 +9,7 @@ import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import { isFresh, isProbeFresh } from '../domain/freshness.ts';
-import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import type { ClusterSnapshot, SlowPolls } from '../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../wire/warning.ts';
 import {
   frameFact,
@@ -61,6 +61,13 @@ const warningStartMs = ({ firstSeenAtMs }: Warning, nowMs: number): number =>
  * would otherwise change status with every response.
  */
 const SLOW_POLL_FACT_INTERVAL_MS = 30_000;
+
+/** Whether the polling status must be recorded without waiting for the interval. */
+const hasUrgentChange = (stored: SlowPollsFact | undefined, { instances, events }: SlowPolls): boolean =>
+  // This status decides whether the uptime of instances is known.
+  stored?.instances.status !== instances.status ||
+  // The socket usually reconnects within a second, which must not be recorded as a long failure.
+  (stored.events.status !== 'ok' && events.status === 'ok');
 
 export type NewRecords = { facts: Fact[]; occurrences: NewOccurrence[] };
 
@@ -201,9 +208,11 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     frames.put('', nowMs, frameFact(snapshot, frames.get('')));
     const settings = memberData.placement?.() ?? null;
     if (settings !== null) placement.put('', nowMs, settings);
-    // The status of the instance list decides whether the uptime of instances is known, so it is not delayed.
-    const hasListChanged = rings.get('')?.instances.status !== snapshot.rings.instances.status;
-    if (isFirst || hasListChanged || nowMs - ringsAtMs >= SLOW_POLL_FACT_INTERVAL_MS) {
+    if (
+      isFirst ||
+      hasUrgentChange(rings.get(''), snapshot.rings) ||
+      nowMs - ringsAtMs >= SLOW_POLL_FACT_INTERVAL_MS
+    ) {
       if (rings.put('', nowMs, ringsFact(snapshot, rings.get('')))) ringsAtMs = nowMs;
     }
     const leader = isFresh(parts.members, snapshot, nowMs) ? (leadership?.member ?? null) : null;
