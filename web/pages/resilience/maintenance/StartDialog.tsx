@@ -1,11 +1,9 @@
 import { useState } from 'react';
-import { INSTANCE_OUTCOMES } from '~wire/instance-plan.ts';
 import type { MaintenancePlan } from '~wire/maintenance-run.ts';
-import { OutcomeLabel } from '../../../components/actions/dialog/OutcomeLabel.tsx';
-import { formatCount } from '../../../lib/units.ts';
 import { Field, Input } from '../../../ui/Field.tsx';
 import { FormDialog } from '../../../ui/FormDialog.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { PlanTotals } from './PlanTotals.tsx';
 
 type StartDialogProps = {
   plan: MaintenancePlan;
@@ -27,7 +25,6 @@ export function StartDialog({
   const [isSubmitted, setIsSubmitted] = useState(false);
   const needsName = members.some(({ evacuation }) => evacuation.toType !== null);
   const isConfirmed = !needsName || typed === clusterName;
-  const instances = members.flatMap(({ evacuation }) => evacuation.instances);
   return (
     <FormDialog
       title="Start maintenance"
@@ -54,20 +51,7 @@ export function StartDialog({
         )}{' '}
         The run goes on if you close this page.
       </p>
-      {instances.length > 0 && (
-        <ul aria-label="Predicted outcomes for instances" className="flex flex-wrap gap-x-5 gap-y-1">
-          {INSTANCE_OUTCOMES.map((outcome) => {
-            const count = instances.filter((instance) => instance.outcome === outcome).length;
-            return (
-              count > 0 && (
-                <li key={outcome}>
-                  <OutcomeLabel outcome={outcome} /> {formatCount(count)}
-                </li>
-              )
-            );
-          })}
-        </ul>
-      )}
+      <PlanTotals members={members} />
       {needsName && (
         <Field
           label={`Type ${clusterName} to confirm`}
