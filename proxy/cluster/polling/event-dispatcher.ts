@@ -21,6 +21,10 @@ import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.t
 import type { TrustWatch } from './trust-watch.ts';
 
 const SOCKET_CLOSED: Failure = { kind: 'reset', message: 'the event socket of the cluster is closed' };
+const DEFAULT_PROJECT_ONLY: Failure = {
+  kind: 'forbidden',
+  message: 'the server allows a subscription only to the default project',
+};
 
 export type EventDispatcherDeps = {
   client: LxdClient;
@@ -79,11 +83,15 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
       else onOperation(withLocation(frame.operation, snapshot()));
       publisher.publishWithin(PUBLISH_DELAY_MS.event);
     },
-    onListening(isOpen) {
+    onListening(scope) {
+      const isOpen = scope !== null;
+      const leftOut = scope === 'default-project' ? DEFAULT_PROJECT_ONLY : null;
       // The server does not replay missed events, so reload the lists that depend on them.
       if (isOpen) clusterPolls.refreshSoon();
       publisher.update((before) => {
-        const part = isOpen ? succeededAt(now()) : failedAt(before.rings.events, SOCKET_CLOSED, now());
+        const part = isOpen
+          ? succeededAt(now(), leftOut)
+          : failedAt(before.rings.events, SOCKET_CLOSED, now());
         return withSlowPollState(before, 'events', { ...part, everyMs: 0 });
       });
     },

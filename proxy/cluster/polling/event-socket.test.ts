@@ -6,7 +6,7 @@ import { startSilentServer, startTlsServer } from '../../lxd/testing/servers.ts'
 import { type CertifiedKey, selfSigned } from '../../self-signed.ts';
 import { startSim } from '../../sim/sim.ts';
 import { startTime } from '../../testing/time.ts';
-import { type EventStream, listenToEvents } from './event-socket.ts';
+import { type EventScope, type EventStream, listenToEvents } from './event-socket.ts';
 import { frame, upgradeResponse } from './testing/websocket.ts';
 
 const PING_INTERVAL_MS = 10_000;
@@ -22,6 +22,7 @@ async function begin() {
   const target: { origin: string | null } = { origin: sim.endpoints[0] ?? null };
   const heard: string[] = [];
   let isListening = false;
+  const scopes: (EventScope | null)[] = [];
   let tries = 0;
   let bytesRead = () => 0;
   const startedMs = time.clock.nowMs();
@@ -33,6 +34,7 @@ async function begin() {
     stop,
     target,
     heard,
+    scopes,
     /** Number of connection attempts so far. */
     tries: () => tries,
     listen(client: LxdClient = connectAs(identityFor(sim))): EventStream {
@@ -51,8 +53,9 @@ async function begin() {
           const event = toEvent(raw, 0);
           if (event?.type === 'lifecycle') heard.push(event.event.action);
         },
-        onListening(listening) {
-          isListening = listening;
+        onListening(scope) {
+          isListening = scope !== null;
+          scopes.push(scope);
         },
         clock: time.clock,
         random: () => 0,
@@ -181,6 +184,38 @@ describe('a server of our own', () => {
       clientKeyPem: certificate.keyPem,
       serverFingerprint: certificate.fingerprint,
     });
+
+  /** Fails the first requests for all projects with these statuses. Null drops the connection. */
+  async function listenAfter(failures: readonly (number | null)[]) {
+    const test = await begin();
+    const remaining = [...failures];
+    const server = await startTlsServer(certificate, (socket) => {
+      const request = server.received.at(-1) ?? '';
+      const status = request.includes('all-projects') ? remaining.shift() : undefined;
+      if (status === undefined) socket.write(upgradeResponse(request));
+      else if (status === null) socket.destroy();
+      else socket.write(`HTTP/1.1 ${status} Error\r\nContent-Length: 0\r\n\r\n`);
+    });
+    test.target.origin = server.origin;
+    test.listen(connect());
+    await test.until(() => expect(test.scopes).toContain('all-projects'), 20_000);
+    return test.scopes;
+  }
+
+  it.each([[[null]], [[500]], [[503, 503, 503]]])(
+    'keeps all projects after the failures %j',
+    async (failures) => {
+      expect(await listenAfter(failures)).not.toContain('default-project');
+    },
+  );
+
+  it.each([400, 403, 500])(
+    'falls back while it returns %i, and restores all projects without a gap',
+    async (status) => {
+      const scopes = await listenAfter([status, status, status]);
+      expect(scopes.slice(scopes.indexOf('default-project'))).toEqual(['default-project', 'all-projects']);
+    },
+  );
 
   it('that never answers the upgrade is left after a while', async () => {
     const { target, include, until, tries, listen } = await begin();

@@ -18,14 +18,15 @@ const MAX_IDLE_CHECKS = 5;
 const RETRY_FIRST_MS = 1000;
 const MAX_RETRY_MS = 30_000;
 
-/**
- * Incus rejects a restricted certificate without projects unless the request sets `all-projects`, but later
- * versions may reject that parameter. After a failed attempt, the other path is tried.
- */
-const PATHS = [
-  '/1.0/events?type=lifecycle,operation&all-projects=true',
-  '/1.0/events?type=lifecycle,operation',
-] as const;
+const PATHS = {
+  'all-projects': '/1.0/events?type=lifecycle,operation&all-projects=true',
+  'default-project': '/1.0/events?type=lifecycle,operation',
+} as const;
+export type EventScope = keyof typeof PATHS;
+
+/** Incus can deny a request with 500, but a starting daemon returns that too, so it counts only if it repeats. */
+const isRejection = (status: number | null, previous: number | null): boolean =>
+  status === 400 || status === 403 || (status === 500 && previous === 500);
 
 export type EventStreamDeps = {
   client: Pick<LxdClient, 'openEvents'>;
@@ -33,8 +34,8 @@ export type EventStreamDeps = {
   pickOrigin(): string | null;
   /** Receives each WebSocket message as parsed JSON, without validation. */
   onFrame(frame: unknown): void;
-  /** Called when the socket opens or closes. Events that occur while it is closed are lost. */
-  onListening(listening: boolean): void;
+  /** Called when a socket opens, and with null when none is open. Events outside the scope are lost. */
+  onListening(scope: EventScope | null): void;
   clock: Clock;
   random(): number;
   signal: AbortSignal;
@@ -48,7 +49,10 @@ export type EventStream = {
   disconnectFrom(origin: string): void;
 };
 
-/** Listens until `signal` aborts, and reconnects with exponential backoff. */
+/**
+ * Listens until `signal` aborts, and reconnects with exponential backoff. Every retry requests all projects.
+ * While the server rejects that, a second socket receives the events of the default project.
+ */
 export function listenToEvents({
   client,
   pickOrigin,
@@ -58,10 +62,11 @@ export function listenToEvents({
   random,
   signal,
 }: EventStreamDeps): EventStream {
-  let current: (EventSocket & { origin: string }) | null = null;
+  const streams = new Map<EventScope, EventSocket & { origin: string }>();
+  let listening: EventScope | null = null;
   let cancelRetry = (): void => {};
   let failures = 0;
-  let pathIndex: 0 | 1 = 0;
+  let lastStatus: number | null = null;
 
   const retry = (): void => {
     if (signal.aborted) return;
@@ -71,14 +76,15 @@ export function listenToEvents({
 
   const open = (): void => {
     const origin = pickOrigin();
-    if (origin === null) {
-      retry();
-      return;
-    }
-    const stream = client.openEvents(origin, PATHS[pathIndex]);
-    let opened = false;
+    if (origin === null) retry();
+    else connect(origin, 'all-projects');
+  };
+
+  const connect = (origin: string, scope: EventScope): void => {
+    const stream = client.openEvents(origin, PATHS[scope]);
+    let status: number | null = null;
     const { socket } = stream;
-    current = { ...stream, origin };
+    streams.set(scope, { ...stream, origin });
     let cancelWatch = clock.setTimeout(stream.end, OPEN_TIMEOUT_MS);
     const watch = (bytesBefore: number, idleChecks: number): void => {
       cancelWatch = clock.setTimeout(() => {
@@ -91,9 +97,16 @@ export function listenToEvents({
     socket.addEventListener('open', () => {
       cancelWatch();
       watch(stream.bytesRead(), 0);
-      opened = true;
-      failures = 0;
-      if (!signal.aborted) onListening(true);
+      if (scope === 'all-projects') {
+        failures = 0;
+        streams.get('default-project')?.end();
+      }
+      listening = scope;
+      if (!signal.aborted) onListening(scope);
+    });
+    socket.on('unexpected-response', (_request, { statusCode = null }) => {
+      status = statusCode;
+      socket.terminate();
     });
     socket.addEventListener('message', ({ data }) => {
       const frame = parseFrame(data);
@@ -104,9 +117,14 @@ export function listenToEvents({
     socket.addEventListener('close', () => {
       cancelWatch();
       stream.end();
-      if (!opened) pathIndex = pathIndex === 0 ? 1 : 0;
-      if (current?.socket === socket) current = null;
-      if (!signal.aborted) onListening(false);
+      streams.delete(scope);
+      if (signal.aborted) return;
+      if (listening === scope) listening = null;
+      if (listening === null) onListening(null);
+      if (scope === 'default-project') return;
+      if (isRejection(status, lastStatus) && !streams.has('default-project'))
+        connect(origin, 'default-project');
+      lastStatus = status;
       retry();
       failures += 1;
     });
@@ -114,12 +132,12 @@ export function listenToEvents({
 
   signal.addEventListener('abort', () => {
     cancelRetry();
-    current?.end();
+    for (const stream of streams.values()) stream.end();
   });
   open();
   return {
     disconnectFrom(origin) {
-      if (current?.origin === origin) current.end();
+      for (const stream of streams.values()) if (stream.origin === origin) stream.end();
     },
   };
 }
