@@ -13,6 +13,11 @@ it('finds the leader and counts the votes', () => {
   expect(votersIn(members)).toBe(2);
 });
 
+it('counts the leader and the voters of LXD 6', () => {
+  const members = [member('a', 'database-voter'), member('b', 'database-leader'), member('c')];
+  expect(votersIn(members)).toBe(2);
+});
+
 it('finds no leader in an election', () => {
   expect(leaderIn([member('a', 'database'), member('b')])).toBeUndefined();
 });

@@ -7,7 +7,9 @@ export function leaderIn(members: unknown): string | undefined {
   return Members.parse(members).find((each) => each.roles.includes('database-leader'))?.server_name;
 }
 
-/** Counts the voters. In Incus and in LXD before 6.7, the leader also has the `database` role. */
+/** From LXD 6.7, `database-voter` replaces `database`, and the leader has only `database-leader`. */
+const VOTING_ROLES = new Set(['database', 'database-voter', 'database-leader']);
+
 export function votersIn(members: unknown): number {
-  return Members.parse(members).filter((each) => each.roles.includes('database')).length;
+  return Members.parse(members).filter(({ roles }) => roles.some((role) => VOTING_ROLES.has(role))).length;
 }
