@@ -34,6 +34,8 @@ export type MonitoringConfig = {
   /** Whether `cluster.healing_threshold` is set, for servers on which Rollcall cannot read it. */
   healing?: boolean;
   maintenanceChecks?: MaintenanceCheck[];
+  /** How long a run waits for a condition that normally clears by itself. */
+  maintenanceWaitMs?: number;
 };
 
 /** Contains private keys. Never log this object. */

@@ -53,7 +53,9 @@ const ClusterSettings = z.strictObject({
   watch: z.strictObject({ include: texts.optional(), exclude: texts.optional() }).optional(),
   thresholds: ThresholdSettings.optional(),
   healing: text.optional(),
-  maintenance: z.strictObject({ checks: z.array(CheckSettings).min(1) }).optional(),
+  maintenance: z
+    .strictObject({ checks: z.array(CheckSettings).min(1).optional(), wait: text.optional() })
+    .optional(),
 });
 
 const KeepSettings = z.strictObject({

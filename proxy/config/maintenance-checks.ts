@@ -10,6 +10,8 @@ import { type Parsed, invalid, parseDuration, parseString, rejectDuplicates } fr
 
 type CheckSection = Section<HttpTargetSettings & { name: string; timeout?: string | undefined }>;
 
+/** The default of `maintenance.wait`. */
+export const DEFAULT_MAINTENANCE_WAIT_MS = 15 * MINUTE_MS;
 const DEFAULT_TIMEOUT_MS = 10 * SECOND_MS;
 
 /** Invalid checks are reported and omitted. */

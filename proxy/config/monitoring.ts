@@ -1,5 +1,5 @@
 /** Reads the options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
-import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../wire/thresholds.ts';
 import type { ClusterConfig } from './config.ts';
 import type { Settings } from './file-schema.ts';
@@ -20,6 +20,7 @@ export function readMonitoring(section: ClusterSection, files: Files): ClusterCo
   const allowWriteAccess = section.read('allowWriteAccess', parseBoolean);
   const healing = section.read('healing', parseOnOff);
   const maintenance = section.section('maintenance');
+  const maintenanceWaitMs = maintenance?.read('wait', (text) => parseDuration(text, SECOND_MS, DAY_MS));
   const monitoring: ClusterConfig['monitoring'] = {
     ...(watch && {
       watch: { include: watch.list('include', parsePattern), exclude: watch.list('exclude', parsePattern) },
@@ -28,6 +29,7 @@ export function readMonitoring(section: ClusterSection, files: Files): ClusterCo
     ...(uiUrl === undefined ? {} : { uiUrl }),
     ...(allowWriteAccess === true ? { allowWriteAccess } : {}),
     ...(healing === undefined ? {} : { healing }),
+    ...(maintenanceWaitMs === undefined ? {} : { maintenanceWaitMs }),
     ...(maintenance && { maintenanceChecks: readMaintenanceChecks(maintenance.sections('checks'), files) }),
   };
   return Object.keys(monitoring).length === 0 ? undefined : monitoring;

@@ -9,8 +9,8 @@ export type RunState = Pick<SnapshotFrame, 'maintenanceRun' | 'endedMaintenanceR
 export const MAX_REBOOT_MS = 30 * MINUTE_MS;
 
 /** Whether the run has handed its current member over to the operator, who may turn it off. */
-export const allowsDowntime = ({ step }: MaintenanceSummary): boolean =>
-  step === 'ready' || step === 'returning';
+export const allowsDowntime = ({ step, hold }: MaintenanceSummary): boolean =>
+  step === 'ready' || step === 'returning' || hold !== undefined;
 
 /** Whether the run has started to change its current member. */
 export const isWorkingOnMember = (run: MaintenanceSummary): boolean =>
@@ -60,8 +60,17 @@ const PAUSE_LABELS = {
 export const describeRunPosition = ({ member, position, total }: MaintenanceSummary): string =>
   `Maintenance: ${member}, ${position} of ${total}`;
 
-export const describeRunStep = ({ step, pause }: MaintenanceSummary): string =>
-  pause === null ? STEP_LABELS[step] : PAUSE_LABELS[pause.kind];
+/** Returns why the evacuated member must not be rebooted, or null if no gate has failed. */
+export const holdReason = ({ hold }: Pick<MaintenanceSummary, 'hold'>): string | null => hold?.reason ?? null;
+
+/** Returns why the run needs attention, or null if it does not. */
+export const runWarning = (run: Pick<MaintenanceSummary, 'hold' | 'pause'>): string | null =>
+  holdReason(run) ?? run.pause?.message ?? null;
+
+export function describeRunStep(run: MaintenanceSummary): string {
+  if (holdReason(run) !== null) return 'do not reboot';
+  return run.pause === null ? STEP_LABELS[run.step] : PAUSE_LABELS[run.pause.kind];
+}
 
 /** Returns text such as `4 of 5 members done, 1 skipped`. */
 export const describeRunResult = ({ done, total, skipped, interrupted }: EndedMaintenanceRun): string =>

@@ -1,18 +1,20 @@
 /** Schemas for rolling maintenance, under `/api/clusters/:cluster/maintenance`. */
 import * as z from 'zod/mini';
 import { ActionPreview } from './action.ts';
-import { MaintenancePause, MaintenanceStep } from './maintenance-summary.ts';
+import { MaintenanceHold, MaintenancePause, MaintenanceStep } from './maintenance-summary.ts';
 
 const name = z.string().check(z.minLength(1), z.maxLength(255));
 const names = z.array(name).check(z.minLength(1), z.maxLength(1000));
 
-/** A condition that must be true before a member is evacuated. */
+/** A condition that must be true before a member is evacuated, or while it is ready. */
 export const Gate = z.object({
   /** `incident`, `quorum`, `capacity`, `operations`, or `check:NAME` for a configured HTTP check. */
   id: z.string(),
   label: z.string(),
   state: z.enum(['passed', 'failed', 'unknown', 'overridden']),
   message: z.string(),
+  /** Opaque keys of the failures behind a gate that did not pass. An override covers only these. */
+  causes: z.exactOptional(z.array(z.string())),
 });
 export type Gate = z.infer<typeof Gate>;
 
@@ -54,6 +56,8 @@ export const MaintenanceCommand = z.object({
   member: z.exactOptional(name),
   /** The IDs of the gates that `override` applies to. */
   gates: z.exactOptional(names),
+  /** The `causes` that the operator saw. `override` is rejected if the gates have others by now. */
+  causes: z.exactOptional(z.array(z.string())),
 });
 export type MaintenanceCommand = z.infer<typeof MaintenanceCommand>;
 
@@ -97,6 +101,7 @@ export const MaintenanceRun = z.object({
   endedAtMs: z.nullable(z.number()),
   /** Null unless the state is `paused`. */
   pause: z.nullable(MaintenancePause),
+  hold: z.exactOptional(MaintenanceHold),
   /** The member whose turn it is. Null after the run has ended. */
   current: z.nullable(z.string()),
   members: z.array(RunMember),

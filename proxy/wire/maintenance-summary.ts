@@ -26,6 +26,12 @@ export const MaintenancePause = z.object({
 });
 export type MaintenancePause = z.infer<typeof MaintenancePause>;
 
+/**
+ * Present while the current member is evacuated but must not be rebooted. Unless the run is paused, the member's
+ * step is then `gates`. `reason` is null while the result of the gates is not known yet.
+ */
+export const MaintenanceHold = z.object({ reason: z.nullable(z.string()), sinceMs: z.number() });
+
 export const MaintenanceSummary = z.object({
   id: z.string(),
   startedAtMs: z.number(),
@@ -36,6 +42,7 @@ export const MaintenanceSummary = z.object({
   step: MaintenanceStep,
   stepSinceMs: z.number(),
   pause: z.nullable(MaintenancePause),
+  hold: z.exactOptional(MaintenanceHold),
 });
 export type MaintenanceSummary = z.infer<typeof MaintenanceSummary>;
 

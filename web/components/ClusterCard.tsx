@@ -1,5 +1,5 @@
 import { Link } from 'react-router';
-import { describeRunPosition, describeRunStep } from '~domain/maintenance-run.ts';
+import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance-run.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { keepUnits } from '../lib/keep-units.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
@@ -36,7 +36,7 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
       {!statesQuorum && <p className="line-clamp-2 text-soft">{summary.quorumSentence}</p>}
       {run !== undefined && (
         <p className="flex items-center gap-1.5 font-medium">
-          <StatusShape shape={run.pause === null ? 'evacuated' : 'attention'} className="size-3" />
+          <StatusShape shape={runWarning(run) === null ? 'evacuated' : 'attention'} className="size-3" />
           <Link
             to={paths.maintenance(summary.key, run.id)}
             className="relative min-w-0 wrap-anywhere hover:underline"

@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import { describeRunPosition, describeRunStep } from '~domain/maintenance-run.ts';
+import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 
 import { UntrustedText } from '../ui/UntrustedText.tsx';
@@ -10,7 +10,8 @@ import { StatusShape, TONES } from './StatusShape.tsx';
 export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; stale: boolean }) {
   const { cluster = '' } = useParams();
   const paths = usePaths();
-  const shape = stale ? 'unknown' : run.pause === null ? 'evacuated' : 'attention';
+  const warning = runWarning(run);
+  const shape = stale ? 'unknown' : warning === null ? 'evacuated' : 'attention';
   return (
     <section
       aria-label="Maintenance run"
@@ -23,9 +24,7 @@ export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; st
         </strong>{' '}
         <span className="text-soft">
           {stale ? 'Last known state' : 'Now'}: {describeRunStep(run)}.
-          {run.pause !== null && (
-            <UntrustedText prefix=" " text={run.pause.message} className="max-md:hidden" />
-          )}
+          {warning !== null && <UntrustedText prefix=" " text={warning} className="max-md:hidden" />}
         </span>
       </p>
       <Link

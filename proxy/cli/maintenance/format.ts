@@ -1,5 +1,6 @@
 /** Formats plans and runs for a terminal. Each line is escaped, so that cluster text cannot add lines. */
 import { formatPreciseDuration } from '../../domain/duration.ts';
+import { holdReason } from '../../domain/maintenance-run.ts';
 import { escapeControlCharacters } from '../../escape-control-characters.ts';
 import type { Gate, InstanceDowntime, MaintenancePlan, MaintenanceRun } from '../../wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../wire/maintenance-summary.ts';
@@ -38,12 +39,27 @@ const gateProblems = (gates: readonly Gate[]): string[] =>
   );
 
 /** One line, such as `node-3 (2 of 5): evacuating`. */
-export function describeProgress({ members, current }: MaintenanceRun): string {
+function describeProgress(run: MaintenanceRun): string {
+  const { members, current } = run;
   const index = members.findIndex(({ name }) => name === current);
   const member = members[index];
   if (member === undefined)
     return `${members.filter(({ step }) => step === 'done').length} of ${members.length} members done`;
-  return `${member.name} (${index + 1} of ${members.length}): ${STEPS[member.step]}`;
+  return `${member.name} (${index + 1} of ${members.length}): ${describeStep(run, member.name, member.step)}`;
+}
+
+function describeStep(run: MaintenanceRun, name: string, step: MaintenanceStep): string {
+  if (name === run.current && holdReason(run) !== null) return 'do not reboot';
+  return step === 'ready' && run.state !== 'running' ? 'evacuated' : STEPS[step];
+}
+
+/** The progress, followed by the gates that the run waits for. */
+export function describeWait(run: MaintenanceRun): string {
+  const gates = run.members.find(({ name }) => name === run.current)?.gates ?? [];
+  const reasons = gates.flatMap(({ state, message }) =>
+    state === 'failed' || state === 'unknown' ? message : [],
+  );
+  return describeProgress(run) + (reasons.length === 0 ? '' : `. ${reasons.join(' ')}`);
 }
 
 export function formatRun(run: MaintenanceRun & { downtime?: InstanceDowntime[] }): string {
@@ -53,7 +69,7 @@ export function formatRun(run: MaintenanceRun & { downtime?: InstanceDowntime[] 
   const reason = pause?.message ?? (state === 'aborted' ? log.at(-1)?.text : undefined);
   const memberRows = members.map(({ name, step, stepSinceMs }) => [
     name,
-    STEPS[step],
+    describeStep(run, name, step),
     step === 'waiting' ? '' : formatUtcTimestamp(stepSinceMs),
   ]);
   const downtimeRows = downtime.map((instance) => [

@@ -6,7 +6,7 @@ import type { CommandArgs } from '../command-line.ts';
 import { EXIT, type Output, errorOutput } from '../output.ts';
 import { createApiClient } from './api-client.ts';
 import type { Connection } from './connection.ts';
-import { describeProgress, formatJson, formatLines, formatRun } from './format.ts';
+import { describeWait, formatJson, formatLines, formatRun } from './format.ts';
 import { findRun, readRun } from './runs-client.ts';
 
 /** Only `ready` is 0, so that `while member=$(rollcall maintenance wait)` ends with the run. */
@@ -40,7 +40,7 @@ export async function waitForRun(
       if (outcome !== null) return outputOf(outcome, run.value, isJson);
     } else if (run.error.kind !== 'unavailable') return errorOutput(run.error.message, EXIT.failed);
     if (deadline.aborted) break;
-    progress = run.ok ? describeProgress(run.value) : `${run.error.message}; retrying`;
+    progress = run.ok ? describeWait(run.value) : `${run.error.message}; retrying`;
     if (progress !== printed) onProgress(formatLines([progress]));
     printed = progress;
     await sleep(pollIntervalMs, null, { signal: deadline }).catch(() => null);

@@ -46,9 +46,10 @@ const Member = z.object({
       label: text,
       state: z.enum(['passed', 'failed', 'unknown', 'overridden']),
       message: text,
+      causes: z.exactOptional(z.array(text)),
     }),
   ),
-  /** The IDs of the overridden gates. They apply to one evacuation. */
+  /** The accepted failures, each a gate ID and a cause. They apply to one evacuation and the reboot after it. */
   overrides: z.array(text),
   evidence: z.nullable(z.enum(['uptime', 'kernel', 'daemon-restart', 'continue'])),
   kernelBefore: textOrNull,
@@ -78,6 +79,8 @@ export const StoredMaintenanceRun = z.object({
   pause: z.nullable(
     z.object({ kind: z.enum(['operator', 'gate', 'failure', 'blocked']), message: text, atMs: z.number() }),
   ),
+  /** Set in the step `ready` while the gates do not allow a reboot. `reason` is null until they are checked. */
+  hold: z._default(z.nullable(z.object({ reason: textOrNull, sinceMs: z.number() })), null),
   /** When the current step was entered or last resumed. Timeouts count from here. */
   attemptSinceMs: z.number(),
   /** The action that the current step waits for. It is stored before the action starts. */

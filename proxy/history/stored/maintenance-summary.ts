@@ -22,6 +22,7 @@ export const ActiveRunFact = z.object({
     'skipped',
   ]),
   stepSinceMs: number,
+  hold: z.exactOptional(z.object({ reason: z.nullable(text), sinceMs: number })),
   pause: z.nullable(
     z.object({ kind: z.enum(['operator', 'gate', 'failure', 'blocked']), message: text, atMs: number }),
   ),

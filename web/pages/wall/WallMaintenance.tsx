@@ -1,15 +1,15 @@
-import { describeRunPosition, describeRunStep } from '~domain/maintenance-run.ts';
+import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { FittingText } from './FittingText.tsx';
 
 type WallMaintenanceProps = { run: MaintenanceSummary; onCard?: boolean };
 
-/** Shows the active maintenance run, with the reason for a pause if it fits. A narrow card needs two lines. */
+/** Shows the active maintenance run, with its warning if it fits. A narrow card needs two lines. */
 export function WallMaintenance({ run, onCard = false }: WallMaintenanceProps) {
-  const { pause } = run;
+  const warning = runWarning(run);
   const [where, step] = [describeRunPosition(run), describeRunStep(run)];
-  const details = pause === null ? [step] : [`${step}: ${pause.message}`, step];
+  const details = warning === null ? [step] : [`${step}: ${warning}`, step];
   return (
     <div
       role="group"
@@ -18,7 +18,7 @@ export function WallMaintenance({ run, onCard = false }: WallMaintenanceProps) {
       className="shrink-0 leading-[1.3]"
     >
       <div className="flex items-center gap-[0.4em] font-semibold">
-        <StatusShape shape={pause === null ? 'evacuated' : 'attention'} className="size-[0.8em]" />
+        <StatusShape shape={warning === null ? 'evacuated' : 'attention'} className="size-[0.8em]" />
         <FittingText
           texts={onCard ? [where] : [...details.map((text) => `${where} · ${text}`), where]}
           className="flex-1"

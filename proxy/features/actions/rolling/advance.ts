@@ -16,7 +16,7 @@ import { detectBlockingUpgrade } from './checks/upgrade.ts';
 import { verifyMember } from './checks/verify.ts';
 import type { HeartbeatWait } from './heartbeat-wait.ts';
 import { isFullyEvacuated, isFullyRestored, readListing, readPlacement } from './member-state.ts';
-import { type RollingMember, type RollingRun, blockingGates } from './run.ts';
+import { type RollingMember, type RollingRun, uncoveredGates } from './run.ts';
 import type { RunEvent } from './transition.ts';
 
 export type StepContext = {
@@ -36,7 +36,7 @@ export type StepContext = {
 type Observed = Promise<RunEvent | null>;
 
 /** After a restore, a member takes about 10 s to vote again, and its operations are listed a little longer. */
-const SETTLE_MS = 45 * SECOND_MS;
+export const SETTLE_MS = 45 * SECOND_MS;
 /** The servers run short background operations at any time. */
 const MIN_SETTLE_MS = 5 * SECOND_MS;
 /** Longer than a leader election, which the reboot of a member can cause. */
@@ -50,6 +50,7 @@ const IN_FLIGHT_MS = 5 * SECOND_MS;
 export async function advance(context: StepContext): Observed {
   const { run, member, cluster, now } = context;
   if (run.request !== null) return followAction(context, run.request);
+  if (run.pause !== null && member.step !== 'gates') return null;
   if (run.pause !== null)
     return {
       kind: 'gates-checked',
@@ -83,7 +84,7 @@ const failAfter = (
 ): RunEvent | null =>
   now() - Math.max(run.attemptSinceMs, tookOverAtMs) >= timeoutMs ? failure(message) : null;
 
-const polledStatus = ({ cluster, member }: StepContext): string | undefined =>
+const polledStatus = ({ cluster, member }: Pick<StepContext, 'cluster' | 'member'>): string | undefined =>
   cluster.view().snapshot.members.find(({ server_name }) => server_name === member.name)?.status;
 
 async function isRemoved(context: StepContext): Promise<boolean> {
@@ -112,7 +113,7 @@ async function passGates(context: StepContext): Observed {
   const canPostpone = turn === null && run.members.some(({ step }) => step === 'waiting');
   if (canPostpone && listing.ok && listing.value?.isLeader === true) return { kind: 'became-leader' };
 
-  const blocking = blockingGates(gates).filter(({ id }) => !member.overrides.includes(id));
+  const blocking = uncoveredGates(gates, member);
   if (blocking.length > 0) {
     const lastTurnMs = Math.max(...run.members.map((each) => each.turn?.verifiedAtMs ?? 0));
     const settledAtMs = Math.max(
@@ -148,7 +149,8 @@ async function passGates(context: StepContext): Observed {
   );
 }
 
-async function awaitWork(context: StepContext): Observed {
+/** Returns the event that ends the step `ready`, if one has occurred. */
+export async function awaitWork(context: Pick<StepContext, 'run' | 'member' | 'cluster' | 'now'>): Observed {
   const { run, member, cluster, now } = context;
   if (run.waitFor === 'reboot' && member.turn !== null) {
     const reboot = await detectReboot(cluster, member.name, member.turn.baseline, now);

@@ -5,6 +5,7 @@ import {
   type MaintenanceCommand,
   type MaintenanceCommandName,
 } from '../../../wire/maintenance-run.ts';
+import { overridesFor, withOverrides } from './overrides.ts';
 import {
   Draft,
   type RollingMember,
@@ -13,7 +14,6 @@ import {
   currentMember,
   describeGates,
   isFinished,
-  withOverrides,
 } from './run.ts';
 
 export function acceptedCommands(run: RollingRun): MaintenanceCommandName[] {
@@ -26,7 +26,7 @@ export function acceptedCommands(run: RollingRun): MaintenanceCommandName[] {
 /** Returns the next state, or the reason why the command does not apply. `by` is the user's name. */
 export function applyCommand(
   run: RollingRun,
-  { command, member: name, gates = [] }: MaintenanceCommand,
+  { command, member: name, gates = [], causes }: MaintenanceCommand,
   by: string | null,
   nowMs: number,
 ): Result<RollingRun, string> {
@@ -48,10 +48,12 @@ export function applyCommand(
     case 'continue':
       target.evidence = 'continue';
       draft.log(`Confirmed that the work on ${target.name} is finished.`, by);
+      // The gates guard the reboot, which is over.
+      if (draft.run.pause?.kind === 'gate') draft.run.pause = null;
       draft.enter('returning');
       break;
     case 'override':
-      return override(draft, [...new Set(gates)], by);
+      return override(draft, [...new Set(gates)], causes, by);
     case 'skip':
       skip(draft, target, by);
       break;
@@ -72,9 +74,11 @@ function refusalOf(run: RollingRun, command: MaintenanceCommandName, member: Rol
     case 'continue':
       return step === 'ready' ? null : `${name} is not waiting for maintenance. Its step is "${step}".`;
     case 'override':
-      return step === 'gates' && run.pause?.kind === 'gate' && blockingGates(member.gates).length > 0
+      return (step === 'gates' || step === 'ready') &&
+        (run.pause === null || run.pause.kind === 'gate') &&
+        blockingGates(member.gates).length > 0
         ? null
-        : `The run is not paused at a failed or unknown gate of ${name}.`;
+        : `The run is not waiting at a failed or unknown gate of ${name}.`;
     case 'skip':
       return skipRefusal(run, member);
     case 'abort':
@@ -101,7 +105,12 @@ function resume(draft: Draft): void {
   else draft.enter(member.step);
 }
 
-function override(draft: Draft, ids: readonly string[], by: string | null): Result<RollingRun, string> {
+function override(
+  draft: Draft,
+  ids: readonly string[],
+  seen: readonly string[] | undefined,
+  by: string | null,
+): Result<RollingRun, string> {
   const { run, member } = draft;
   const blocking = blockingGates(member.gates);
   const other = ids.find((id) => !blocking.some((gate) => gate.id === id));
@@ -109,10 +118,14 @@ function override(draft: Draft, ids: readonly string[], by: string | null): Resu
     const choices = blocking.map(({ id }) => id).join(', ');
     return err(`"${other}" is not a failed or unknown gate of ${member.name}. Choose from: ${choices}.`);
   }
-  for (const { id, label, message } of blocking)
-    if (ids.includes(id)) draft.log(`Overrode the gate "${label}" for ${member.name}: ${message}`, by);
-  member.overrides.push(...ids);
-  member.gates = withOverrides(member.gates, ids);
+  const chosen = blocking.filter(({ id }) => ids.includes(id));
+  const changed = seen && chosen.find((gate) => gate.causes?.some((cause) => !seen.includes(cause)));
+  if (changed !== undefined)
+    return err(`The gate "${changed.label}" has a new failure. Review it first: ${changed.message}`);
+  for (const { label, message } of chosen)
+    draft.log(`Overrode the gate "${label}" for ${member.name}: ${message}`, by);
+  member.overrides.push(...chosen.flatMap(overridesFor));
+  member.gates = withOverrides(member.gates, member.overrides);
   if (blockingGates(member.gates).length === 0) resume(draft);
   else if (run.pause !== null) run.pause.message = describeGates(member);
   return ok(run);

@@ -7,6 +7,7 @@ import type { Peers } from '../ownership.ts';
 import { type StepContext, advance } from './advance.ts';
 import { type HeartbeatWait, createHeartbeatWait } from './heartbeat-wait.ts';
 import type { LatestRuns } from './latest-runs.ts';
+import { ReadyWatch } from './ready-watch.ts';
 import { type RollingRun, currentMember } from './run.ts';
 import { type RunEvent, transition } from './transition.ts';
 
@@ -29,6 +30,10 @@ type Seat = {
   /** Since when the cluster or its actions certificate has been missing from the configuration. */
   unconfiguredSinceMs: number | null;
   heartbeatWait: HeartbeatWait;
+  /** Whether this proxy held the claim when it last asked. Null before that. */
+  isDriver: boolean | null;
+  /** Set during the step `ready`. */
+  ready: { phase: string; watch: ReadyWatch; isChecking: boolean; tick: number } | null;
 };
 
 /** Intervals are counted in ticks, so that a clock that is set backwards cannot delay a check. */
@@ -57,7 +62,8 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
     const record = async (event: RunEvent): Promise<boolean> => {
       const next = transition(run, event, now());
       if (isStopped || isDeepStrictEqual(next, run)) return false;
-      return (await runs.commit(next, basedOn)).ok;
+      // A change that was imposed during the write, such as a pause, cancels the request.
+      return (await runs.commit(next, basedOn)).ok && !runs.isUnsaved(key);
     };
     const cluster = clusters.get(key);
     if (cluster === undefined || cluster.actor() === null) {
@@ -70,7 +76,8 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
       return;
     }
     seat.unconfiguredSinceMs = null;
-    if ((await peers?.claims.claim(claimOf(run))) === false) {
+    seat.isDriver = (await peers?.claims.claim(claimOf(run))) !== false;
+    if (!seat.isDriver) {
       seat.tookOverAtMs = now();
       return;
     }
@@ -84,11 +91,17 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
       record,
       now,
     });
-    if (event !== null) await record(event);
+    if (event === null || (await record(event)) || isStopped || member.step !== 'ready') return;
+    // Every event in this step ends "ready", which must not wait for the store.
+    const atMs = now();
+    runs.impose(run, (current) =>
+      phaseOf(current) === phaseOf(run) ? transition(current, event, atMs) : current,
+    );
   };
 
   const checkIfDue = async (run: RollingRun, seat: Seat): Promise<void> => {
-    const isIdle = run.pause !== null && run.pause.kind !== 'gate' && run.request === null;
+    const isIdle =
+      run.pause !== null && run.pause.kind !== 'gate' && run.request === null && seat.ready === null;
     const interval = run.pause?.kind === 'gate' ? PAUSED_CHECK_TICKS : CHECK_TICKS;
     const phase = phaseOf(run);
     const isDue = seat.checked?.phase !== phase || tick - seat.checked.tick >= interval;
@@ -103,12 +116,39 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
     seat.isChecking = false;
   };
 
+  const watchIfReady = async (run: RollingRun, seat: Seat): Promise<void> => {
+    const member = currentMember(run);
+    const cluster = clusters.get(run.cluster);
+    const phase = phaseOf(run);
+    if (seat.ready?.phase !== phase) {
+      seat.ready?.watch.stop();
+      seat.ready = null;
+    }
+    if (member?.step !== 'ready' || cluster === undefined || cluster.actor() === null) return;
+    const ready = (seat.ready ??= {
+      phase,
+      watch: new ReadyWatch(runs, now),
+      isChecking: false,
+      tick: -Infinity,
+    });
+    if (seat.isDriver === null || ready.isChecking || tick - ready.tick < CHECK_TICKS) return;
+    ready.isChecking = true;
+    ready.tick = tick;
+    try {
+      await ready.watch.check(cluster, member.name, seat.isDriver);
+    } catch (error) {
+      log.error({ cluster: run.cluster, err: error }, 'the gates of a ready member could not be checked');
+    }
+    ready.isChecking = false;
+  };
+
   const onTick = (): void => {
     tick += 1;
     const active = new Map(runs.active().map((run) => [claimOf(run), run]));
     if (tick % CHECK_TICKS === 0) {
       // A notification from another proxy can be lost, so reload regularly while a run is active.
       if (runs.needsReload() || (peers !== null && active.size > 0)) void runs.reload();
+      void runs.saveImposed();
       runs.publish();
     }
     for (const claim of seats.keys()) {
@@ -124,8 +164,11 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
         tookOverAtMs,
         unconfiguredSinceMs: null,
         heartbeatWait: createHeartbeatWait(),
+        isDriver: peers === null ? true : null,
+        ready: null,
       };
       seats.set(claim, seat);
+      void watchIfReady(run, seat);
       void checkIfDue(run, seat);
     }
   };
@@ -139,6 +182,7 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
     stop() {
       isStopped = true;
       clearInterval(timer);
+      for (const { ready } of seats.values()) ready?.watch.stop();
       for (const claim of seats.keys()) peers?.claims.release(claim);
     },
   };

@@ -78,7 +78,9 @@ export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps):
     const existing = await find(cluster, request.id);
     if (!existing.ok) return existing;
     if (existing.value !== undefined)
-      return isSameRequest(existing.value, request) ? ok(viewOf(existing.value)) : err(ID_TAKEN);
+      return isSameRequest(existing.value, request)
+        ? ok(viewOf(runs.displayed(existing.value)))
+        : err(ID_TAKEN);
     return activeRun(cluster) === undefined ? null : err(ACTIVE);
   };
 
@@ -139,7 +141,7 @@ export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps):
         const written = await runs.commit(next.value, basedOn);
         if (written.ok) {
           auditCommand(audit, run, command, requester);
-          return ok(viewOf(next.value));
+          return ok(viewOf(runs.displayed(next.value)));
         }
         if (written.error.kind !== 'conflict' || attempt === MAX_WRITE_ATTEMPTS)
           return err(notRecorded('command', written.error));

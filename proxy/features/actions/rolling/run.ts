@@ -2,6 +2,7 @@
 import type { StoredMaintenanceRun } from '../../../history/stored/maintenance-run.ts';
 import type { Gate, MaintenanceRequest } from '../../../wire/maintenance-run.ts';
 import type { MaintenancePause, MaintenanceStep } from '../../../wire/maintenance-summary.ts';
+import { withOverrides } from './overrides.ts';
 
 export type RollingRun = StoredMaintenanceRun;
 export type RollingMember = RollingRun['members'][number];
@@ -15,15 +16,15 @@ export const currentMember = (run: RollingRun): RollingMember | undefined =>
 export const blockingGates = (gates: readonly Gate[]): Gate[] =>
   gates.filter(({ state }) => state === 'failed' || state === 'unknown');
 
-export const withOverrides = (gates: readonly Gate[], overrides: readonly string[]): Gate[] =>
-  gates.map(({ id, label, state, message }) => ({
-    id,
-    label,
-    state: state !== 'passed' && overrides.includes(id) ? 'overridden' : state,
-    message,
-  }));
+/** The gates that block the member despite its overrides. */
+export const uncoveredGates = <G extends Gate>(gates: readonly G[], { overrides }: RollingMember): G[] =>
+  gates.filter((gate) => blockingGates(withOverrides([gate], overrides)).length > 0);
 
-export function describeGates({ name, gates }: RollingMember): string {
+export function describeGates({ name, step, gates }: RollingMember): string {
+  if (step === 'ready')
+    return blockingGates(gates).length === 0
+      ? `The gates for ${name} pass again. Resume the run before you reboot it.`
+      : `The gates for ${name} did not pass in time. Fix the cause, then resume the run.`;
   const reasons = blockingGates(gates).map(({ label, message }) => `${label}: ${message}`);
   return reasons.length === 0
     ? `The gates for ${name} no longer block the run. Resume it to evacuate ${name}.`
@@ -45,6 +46,7 @@ export function newRun(
     startedAtMs: nowMs,
     end: null,
     pause: null,
+    hold: null,
     attemptSinceMs: nowMs,
     request: null,
     endedActions: 0,
@@ -89,6 +91,13 @@ export class Draft {
   }
 
   enter(step: MaintenanceStep, member: RollingMember = this.member): void {
+    if (member.step === 'ready' && step !== 'ready') {
+      this.run.hold = null;
+      member.overrides = [];
+      member.gates = member.gates.filter(({ state }) => state === 'passed' || state === 'overridden');
+    }
+    // Only a new check of the gates makes the member ready.
+    if (step === 'ready') this.run.hold = { reason: null, sinceMs: this.nowMs };
     if (member.step !== step) member.stepSinceMs = this.nowMs;
     member.step = step;
     if (member === currentMember(this.run)) this.run.attemptSinceMs = this.nowMs;
@@ -110,6 +119,7 @@ export class Draft {
   end(state: 'done' | 'aborted', text: string, by: string | null = null): void {
     this.run.end = { state, atMs: this.nowMs };
     this.run.pause = null;
+    this.run.hold = null;
     this.log(text, by);
   }
 }

@@ -4,6 +4,7 @@ import { StoredMaintenanceRun } from '../../../history/stored/maintenance-run.ts
 import { type Random, seededRandom } from '../../../sim/random.ts';
 import { type Gate, MAINTENANCE_COMMANDS, type MaintenanceCommand } from '../../../wire/maintenance-run.ts';
 import { acceptedCommands, applyCommand } from './commands.ts';
+import { overridesFor } from './overrides.ts';
 import { type RollingRun, blockingGates, currentMember, isFinished, newRun } from './run.ts';
 import { type RunEvent, transition } from './transition.ts';
 
@@ -26,6 +27,7 @@ function randomEvent(random: Random): RunEvent {
     { kind: 'gates-checked', gates, isSettling: random() < 0.3 },
     { kind: 'evacuation-requested', id: 'id', gates, baseline: BASELINE },
     { kind: 'restore-requested', id: 'id', sighting: null },
+    { kind: 'reboot-gates-checked', gates, waitMs: 10 },
     { kind: 'action-unsent' },
     { kind: 'action-done', sighting: null },
     { kind: 'action-failed', message: 'failed' },
@@ -70,7 +72,15 @@ function violations(before: RollingRun, after: RollingRun, cause: RunEvent | Mai
     'passes a gate only by an override':
       !isRequested ||
       member?.step !== 'evacuating' ||
-      member.gates.every(({ id, state }) => state === 'passed' || was?.overrides.includes(id) === true),
+      member.gates.every(
+        (gate) => gate.state === 'passed' || overridesFor(gate).every((key) => was?.overrides.includes(key)),
+      ),
+    'is ready only through open gates':
+      after.end !== null ||
+      member?.step !== 'ready' ||
+      after.hold !== null ||
+      blockingGates(member.gates).length === 0,
+    'holds only an evacuated member': after.hold === null || member?.step === 'ready',
     'resumes only on a command': !isEvent || before.pause === null || after.pause !== null,
     'pauses after a failed action':
       !isEvent ||

@@ -2,13 +2,16 @@
 import type { Gate } from '../../../wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../../wire/maintenance-summary.ts';
 import type { Baseline, Reboot, Sighting } from './checks/types.ts';
-import { Draft, type RollingRun, blockingGates, describeGates, withOverrides } from './run.ts';
+import { remainingOverrides, withOverrides } from './overrides.ts';
+import { Draft, type RollingRun, blockingGates, describeGates } from './run.ts';
 
 export type RunEvent =
   /** The current member has become the database leader. */
   | { kind: 'became-leader' }
   /** With `isSettling`, blocking gates do not pause the run yet. */
   | { kind: 'gates-checked'; gates: Gate[]; isSettling: boolean }
+  /** The gates of an evacuated member. If they block for `waitMs`, the run pauses. */
+  | { kind: 'reboot-gates-checked'; gates: Gate[]; waitMs: number }
   | { kind: 'evacuation-requested'; id: string; gates: Gate[]; baseline: Baseline }
   | { kind: 'restore-requested'; id: string; sighting: Sighting | null }
   /** The requested action was never stored, which proves that it was not sent. */
@@ -27,6 +30,7 @@ export type RunEvent =
 const STEPS: Readonly<Record<RunEvent['kind'], readonly MaintenanceStep[] | null>> = {
   'became-leader': ['gates'],
   'gates-checked': ['gates'],
+  'reboot-gates-checked': ['ready'],
   'evacuation-requested': ['gates'],
   'restore-requested': ['returning'],
   'action-unsent': ['evacuating', 'restoring'],
@@ -59,6 +63,8 @@ function applies({ run, member }: Draft, { kind }: RunEvent): boolean {
   // An action in progress finishes even if the run is paused.
   if (kind === 'action-unsent' || kind === 'action-done' || kind === 'action-failed')
     return run.request !== null;
+  // Someone may still be working on the host while the run is paused.
+  if (kind === 'reboot-gates-checked') return true;
   if (kind === 'member-removed' && run.request !== null) return false;
   return run.pause === null || (kind === 'gates-checked' && run.pause.kind === 'gate');
 }
@@ -70,7 +76,10 @@ function apply(draft: Draft, event: RunEvent): void {
   switch (event.kind) {
     case 'became-leader':
       return postpone(draft);
+    case 'reboot-gates-checked':
+      return updateHold(draft, event.gates, event.waitMs);
     case 'gates-checked':
+      member.overrides = remainingOverrides(member.overrides, event.gates);
       member.gates = withOverrides(event.gates, member.overrides);
       if (run.pause !== null) run.pause.message = describeGates(member);
       else if (blockingGates(member.gates).length > 0 && !event.isSettling)
@@ -93,6 +102,7 @@ function apply(draft: Draft, event: RunEvent): void {
       draft.log(`${name} is restored.`);
       return draft.enter('verifying');
     case 'action-failed':
+      member.overrides = [];
       endAction(draft);
       return draft.pause('failure', describeFailure(draft, event.message));
     case 'found-evacuated':
@@ -105,7 +115,7 @@ function apply(draft: Draft, event: RunEvent): void {
       draft.enter('gates');
       return draft.pause(
         'failure',
-        `${name} was restored outside this run and is no longer ready for maintenance. Resume to evacuate it again, or skip it.`,
+        `${name} was restored outside this run and is no longer ready for maintenance. Do not reboot it. Resume to evacuate it again, or skip it.`,
       );
     case 'rebooted':
       member.evidence = event.reboot.evidence;
@@ -148,6 +158,7 @@ function requestEvacuation(
   const checked = withOverrides(gates, member.overrides);
   if (blockingGates(checked).length > 0) return;
   member.gates = checked;
+  member.overrides = remainingOverrides(member.overrides, gates);
   run.request = { id, atMs: nowMs, isFirstEvacuation: member.turn === null };
   member.turn ??= { baseline, startedAtMs: nowMs, sightings: [], wasEvacuated: false, verifiedAtMs: null };
   member.turn.baseline = baseline;
@@ -157,18 +168,45 @@ function requestEvacuation(
   draft.enter('evacuating');
 }
 
-function endAction({ run, member }: Draft): void {
+function endAction({ run }: Draft): void {
   run.request = null;
   run.endedActions += 1;
-  member.overrides = [];
 }
 
 function becomeReady(draft: Draft): void {
   const { member } = draft;
   if (member.turn === null) return;
   member.turn.wasEvacuated = true;
-  draft.log(`${member.name} is evacuated and ready for maintenance.`);
+  draft.log(`${member.name} is evacuated.`);
   draft.enter('ready');
+}
+
+function updateHold(draft: Draft, gates: Gate[], waitMs: number): void {
+  const { run, member, nowMs } = draft;
+  const checked = withOverrides(gates, member.overrides);
+  // Overrides of the evacuation stay in the report.
+  const earlier = member.gates.filter(
+    ({ id, state }) =>
+      state === 'overridden' && !checked.some((gate) => gate.id === id && gate.state !== 'passed'),
+  );
+  member.gates = [...checked.filter(({ id }) => !earlier.some((gate) => gate.id === id)), ...earlier];
+  member.overrides = remainingOverrides(member.overrides, gates);
+  if (run.pause?.kind === 'gate') run.pause.message = describeGates(member);
+  const blocking = blockingGates(checked);
+  if (blocking.length > 0) {
+    const reason = blocking.map(({ message }) => message).join(' ');
+    if (run.hold === null || run.hold.reason === null) {
+      run.hold = { reason, sinceMs: nowMs };
+      draft.log(`Do not reboot ${member.name}. ${reason}`);
+    }
+    run.hold.reason = reason;
+    if (run.pause === null && nowMs - run.hold.sinceMs >= waitMs) draft.pause('gate', describeGates(member));
+  } else if (run.hold !== null && run.pause !== null) run.hold.reason = null;
+  else if (run.hold !== null) {
+    run.hold = null;
+    member.stepSinceMs = nowMs;
+    draft.log(`${member.name} is ready for maintenance.`);
+  }
 }
 
 function describeFailure({ member: { name, step } }: Draft, message: string): string {

@@ -12,17 +12,27 @@ type Announcement = Pick<AlertMessage, 'id' | 'title' | 'text'> &
   Omit<NonNullable<AlertMessage['maintenance']>, 'cluster'>;
 
 function ofActiveRun(summary: MaintenanceSummary, cluster: string): Announcement[] {
-  const { id: run, member, position, total, step, pause } = summary;
+  const { id: run, member, position, total, step, stepSinceMs, pause, hold } = summary;
   const place = `member ${position} of ${total}`;
+  const warnings: Announcement[] = [];
+  if (hold !== undefined && hold.reason !== null) {
+    const title = `${cluster}: Do not reboot ${member}`;
+    const text = `Do not reboot ${member} (${place}) until it is reported as ready. ${hold.reason}`;
+    // Existing receivers already treat `paused` as the signal to stop.
+    warnings.push({ id: idOf(run, member, 'hold', hold.sinceMs), run, event: 'paused', member, title, text });
+  }
   if (pause !== null && pause.kind !== 'operator') {
     const title = `${cluster}: maintenance is paused at ${member}`;
     const text = `The run is paused at ${member} (${place}). ${pause.message}`;
-    return [{ id: idOf(run, member, pause.kind, pause.atMs), run, event: 'paused', member, title, text }];
+    return [
+      ...warnings,
+      { id: idOf(run, member, pause.kind, pause.atMs), run, event: 'paused', member, title, text },
+    ];
   }
-  if (step !== 'ready') return [];
+  if (step !== 'ready' || pause !== null) return warnings;
   const title = `${cluster}: ${member} is ready for maintenance`;
   const text = `${member} (${place}) is evacuated. You can update and reboot it now.`;
-  return [{ id: idOf(run, member, 'ready'), run, event: 'ready', member, title, text }];
+  return [{ id: idOf(run, member, 'ready', stepSinceMs), run, event: 'ready', member, title, text }];
 }
 
 function ofEndedRun(ended: EndedMaintenanceRun, cluster: string): Announcement {

@@ -30,9 +30,10 @@ function notesOf({ evidence, kernelBefore, kernelAfter, gates }: RunMember): str
   return notes.join(' ');
 }
 
-function labelOf({ step }: RunMember, { state }: MaintenanceRun): string {
+function labelOf({ step }: RunMember, { state, hold }: MaintenanceRun): string {
   if (step === 'done' || step === 'skipped') return STEP_LABELS[step];
   if (step === 'waiting') return state === 'aborted' ? 'not started' : STEP_LABELS.waiting;
+  if (state === 'running' && hold !== undefined) return 'evacuated, not ready';
   if (state === 'running') return STEP_LABELS[step];
   // "Ready for maintenance" would be misleading for a run that has stopped.
   return `${RUN_STATES[state].label}: ${step === 'ready' ? 'evacuated' : STEP_LABELS[step]}`;
@@ -62,7 +63,7 @@ export function ProgressPanel({ run, stale, nowMs, disabledReason, onCommand }: 
               className="grid min-h-10 grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 gap-y-0.5 px-5 py-2 md:grid-cols-[8rem_7rem_minmax(0,1fr)_auto]"
             >
               <MemberLink name={name} className="one-line w-fit max-w-full font-medium" />
-              <StepBar step={step} shape={shape} />
+              <StepBar step={isCurrent && run.hold !== undefined ? 'ready' : step} shape={shape} />
               <div>
                 <p
                   className={`flex items-center gap-1.5 ${isIdle ? 'text-faint' : isCurrent ? 'font-semibold' : ''}`}

@@ -23,17 +23,23 @@ export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCo
     skip: 'Skip member…',
     abort: 'Abort…',
   };
+  const blocking = member.gates.filter(isBlocking);
   const bodyOf = (command: MaintenanceCommandName): MaintenanceCommand => ({
     command,
     ...(['continue', 'override', 'skip'].includes(command) && { member: member.name }),
-    ...(command === 'override' && { gates: member.gates.filter(isBlocking).map(({ id }) => id) }),
+    ...(command === 'override' && {
+      gates: blocking.map(({ id }) => id),
+      causes: blocking.flatMap(({ causes = [] }) => causes),
+    }),
   });
   // `commands` also contains `skip` if only a waiting member can be skipped.
   const canSkip = member.step === 'gates' || member.step === 'ready' || run.pause?.kind === 'failure';
   const accepted = ORDER.filter(
     (command) => run.commands.includes(command) && (command !== 'skip' || canSkip),
   );
-  const primary = accepted.find((command) => command === 'continue' || command === 'resume');
+  const primary = accepted.find(
+    (command) => (command === 'continue' && run.hold === undefined) || command === 'resume',
+  );
   return (
     <div role="group" aria-label="Commands" aria-busy={isPending} className="flex flex-wrap gap-2">
       {accepted.map((command) => (

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/duration.ts';
+import { holdReason } from '~domain/maintenance-run.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { latestActionOf } from '../../../components/actions/runs/maintenance-actions.ts';
 import { RunFailure } from '../../../components/actions/runs/RunFailure.tsx';
@@ -11,7 +12,7 @@ import { useDashboard } from '../../../components/useDashboard.ts';
 import { Message } from '../../../ui/Message.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { GateList } from '../GateList.tsx';
+import { GateList, isBlocking } from '../GateList.tsx';
 import { RUN_STATES } from '../run-state.ts';
 import { headlineOf } from './headline.ts';
 
@@ -25,7 +26,9 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
   const isReady = run.state === 'running' && member?.step === 'ready';
   const { label, shape } = stale
     ? ({ label: 'Status unknown', shape: 'unknown' } as const)
-    : RUN_STATES[run.state];
+    : run.pause === null && holdReason(run) !== null
+      ? ({ label: 'Not ready', shape: 'attention' } as const)
+      : RUN_STATES[run.state];
   const headline = headlineOf(run);
   // An outdated "ready" must not invite a reboot: the member may be back in service.
   const { title, detail } = stale
@@ -38,6 +41,8 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
   const hasFailed =
     run.pause?.kind === 'failure' && (action?.state === 'failed' || action?.state === 'unknown');
   const progress = action?.state === 'running' ? action.progress : null;
+  const gates =
+    member?.gates.filter((gate) => run.pause?.kind === 'gate' || (!stale && isBlocking(gate))) ?? [];
   const tint = stale ? 'hatched' : isReady ? '[--tint:18%]' : '';
   return (
     <section
@@ -71,7 +76,7 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
         </p>
       )}
       {hasFailed && <RunFailure run={action} inMaintenance />}
-      {run.pause?.kind === 'gate' && member !== undefined && <GateList gates={member.gates} />}
+      {gates.length > 0 && <GateList gates={gates} />}
       {children}
     </section>
   );

@@ -18,15 +18,15 @@ export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand)
   const name = command.member ?? run.current;
   const member = run.members.find((each) => each.name === name);
   if (member === undefined) return null;
-  const { step } = member;
+  const step = name === run.current && run.hold !== undefined ? 'ready' : member.step;
   if (command.command === 'override')
     return {
       command,
       title: `Override the gates for ${name}`,
-      submitLabel: 'Override and evacuate',
+      submitLabel: step === 'ready' ? 'Override and allow reboot' : 'Override and evacuate',
       effects: [
-        `Rollcall will evacuate ${name} although these gates did not pass, which can cause an outage.`,
-        'The override applies only to this member and is recorded in the audit log.',
+        `Rollcall will ${step === 'ready' ? `report ${name} as ready` : `evacuate ${name}`} although these gates did not pass, which can cause an outage.`,
+        'The override applies only to this member and these failures, and is recorded in the audit log.',
       ],
       gates: member.gates.filter(({ id }) => command.gates?.includes(id)),
     };

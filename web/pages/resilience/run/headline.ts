@@ -1,4 +1,6 @@
+import { holdReason } from '~domain/maintenance-run.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
+import { isBlocking } from '../GateList.tsx';
 import { describeProgress } from '../run-state.ts';
 
 export type Headline = { title: string; detail: string };
@@ -15,15 +17,30 @@ export function headlineOf(run: MaintenanceRun): Headline {
     };
   }
   const { name, step } = member;
+  if (holdReason(run) !== null && run.pause?.kind !== 'blocked')
+    return {
+      title: `Do not reboot ${name}.`,
+      detail:
+        run.pause?.message ??
+        'It stays evacuated, and becomes ready when these gates pass. If the work is already finished, press Continue.',
+    };
   if (run.pause !== null) {
     const titles = {
       operator: `The run is paused at ${name}.`,
-      gate: `The run is paused before evacuating ${name}.`,
+      gate:
+        step === 'ready' ? `The run is paused at ${name}.` : `The run is paused before evacuating ${name}.`,
       failure: `The run is paused after a failure on ${name}.`,
       blocked: 'All members must be upgraded now.',
     };
     return { title: titles[run.pause.kind], detail: run.pause.message };
   }
+  if (run.hold !== undefined)
+    return { title: `Checking the gates for ${name}.`, detail: 'Do not reboot the host yet.' };
+  if (step === 'gates' && member.gates.some(isBlocking))
+    return {
+      title: `Waiting to evacuate ${name}.`,
+      detail: 'The run continues when these gates pass, and pauses if that takes too long.',
+    };
   switch (step) {
     case 'evacuating':
       return { title: `Evacuating ${name}.`, detail: 'Do not reboot the host yet.' };

@@ -5,6 +5,7 @@ import type { Failure, Member } from '../../../../wire/snapshot.ts';
 import { assess } from '../../preview/assess.ts';
 import type { Context } from '../../preview/findings.ts';
 import { assessAction, refusedPreview } from '../../preview/preview.ts';
+import { quorumCauses } from './causes.ts';
 import { httpGate } from './http-gate.ts';
 import { incidentGate } from './incident-gate.ts';
 import { readServer } from './member-reads.ts';
@@ -74,8 +75,17 @@ export async function surveyCluster(
     assessMember(name) {
       // A failed evacuation can leave the member Evacuated, and the run checks the gates again to repeat it.
       const assessment = assess({ ...evacuationOf(name), retry: true }, context);
+      const absent = members.filter(
+        ({ server_name, status }) =>
+          server_name !== name && (failures.has(server_name) || status !== 'Online'),
+      );
+      const predicted = previewGates(name, assessment, context).map((gate) =>
+        gate.id === 'quorum' && gate.state === 'failed' && gate.isTransient !== true
+          ? { ...gate, causes: quorumCauses(absent) }
+          : gate,
+      );
       return {
-        gates: [incident(name), ...previewGates(name, assessment, context), ...checks],
+        gates: [incident(name), ...predicted, ...checks],
         evacuation: { ...assessment.preview, fixed: assessed.value.preview.fixed },
       };
     },

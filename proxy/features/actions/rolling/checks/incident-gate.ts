@@ -2,7 +2,8 @@
 import { assess } from '../../../../domain/assess.ts';
 import { shapeOf } from '../../../../domain/member-status.ts';
 import type { ClusterSnapshot, Failure, Member } from '../../../../wire/snapshot.ts';
-import type { ReasonCode } from '../../../../wire/verdict.ts';
+import type { Reason, ReasonCode } from '../../../../wire/verdict.ts';
+import { absenceOf } from './causes.ts';
 import { notResponding } from './member-reads.ts';
 import type { GateResult } from './types.ts';
 
@@ -10,6 +11,12 @@ const GATE = { id: 'incident', label: 'No open incident' };
 const MAX_PROBLEMS = 3;
 /** A failed evacuation causes these problems, so they must not prevent a second attempt on the same member. */
 const OWN_EVACUATION: ReadonlySet<ReasonCode> = new Set(['evacuation-incomplete', 'few-voters']);
+
+/** The text of a reason cannot identify it, because it contains durations and measurements. */
+function causesOf({ code, members, subjects }: Reason): string[] {
+  const names = subjects?.map(({ member, project, name }) => [member, project, name].join('/')) ?? members;
+  return names.length === 0 ? [code] : names.map((name) => `${code} ${name}`);
+}
 
 const summarize = (problems: readonly string[]): string =>
   problems.slice(0, MAX_PROBLEMS).join(' ') +
@@ -32,19 +39,27 @@ export function incidentGate(
     const failure = failures.get(name);
     return failure === undefined ? [] : notResponding(name, failure);
   });
+  const absences = members
+    .filter(
+      ({ server_name, status }) =>
+        failures.has(server_name) || (status !== 'Online' && shapeOf(status) !== 'evacuated'),
+    )
+    .map(absenceOf);
   if (down.length > 0)
     return {
       ...GATE,
+      causes: absences,
       state: 'failed',
       message: `${summarize(down)} Bring every member back before another one goes down.`,
     };
 
-  // Every member responds, so the remaining problems may be left over from the previous member's turn.
-  const pending = { ...GATE, isTransient: true } as const;
   const reasons = assess(polled, nowMs).reasons.filter(
     ({ code, members: affected }) =>
       !(OWN_EVACUATION.has(code) && affected.length === 1 && affected[0] === member),
   );
+  const causes = [...absences, ...reasons.filter(({ level }) => level !== 'notice').flatMap(causesOf)];
+  // Every member responds, so the remaining problems may be left over from the previous member's turn.
+  const pending = { ...GATE, causes, isTransient: true } as const;
   const textsOf = (...levels: string[]): string[] =>
     reasons.flatMap(({ level, text }) => (levels.includes(level) ? text : []));
   const problems = textsOf('critical', 'degraded');
