@@ -2,6 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { deliver, messageOf } from '../../proxy/features/alerts/testing/delivery.ts';
 import { testChannel } from '../../proxy/testing/alert-channel.ts';
+import { startReceiver } from '../../proxy/testing/http-receiver.ts';
+import { Scenario, channel } from '../../proxy/testing/incident-scenario.ts';
 import type { AlertMessage } from '../../proxy/wire/alerts.ts';
 import { type Alertmanager, startAlertmanager } from '../fixtures/alertmanager.ts';
 
@@ -14,8 +16,10 @@ const labels = (severity: string, id = 'one'): object => ({
 
 describe.skipIf(process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined)('a real Alertmanager', () => {
   let alertmanager: Alertmanager;
+  let receiver: Awaited<ReturnType<typeof startReceiver>>;
   beforeEach(async () => {
-    alertmanager = await startAlertmanager();
+    receiver = await startReceiver();
+    alertmanager = await startAlertmanager(receiver.url);
   });
   afterEach(() => alertmanager.close());
 
@@ -29,6 +33,19 @@ describe.skipIf(process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined)('a real A
     expect(await firingAfter(messageOf('updated', {}, 'critical'))).toEqual([labels('critical')]);
     expect(await firingAfter(messageOf('updated', {}, 'degraded'))).toEqual([labels('degraded')]);
     expect(await firingAfter(messageOf('ended', {}, 'critical'))).toEqual([]);
+  });
+
+  it('notifies its receiver of a second failure during an incident', async () => {
+    const cluster = new Scenario({ channels: [channel('alertmanager')] });
+    cluster.nowMs = Date.now() - 600_000;
+    for (const member of ['node-4', 'node-5']) {
+      for (const message of cluster.stop(member).run(30)) await firingAfter(message);
+      await expect.poll(() => receiver.requests.at(-1)?.body, { timeout: 60_000 }).toContain(member);
+    }
+    for (const message of cluster.start('node-5').run(30)) await firingAfter(message);
+    expect(await alertmanager.firing()).toEqual([labels('degraded', cluster.state.incident?.id)]);
+    for (const message of cluster.start('node-4').run(30)) await firingAfter(message);
+    expect(await alertmanager.firing()).toEqual([]);
   });
 
   it('fires again when a message is sent again after a restart', async () => {

@@ -1,4 +1,4 @@
-/** Posts to the Alertmanager API v2. One incident is one alert, which expires unless it is renewed. */
+/** Posts to the Alertmanager API v2. Alerts of incidents and of their later problems expire unless renewed. */
 import * as z from 'zod/mini';
 import type { AlertChannel } from '../../../config/config.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../domain/time.ts';

@@ -79,10 +79,17 @@ function addressAlert({ name, type }: Recipient, message: AlertMessage): Address
 /** After this time, the on-call engineer has probably acknowledged the incident in PagerDuty. */
 const PAGE_AGAIN_MS = 30 * MINUTE_MS;
 
-/** PagerDuty pages nobody for an update, so a later problem in a known incident needs an alert of its own. */
-function needsOwnPage(channel: Recipient, { open, wasAcknowledged, nowMs }: Dispatch): boolean {
-  const known = channel.type === 'pagerduty' ? knownTo(channel, open) : [];
-  return known.some(({ firstSeenMs }) => wasAcknowledged || nowMs - firstSeenMs >= PAGE_AGAIN_MS);
+/** PagerDuty and Alertmanager notify nobody of an update, so a later problem needs an alert of its own. */
+function needsOwnPage(channel: Recipient, { changed, ended }: Changes, dispatch: Dispatch): boolean {
+  const { open, incident, wasAcknowledged, nowMs } = dispatch;
+  const known = knownTo(channel, open);
+  if (channel.type === 'pagerduty')
+    return known.some(({ firstSeenMs }) => wasAcknowledged || nowMs - firstSeenMs >= PAGE_AGAIN_MS);
+  const before = [...known, ...knownTo(channel, ended)];
+  if (channel.type !== 'alertmanager' || before.length === 0) return false;
+  // A higher severity changes the labels of the incident's alert, which already causes a notification.
+  const added = changed.filter((problem) => concerns(channel, incident.cluster, problem));
+  return worstSeverity([...before, ...added]) === worstSeverity(before);
 }
 
 function endAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem[], dispatch: Dispatch) {
@@ -130,7 +137,8 @@ function updateAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem
     };
     const recipients = dispatch.channels.filter(
       (channel) =>
-        (channel.type === 'webhook' || needsOwnPage(channel, dispatch)) &&
+        (channel.type === 'webhook' ||
+          needsOwnPage(channel, { changed: group, ended: [...ended] }, dispatch)) &&
         group.some((each) => concerns(channel, cluster, each)),
     );
     const channels = recipients.map(({ name }) => name);
