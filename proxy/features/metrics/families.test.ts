@@ -112,11 +112,18 @@ it('counts all instance problems but names at most 100', () => {
   ]);
 });
 
-it('does not report 0 running instances for an unreachable member', () => {
+it('keeps every series of an unreachable member, and counts its instances as unknown', () => {
   const instances = { ...NO_INSTANCES, containers: 3, unknown: 3 };
   expect(
     told({ members: [offline('node-2', undefined, { vitals: vitals({ instances }) })] }, /member_instances/),
-  ).toEqual(['rollcall_member_instances{member="node-2",status="unknown"} 3']);
+  ).toEqual([
+    'rollcall_member_instances{member="node-2",status="running"} 0',
+    'rollcall_member_instances{member="node-2",status="stopped"} 0',
+    'rollcall_member_instances{member="node-2",status="frozen"} 0',
+    'rollcall_member_instances{member="node-2",status="error"} 0',
+    'rollcall_member_instances{member="node-2",status="other"} 0',
+    'rollcall_member_instances{member="node-2",status="unknown"} 3',
+  ]);
 });
 
 it('reports the progress of a maintenance run only while it is active', () => {

@@ -108,7 +108,7 @@ function currentProblems({ snapshot: { members, instanceProblems = [] } }: Metri
   return instanceProblems.filter(({ member }) => !unknown.has(member));
 }
 
-const STATUSES = ['running', 'stopped', 'frozen', 'error', 'other'] as const;
+const STATUSES = ['running', 'stopped', 'frozen', 'error', 'other', 'unknown'] as const;
 
 export const METRIC_FAMILIES: readonly MetricFamily[] = [
   {
@@ -258,13 +258,8 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
       hasInstances(context)
         ? context.snapshot.members.flatMap(({ server_name: member, vitals: { instances } }) => {
             if (instances === null) return [];
-            const { unknown = 0 } = instances;
-            // A count of 0 running instances would be a claim about an unreachable member.
-            const known = unknown > 0 ? [] : STATUSES;
-            return [
-              ...known.map((status) => ({ labels: { member, status }, value: instances[status] })),
-              { labels: { member, status: 'unknown' }, value: unknown },
-            ];
+            // Queries such as `{status="running"} == 0` need every series of an unreachable member too.
+            return STATUSES.map((status) => ({ labels: { member, status }, value: instances[status] ?? 0 }));
           })
         : [],
   },
