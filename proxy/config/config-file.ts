@@ -1,4 +1,13 @@
-import { type Document, type ErrorCode, isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
+import {
+  type Document,
+  type ErrorCode,
+  isMap,
+  isScalar,
+  isSeq,
+  LineCounter,
+  parseDocument,
+  visit,
+} from 'yaml';
 import { findLookAlike } from './look-alikes.ts';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { ConfigOrigin, SettingPath } from './section.ts';
@@ -41,16 +50,34 @@ export function parseConfigFile(
   const lines = new LineCounter();
   // The failsafe schema keeps values such as `on` or `1e5` as strings.
   const document = parseDocument(text, { schema: 'failsafe', lineCounter: lines, prettyErrors: false });
-  for (const error of independentErrors(document.errors)) {
-    const { line, col } = lines.linePos(error.pos[0]);
-    const where = `${name}:${line}:${col}`;
+  const spotAt = (offset: number): ReturnType<ConfigOrigin['spot']> => {
+    const { line, col } = lines.linePos(offset);
+    return { where: `${name}:${line}:${col}`, key: '' };
+  };
+  const { aliases, emptied } = findUnquoted(document);
+  // Nodes after a syntax error are unreliable, whereas an unquoted * can itself cause the error.
+  const patterns = aliases.filter((offset) => document.errors.every(({ pos }) => offset <= pos[0]));
+  for (const offset of patterns)
     findings.problem(
-      { where, key: '' },
+      spotAt(offset),
+      'a value that starts with * is a YAML alias, and its anchor is not defined',
+      'quote the value, as in "*-tmp", or define the anchor above it',
+    );
+  if (patterns.length > 0) return null;
+  for (const error of independentErrors(document.errors)) {
+    findings.problem(
+      spotAt(error.pos[0]),
       `not valid YAML: ${YAML_ERROR_MESSAGES[error.code]}`,
       'correct the line',
     );
   }
   if (document.errors.length > 0) return null;
+  for (const offset of emptied)
+    findings.warning(
+      spotAt(offset),
+      'YAML reads a value that starts with ! or & as empty',
+      'quote the value',
+    );
 
   const data = toPlain(document);
   if (data === undefined) {
@@ -78,6 +105,23 @@ export function parseConfigFile(
 function independentErrors(errors: Document.Parsed['errors']): Document.Parsed['errors'] {
   const first = errors.find(({ code }) => code !== 'DUPLICATE_KEY');
   return first === undefined ? errors : [first];
+}
+
+/** Returns the offsets of text that YAML takes for an alias (`*-tmp`), a tag (`!abc`) or an anchor (`&abc`). */
+function findUnquoted(document: Document.Parsed): { aliases: number[]; emptied: number[] } {
+  const [aliases, emptied]: [number[], number[]] = [[], []];
+  const anchors = new Set<string | undefined>();
+  visit(document, {
+    Alias(_key, { source, range }) {
+      if (!anchors.has(source)) aliases.push(range?.[0] ?? 0);
+    },
+    Value(_key, node) {
+      anchors.add(node.anchor);
+      const isEmpty = isScalar(node) && node.type === 'PLAIN' && node.source === '';
+      if (isEmpty && (node.anchor ?? node.tag) !== undefined) emptied.push(node.range?.[0] ?? 0);
+    },
+  });
+  return { aliases, emptied };
 }
 
 function toPlain(document: Document.Parsed): unknown {
@@ -129,7 +173,7 @@ function plainKey(step: PropertyKey): string {
  */
 const YAML_ERROR_MESSAGES: Record<ErrorCode, string> = {
   ALIAS_PROPS: 'an alias (*) with properties of its own',
-  BAD_ALIAS: 'an alias (*) that refers to an undefined anchor',
+  BAD_ALIAS: 'an alias (*) or anchor (&) without a name; quote the value',
   BAD_COLLECTION_TYPE: 'a tag that does not fit the value',
   BAD_DIRECTIVE: 'an unknown directive (%)',
   BAD_DQ_ESCAPE: 'an unknown escape (\\) between double quotes',
@@ -149,6 +193,6 @@ const YAML_ERROR_MESSAGES: Record<ErrorCode, string> = {
   NON_STRING_KEY: 'a key that is not text',
   RESOURCE_EXHAUSTION: 'nesting that is far too deep',
   TAB_AS_INDENT: 'a tab as indentation; use spaces',
-  TAG_RESOLVE_FAILED: 'an unknown tag (!)',
-  UNEXPECTED_TOKEN: 'an unexpected token',
+  TAG_RESOLVE_FAILED: 'an unknown tag (!); quote the value',
+  UNEXPECTED_TOKEN: 'an unexpected token (is a value with brackets or braces unquoted?)',
 };
