@@ -1,5 +1,6 @@
 // Runs the shared store tests and the server-specific ones against a real PostgreSQL.
 import { writeFile } from 'node:fs/promises';
+import { Readable } from 'node:stream';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, test } from 'vitest';
 import { checkHistory } from '../../proxy/history/check.ts';
 import { exportHistory } from '../../proxy/history/export.ts';
@@ -27,6 +28,9 @@ import { POLLING_LEASE } from '../../proxy/history/sql/postgres-peers.ts';
 import { readReleased } from '../../proxy/testing/released.ts';
 import { eventually } from '../contract/eventually.ts';
 import { PASSWORD, type PostgresServer, startPostgres, whyNoPostgres } from './postgres-server.ts';
+
+/** A migration changes only the header of an export. */
+const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":5');
 
 const whyNot = whyNoPostgres();
 
@@ -179,10 +183,20 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       await server.query(place, 'drop table rollcall.records');
       await server.query(place, 'alter table rollcall.displays drop column role, drop column expires_ms');
       await server.query(place, 'update rollcall.format set version = 3');
-      expect(await textOf(place)).toBe(exported);
+      expect(migrated(await textOf(place))).toBe(exported);
       expect(valueOf(await checkHistory(place))).toEqual([]);
       expect(valueOf(await readSize(place)).rows).toMatchObject({ changes: 1 });
       expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 3 }]);
+    });
+
+    test('migrates a history of format 4 without changing its rows', async () => {
+      const lines = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
+      valueOf(await importHistory(place, Readable.from(lines)));
+      const exported = await textOf(place);
+      await server.query(place, 'update rollcall.format set version = 4');
+      valueOf(await open().lastChangeId());
+      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 5 }]);
+      expect(await textOf(place)).toBe(exported);
     });
 
     test('an empty database is none to read, and none is made of it', async () => {
@@ -218,7 +232,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       it('is exported from PostgreSQL as the released version exported it', async () => {
         const { rows } = await move();
         expect(rows).toBeGreaterThan(100);
-        expect(await textOf(place)).toBe(readReleased('history.jsonl').toString());
+        expect(await textOf(place)).toBe(migrated(readReleased('history.jsonl').toString()));
         expect(valueOf(await checkHistory(place))).toEqual([]);
         expect(valueOf(await open().tokens())).toEqual([DISPLAY]);
       });
@@ -260,7 +274,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
           yield* text.trimEnd().split('\n');
         }
         valueOf(await importHistory(place, lines()));
-        expect(await textOf(place)).toBe(text);
+        expect(await textOf(place)).toBe(migrated(text));
         expect(await importHistory(place, lines())).toMatchObject({ error: { kind: 'conflict' } });
       });
     });

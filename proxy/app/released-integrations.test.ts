@@ -3,7 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
+import { DEFAULT_ALERTS } from '../config/alerts.ts';
 import { deliver } from '../features/alerts/testing/delivery.ts';
+import { METRIC_FAMILIES } from '../features/metrics/families.ts';
+import { reloadGauges } from '../features/settings/reload-gauges.ts';
 import { startSim } from '../sim/sim.ts';
 import { testChannel } from '../testing/alert-channel.ts';
 import { startReceiver } from '../testing/http-receiver.ts';
@@ -21,18 +24,29 @@ function describeMetrics(exposition: string): string[] {
   });
 }
 
-it('exposes every metric of 7a671a7c with the same type and labels', async () => {
-  const released = readReleased('metrics-names.txt', '7a671a7c').toString().trim().split('\n');
+/** These metrics have series only during a problem or a maintenance run, so their declarations are compared. */
+const CONDITIONAL_METRICS = [
+  ...METRIC_FAMILIES.map(({ name, labels }) => ({ name, labels: ['cluster', ...labels] })),
+  ...reloadGauges(() => null),
+]
+  .filter(({ name }) => /_(?:incident_|maintenance_|reload_error|(?:reason|problem|unavailable)$)/.test(name))
+  .map(({ name, labels }) => `${name} gauge ${[...labels].toSorted().join(',')}`);
+
+it('exposes every released metric with the same type and labels', async () => {
+  const released = (['7a671a7c', 'd0e21adf'] as const).flatMap((release) =>
+    readReleased('metrics-names.txt', release).toString().trim().split('\n'),
+  );
   const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-released-'));
   const sim = await startSim({ members: 3 });
-  const service = await startService({ dataDir, clusters: [clusterOf(sim, 'lxd', sim.admin)] });
+  const alerts = { ...DEFAULT_ALERTS, channels: [testChannel('webhook', (await startReceiver()).url)] };
+  const service = await startService({ dataDir, alerts, clusters: [clusterOf(sim, 'lxd', sim.admin)] });
   onTestFinished(async () => {
     await service.close();
     await sim.close();
     await rm(dataDir, { recursive: true, force: true });
   });
   const missing = async (): Promise<string[]> => {
-    const current = describeMetrics((await service.app.inject('/metrics')).body);
+    const current = [...describeMetrics((await service.app.inject('/metrics')).body), ...CONDITIONAL_METRICS];
     return released.filter((metric) => !current.includes(metric.trim()));
   };
   await expect.poll(missing, { timeout: 30_000 }).toEqual([]);
@@ -45,9 +59,11 @@ async function receive(message: AlertMessage): Promise<{ headers: unknown; body:
   return requests[0] ?? expect.unreachable('the webhook received no request');
 }
 
-const REQUESTS = z
-  .array(z.object({ headers: z.record(z.string(), z.string()), body: z.custom<AlertMessage>() }))
-  .parse(readReleasedJson('webhook-example.json', '7a671a7c'));
+const Requests = z.array(
+  z.object({ headers: z.record(z.string(), z.string()), body: z.custom<AlertMessage>() }),
+);
+const REQUESTS = Requests.parse(readReleasedJson('webhook-example.json', '7a671a7c'));
+const INCIDENT_REQUESTS = Requests.parse(readReleasedJson('webhook-example.json', 'd0e21adf'));
 
 it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.kind', async ({ body }) => {
   // Parsing drops the undocumented field `keys`.
@@ -69,6 +85,36 @@ it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.
   });
 });
 
-it.each(REQUESTS)('signs a webhook like 7a671a7c for an alert that $body.kind', async ({ headers, body }) => {
-  expect((await receive(body)).headers).toMatchObject(headers);
+/** Lists the path and type of each value. Null fits every type, so it is omitted. */
+function fieldsOf(value: unknown, path = ''): string[] {
+  if (typeof value !== 'object') return [`${path} ${typeof value}`];
+  return Object.entries(value ?? {}).flatMap(([key, each]) => fieldsOf(each, `${path}.${key}`));
+}
+
+it('sends the webhook fields of d0e21adf for each kind of message', () => {
+  const cluster = new Scenario({
+    channels: [channel('webhook', { extraKinds: ['acknowledged', 'maintenance'] })],
+  });
+  const messages = [
+    ...cluster.stop('node-2').run(30),
+    ...cluster.acknowledge(),
+    ...cluster.start('node-2').run(30),
+  ];
+  const { nowMs } = cluster;
+  const run = { id: 'run', startedAtMs: nowMs, member: 'node-4', position: 1, total: 1, stepSinceMs: nowMs };
+  cluster.overrides = {
+    maintenanceRun: { ...run, step: 'gates', pause: { kind: 'gate', message: '', atMs: nowMs } },
+  };
+  messages.push(...cluster.run(1));
+  for (const { body } of INCIDENT_REQUESTS)
+    expect(fieldsOf(messages.find(({ kind }) => kind === body.kind))).toEqual(
+      expect.arrayContaining(fieldsOf(body)),
+    );
 });
+
+it.each([...REQUESTS, ...INCIDENT_REQUESTS])(
+  'keeps the signature of the released webhook $body.id',
+  async ({ headers, body }) => {
+    expect((await receive(body)).headers).toMatchObject(headers);
+  },
+);

@@ -25,11 +25,12 @@ function commandsInHelp(help: string): z.infer<typeof Commands> {
   );
 }
 
-const HELP = readReleased('cli-help.txt', '7a671a7c').toString();
+const helpOf = (release: '7a671a7c' | 'd0e21adf'): string => readReleased('cli-help.txt', release).toString();
 
 it.each([
   ['2bff5bf', Commands.parse(readReleasedJson('commands.json', '2bff5bf'))],
-  ['7a671a7c', commandsInHelp(HELP)],
+  ['7a671a7c', commandsInHelp(helpOf('7a671a7c'))],
+  ['d0e21adf', commandsInHelp(helpOf('d0e21adf'))],
 ])('accepts every command and option of %s', (_release, released) => {
   expect(released['start']?.options).toContain('config');
   expect(Object.keys(released)).toContain('history export');
@@ -69,7 +70,8 @@ function unknownNameMessage(result: ConfigResult, name: string): string {
 it('recognizes every released option and environment variable', () => {
   const misspelled = parse('nothing: 1\n', { LXD_ENDPOINT: 'x' });
   const messages = ['nothing', 'LXD_ENDPOINT'].map((name) => unknownNameMessage(misspelled, name));
-  const names = [...VARIABLES, ...(HELP.match(/\b(?:LXD|ROLLCALL)_[A-Z_]+/g) ?? [])];
+  const help = helpOf('7a671a7c') + helpOf('d0e21adf');
+  const names = [...VARIABLES, ...(help.match(/\b(?:LXD|ROLLCALL)_[A-Z_]+/g) ?? [])];
   const file = readReleased('settings.yaml').toString();
   const problems = problemsOf(parse(file, Object.fromEntries(names.map((name) => [name, 'x']))));
   expect(problems.filter((problem) => messages.some((message) => problem.includes(message)))).toEqual([]);

@@ -3,7 +3,7 @@ import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import { createRecordSelector } from './export-records.ts';
 import { readHistory } from './open.ts';
 import type { StoreLocation } from './location.ts';
-import { type ExportedTable, HEADER_LINE, TABLE_NAMES, encodeRow } from './sql/exported.ts';
+import { type ExportedTable, TABLE_NAMES, encodeRow, headerLine } from './sql/exported.ts';
 import { attempt } from './sql/store-error.ts';
 import { readPages } from './sql/table-pages.ts';
 import type { StoreResult } from './store.ts';
@@ -46,7 +46,7 @@ export const exportHistory = (
 ): StoreResult<number> =>
   attempt(() =>
     readHistory(location, async (db, format) => {
-      await write(`${HEADER_LINE}\n`);
+      await write(`${headerLine(format)}\n`);
       const selectRecords = await createRecordSelector({ db, format }, cluster);
       let count = 0;
       for (const table of TABLE_NAMES) {

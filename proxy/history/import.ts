@@ -4,14 +4,15 @@ import { writeHistory } from './open.ts';
 import type { StoreLocation } from './location.ts';
 import {
   EXPORTED,
-  HEADER_LINE,
   type ExportedTable,
   ExportFooter,
   ExportHeader,
   ExportLine,
   decodeRow,
+  headerLine,
   isExportedTable,
 } from './sql/exported.ts';
+import { SCHEMA_VERSION } from './sql/migrations.ts';
 import { resetSequences } from './sql/postgres-format.ts';
 import { createRowValidator } from './sql/row-validator.ts';
 import { slices } from './sql/slices.ts';
@@ -80,7 +81,7 @@ async function importLines(
       if (!ExportHeader.safeParse(value).success)
         throw lineError(
           lineNumber,
-          `not a history export, or exported by a newer Rollcall; the first line must be ${HEADER_LINE}`,
+          `not a history export, or exported by a newer Rollcall; the first line must be ${headerLine(SCHEMA_VERSION)}`,
         );
       started = true;
       continue;

@@ -13,6 +13,8 @@ import { exportHistory } from './export.ts';
 import { importHistory } from './import.ts';
 import { createHistoryReader } from './reader.ts';
 import { readSize } from './size.ts';
+import { headerLine } from './sql/exported.ts';
+import { SCHEMA_VERSION } from './sql/migrations.ts';
 import { openSqlite } from './sqlite.ts';
 import type { UnreadableRow } from './stored/read.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
@@ -23,6 +25,7 @@ const API = '/api/clusters/lxd';
 const RANGES: Record<Release, string> = {
   '2bff5bf': 'from=2026-12-18T04:27:00Z&to=2026-12-18T04:37:20Z',
   '7a671a7c': 'from=2026-12-26T15:05:19.124Z&to=2026-12-26T15:12:19.124Z',
+  d0e21adf: 'from=2026-12-27T06:39:01.134Z&to=2026-12-27T06:43:29.851Z',
 };
 
 const text = z.string();
@@ -102,6 +105,12 @@ async function importStore(release: Release): Promise<string> {
   return path;
 }
 
+async function exportLines(path: string): Promise<string[]> {
+  const chunks: string[] = [];
+  valueOf(await exportHistory(path, async (lines) => void chunks.push(lines)));
+  return chunks.join('').split('\n');
+}
+
 /** Requests the URLs with the clock set to the end of the recording. Fails if any stored row is unreadable. */
 async function responsesFrom(path: string, urls: readonly string[]): Promise<Record<string, unknown>> {
   const store = valueOf(await openSqlite(path));
@@ -147,10 +156,11 @@ describe.each(RELEASES)('%s', (release) => {
     if (isMigrated) await valueOf(await openSqlite(path)).close();
     const chunks: string[] = [];
     valueOf(await exportHistory(path, async (lines) => void chunks.push(lines), { withTokens: true }));
-    // Released exports lack these tables, so the row count in the footer differs too.
+    // Released exports lack these tables, so the row count in the footer differs too. A migration changes the header.
     const comparable = (exported: string): string[] =>
       exported
         .split('\n')
+        .slice(isMigrated ? 1 : 0)
         .filter((line) => !/^\{"(?:rows"|table":"(?:access_endings|displays|records)")/.test(line));
     expect(comparable(chunks.join(''))).toEqual(
       comparable(readReleased('history.jsonl', release).toString()),
@@ -184,8 +194,8 @@ describe('2bff5bf', () => {
   });
 });
 
-describe('7a671a7c', () => {
-  const range = RANGES['7a671a7c'];
+describe.each(['7a671a7c', 'd0e21adf'] as const)('%s', (release) => {
+  const range = RANGES[release];
   const expected = z
     .object({
       noteRevisions: rows,
@@ -198,10 +208,10 @@ describe('7a671a7c', () => {
       displays: rows,
       throwAway: z.object({ tokens: z.record(text, text) }),
     })
-    .parse(readReleasedJson('expected.json', '7a671a7c'));
+    .parse(readReleasedJson('expected.json', release));
 
   it.each(SOURCES)('reads note revisions and the audit log from the %s', async (_source, open) => {
-    await expectResponses(await open('7a671a7c'), {
+    await expectResponses(await open(release), {
       [`${API}/notes/1/revisions`]: { revisions: expected.noteRevisions },
       [`/api/audit?${range}`]: { entries: expected.audit },
     });
@@ -209,7 +219,7 @@ describe('7a671a7c', () => {
 
   it.each(SOURCES)('reads action events from the %s', async (_source, open) => {
     const url = `${API}/events?${range}&limit=1000`;
-    const responses = await responsesFrom(await open('7a671a7c'), [url]);
+    const responses = await responsesFrom(await open(release), [url]);
     const { events } = z.object({ events: rows }).parse(responses[url]);
     expect(events.filter(({ kind }) => kind === 'action')).toMatchObject(expected.actionEvents);
   });
@@ -217,7 +227,7 @@ describe('7a671a7c', () => {
   it('reads alerts, silences, actions, tokens and display links from the store', async () => {
     // The field `keys` is not part of the documented API.
     const alerts = expected.alerts.map(({ keys: _keys, ...alert }) => alert);
-    await expectResponses(await copyStore('7a671a7c'), {
+    await expectResponses(await copyStore(release), {
       '/api/alerts': { alerts, silences: expected.silences },
       [`${API}/actions`]: { runs: expected.actions },
       '/api/tokens': { tokens: expected.tokens },
@@ -226,12 +236,69 @@ describe('7a671a7c', () => {
   });
 
   it('accepts the stored tokens, except the revoked one', async () => {
-    const store = valueOf(await openSqlite(await copyStore('7a671a7c')));
+    const store = valueOf(await openSqlite(await copyStore(release)));
     const tokens = await openTokens({ store, onError: () => {}, now: () => Date.parse('2027-01-01') });
     const accepted = Object.entries(expected.throwAway.tokens).flatMap(([name, secret]) =>
       tokens.identifyApiToken(secret) === null ? [] : name,
     );
     await store.close();
     expect(accepted).toEqual(['prometheus', 'scripts']);
+  });
+});
+
+describe('d0e21adf', () => {
+  const expected = z
+    .object({
+      incidents: z.array(z.looseObject({ id: text })),
+      maintenance: z.array(z.looseObject({ id: text })),
+      instanceProblems: z.record(text, rows),
+      instanceUsage: z.record(text, rows),
+      instanceSeries: z.object({ at: text, response: row }),
+    })
+    .parse(readReleasedJson('expected.json', 'd0e21adf'));
+
+  it.each(SOURCES)('reads incidents from the %s', async (_source, open) => {
+    const responses: Responses = {
+      '/api/incidents': { items: expected.incidents.map(({ id }) => ({ id })) },
+    };
+    for (const incident of expected.incidents) {
+      // An export changes the queued delivery of the open incident, which `stored-alerts.test.ts` covers.
+      if (incident['endedAtMs'] !== null) responses[`/api/incidents/${incident.id}`] = incident;
+    }
+    await expectResponses(await open('d0e21adf'), responses);
+  });
+
+  it.each(SOURCES)('reads maintenance runs from the %s', async (_source, open) => {
+    const responses = expected.maintenance.map((run) => [`${API}/maintenance/${run.id}`, run] as const);
+    await expectResponses(await open('d0e21adf'), Object.fromEntries(responses));
+  });
+
+  it.each(SOURCES)('reads the problems and usage of instances from the %s', async (_source, open) => {
+    const series = expected.instanceSeries;
+    const responses: Responses = {
+      [`${API}/projects/default/instances/wiki-1/series?range=hour&at=${series.at}`]: series.response,
+    };
+    for (const [at, instanceProblems] of Object.entries(expected.instanceProblems))
+      if (instanceProblems.length > 0) responses[`${API}?at=${at}`] = { snapshot: { instanceProblems } };
+    for (const [at, value] of Object.entries(expected.instanceUsage))
+      responses[`${API}/instance-usage?at=${at}`] = { value };
+    await expectResponses(await open('d0e21adf'), responses);
+  });
+
+  it('migrates the store to format 5 and keeps a copy of format 4', async () => {
+    const path = await copyStore('d0e21adf');
+    await valueOf(await openSqlite(path)).close();
+    const [header, ...lines] = await exportLines(path);
+    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":5}');
+    const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
+    expect(lines).toEqual(released.slice(1));
+    expect(await exportLines(`${path}.format-4`)).toEqual(released);
+  });
+});
+
+it('rejects the export of a newer store format', async () => {
+  const lines = Readable.from([headerLine(SCHEMA_VERSION + 1), '{"rows":0}']);
+  expect(await importHistory(scratch.path('newer.db'), lines)).toMatchObject({
+    error: { message: expect.stringContaining('newer Rollcall') },
   });
 });

@@ -6,29 +6,37 @@ import * as z from 'zod/mini';
 import { DAY_MS } from '../../domain/time.ts';
 import { DEFAULT_RETENTION } from '../../history/retention.ts';
 import { openSqlite } from '../../history/sqlite.ts';
+import type { HistoryStore } from '../../history/store.ts';
 import { makeScratch } from '../../history/testing/scratch.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';
 import { AlertingHarness, listIncidents } from '../../testing/alerting-harness.ts';
 import { channel } from '../../testing/incident-scenario.ts';
-import { readReleased, readReleasedJson } from '../../testing/released.ts';
-import { Alert, Silence } from '../../wire/alerts.ts';
+import { type Release, readReleased, readReleasedJson } from '../../testing/released.ts';
+import { Alert, AlertMessage, Silence } from '../../wire/alerts.ts';
+import { Incident } from '../../wire/incident.ts';
 
 const EXPECTED = z
   .object({ alerts: z.array(Alert), silences: z.array(Silence) })
   .parse(readReleasedJson('expected.json', '7a671a7c'));
 const OPEN = EXPECTED.alerts.find(({ endedAtMs }) => endedAtMs === null);
 
-/** Starts on the store of 7a671a7c, in which node-4 is down, after running `sql` on it. */
-async function startOnReleased(sql = '') {
+/** Opens a copy of a released store after running `sql` on it. */
+async function openReleased(release: Release, sql = ''): Promise<HistoryStore> {
   const scratch = await makeScratch();
   const file = scratch.path('rollcall.db');
-  await writeFile(file, readReleased('rollcall.db', '7a671a7c'));
+  await writeFile(file, readReleased('rollcall.db', release));
   new Database(file).exec(sql).close();
   const store = valueOf(await openSqlite(file));
   onTestFinished(async () => {
     await store.close();
     await scratch.dispose();
   });
+  return store;
+}
+
+/** Starts on the store of 7a671a7c, in which node-4 is down. */
+async function startOnReleased(sql = '') {
+  const store = await openReleased('7a671a7c', sql);
   const test = new AlertingHarness();
   test.cluster.nowMs = (OPEN?.beganAtMs ?? 0) + 60_000;
   test.cluster.stop('node-4');
@@ -54,6 +62,40 @@ it('continues the open alert, the silence and the queued message of 7a671a7c', a
   expect(await listIncidents(restarted, { clusters: ['lxd'] })).toMatchObject([
     { id: OPEN?.id, startedAtMs: OPEN?.beganAtMs, endedAtMs: expect.any(Number) },
   ]);
+  expect(test.logged).toEqual([]);
+});
+
+it('continues the open incident of d0e21adf with the same ID, without notifying it again', async () => {
+  const { incidents, alerts, silences, undelivered } = z
+    .object({
+      incidents: z.tuple([Incident], Incident),
+      alerts: z.tuple([Alert], Alert),
+      silences: z.array(Silence),
+      undelivered: z.object({ message: AlertMessage }),
+    })
+    .parse(readReleasedJson('expected.json', 'd0e21adf'));
+  const [open] = incidents;
+  const store = await openReleased('d0e21adf');
+  const test = new AlertingHarness();
+  test.cluster.nowMs = open.startedAtMs;
+  test.cluster.stop('node-2').nowMs += 60_000;
+  const cluster = { key: 'lxd', view: () => ({ snapshot: test.cluster.snapshot() }), showIncident: () => {} };
+  const hook = channel('webhook', { name: 'hook', extraKinds: ['updated', 'acknowledged', 'reminder'] });
+  const alerting = await test.start([hook], { store, clusters: { all: () => [cluster] } });
+  await test.pass(60);
+  expect(alerting.state()).toMatchObject({ alerts, silences });
+  expect(valueOf(await alerting.incidents.get(open.id))).toMatchObject(open);
+
+  test.cluster.start('node-2');
+  await test.pass(30);
+  await expect.poll(() => test.kinds('hook')).toContain('ended');
+  expect(test.received).toMatchObject([
+    undelivered.message,
+    { id: `${alerts[0].id}-ended`, incident: { id: open.id } },
+  ]);
+  expect(await listIncidents(alerting, { clusters: ['lxd'] })).toMatchObject(
+    incidents.map(({ id }) => ({ id, endedAtMs: expect.any(Number) })),
+  );
   expect(test.logged).toEqual([]);
 });
 

@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import { OCCURRENCE_KINDS } from '../../wire/occurrence.ts';
 import { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
 import { StoredChangeKind } from '../stored/change.ts';
+import { SCHEMA_VERSION } from './migrations.ts';
 import type { Tables } from './tables.ts';
 
 const integer = z.int();
@@ -109,8 +110,17 @@ export const encodeRow = (row: Row): Row =>
 export const decodeRow = (row: Row): Row =>
   typeof row['data'] === 'string' ? { ...row, data: Buffer.from(row['data'], 'base64') } : row;
 
-export const HEADER_LINE = JSON.stringify({ rollcall: 'history', format: 1 });
-export const ExportHeader = z.strictObject({ rollcall: z.literal('history'), format: z.literal(1) });
+/**
+ * From store format 5, the header names the format of the rows. Older versions reject the additional field,
+ * so a version that cannot open a store does not import its export either.
+ */
+export const headerLine = (storeFormat: number): string =>
+  JSON.stringify({ rollcall: 'history', format: 1, ...(storeFormat >= 5 && { storeFormat }) });
+export const ExportHeader = z.strictObject({
+  rollcall: z.literal('history'),
+  format: z.literal(1),
+  storeFormat: z.optional(integer.check(z.maximum(SCHEMA_VERSION))),
+});
 /** The last line of an export. If it is missing, the export is truncated. */
 export const ExportFooter = z.strictObject({ rows: integer });
 export const ExportLine = z.strictObject({ table: text, row: z.record(z.string(), z.unknown()) });

@@ -88,6 +88,9 @@ export const MIGRATIONS: readonly string[] = [
     PRIMARY KEY (kind, id)
   ) STRICT, WITHOUT ROWID;
   `,
+  // Format 5 changes no table. It locks out versions that ignore newer fields of `records`, and would
+  // read the silence of one instance as a silence of its cluster.
+  '',
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;
