@@ -9,6 +9,7 @@ import type { StoredAcknowledgment } from '../../history/stored/alert-records.ts
 import { incidentRecords } from '../../history/incidents.ts';
 import { INCIDENT_KIND, PastIncident } from '../../history/stored/incident-records.ts';
 import type { Acknowledgment, Incident } from '../../wire/incident.ts';
+import { hasAcknowledgment } from './model/record.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { acknowledgmentRecord, deleted } from './records.ts';
 
@@ -63,7 +64,7 @@ export function createAcknowledgments(buffer: RecordBuffer, parse: RecordParser)
   };
 }
 
-const withAcknowledgment = <T extends Incident>(incident: T, { atMs, by, comment }: Acknowledgment): T => ({
-  ...incident,
-  acknowledgment: { atMs, by, comment },
-});
+const withAcknowledgment = <T extends Incident>(incident: T, { atMs, by, comment }: Acknowledgment): T =>
+  hasAcknowledgment(incident, { by, comment })
+    ? incident
+    : { ...incident, acknowledgment: { atMs, by, comment } };

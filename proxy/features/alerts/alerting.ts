@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { AlertChannel, AlertSettings } from '../../config/config.ts';
 import { createRecordParser } from '../../history/record-parser.ts';
@@ -165,8 +166,10 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     }),
     incidents: createIncidentQueries({ buffer, parse, openIncidents }),
     async silence(draft, by) {
-      const silence = { ...draft, id: randomUUID(), by };
       const loaded = await ensureLoaded();
+      // A retry must not create a copy, which would keep suppressing alerts after the silence is ended.
+      const existing = silences.find((each) => isDeepStrictEqual(each, { ...draft, id: each.id, by }));
+      const silence = existing ?? { ...draft, id: randomUUID(), by };
       const written = loaded.ok ? await buffer.commit([silenceRecord(silence)]) : loaded;
       if (!written.ok) return written;
       silences = [...silences.filter(({ id, toMs }) => id !== silence.id && toMs > now()), silence];

@@ -15,7 +15,7 @@ import {
   withWebhookLinks,
 } from './notifications.ts';
 import { type Observation, observe } from './observation.ts';
-import { updateRecord, withEntry } from './record.ts';
+import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, silenceTest } from './routing.ts';
 import { type Changes, track } from './tracking.ts';
 import { describeAcknowledgment, wordAcknowledgment, wordReminder } from './wording.ts';
@@ -167,6 +167,8 @@ export function acknowledge(
   const incident = withEntry({ ...before.incident, acknowledgment }, entry);
   const assigned = assignChannels(before, settings.channels);
   const problems = assigned.problems.map((problem) => ({ ...problem, isAcknowledged: problem.isOpen }));
+  // A repetition is not news, but it covers the silenced problems that have begun in the meantime.
+  if (hasAcknowledgment(before.incident, acknowledgment)) return outcomeOf(before, { ...assigned, problems });
   const state = { ...assigned, incident, problems };
   const dispatch = dispatchOf(state, incident, null, context);
   const wording = wordAcknowledgment(acknowledgment, dispatch);

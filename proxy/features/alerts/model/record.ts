@@ -1,6 +1,12 @@
 /** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
 import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { Incident, IncidentEntry, IncidentSummary, Problem } from '../../../wire/incident.ts';
+import type {
+  Acknowledgment,
+  Incident,
+  IncidentEntry,
+  IncidentSummary,
+  Problem,
+} from '../../../wire/incident.ts';
 import { compareSeriousness, worstSeverity } from './causes.ts';
 import { idOf, revisionsOf } from './ids.ts';
 import type { Changes } from './tracking.ts';
@@ -14,6 +20,12 @@ export function summaryOf(incident: Incident): IncidentSummary {
   const { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
   return { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment };
 }
+
+/** Whether the incident already has this acknowledgment, as when a client retries after a timeout. */
+export const hasAcknowledgment = (
+  { acknowledgment }: Incident,
+  { by, comment }: Pick<Acknowledgment, 'by' | 'comment'>,
+): boolean => acknowledgment?.by === by && acknowledgment.comment === comment;
 
 /** Drops entries from the middle, because a review needs the beginning and the end. */
 export function withEntry(incident: Incident, entry: IncidentEntry): Incident {
