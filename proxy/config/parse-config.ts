@@ -1,4 +1,5 @@
 import { dirname, relative, resolve } from 'node:path';
+import { shellArg } from '../domain/shell.ts';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
 import { readAccess } from './auth.ts';
 import { DEFAULT_ALERTS, readAlerts } from './alerts.ts';
@@ -173,7 +174,11 @@ function warnIfMisnamed(cwd: string, files: Files, findings: ConfigDiagnostics):
   const found = OTHER_NAMES.find((name) => readText(files, resolve(cwd, name), name).ok);
   if (found === undefined) return;
   const what = `is ignored: the configuration is read from ${DEFAULT_FILE}`;
-  findings.warning({ where: found, key: '' }, what, `rename it, or start Rollcall with --config ${found}`);
+  findings.warning(
+    { where: found, key: '' },
+    what,
+    `rename it, or start Rollcall with --config ${shellArg(found, 'FILE')}`,
+  );
 }
 
 function readClusters(

@@ -1,4 +1,4 @@
-/** Quotes `lxc` and `incus` commands so that they are safe to paste into a POSIX shell. */
+/** Quotes suggested commands so that they are safe to paste into a POSIX shell. */
 
 /** The terminal interprets control characters before the shell sees them, so quoting cannot protect them. */
 const UNTYPABLE = /[\p{Cc}\u2028\u2029]/u;
@@ -14,6 +14,9 @@ export function shellQuote(text: string): string | null {
   if (UNTYPABLE.test(text) || !text.isWellFormed()) return null;
   return PLAIN.test(text) ? text : `'${text.replaceAll("'", SINGLE_QUOTE)}'`;
 }
+
+/** Quotes an argument of a command in a message. `placeholder` replaces text that cannot be entered. */
+export const shellArg = (text: string, placeholder: string): string => shellQuote(text) ?? placeholder;
 
 /** Returns null if any argument cannot be entered in a terminal. */
 export function joinArgs(args: readonly string[]): string | null {

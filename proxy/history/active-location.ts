@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { shellArg } from '../domain/shell.ts';
 import {
   type StoreLocation,
   type PostgresLocation,
@@ -54,7 +55,7 @@ export async function resolveActiveLocation(
     );
   }
   if (contents.value === 'history') return { ...configured, hasReplacedFile: true };
-  const url = place.isFromEnvironment ? '"$DATABASE_URL"' : formatLocation(place);
+  const url = place.isFromEnvironment ? '"$DATABASE_URL"' : shellArg(formatLocation(place), 'URL');
   return useFile(
     contents.value === 'empty' ? 'has no history yet' : 'has only part of the history',
     `to use the database, run rollcall history move --to ${url} and restart Rollcall`,

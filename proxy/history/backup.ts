@@ -1,3 +1,4 @@
+import { shellArg } from '../domain/shell.ts';
 import { formatLocation, type StoreLocation } from './location.ts';
 import { connectToRead } from './sql/connect.ts';
 import { StoreError, attempt } from './sql/store-error.ts';
@@ -9,7 +10,7 @@ export const backUp = (location: StoreLocation, to: string): StoreResult<void> =
     if (typeof location !== 'string')
       throw new StoreError(
         'failed',
-        `to back up PostgreSQL, run: pg_dump --schema=rollcall --format=custom --file=FILE '${formatLocation(location)}'`,
+        `to back up PostgreSQL, run: pg_dump --schema=rollcall --format=custom --file=FILE ${shellArg(formatLocation(location), 'URL')}`,
       );
     const { database } = connectToRead(location);
     try {

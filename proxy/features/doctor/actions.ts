@@ -1,5 +1,6 @@
 /** Checks the permissions of the actions certificate. */
 import type { ClusterConfig } from '../../config/config.ts';
+import { shellArg } from '../../domain/shell.ts';
 import { createLxdClient } from '../../lxd/client.ts';
 import { mayMaintain, labelsWithResult, checkPermissions } from '../../lxd/read/permissions.ts';
 import { fetchServer } from '../../lxd/read/cluster.ts';
@@ -24,7 +25,7 @@ export async function examineActions(
         reporter.problem(
           'actions',
           what,
-          `enroll a new actions certificate: rollcall enroll --actions TOKEN --name ${name}`,
+          `enroll a new actions certificate: rollcall enroll --actions TOKEN --name ${shellArg(name, 'NAME')}`,
         ),
       ];
     }

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { access, constants, mkdtemp, rmdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { shellArg } from '../../domain/shell.ts';
 import { lockFile, acquireLock } from '../../history/lock.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { formatMode, modeOf } from './files.ts';
@@ -34,7 +35,7 @@ export async function examineDataDirectory(dataDir: string, pid: number): Promis
       ? reporter.warning(
           'data',
           `writable by other users (mode ${formatMode(mode)})`,
-          `chmod go-w ${dataDir}`,
+          `chmod go-w ${shellArg(dataDir, 'DIRECTORY')}`,
         )
       : reporter.ok('data', 'the directory is writable'),
     checkLock(dataDir, pid),
@@ -102,7 +103,7 @@ function checkLock(dataDir: string, pid: number): Finding {
       pid: lock.error.pid,
     });
   }
-  const remedy = `chown ${lockFile(dataDir)} to the user that Rollcall runs as`;
+  const remedy = `chown ${shellArg(lockFile(dataDir), 'FILE')} to the user that Rollcall runs as`;
   return reporter.warning('lock', `the directory cannot be locked: ${lock.error.message}`, remedy);
 }
 

@@ -6,6 +6,7 @@ import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
 import { accessClassOf, currentUser } from '../../config/key-access.ts';
+import { shellArg } from '../../domain/shell.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const OPEN_TO_OTHERS = 0o077;
@@ -68,7 +69,7 @@ async function writableByOthers(paths: readonly string[], cluster: string | null
     const mode = await modeOf(path);
     if (mode === null || (mode & WRITTEN_BY_OTHERS) === 0) return [];
     const what = `writable by other users (mode ${formatMode(mode)})`;
-    return [reporterFor(path, cluster).warning('files', what, `chmod go-w ${path}`)];
+    return [reporterFor(path, cluster).warning('files', what, `chmod go-w ${shellArg(path, 'PATH')}`)];
   });
   return (await Promise.all(findings)).flat();
 }

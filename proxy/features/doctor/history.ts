@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { access, constants, statfs } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
 import { formatBytes, formatSize } from '../../config/values.ts';
+import { shellArg } from '../../domain/shell.ts';
 import { type PlannedCluster, forecast } from '../../history/forecast.ts';
 import { type StoreLocation, historyFile } from '../../history/location.ts';
 import type { Retention, StoreFailure, StoreFailureKind, StoreSize } from '../../history/store.ts';
@@ -66,7 +67,7 @@ async function examineAccess(file: string): Promise<Finding[]> {
           reporter.warning(
             'history',
             `accessible to other users (mode ${formatMode(mode)})`,
-            `chmod 600 ${file}`,
+            `chmod 600 ${shellArg(file, 'FILE')}`,
           ),
         ];
   try {

@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
 import type { ClusterConfig } from '../../config/config.ts';
+import { shellArg } from '../../domain/shell.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
 import type { ReportFinding } from './collect.ts';
@@ -58,7 +59,7 @@ const HUNG_DAEMON =
 const NO_DAEMON = 'check that this address reaches LXD or Incus directly, not a proxy or another service';
 
 const trustRemedy = ({ files }: ClusterConfig): string => {
-  const file = files?.clientCert ?? 'client.crt';
+  const file = shellArg(files?.clientCert ?? 'client.crt', 'FILE');
   return (
     `add it to the trust store: lxc config trust add ${file} --name rollcall --restricted (incus config trust add-certificate), or ` +
     'rollcall enroll TOKEN; if the other members trust it, this one has just joined or has left the cluster'

@@ -1,4 +1,5 @@
 /** Implements `--local` and `--remote`: the administrator's client creates the token that enrollment redeems. */
+import { shellArg } from '../../domain/shell.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { AdminClient } from './admin/client.ts';
 import { inspectServer } from './admin/server.ts';
@@ -33,7 +34,7 @@ export async function enrollWithClient(
     return cluster.ok && cluster.value.pin === server.value.fingerprint;
   });
   if (existing !== undefined) {
-    const remedy = `to replace its certificate, run the same command with --renew ${existing}`;
+    const remedy = `to replace its certificate, run the same command with --renew ${shellArg(existing, 'NAME')}`;
     return err(configFailure(`${configPath} already has this cluster as "${existing}"`, remedy));
   }
   const enrolled = await withToken(client, server.value, async (token, trustName) => {

@@ -1,5 +1,6 @@
 /** Checks through the administrator's client that a server can be enrolled. */
 import { z } from 'zod';
+import { shellArg } from '../../../domain/shell.ts';
 import { IDENTITIES_EXTENSION } from '../../../lxd/read/grant.ts';
 import { type Result, err, ok } from '../../../result.ts';
 import { type EnrollFailure, serverFailure } from '../failure.ts';
@@ -44,12 +45,12 @@ export async function inspectServer(client: AdminClient): Promise<Result<AdminSe
   const setting = (key: string): string => z.string().catch('').parse(config?.[key]);
   const address = setting('core.https_address');
   if (address === '') {
-    const target = client.remote === null ? '' : ` ${client.remote.name}:`;
+    const target = client.remote === null ? '' : ` ${shellArg(client.remote.name, 'REMOTE')}:`;
     const suggested = setting('cluster.https_address') || `127.0.0.1:${DEFAULT_PORT}`;
     return err(
       serverFailure(
         'the server does not listen on the network, and Rollcall does not use its Unix socket',
-        `run "${client.name} config set${target} core.https_address=${suggested}", then run this command again`,
+        `run "${client.name} config set${target} core.https_address=${shellArg(suggested, 'ADDRESS')}", then run this command again`,
       ),
     );
   }

@@ -1,4 +1,5 @@
 /** Creates a read-only token for one use, and revokes it if it was not used. */
+import { shellArg } from '../../../domain/shell.ts';
 import { type Result, err } from '../../../result.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';
@@ -32,7 +33,7 @@ export async function withToken<T>(
     // A failed request may still have created the token, and a resumed renewal succeeds without using it.
     const isRevoked = await revoke();
     if (outcome.ok || isRevoked) return outcome;
-    const remote = client.remote === null ? '' : `${client.remote.name}:`;
+    const remote = client.remote === null ? '' : `${shellArg(client.remote.name, 'REMOTE')}:`;
     const command = `${client.name} ${method.revokeArguments(remote, name)}`;
     const remedy = `${outcome.error.remedy}; a token may still be pending, so run: ${command}`;
     return err({ ...outcome.error, remedy });
