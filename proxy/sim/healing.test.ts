@@ -79,3 +79,23 @@ it.each([
   failHosts(cluster, ...failed);
   expect(cluster.stateOf('web')).toBe('Stopped on node-2');
 });
+
+it.each([
+  ['lxd-5.21', 'auto', 'lost', 'Stopped on node-2'],
+  ['lxd-5.21', 'stop', 'ready', 'Running on node-1'],
+  ['lxd-6', 'auto', 'ready', 'Running on node-1'],
+] as const)(
+  'on %s, a host directory with cluster.evacuate=%s leaves the database %s',
+  (version, mode, database, web) => {
+    const devices = { share: { type: 'disk', source: '/srv', path: '/mnt' } };
+    const cluster = clusterOf(version, { files: { devices, config: { 'cluster.evacuate': mode } }, ...WEB });
+    failHosts(cluster, 'node-2');
+    expect([cluster.scene.world.databaseState(), cluster.stateOf('web')]).toEqual([database, web]);
+  },
+);
+
+it('does not move an instance with a stored backup', () => {
+  const cluster = clusterOf('lxd-6', { web: { pool: 'remote', backups: ['backup0'] } });
+  failHosts(cluster, 'node-2');
+  expect(cluster.stateOf('web')).toBe('Stopped on node-2');
+});

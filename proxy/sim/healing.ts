@@ -1,7 +1,7 @@
 /** Cluster healing: the leader evacuates members that have been offline for `cluster.healing_threshold`. */
 import { requestorIn, rulesOf } from './evacuation/context.ts';
 import type { Context } from './evacuation/context.ts';
-import { hasLocalVolume, modeOf, shouldAutostart } from './evacuation/mode.ts';
+import { crashesDaemon, hasLocalVolume, modeOf, shouldAutostart } from './evacuation/mode.ts';
 import { ORIGIN, describeInstance, instancesToEvacuate, migrate } from './evacuation/steps.ts';
 import { chooseTarget } from './evacuation/targets.ts';
 import { startError } from './instances/boot.ts';
@@ -42,6 +42,13 @@ export function heal(member: Member, context: Context): boolean {
   const operation = operations.start({ description: 'Healing cluster', location: world.actor() });
   const errors: string[] = [];
   for (const instance of instancesToEvacuate({ context, member, mode: '', client: undefined })) {
+    const leader = world.leader();
+    if (leader && crashesDaemon(instance, context)) {
+      // The member is already Evacuated at this point, so the next leader does not heal it again.
+      member.evacuation = 'evacuated';
+      context.crash(leader);
+      return false;
+    }
     const error = healInstance(instance, member, context);
     if (error === '') continue;
     errors.push(error);
@@ -68,6 +75,7 @@ function healInstance(instance: Instance, member: Member, context: Context): str
       ? `Couldn't find a cluster member for instance ${describeInstance(instance)}`
       : '';
   if (pools.find(instance.pool)?.isShared !== true) return '';
+  if (instance.backups?.length) return 'Instance has backups';
   if (!pools.isAvailable(instance.pool, target))
     return `Storage pool "${instance.pool}" unavailable on this server`;
 

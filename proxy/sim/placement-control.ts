@@ -79,6 +79,16 @@ export function placementControls(cluster: Cluster, memberNamed: (name: string) 
       ({ name, project = 'default', policy, rigor }) =>
         placementGroups.put({ name, project, config: { policy, rigor } }),
     ),
+    setBackups: faultWith(
+      'Replaces the stored backups of an instance. Optional: `project`.',
+      { name: 'shop-1', project: 'web', backups: ['backup0'] },
+      z.strictObject({ ...InProject, backups: z.array(Name) }),
+      ({ name, project = 'default', backups }) => {
+        const instance = cluster.instances.find(project, name);
+        if (!instance) throw new ControlError('not-possible', `instance ${name} not found`);
+        cluster.instances.update(instance, { backups });
+      },
+    ),
     createVolume: faultWith(
       'Creates a custom volume. In a shared pool it belongs to no member. Optional: `project`.',
       { member: 'node-2', pool: 'local', name: 'uploads' },

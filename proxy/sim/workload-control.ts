@@ -20,7 +20,7 @@ const NewInstance = z.strictObject({
   ...InstanceRef.shape,
   member: Name,
   type: z.enum(instanceTypes).optional(),
-  status: z.enum(['Running', 'Stopped', 'Frozen', 'Error']).optional(),
+  status: z.enum(['Running', 'Stopped', 'Frozen', 'Ready', 'Error']).optional(),
   pool: Name.optional(),
   architecture: Name.optional(),
   ephemeral: z.boolean().optional(),
@@ -33,6 +33,7 @@ const gerunds: Record<InstanceStatus, string | undefined> = {
   Running: 'Starting',
   Stopped: 'Stopping',
   Frozen: 'Freezing',
+  Ready: undefined,
   Error: undefined,
 };
 

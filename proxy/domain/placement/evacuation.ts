@@ -1,5 +1,6 @@
 /** Predicts what evacuating a member does to each of its instances. */
 import { nameList } from '../reasons/phrases.ts';
+import { backupLimits } from './backups.ts';
 import { candidatesFor, clusterGroupOf } from './eligibility.ts';
 import { EPHEMERAL_REASON, isRunning, planned, plannedStop, shouldAutostart } from './instance.ts';
 import { checkMemory } from './memory.ts';
@@ -60,7 +61,7 @@ export function planEvacuation(state: PlacementState, member: string, mode: Evac
     crashes,
     failure: failing.length === 0 ? null : { at: failing, memberStatus: rules.statusAfterFailedEvacuation },
     memoryShortfalls,
-    limits: [...unreadInputs(leaving, state, rules), ...limits],
+    limits: [...unreadInputs(leaving, state, rules), ...backupLimits(leaving), ...limits],
   };
 }
 

@@ -1,4 +1,5 @@
 /** Predicts the result of moving, starting, stopping or restarting individual instances. */
+import { backupLimits, backupObstacle } from './backups.ts';
 import { isRunning, planned, plannedStop, toMember, unavailablePoolOf } from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { hostDeviceCaveat, sourceObstacle, targetObstacle } from './obstacles.ts';
@@ -17,7 +18,10 @@ export function planMove(
       const reason = `The instance may still be running on ${instance.location}. With remote storage it could then run twice and corrupt its disk. With local storage the move fails.`;
       return planned(instance, 'unknown', reason, toMember(to));
     }
-    const obstacle = targetObstacle(instance, target, state, rules) ?? sourceObstacle(instance, state, rules);
+    const obstacle =
+      targetObstacle(instance, target, state, rules) ??
+      sourceObstacle(instance, state, rules) ??
+      backupObstacle(instance);
     if (obstacle !== null) return planned(instance, 'fails', obstacle);
     const caveat = hostDeviceCaveat(instance, state, rules);
     return planned(instance, 'moves-stopped', 'Stays stopped after the move.', { ...toMember(to), caveat });
@@ -66,5 +70,5 @@ function toPlan(
       : plan,
   );
   const { memoryShortfalls } = checkMemory(plans, state);
-  return { instances: plans, crashes: [], failure: null, memoryShortfalls, limits: [] };
+  return { instances: plans, crashes: [], failure: null, memoryShortfalls, limits: backupLimits(instances) };
 }

@@ -1,4 +1,5 @@
 /** Decides whether the server migrates or stops an instance. Mirrors `CanMigrate` in LXD and Incus. */
+import { joinArgs } from '../shell.ts';
 import { isRootDisk, isTrue, isVirtualMachine } from './instance.ts';
 import type { PlacementRules } from './rules.ts';
 import type { EvacuationMode, PlacementInstance, PlacementState, StringMap } from './types.ts';
@@ -53,6 +54,13 @@ export const crashesDaemon = (instance: PlacementInstance, rules: PlacementRules
   Object.values(instance.expanded_devices).some(
     (device) => device['type'] === 'disk' && !isRootDisk(device) && !device['pool'],
   );
+
+/** An explicit mode skips the faulty check. Returns null if a name cannot be entered in a terminal. */
+export const crashPreventionCommand = (
+  { name, project }: PlacementInstance,
+  mode: 'stop' | 'migrate',
+): string | null =>
+  joinArgs(['lxc', 'config', 'set', name, `cluster.evacuate=${mode}`, '--project', project]);
 
 /** `canMigrate` is null if it depends on a pool or network that could not be read. */
 type DeviceCheck = { label: string; device: StringMap; canMigrate: boolean | null };

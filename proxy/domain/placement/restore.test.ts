@@ -73,3 +73,19 @@ it.each([planRestore, planMoveBack])('on Incus a stopped instance returns to its
   const state = stateOf('Incus 7', [away('db', { status: 'Stopped', devices })]);
   expect(outcomesOf(plan(state, 'node-3'))).toEqual({ db: 'moves-stopped' });
 });
+
+it.each([
+  ['Incus 6', { outcome: 'fails' }],
+  ['Incus 7', { outcome: 'restarts', caveat: null }],
+  ['LXD 6.9', { outcome: 'restarts', caveat: expect.stringContaining('without a clean shutdown') }],
+] as const)('predicts the restore of a Ready instance on %s', (server, expected) => {
+  expect(planRestore(stateOf(server, [away('app', { status: 'Ready' })]), 'node-3').instances).toMatchObject([
+    expected,
+  ]);
+});
+
+it('a stored backup fails a restore, and a move-back leaves its instance running', () => {
+  const state = stateOf('LXD 6.9', [away('db', { backups: ['backup0'] }), away('web')]);
+  expect(outcomesOf(planRestore(state, 'node-3'))).toEqual({ db: 'fails', web: 'unchanged' });
+  expect(outcomesOf(planMoveBack(state, 'node-3'))).toEqual({ db: 'unchanged', web: 'restarts' });
+});

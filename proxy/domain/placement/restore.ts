@@ -1,5 +1,6 @@
 /** Predicts what restoring an evacuated member does to the instances that were moved or stopped. */
 import { nameList } from '../reasons/phrases.ts';
+import { backupLimits, backupObstacle } from './backups.ts';
 import { EPHEMERAL_REASON, isRunning, planned, toMember, wasRunning } from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { crashesDaemon, methodOf } from './method.ts';
@@ -61,7 +62,9 @@ function returnObstacle(
 ): string | null {
   const origin = state.members.find(({ server_name }) => server_name === member);
   return (
-    sourceObstacle(instance, state, rules) ?? (origin ? targetObstacle(instance, origin, state, rules) : null)
+    backupObstacle(instance) ??
+    sourceObstacle(instance, state, rules) ??
+    (origin ? targetObstacle(instance, origin, state, rules) : null)
   );
 }
 
@@ -83,7 +86,7 @@ const planColdReturn = (instance: PlacementInstance, member: string): PlannedIns
     toMember(member),
   );
 
-function planReturn(
+export function planReturn(
   instance: PlacementInstance,
   member: string,
   state: PlacementState,
@@ -91,11 +94,14 @@ function planReturn(
 ): PlannedInstance {
   const method = methodOf(instance, 'auto', state, rules);
   const isLive = method.kind === 'live-migrate' && isRunning(instance);
-  if (instance.status === 'Frozen' && !isLive && rules.frozenInRestore !== 'restart')
+  const { status } = instance;
+  const handling = !isLive && ['Ready', 'Frozen'].includes(status) ? rules.readyOrFrozenInRestore : 'restart';
+  const remedy = `${status === 'Frozen' ? 'Unfreeze' : 'Stop'} it before the restore.`;
+  if (handling === 'fail')
     return planned(
       instance,
-      rules.frozenInRestore === 'fail' ? 'fails' : 'unknown',
-      'This server does not handle frozen instances during a restore. Unfreeze it first.',
+      'fails',
+      `This server cannot move an instance back while its status is ${status}. ${remedy}`,
     );
   if (instance.ephemeral && isRunning(instance) && !isLive)
     return planned(instance, 'deleted', `${EPHEMERAL_REASON} The move then fails.`, {
@@ -104,9 +110,27 @@ function planReturn(
   const obstacle =
     (isLive ? liveMigrationObstacle(instance, rules) : null) ??
     returnObstacle(instance, member, state, rules);
-  if (obstacle !== null) return planned(instance, 'fails', obstacle);
+  if (obstacle !== null) {
+    const isStoppedFirst = isRunning(instance) && !isLive && handling === 'restart';
+    return planned(
+      instance,
+      'fails',
+      isStoppedFirst ? `${obstacle} The instance is left stopped.` : obstacle,
+    );
+  }
   const volume = restartObstacle(instance, state, rules);
   if (volume !== null) return planned(instance, 'fails', volume, isLive ? {} : toMember(member));
+  if (handling === 'unknown')
+    return planned(
+      instance,
+      'unknown',
+      `This server may fail to move an instance back while its status is ${status}. ${remedy}`,
+    );
+  if (handling === 'force-stop')
+    return {
+      ...planColdReturn(instance, member),
+      caveat: `Stopped without a clean shutdown, because the status is ${status}.`,
+    };
   return isLive
     ? planned(instance, 'live-migrates', method.reason, toMember(member))
     : planColdReturn(instance, member);
@@ -126,6 +150,7 @@ function withLocalStarts(
   ).map((instance) => planned(instance, 'starts', 'The instance was running before the evacuation.'));
   const instances = [...starts, ...returns];
   const { memoryShortfalls, limits } = checkMemory(instances, state);
+  limits.push(...backupLimits(returns.map(({ instance }) => instance)));
   // The server lists the instances of an unreachable member as Error, without their configuration.
   const unreadable = state.instances.filter(
     ({ location, status, config }) =>

@@ -47,10 +47,12 @@ export type PlacementRules = {
    */
   threadsPerParallelMove: number | null;
   /**
-   * How a restore handles a frozen instance. With `fail`, the server does not stop the instance first, so the
-   * move is rejected.
+   * How a restore handles a Ready or Frozen instance. Most servers shut down only those whose status is exactly
+   * Running. The move then stops the instance forcibly, or is rejected.
    */
-  frozenInRestore: 'fail' | 'restart' | 'unknown';
+  readyOrFrozenInRestore: 'fail' | 'restart' | 'force-stop' | 'unknown';
+  /** An evacuation copies the instance without its stored backups, and deletes the original. */
+  evacuationDeletesBackups: boolean;
   /**
    * The step that fails if the instance has a custom volume in a local pool, which does not exist on the
    * target.
@@ -80,7 +82,8 @@ const LXD_5_0: PlacementRules = {
   afterRestoreError: 'skip',
   statusAfterFailedEvacuation: 'Online',
   threadsPerParallelMove: null,
-  frozenInRestore: 'restart',
+  readyOrFrozenInRestore: 'restart',
+  evacuationDeletesBackups: true,
   missingVolumeFails: 'move',
   restoreWithoutInstances: false,
   requiresReadyPools: false,
@@ -89,7 +92,8 @@ const LXD_5_0: PlacementRules = {
 
 const LXD_5_21: PlacementRules = {
   ...LXD_5_0,
-  frozenInRestore: 'unknown',
+  readyOrFrozenInRestore: 'unknown',
+  evacuationDeletesBackups: false,
   migratesManagedParent: true,
   autostartsOnTarget: 'unless-live',
   projectGroups: 'filter',
@@ -105,6 +109,7 @@ const LXD_6_8: PlacementRules = { ...LXD_6_0, crashesOnDiskWithoutPool: false, h
 const LXD_6_9: PlacementRules = {
   ...LXD_6_8,
   supportsCriu: false,
+  readyOrFrozenInRestore: 'force-stop',
   statusAfterFailedEvacuation: 'Evacuated',
   rejectsConcurrentEvacuations: true,
 };
@@ -123,46 +128,68 @@ const INCUS_6: PlacementRules = {
   // After an error, the remaining instances are still stopped but are not moved.
   afterEvacuationError: 'stop',
   afterRestoreError: 'continue',
-  frozenInRestore: 'fail',
+  readyOrFrozenInRestore: 'fail',
+  evacuationDeletesBackups: false,
   missingVolumeFails: 'start',
   threadsPerParallelMove: 16,
 };
 
-const INCUS_7: PlacementRules = {
+const INCUS_6_0_6: PlacementRules = {
   ...INCUS_6,
   generatedDisks: [...INCUS_6.generatedDisks, 'tmpfs:', 'tmpfs-overlay:'],
   migratesPhysicalNetwork: true,
+};
+
+const INCUS_7: PlacementRules = {
+  ...INCUS_6_0_6,
   instanceGroup: 'target',
-  projectGroups: 'filter',
-  withoutTarget: 'stop',
   afterEvacuationError: 'continue',
-  frozenInRestore: 'restart',
   restoreWithoutInstances: true,
 };
 
-type Release = readonly [major: number, minor: number, rules: PlacementRules];
+const INCUS_7_0_1: PlacementRules = { ...INCUS_7, projectGroups: 'filter' };
+
+const INCUS_7_0_2: PlacementRules = {
+  ...INCUS_7_0_1,
+  withoutTarget: 'stop',
+  readyOrFrozenInRestore: 'restart',
+};
+
+type Release = readonly [major: number, minor: number, patch: number, rules: PlacementRules];
 
 /**
- * The rules for each release, newest first. A server uses the first entry that is not newer than its own
- * version.
+ * The rules for each release, highest version first. A server uses the first entry that is not above its own
+ * version. An LTS patch release can have fixes that a feature release with a higher number lacks.
  */
 const RELEASES: Record<ServerVersion['product'], { oldest: PlacementRules; later: readonly Release[] }> = {
   lxd: {
     oldest: LXD_5_0,
     later: [
-      [6, 9, LXD_6_9],
-      [6, 8, LXD_6_8],
-      [6, 0, LXD_6_0],
-      [5, 21, LXD_5_21],
+      [6, 9, 0, LXD_6_9],
+      [6, 8, 0, LXD_6_8],
+      [6, 0, 0, LXD_6_0],
+      [5, 21, 0, LXD_5_21],
     ],
   },
-  incus: { oldest: INCUS_6, later: [[7, 0, INCUS_7]] },
+  incus: {
+    oldest: INCUS_6,
+    later: [
+      [7, 2, 0, INCUS_7_0_1],
+      [7, 1, 0, INCUS_7],
+      [7, 0, 2, INCUS_7_0_2],
+      [7, 0, 1, INCUS_7_0_1],
+      [7, 0, 0, INCUS_7],
+      [6, 23, 0, INCUS_6_0_6],
+      [6, 1, 0, INCUS_6],
+      [6, 0, 6, INCUS_6_0_6],
+    ],
+  },
 };
 
 export function rulesFor({ product, version }: ServerVersion): PlacementRules {
-  const [major = 0, minor = 0] = version.split('.').map((part) => Number.parseInt(part, 10));
+  const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => Number.parseInt(part, 10) || 0);
   const { oldest, later } = RELEASES[product];
-  return (
-    later.find(([from, fromMinor]) => major > from || (major === from && minor >= fromMinor))?.[2] ?? oldest
-  );
+  const applies = ([fromMajor, fromMinor, fromPatch]: Release): boolean =>
+    (major - fromMajor || minor - fromMinor || patch - fromPatch) >= 0;
+  return later.find(applies)?.[3] ?? oldest;
 }

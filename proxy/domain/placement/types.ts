@@ -22,6 +22,11 @@ export type PlacementInstance = {
   expanded_devices: Readonly<Record<string, StringMap>>;
   /** The current memory usage. It is only needed for a running container without a memory limit. */
   memoryUsageBytes?: number;
+  /**
+   * The names of the backups that the server stores. They are only needed for an instance that may move.
+   * `deferred` means that a maintenance run reads them at the member's turn.
+   */
+  backups?: readonly string[] | 'unreadable' | 'deferred';
 };
 
 export type PlacementMember = Pick<

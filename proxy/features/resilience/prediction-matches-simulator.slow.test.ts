@@ -41,6 +41,9 @@ function randomInstance(name: string, random: Random, version: VersionName): New
     config: {
       // A forced migration with a host-specific device has an unknown outcome.
       ...sometimes('cluster.evacuate', 'stop', ...(device ? [] : ['migrate', 'live-migrate'])),
+      // A crash of the leader would make every restart unknown.
+      ...(version === 'lxd-5.21' &&
+        device?.['source'] === 'cloud-init:config' && { 'cluster.evacuate': 'stop' }),
       ...sometimes('boot.autostart', 'true', 'false'),
       ...sometimes('volatile.cluster.group', 'gpu'),
       ...(version === 'lxd-6' ? sometimes('placement.group', 'apart') : {}),

@@ -36,9 +36,13 @@ const ManagedNetworksSchema = responseListOf(
   z.object({ name: z.string(), managed: z.boolean().catch(false) }),
 ).transform((networks) => networks.filter(({ managed }) => managed).map(({ name }) => name));
 
-/** Returns the names of the managed networks in the default project. */
-export const fetchManagedNetworks = (
+/** Returns the names of the managed networks in one project. */
+export function fetchManagedNetworks(
   client: Pick<LxdClient, 'get'>,
   origin: string,
   options: GetOptions,
-): ReadResult<string[]> => read(client, origin, '/1.0/networks?recursion=1', ManagedNetworksSchema, options);
+  project = 'default',
+): ReadResult<string[]> {
+  const scope = project === 'default' ? '' : `&project=${encodeURIComponent(project)}`;
+  return read(client, origin, `/1.0/networks?recursion=1${scope}`, ManagedNetworksSchema, options);
+}

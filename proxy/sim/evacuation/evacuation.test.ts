@@ -158,7 +158,7 @@ it.each([
 it.each([
   ['lxd-5.0', 'Running on node-2'],
   ['incus-6', 'Frozen on node-1'],
-  ['incus-7', 'Running on node-2'],
+  ['incus-7', 'Frozen on node-1'],
 ] as const)('a restore on %s leaves an instance that was frozen meanwhile %s', (version, state) => {
   const cluster = new TestCluster(version, { app: {} });
   cluster.run('evacuate');
@@ -174,7 +174,7 @@ describe('without an eligible target', () => {
     return cluster;
   };
 
-  it.each(perVersion('Success', { 'incus-6': 'Failure' }))(
+  it.each(perVersion('Success', { 'incus-6': 'Failure', 'incus-7': 'Failure' }))(
     '%s stops the instance and reports %s',
     (version, result) => {
       const cluster = withoutTargets(new TestCluster(version, { app: {} }));
@@ -296,3 +296,24 @@ describe('rejected requests', () => {
     },
   );
 });
+
+it.each(perVersion(['Failure', 'Stopped on node-1', 1], { 'lxd-5.0': ['Success', 'Running on node-2', 0] }))(
+  'on %s, the restore of an instance with a stored backup gives %j',
+  (version, expected) => {
+    const cluster = new TestCluster(version, { db: { backups: ['backup0'] } });
+    expect(cluster.run('evacuate')).toBe('Success');
+    expect([cluster.run('restore'), cluster.stateOf('db'), cluster.instance('db')?.backups?.length]).toEqual(
+      expected,
+    );
+  },
+);
+
+it.each(perVersion('Success', { 'incus-6': 'Failure', 'incus-7': 'Failure' }))(
+  'on %s, the restore of a Ready instance ends with %s',
+  (version, status) => {
+    const config = { 'volatile.evacuate.origin': 'node-2' };
+    const cluster = new TestCluster(version, { app: { on: 'node-1', status: 'Ready', config } });
+    cluster.run('evacuate');
+    expect(cluster.run('restore')).toBe(status);
+  },
+);

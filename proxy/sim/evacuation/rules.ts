@@ -33,11 +33,8 @@ export type EvacuationRules = {
    */
   projectGroups: 'ignored' | 'fails' | 'filter';
   honorsPlacementGroups: boolean;
-  /**
-   * The behavior when an instance has no eligible target. `skip` and `stop` differ only for a live migration,
-   * where `skip` leaves the instance running.
-   */
-  withoutTarget: 'skip' | 'stop' | 'fail';
+  /** With `skip`, an instance without an eligible target is stopped, unless it was to be migrated live. */
+  withoutTarget: 'skip' | 'fail';
   /**
    * The evacuation modes in which a stopped instance with autostart enabled is started on the target member.
    */
@@ -49,7 +46,7 @@ export type EvacuationRules = {
    * moving them, while a restore continues normally.
    */
   afterError: 'skip' | 'stop' | 'continue';
-  restoresFrozen: boolean;
+  restoresReadyOrFrozen: boolean;
   containerLiveError: string;
   staysEvacuatedAfterFailure: boolean;
   /**
@@ -82,7 +79,7 @@ const lxd50: EvacuationRules = {
   autostartModes: [],
   localVolumeFails: 'move',
   afterError: 'skip',
-  restoresFrozen: true,
+  restoresReadyOrFrozen: true,
   containerLiveError: "Unable to perform container live migration. CRIU isn't installed",
   staysEvacuatedAfterFailure: false,
   hasTransitionalStates: false,
@@ -143,7 +140,7 @@ const incus6: EvacuationRules = {
   autostartModes: ['migrate', 'live-migrate'],
   localVolumeFails: 'start',
   afterError: 'stop',
-  restoresFrozen: false,
+  restoresReadyOrFrozen: false,
   movesByCopy: false,
   requestors: { ...lxd50.requestors, migration: 'member' },
 };
@@ -155,9 +152,7 @@ const incus7: EvacuationRules = {
   migratesPhysicalNetwork: true,
   instanceGroup: 'scheduled',
   projectGroups: 'filter',
-  withoutTarget: 'stop',
   afterError: 'continue',
-  restoresFrozen: true,
   hasTransitionalStates: true,
 };
 

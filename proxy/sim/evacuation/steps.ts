@@ -55,8 +55,7 @@ export function evacuationStep(instance: Instance, run: Run, hasFailed: boolean)
       if (current.memberId !== run.member.id) return '';
       if (target) return moveAway(current, target, mode, run);
       const { withoutTarget } = rulesOf(run.context);
-      if (mode !== 'live-migrate' || withoutTarget === 'stop')
-        stopInPlace(current, run, mode === 'force-stop');
+      if (mode !== 'live-migrate') stopInPlace(current, run, mode === 'force-stop');
       return moves && withoutTarget === 'fail'
         ? `Couldn't find a cluster member for instance ${describeInstance(current)}`
         : '';
@@ -108,7 +107,7 @@ export function restoreStep(run: Run): Step {
 
 function restore(instance: Instance, { context, member, client }: Run): string {
   const { instances } = context;
-  const { requestors, restoresFrozen } = rulesOf(context);
+  const { requestors, restoresReadyOrFrozen } = rulesOf(context);
   const start = (stopped: Instance): void => {
     const requestor = requestorIn(requestors.restoreStart, member, client);
     instances.setStatus(stopped, 'Running', { requestor });
@@ -120,11 +119,12 @@ function restore(instance: Instance, { context, member, client }: Run): string {
   if (!context.world.get(instance.memberId)?.responsive)
     return `Failed to get instance "${instance.name}": connection refused`;
   const restarts = isUp(instance) && modeOf(instance, '', context) !== 'live-migrate';
-  if (restarts && instance.status === 'Frozen' && !restoresFrozen)
+  if (restarts && instance.status !== 'Running' && !restoresReadyOrFrozen)
     return 'Migration API failure: Instance must be stopped to be moved statelessly';
   const requestor = requestorIn(requestors.restoreStop, member, client);
   const ready = restarts ? instances.setStatus(instance, 'Stopped', { requestor, isClean: true }) : instance;
   if (!ready) return 'Migration API failure: Instance not found';
+  if (ready.backups?.length) return 'Migration API failure: Instance has backups';
   const error = migrationError(ready, member, context);
   if (error !== '') return `Migration API failure: ${error}`;
   const back = instances.configure(migrate(ready, member, context), { [ORIGIN]: '' });
@@ -150,5 +150,7 @@ export function migrationError(instance: Instance, target: Member, context: Cont
 export function migrate(instance: Instance, target: Member, context: Context): Instance {
   const { requestors, movesByCopy } = rulesOf(context);
   const requestor = requestorIn(requestors.migration, target, undefined);
-  return context.instances.moveTo(instance, target, { requestor, byCopy: movesByCopy });
+  // A copy does not include the stored backups.
+  const moving = movesByCopy ? context.instances.update(instance, { backups: [] }) : instance;
+  return context.instances.moveTo(moving, target, { requestor, byCopy: movesByCopy });
 }

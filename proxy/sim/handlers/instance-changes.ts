@@ -73,6 +73,7 @@ export function postInstance(request: SimRequest): SimResponse {
   const isLive = z.object({ live: z.boolean() }).safeParse(body).data?.live ?? true;
   if (isSourceUp && isUp(instance) && !isLive)
     return failure(400, 'Instance must be stopped to be moved statelessly');
+  if (instance.backups?.length) return failure(400, 'Instance has backups');
   const location = isSourceUp ? undefined : request.member.name;
   const move = (current: Instance): string => {
     // The server assumes that an instance on an offline member is not running.

@@ -7,6 +7,7 @@ import { apiInstance, fullParts } from '../instances/api-instance.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
 import type { Member } from '../member.ts';
+import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
 /**
@@ -50,6 +51,12 @@ export const getInstance = (request: SimRequest): Promise<SimResponse> =>
 
 export const getInstanceState = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(request, (instance) => success(fullParts(instance, request.cluster.seed).state));
+
+export const getInstanceBackups = (request: SimRequest): Promise<SimResponse> =>
+  forwardToInstance(request, (instance) => {
+    const { backups } = fullParts(instance, request.cluster.seed);
+    return listOf(request, `/1.0/instances/${instance.name}/backups`, backups ?? [], (backup) => backup);
+  });
 
 async function forwardToInstance(
   request: SimRequest,

@@ -80,5 +80,6 @@ export function fullParts(instance: Instance, seed: number) {
     memory,
     network: runs ? { eth0 } : null,
   };
-  return { backups: null, state, snapshots: null };
+  const backups = instance.backups?.length ? instance.backups.map((backup) => ({ name: backup })) : null;
+  return { backups, state, snapshots: null };
 }

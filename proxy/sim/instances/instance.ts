@@ -1,4 +1,10 @@
-export const instanceStatusCodes = { Running: 103, Stopped: 102, Frozen: 110, Error: 112 } as const;
+export const instanceStatusCodes = {
+  Running: 103,
+  Stopped: 102,
+  Frozen: 110,
+  Error: 112,
+  Ready: 113,
+} as const;
 export type InstanceStatus = keyof typeof instanceStatusCodes;
 export const instanceTypes = ['container', 'virtual-machine'] as const;
 export type InstanceType = (typeof instanceTypes)[number];
@@ -37,15 +43,17 @@ export type Instance = {
   oomKills: number;
   /** If not empty, every start fails with this error. */
   startError: string;
+  /** The names of the backups that the server stores. */
+  backups?: readonly string[];
 };
 
 export const withoutFaults = { forcedCpu: null, oomKills: 0, startError: '' } as const;
 
 export type Device = Record<string, string>;
 
-/** The servers treat a frozen instance as running, and one in the Error state as stopped. */
+/** The servers treat a Frozen or Ready instance as running, and one in the Error state as stopped. */
 export const isUp = ({ status }: Pick<Instance, 'status'>): boolean =>
-  status === 'Running' || status === 'Frozen';
+  status === 'Running' || status === 'Frozen' || status === 'Ready';
 
 /**
  * Returns the instance's API path as it appears in lists and events, with `?project=` unless the project is

@@ -27,7 +27,7 @@ export type NewInstance = {
   type: InstanceType;
   member: Member;
   pool: string;
-} & Partial<Pick<Instance, 'config' | 'devices' | 'ephemeral' | 'architecture' | 'memoryUsage'>>;
+} & Partial<Pick<Instance, 'config' | 'devices' | 'ephemeral' | 'architecture' | 'memoryUsage' | 'backups'>>;
 
 /**
  * If `requestor` is null, the event omits the field. If it is undefined, the event is attributed to the
@@ -39,9 +39,10 @@ const actions: Partial<Record<InstanceStatus, string>> = {
   Running: 'started',
   Stopped: 'stopped',
   Frozen: 'paused',
+  Ready: 'ready',
 };
 
-const lastPowers = { Running: 'RUNNING', Frozen: 'RUNNING', Stopped: 'STOPPED' } as const;
+const lastPowers = { Running: 'RUNNING', Frozen: 'RUNNING', Ready: 'RUNNING', Stopped: 'STOPPED' } as const;
 
 const keyOf = (project: string, name: string): string => `${project}/${name}`;
 

@@ -320,3 +320,46 @@ describe('compared with an accepted preview', () => {
     expect(isWorse(risksIn(scene), accepted)).toBe(expected);
   });
 });
+
+describe('the way back', () => {
+  const backups = ['nightly'];
+
+  it.each([
+    ['LXD 5.0', /deletes the stored backups of db \(nightly\)/],
+    ['LXD 5.21', /restore will fail at db.*nightly/],
+    ['Incus 7', /restore will fail at db.*nightly/],
+  ] as const)('an evacuation on %s names a stored backup', (server, text) => {
+    expect(lossesIn(EVACUATE, { server, instances: [instance('db', { backups })] })).toMatch(text);
+  });
+
+  it('ignores the backup of an instance that stops in place', () => {
+    const instances = [instance('db', { backups, config: { 'cluster.evacuate': 'stop' } })];
+    expect(lossesIn(EVACUATE, { instances })).not.toContain('backup');
+  });
+
+  it('treats unreadable backups as a risk', () => {
+    expect(
+      previewIn(EVACUATE, { instances: [instance('db', { backups: 'unreadable' })] }).risks,
+    ).toHaveProperty('limit backups');
+  });
+
+  it('predicts that a stored backup fails a move', () => {
+    const instances = [instance('web', { backups, status: 'Stopped' })];
+    expect(previewIn(MOVE, { instances }).instances).toMatchObject([{ outcome: 'fails' }]);
+  });
+
+  it('warns about a Ready instance, but not a frozen one, which the evacuation restarts', () => {
+    const instances = [instance('app', { status: 'Ready' }), instance('paused', { status: 'Frozen' })];
+    const { effects } = previewIn(EVACUATE, { server: 'Incus 6', instances });
+    expect(effects.filter(({ text }) => text.includes('later restore'))).toEqual([
+      { weight: 'warning', text: expect.stringContaining('may fail at app.') },
+    ]);
+  });
+});
+
+it('quotes the project in the command that prevents a crash', () => {
+  const devices = { share: { type: 'disk', source: '/srv', path: '/mnt' } };
+  expect(
+    previewIn(EVACUATE, { instances: [instance('files', { project: 'r&d', devices })] }).refusal,
+  ).toMatch(/--project 'r&d'$/);
+});

@@ -2,6 +2,7 @@
 import { instanceLabel } from '../../../domain/instance.ts';
 import { planEvacuation } from '../../../domain/placement/evacuation.ts';
 import { isRunning, planned } from '../../../domain/placement/instance.ts';
+import { crashPreventionCommand } from '../../../domain/placement/method.ts';
 import { planMoveBack, planRestore } from '../../../domain/placement/restore.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
 import type { PlacementInstance, Plan } from '../../../domain/placement/types.ts';
@@ -25,6 +26,7 @@ import {
   warning,
 } from './findings.ts';
 import { evacuationQuorum, isLastVoter } from './quorum.ts';
+import { roundTripEffects } from './round-trip.ts';
 
 type MaintenanceAction = Extract<Action, { kind: 'evacuate' | 'restore' | 'move-back' }>;
 
@@ -104,13 +106,14 @@ function crashGuard(action: MaintenanceAction, plan: Plan, context: Context): Fi
   }
   const [first] = plan.crashes;
   if (first === undefined) return null;
-  const key = `cluster.evacuate=${action.kind === 'evacuate' ? 'stop' : 'migrate'}`;
+  const mode = action.kind === 'evacuate' ? 'stop' : 'migrate';
+  const key = `cluster.evacuate=${mode}`;
   const isOne = plan.crashes.length === 1;
-  const project = first.project === 'default' ? '' : ` --project ${first.project}`;
+  const command = crashPreventionCommand(first, mode);
   const refusal =
     `This ${operation} would crash the daemon on ${action.member}: ${labelsOf(plan.crashes, context)} ${isOne ? 'has' : 'have'} ` +
     `a disk without a pool, such as a host directory, which ${release} cannot handle. ` +
-    `Set ${key} on ${isOne ? 'it' : 'each of them'} first: lxc config set ${first.name} ${key}${project}`;
+    `Set ${key} on ${isOne ? 'it' : 'each of them'} first${command === null ? '.' : `: ${command}`}`;
   const reason = `A disk without a pool crashes the daemon. Set ${key}.`;
   const instances = plan.crashes.map((instance) => planned(instance, 'fails', reason));
   return { refusal, blocker: 'daemon-crash', plan: { ...plan, instances } };
@@ -163,6 +166,7 @@ function evacuationEffects(member: Member, plan: Plan, context: Context): Effect
     targets.has(server_name) && probe.state === 'silent' ? server_name : [],
   );
   return [
+    ...roundTripEffects(plan, context.state),
     ...runningMaintenance(context).map((other) =>
       warning(
         `maintenance ${other.member}`,

@@ -14,7 +14,7 @@ import type { Context } from './findings.ts';
 /** Resolves to null if the request fails. */
 export type Read = <T>(path: string, schema: z.core.$ZodType<T>) => Promise<T | null>;
 
-const MAX_CONCURRENT_READS = 4;
+export const MAX_CONCURRENT_READS = 4;
 /** Memory usage is fetched for at most this many instances. The preview lists the others as unchecked. */
 const MAX_USAGE_READS = 200;
 

@@ -17,6 +17,7 @@ import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import type { Acting } from '../acting.ts';
 import { at } from '../requests.ts';
 import type { Context, Visibility } from './findings.ts';
+import { withBackups } from './read-backups.ts';
 import { type Read, readMembers, withMemoryUsage } from './read-capacity.ts';
 
 const Instances = responseListOf(
@@ -77,10 +78,13 @@ export async function readContext(
     isPlanned || memberOfAction(action) !== null ? readOperations(read, server) : [],
     isPlanned ? readRules(read, base) : NO_RULES,
   ]);
-  const instances = withLocations(listed, base.snapshot);
-  const affected = new Set(
-    instances.filter((instance) => isAffected(action, instance) || otherMembers.includes(instance.location)),
-  );
+  const isInvolved = (instance: PlacementInstance): boolean =>
+    isAffected(action, instance) || otherMembers.includes(instance.location);
+  const located = withLocations(listed, base.snapshot);
+  const instances = server.apiExtensions.has('container_backup')
+    ? await withBackups(acting, action, located, isInvolved)
+    : located;
+  const affected = new Set(instances.filter(isInvolved));
   const [members, measured, volumes] = await Promise.all([
     readMembers(read, action, [...affected], base),
     withMemoryUsage(read, action, instances, affected),

@@ -1,7 +1,9 @@
 /** Reads the current state of single members with the actions certificate. */
 import { z } from 'zod';
 import type { Cluster } from '../../../../cluster/cluster.ts';
+import { qualifiedName } from '../../../../domain/instance-name.ts';
 import { failureLabel, hasNoRoute } from '../../../../domain/member-status.ts';
+import { isTrue } from '../../../../domain/placement/instance.ts';
 import { nameList } from '../../../../domain/reasons/phrases.ts';
 import { RESOURCE_LABELS } from '../../../../domain/unavailable.ts';
 import {
@@ -11,7 +13,7 @@ import {
 } from '../../../../lxd/read/availability.ts';
 import { type ServerInfo, fetchServer } from '../../../../lxd/read/cluster.ts';
 import type { LxdClient } from '../../../../lxd/client.ts';
-import { responseListOf } from '../../../../lxd/read/read.ts';
+import { responseListOf, stringMap } from '../../../../lxd/read/read.ts';
 import { type Result, err, ok } from '../../../../result.ts';
 import type { Failure } from '../../../../wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE, actAs } from '../../acting.ts';
@@ -22,6 +24,7 @@ import type { Outcome } from './types.ts';
 const OPTIONS = { deadlineMs: 0 };
 
 const Pools = responseListOf(z.object({ name: z.string() }));
+const Projects = responseListOf(z.object({ name: z.string(), config: stringMap }));
 const Uptime = z.object({ sysinfo: z.object({ uptime: z.number().nonnegative() }) });
 
 const isRoutable = (cluster: Cluster, name: string): boolean =>
@@ -72,20 +75,41 @@ export const notResponding = (member: string, { kind }: Failure): string =>
 
 export const failed = (message: string): Outcome => ({ ok: false, message });
 
-/** Checks every storage pool, and the managed networks of the default project, on one member. */
+/** The certificate has no access, or the project was deleted. Retrying would not help. */
+const isOutOfReach = ({ kind }: Failure): boolean => kind === 'forbidden' || kind === 'not-found';
+
+/** Lists project by project, which also works on older servers and with a limited identity. */
+async function listNetworks(cluster: Cluster, member: string): Promise<Result<ResourceRef[], Failure>> {
+  const projects = await readerOf(cluster, member).read(at`projects?recursion=1`, Projects);
+  if (!projects.ok && !isOutOfReach(projects.error)) return projects;
+  // The other projects use the networks of the default project.
+  const owners = (projects.ok ? projects.value : []).flatMap(({ name, config }) =>
+    isTrue(config['features.networks']) ? name : [],
+  );
+  const networks: ResourceRef[] = [];
+  for (const project of new Set(['default', ...owners])) {
+    const listed = await fetchManagedNetworks(clientOf(cluster, member), '', OPTIONS, project);
+    if (listed.ok)
+      networks.push(...listed.value.value.map((name) => ({ kind: 'network' as const, name, project })));
+    else if (!isOutOfReach(listed.error)) return listed;
+  }
+  return ok(networks);
+}
+
+/** LXD rejects a restore until every storage pool and the networks of all projects have started on the member. */
 export async function checkResources(cluster: Cluster, member: string): Promise<Outcome> {
   const unreadable = ({ message }: Failure): Outcome =>
     failed(`The pools and networks of ${member} could not be read: ${message}`);
   const client = clientOf(cluster, member);
   const [pools, networks] = await Promise.all([
     readerOf(cluster, member).read(at`storage-pools?recursion=1`, Pools),
-    fetchManagedNetworks(client, '', OPTIONS),
+    listNetworks(cluster, member),
   ]);
   if (!pools.ok) return unreadable(pools.error);
-  if (!networks.ok && networks.error.kind !== 'forbidden') return unreadable(networks.error);
+  if (!networks.ok) return unreadable(networks.error);
   const resources: ResourceRef[] = [
     ...pools.value.map(({ name }) => ({ kind: 'pool' as const, name })),
-    ...(networks.ok ? networks.value.value : []).map((name) => ({ kind: 'network' as const, name })),
+    ...networks.value,
   ];
   const unavailable: string[] = [];
   // One at a time, because the server lists every instance that uses the resource to build each response.
@@ -93,7 +117,7 @@ export async function checkResources(cluster: Cluster, member: string): Promise<
     const response = await fetchIsUnavailable(client, '', resource, member, OPTIONS);
     if (!response.ok && response.error.kind !== 'not-found') return unreadable(response.error);
     if (response.ok && response.value.value)
-      unavailable.push(`${RESOURCE_LABELS[resource.kind].toLowerCase()} ${resource.name}`);
+      unavailable.push(`${RESOURCE_LABELS[resource.kind].toLowerCase()} ${qualifiedName(resource)}`);
   }
   if (unavailable.length === 0) return { ok: true };
   const verb = unavailable.length === 1 ? 'is' : 'are';

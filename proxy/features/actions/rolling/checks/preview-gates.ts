@@ -12,6 +12,7 @@ import { SESSIONS } from '../../preview/conflicts.ts';
 import { type Context, findMember, listNames, visibilityEffects } from '../../preview/findings.ts';
 import { memoryEffect } from '../../preview/plan-effects.ts';
 import { evacuationQuorum } from '../../preview/quorum.ts';
+import { roundTripEffects } from '../../preview/round-trip.ts';
 import type { GateResult } from './types.ts';
 
 type Finding = Omit<GateResult, 'id' | 'label'>;
@@ -86,19 +87,30 @@ function checkCapacity(member: string, { preview, plan, blocker }: Assessment, c
     ...describe('fails', 'The evacuation fails at'),
   ];
   if (failures.length === 0 && plan.failure !== null) failures.push(`The evacuation of ${member} will fail.`);
-  if (failures.length > 0)
-    return failed(`${failures.join(' ')} Stop, move or reconfigure the affected instances first.`);
-  if (shortfalls(true).length > 0)
-    return failed(`${shortfalls(true).join(' ')} Stop or move some instances first.`);
+  const roundTrip = roundTripEffects(plan, context.state);
+  // An override accepts the whole gate, so the message must list every problem.
+  const problems = [
+    ...withRemedy(failures, 'Stop, move or reconfigure the affected instances first.'),
+    ...withRemedy(shortfalls(true), 'Stop or move some instances first.'),
+    ...roundTrip.flatMap(({ weight, text }) => (weight === 'loss' ? text : [])),
+  ];
+  const restoreDoubts = roundTrip.flatMap(({ weight, text }) => (weight === 'loss' ? [] : text));
+  if (problems.length > 0) return failed([...problems, ...restoreDoubts].join(' '));
   if (invisible !== undefined)
     return context.visibility === 'unreadable' ? transient(unknown(invisible.text)) : unknown(invisible.text);
   const doubts = [
     ...describe('unknown', 'The outcome is unknown for'),
+    ...restoreDoubts,
     ...shortfalls(false),
     ...plan.limits.flatMap(({ kind, major, text }) => (major || kind === 'free-memory' ? text : [])),
   ];
-  if (doubts.length > 0)
-    return unknown(`${doubts.join(' ')} Review the plan, and override this gate if it is acceptable.`);
+  if (doubts.length > 0) {
+    const finding = unknown(
+      `${doubts.join(' ')} Review the plan, and override this gate if it is acceptable.`,
+    );
+    const isFailedRead = doubts.length === 1 && plan.limits.some(({ kind }) => kind === 'backups');
+    return isFailedRead ? transient(finding) : finding;
+  }
 
   if (plan.instances.length === 0) return passed(`${member} has no instances.`);
   const staying = plan.instances.filter(
@@ -109,6 +121,9 @@ function checkCapacity(member: string, { preview, plan, blocker }: Assessment, c
   const unchecked = plan.limits.map(({ text }) => ` ${text}`).join('');
   return passed(`The evacuation is predicted to succeed.${downtime}${unchecked}`);
 }
+
+const withRemedy = (problems: readonly string[], remedy: string): string[] =>
+  problems.length === 0 ? [] : [...problems, remedy];
 
 const labelsOf = (plans: Plan['instances'], { state }: Context): string =>
   listNames(plans.map(({ instance }) => instanceLabel(instance, state.instances)));

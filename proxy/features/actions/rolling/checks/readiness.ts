@@ -1,6 +1,9 @@
 /** Checks whether an evacuated member can be restored. */
 import type { Cluster } from '../../../../cluster/cluster.ts';
+import { qualifiedName } from '../../../../domain/instance-name.ts';
 import { isLeader } from '../../../../domain/roles.ts';
+import { listNames } from '../../preview/findings.ts';
+import { readBackups } from '../../preview/read-backups.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
 import type { Outcome } from './types.ts';
 
@@ -17,5 +20,27 @@ export async function checkReadiness(cluster: Cluster, member: string): Promise<
     return failed(
       `${member} is running, but ${leader} cannot reach it yet. If this lasts, check the cluster network.`,
     );
-  return checkResources(cluster, member);
+  const resources = await checkResources(cluster, member);
+  return resources.ok ? checkBackups(cluster, member) : resources;
+}
+
+/**
+ * A backup can appear after the gates have passed, for example while `lxc export` runs. Only a backup that was
+ * seen delays the restore, because this check cannot be overridden.
+ */
+async function checkBackups(cluster: Cluster, member: string): Promise<Outcome> {
+  const reader = readerOf(cluster);
+  const instances = await reader.instances();
+  const displaced = (instances.ok ? instances.value : []).filter(
+    ({ location, config }) => location !== member && config['volatile.evacuate.origin'] === member,
+  );
+  const owners = [...(await readBackups(reader, displaced))].flatMap(([instance, backups]) =>
+    backups === 'unreadable' || backups.length === 0
+      ? []
+      : `${qualifiedName(instance)} (${listNames(backups)})`,
+  );
+  if (owners.length === 0) return { ok: true };
+  return failed(
+    `The restore of ${member} would fail because of the stored backups of ${listNames(owners)}. Download and delete the backups (docs/actions.md).`,
+  );
 }
