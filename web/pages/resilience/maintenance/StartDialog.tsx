@@ -3,6 +3,7 @@ import type { MaintenancePlan } from '~wire/maintenance-run.ts';
 import { Field, Input } from '../../../ui/Field.tsx';
 import { FormDialog } from '../../../ui/FormDialog.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { PlannedDowntime } from './PlannedDowntime.tsx';
 import { PlanTotals } from './PlanTotals.tsx';
 
 type StartDialogProps = {
@@ -52,6 +53,7 @@ export function StartDialog({
         The run goes on if you close this page.
       </p>
       <PlanTotals members={members} />
+      <PlannedDowntime members={members} />
       {needsName && (
         <Field
           label={`Type ${clusterName} to confirm`}
