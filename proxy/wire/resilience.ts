@@ -52,6 +52,8 @@ export const FailureOutcome = z.object({
   staysDown: z.array(z.object({ cause: DownCause, count: z.number() })),
   unknown: z.number(),
   overloads: z.array(Overload),
+  /** Set if healing can crash the leader's daemon. */
+  leaderCrash: z.exactOptional(z.object({ losesQuorum: z.boolean() })),
   /** For example "9 instances restart elsewhere, 5 stay down (local storage)". */
   summary: z.string(),
 });
@@ -62,7 +64,10 @@ export const FailureScenario = z.object({
   /** The member or failure domain. Empty for a selection. */
   name: z.string(),
   members: z.array(z.string()),
-  /** Describes the voters immediately after the failure, before any stand-by is promoted. */
+  /**
+   * Describes the voters immediately after the failure, before any stand-by is promoted. If healing is known to be
+   * on and can cost quorum by crashing the leader, it describes the voters after that crash.
+   */
   quorum: z.object({
     state: z.enum(['holds', 'lost', 'unknown']),
     voters: z.number(),
@@ -101,6 +106,7 @@ export const FINDING_CODES = [
   'mixed-kernels',
   'mixed-versions',
   'pool-filling',
+  'healing-crash',
 ] as const;
 
 export const ResilienceFinding = z.object({

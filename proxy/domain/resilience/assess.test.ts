@@ -9,10 +9,14 @@ const findingsOf = (input: ResilienceInput) => assessResilience(input).findings;
 const DOWN = { isDown: true, status: 'Offline' };
 const large = remote('large', { config: { 'limits.memory': '64GiB' } });
 
-it('has no findings or limits for a sound cluster', () => {
+it('has no findings for a sound cluster, and only the limit about backups', () => {
   const assessment = assessResilience(inputOf([remote('web')]));
   expect(Resilience.parse({ ...assessment, observedAtMs: 0 })).toEqual({ ...assessment, observedAtMs: 0 });
-  expect(assessment).toMatchObject({ findingCount: 0, findings: [], limits: [] });
+  expect(assessment).toMatchObject({
+    findingCount: 0,
+    findings: [],
+    limits: [expect.stringContaining('backups')],
+  });
 });
 
 it('lists members that are up, then their failure domains', () => {
@@ -48,6 +52,7 @@ it.each<[string, ResilienceInput]>([
 it('names unread inputs as limits only if healing can run', () => {
   const unread = { projects: null, hasScriptlet: null };
   expect(assessResilience(inputOf([remote('web')], unread, 'Incus 7')).limits).toEqual([
+    expect.stringContaining('backups'),
     expect.stringContaining('ping'),
     expect.stringContaining('scriptlet'),
     expect.stringContaining('projects'),

@@ -3,6 +3,7 @@ import type { FailureScenario } from '../../wire/resilience.ts';
 import { quorumOf } from '../roles.ts';
 import { type IndexedCluster, indexCluster } from './cluster.ts';
 import { type Effects, withHealing, withoutHealing } from './healing.ts';
+import { type LeaderCrash, predictLeaderCrash } from './leader-crash.ts';
 import { listMoves } from './moves.ts';
 import { describeOutcome, describeScenario } from './sentences.ts';
 import type { Prediction, ResilienceInput } from './types.ts';
@@ -23,8 +24,13 @@ export function predictFailure(input: ResilienceInput, failed: readonly string[]
 }
 
 export function predictScenario(cluster: IndexedCluster, subject: Subject): Prediction {
-  const quorum = quorumAfter(cluster, subject.members);
-  const outcomes = cluster.instancesReadable ? outcomesOf(cluster, subject.members, quorum) : [];
+  const initial = quorumAfter(cluster, subject.members);
+  const crash = predictLeaderCrash(cluster, subject.members, initial);
+  const outcomes = cluster.instancesReadable ? outcomesOf(cluster, subject.members, initial, crash) : [];
+  const quorum: Quorum =
+    crash?.losesQuorum === true && cluster.healing.state === 'on'
+      ? { ...initial, state: 'lost', remaining: initial.remaining - 1 }
+      : initial;
   const scenario = { ...subject, quorum, outcomes };
   return { ...scenario, summary: describeScenario(scenario, cluster.isStandalone) };
 }
@@ -39,7 +45,12 @@ export function quorumAfter({ members, isStandalone }: IndexedCluster, failed: r
   return { state: remaining >= needed ? 'holds' : 'lost', voters: voters.length, remaining, needed };
 }
 
-function outcomesOf(cluster: IndexedCluster, failed: readonly string[], quorum: Quorum): Outcome[] {
+function outcomesOf(
+  cluster: IndexedCluster,
+  failed: readonly string[],
+  quorum: Quorum,
+  crash: LeaderCrash | null,
+): Outcome[] {
   const moves = listMoves(cluster, failed);
   const { state, source } = cluster.healing;
   if (cluster.isStandalone)
@@ -50,7 +61,7 @@ function outcomesOf(cluster: IndexedCluster, failed: readonly string[], quorum: 
     ];
 
   const doubt = quorum.state === 'unknown' ? 'Healing needs quorum, and the voters are unknown.' : null;
-  const healed = (): Outcome => summarize(true, withHealing(moves, cluster, doubt));
+  const healed = (): Outcome => summarize(true, withHealing(moves, cluster, crash?.reason ?? doubt), crash);
   if (state === 'on') return [healed()];
   const reason =
     source === 'version'
@@ -62,7 +73,11 @@ function outcomesOf(cluster: IndexedCluster, failed: readonly string[], quorum: 
   return alternative.summary === unhealed.summary ? [unhealed] : [alternative, unhealed];
 }
 
-function summarize(healing: boolean, { instances, overloads }: Effects): Outcome {
+function summarize(
+  healing: boolean,
+  { instances, overloads }: Effects,
+  crash: LeaderCrash | null = null,
+): Outcome {
   const staysDown = [...Map.groupBy(instances, ({ cause }) => cause)]
     .flatMap(([cause, { length }]) => (cause === null ? [] : { cause, count: length }))
     .toSorted((a, b) => b.count - a.count || a.cause.localeCompare(b.cause));
@@ -72,6 +87,7 @@ function summarize(healing: boolean, { instances, overloads }: Effects): Outcome
     staysDown,
     unknown: instances.filter(({ outcome }) => outcome === 'unknown').length,
     overloads,
+    ...(crash && { leaderCrash: { losesQuorum: crash.losesQuorum } }),
   };
   return { ...counts, summary: describeOutcome(counts), instances };
 }

@@ -5,6 +5,7 @@ import { nameList } from '../reasons/phrases.ts';
 import { clientOf, commandWithName } from '../shell.ts';
 import { counted } from '../summary/phrases.ts';
 import type { IndexedCluster } from './cluster.ts';
+import { leaderCrashFindings } from './leader-crash.ts';
 import { describeOverload } from './sentences.ts';
 import { strandedFindings } from './stranded.ts';
 import type { PoolGrowth, ResilienceMember } from './types.ts';
@@ -19,6 +20,7 @@ export const listFindings = (
   cluster: IndexedCluster,
   failures: readonly FailureScenario[],
 ): ResilienceFinding[] => [
+  ...leaderCrashFindings(cluster, failures),
   ...voterFindings(cluster),
   ...strandedFindings(cluster),
   ...overloadFindings(cluster, failures),

@@ -26,6 +26,10 @@ export function listLimits(cluster: IndexedCluster, capacity: readonly MemberCap
 
 function healingLimits(cluster: IndexedCluster): (string | false)[] {
   const { rules, hasScriptlet } = cluster;
+  if (!cluster.instancesReadable && rules.crashesOnDiskWithoutPool)
+    return [
+      'On this LXD version, healing can crash the leader if an instance has a disk without a pool, such as a host directory.',
+    ];
   const running = cluster.instances.filter(isRunning);
   const kinds = Map.groupBy(running, (instance) => cluster.mobilityOf(instance).kind);
   const movable = kinds.get('movable') ?? [];
@@ -34,6 +38,7 @@ function healingLimits(cluster: IndexedCluster): (string | false)[] {
   if (movable.length === 0) return [unread];
   return [
     unread,
+    'Stored backups are not checked. Healing fails at an instance that has one.',
     cluster.server.product === 'incus' &&
       'Incus does not heal a member whose host still responds to ping. The prediction assumes that the whole host fails.',
     hasScriptlet === true &&

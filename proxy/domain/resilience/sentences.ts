@@ -25,8 +25,11 @@ const conjugate = (count: number, verb: string): string => (count === 1 ? `${ver
 export const describeOverload = ({ member, share, isCertain }: Overload): string =>
   `${member} ${isCertain ? 'reaches' : 'may reach'} ${Math.ceil(share * 100 - 1e-9)}% of its memory`;
 
+const describeLeaderCrash = ({ losesQuorum }: { losesQuorum: boolean }): string =>
+  losesQuorum ? 'the leader can crash and break quorum' : 'the leader can crash';
+
 export function describeOutcome(outcome: Omit<FailureOutcome, 'summary'>): string {
-  const { restarts, staysDown, unknown, overloads } = outcome;
+  const { restarts, staysDown, unknown, overloads, leaderCrash } = outcome;
   const counts: [count: number, predicate: string][] = [
     [restarts, `${conjugate(restarts, 'restart')} elsewhere`],
     ...staysDown.map(({ cause, count }): [number, string] => [
@@ -39,6 +42,7 @@ export function describeOutcome(outcome: Omit<FailureOutcome, 'summary'>): strin
     .filter(([count]) => count > 0)
     .map(([count, predicate], index) => `${index === 0 ? counted(count, 'instance') : count} ${predicate}`);
   if (parts.length === 0) parts.push('no running instance is affected');
+  if (leaderCrash !== undefined) parts.unshift(describeLeaderCrash(leaderCrash));
   const [worst, ...others] = overloads;
   if (worst !== undefined) parts.push(describeOverload(worst));
   if (others.length > 0) parts.push(`${counted(others.length, 'other member')} may also run out of memory`);
@@ -57,6 +61,11 @@ function conditionOf({ kind, name, members }: Scenario): string {
 export function describeScenario(scenario: Scenario, isStandalone: boolean): string {
   const quorum = isStandalone ? [] : [QUORUM_LABELS[scenario.quorum.state]];
   const [first, second] = scenario.outcomes;
+  if (first?.leaderCrash?.losesQuorum === true) {
+    const alternative =
+      second === undefined ? '' : ` Without healing, ${quorum.join('')}, ${second.summary}.`;
+    return `${conditionOf(scenario)}: with healing, ${first.summary}.${alternative}`;
+  }
   if (first !== undefined && second !== undefined)
     return `${conditionOf(scenario)}: ${quorum.join('')}. With healing, ${first.summary}. Without healing, ${second.summary}.`;
   const effect = first?.summary ?? 'the effect on instances is unknown';
@@ -66,10 +75,12 @@ export function describeScenario(scenario: Scenario, isStandalone: boolean): str
 const downCount = ({ staysDown }: FailureOutcome): number =>
   staysDown.reduce((total, { count }) => total + count, 0);
 
-/** Describes the worst of the failures of single members: lost quorum, then downtime, then an overload. */
+/** Describes the worst failure of a single member: lost quorum, a crash of the leader, downtime, then an overload. */
 export function describeWorstFailure(scenarios: readonly FailureScenario[], isStandalone: boolean): string {
   if (scenarios.length === 0) return 'No member is known to be up.';
-  const critical = scenarios.filter(({ quorum }) => quorum.state === 'lost').map(({ name }) => name);
+  const critical = scenarios
+    .filter(({ quorum, outcomes }) => quorum.state === 'lost' && outcomes[0]?.leaderCrash === undefined)
+    .map(({ name }) => name);
   if (critical.length > 0) {
     const names = critical.length > 2 ? `any of ${nameList(critical)}` : critical.join(' or ');
     return `If ${names} fails, quorum is lost.`;
@@ -77,6 +88,13 @@ export function describeWorstFailure(scenarios: readonly FailureScenario[], isSt
   const outcomes = scenarios.flatMap(({ name, outcomes: all }) =>
     all.map((outcome) => ({ name, outcome, isConditional: all.length > 1 })),
   );
+  const [crash] = outcomes
+    .flatMap(({ outcome: { leaderCrash }, ...rest }) =>
+      leaderCrash === undefined ? [] : { ...rest, ...leaderCrash },
+    )
+    .toSorted((a, b) => Number(b.losesQuorum) - Number(a.losesQuorum));
+  if (crash !== undefined)
+    return `If ${crash.name} fails${crash.isConditional ? ' and healing is on' : ''}, ${describeLeaderCrash(crash)}.`;
   const [worst] = outcomes.toSorted((a, b) => downCount(b.outcome) - downCount(a.outcome));
   const down = worst === undefined ? 0 : downCount(worst.outcome);
   if (worst !== undefined && down > 0) {

@@ -26,7 +26,7 @@ function outcomeSamples(source: Source, valueOf: (outcome: FailureOutcome) => nu
 
 function isChecked(code: ResilienceFinding['code'], { hasInstances, hasGrowth }: Source): boolean {
   if (code === 'pool-filling') return hasGrowth;
-  return hasInstances || (code !== 'no-eligible-member' && code !== 'overload');
+  return hasInstances || !['no-eligible-member', 'overload', 'healing-crash'].includes(code);
 }
 
 export function resilienceGauges(

@@ -11,13 +11,13 @@ const OPTIONS = { timeout: 40_000 };
 const HEALING = { 'cluster.healing_threshold': '30' };
 
 type Setup = {
-  version?: 'lxd-5.0' | 'lxd-5.21' | 'incus-7';
+  version?: 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'incus-7';
   certificate: 'admin' | 'viewer' | 'restricted' | 'restrictedWithProjects';
   monitoring?: ClusterConfig['monitoring'];
 };
 
 /** Starts three members with healing on. Only node-2 has instances. */
-async function start({ version = 'lxd-5.21', certificate, monitoring }: Setup) {
+async function start({ version = 'lxd-6', certificate, monitoring }: Setup) {
   const [scratch, sim] = await Promise.all([makeScratch(), startSim({ members: 3, instances: 0, version })]);
   await sim.control.setServerConfig(HEALING);
   await createInstances(sim);
@@ -122,6 +122,12 @@ test('shows both outcomes to a viewer, who cannot read the setting', OPTIONS, as
     kind: 'selection',
     quorum: { state: 'lost', remaining: 1 },
   });
+});
+
+test('warns a viewer that healing can crash the leader of LXD 5.21', OPTIONS, async () => {
+  const { waitFor } = await start({ version: 'lxd-5.21', certificate: 'viewer' });
+  const finding = expect.objectContaining({ code: 'healing-crash', members: ['node-2'] });
+  await waitFor({ findings: expect.arrayContaining([finding]) });
 });
 
 test('uses the configured setting, live and in history, with a restricted certificate', OPTIONS, async () => {

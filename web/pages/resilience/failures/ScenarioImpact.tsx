@@ -97,6 +97,9 @@ export const ScenarioImpact = memo(function ScenarioImpact({ members }: { member
           </>
         )}
         {quorum.voters > 0 && describeQuorum(quorum)}
+        {quorum.state === 'lost' &&
+          outcomes[0]?.leaderCrash !== undefined &&
+          ' This assumes that healing crashes the leader.'}
         {outcomes.length === 0 && ' The effect on instances is unknown.'}
         {outcomes[0]?.instances.length === 0 && ' No running instance is affected.'}
       </p>

@@ -37,3 +37,8 @@ it('uses the worse outcome, and ranks a lost quorum above both', () => {
   expect(shapeOf('holds', [harmless, harmful])).toBe('attention');
   expect(shapeOf('lost', [harmless, harmful])).toBe('offline');
 });
+
+it('ranks a crash of the leader by its effect on quorum', () => {
+  expect(shapeOf('holds', [{ ...harmless, leaderCrash: { losesQuorum: false } }])).toBe('attention');
+  expect(shapeOf('holds', [{ ...harmless, leaderCrash: { losesQuorum: true } }, harmful])).toBe('offline');
+});

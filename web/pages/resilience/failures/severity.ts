@@ -6,8 +6,14 @@ const SHAPES = ['offline', 'attention', 'unknown', 'online'] as const satisfies 
 
 /** A scenario is only marked as harmless if every outcome is known and harmless. */
 export function shapeOfScenario({ quorum, outcomes }: FailureScenario): (typeof SHAPES)[number] {
-  if (quorum.state === 'lost') return 'offline';
-  if (outcomes.some(({ staysDown, overloads }) => staysDown.length + overloads.length > 0))
+  if (quorum.state === 'lost' || outcomes.some(({ leaderCrash }) => leaderCrash?.losesQuorum))
+    return 'offline';
+  if (
+    outcomes.some(
+      ({ staysDown, overloads, leaderCrash }) =>
+        staysDown.length + overloads.length > 0 || leaderCrash !== undefined,
+    )
+  )
     return 'attention';
   const isKnown = outcomes.length > 0 && outcomes.every(({ unknown }) => unknown === 0);
   return quorum.state === 'holds' && isKnown ? 'online' : 'unknown';
