@@ -54,7 +54,7 @@ export type WatchOptions = {
   /** State shared with other clusters. */
   fleet?: Pick<ClusterPollingDeps, 'spacing' | 'countMembers' | 'countClusters'>;
   /** Transforms a response body before it is parsed. */
-  alter?: (path: string, body: string) => string;
+  alter?: (path: string, body: string, origin: string) => string;
   /** Returns the time to add to the measured duration of a request. */
   slowMs?: (path: string) => number;
 };
@@ -111,7 +111,7 @@ function watch(
         asked.push({ origin, path, atMs: clock.nowMs() });
         const answer = await timed.get(origin, path, options);
         if (!answer.ok) return answer;
-        const body = Buffer.from(alter(path, answer.value.body.toString('utf8')));
+        const body = Buffer.from(alter(path, answer.value.body.toString('utf8'), origin));
         return ok({ ...answer.value, body, ms: answer.value.ms + slowMs(path) });
       },
     },

@@ -11,7 +11,8 @@ import { isStandalone } from '../../domain/standalone.ts';
 import { mayBeStandalone, withStandaloneServer } from '../state/standalone.ts';
 import { GROUPS_INTERVAL_MS, isFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot, Failure, LxdMember } from '../../wire/snapshot.ts';
-import { STALE_VIEW_LIMIT_MS, UNSETTLED_MS, detectStaleView } from './stale-view.ts';
+import { createListScreening } from './list-screening.ts';
+import { UNSETTLED_MS } from './stale-view.ts';
 import {
   withFailure,
   withGroups,
@@ -49,7 +50,10 @@ export type MemberListPollDeps = {
   onResponse(): void;
   /** Called when a request blocks, so that the caller can probe which members are still up. */
   onWaiting(): void;
-  /** Called when a member is removed from the list. Its server may still respond. */
+  /**
+   * Called when a member is removed or goes Offline. Its server may still respond, but no longer relays the
+   * events of the other members.
+   */
   onLeft(origin: string): void;
   /** Called when new endpoints are discovered, so that they can be persisted. */
   onLearned(endpoints: readonly string[]): void;
@@ -92,26 +96,28 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
   let removedOrigins: ReadonlySet<string> = new Set();
   let extensions: ReadonlySet<string> | null = null;
   let detailsAtMs = Number.NEGATIVE_INFINITY;
-  let staleSinceMs: number | null = null;
+  const screening = createListScreening(deps);
   /** When the list request last blocked or failed. */
   let lastFailureAtMs = Number.NEGATIVE_INFINITY;
   /** True if the last list request blocked and a retry has already been requested. */
   let hasRetried = false;
 
   /**
-   * Returns the origins to query. Unresponsive members are included only if no member responds, and removed
-   * members come last.
+   * Returns the origins to query. Unresponsive members are included only if no member responds. Offline
+   * members, which may be partitioned, and removed members come last.
    */
   const candidates = (): string[] => {
     const { members } = snapshot();
     const silent = members.filter(({ probe }) => probe.state === 'silent' || probe.state === 'wrong');
     const passedOver = silent.length === members.length ? [] : silentOrigins(members, endpoints);
     const order = endpoints.order(new Set(passedOver));
-    return [
-      ...order.filter((origin) => !removedOrigins.has(origin)),
-      ...order.filter((origin) => removedOrigins.has(origin)),
-    ];
+    const offline = offlineOrigins(members);
+    const rank = (origin: string): number => (removedOrigins.has(origin) ? 2 : Number(offline.has(origin)));
+    return order.toSorted((a, b) => rank(a) - rank(b));
   };
+
+  const offlineOrigins = (members: readonly LxdMember[]): Set<string> =>
+    new Set(members.filter(({ status }) => status === 'Offline').flatMap(originsOf));
 
   const originsOf = (member: ListedMember): string[] =>
     [originOf(member.url), endpoints.originFor(member)].filter((origin) => origin !== null);
@@ -208,20 +214,14 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     const { deadlineMs } = LIST_HEDGE_OPTIONS;
     const response = await fetchMembers(client, origin, { deadlineMs, signal: attemptSignal });
     if (!response.ok) return attributeFailure(origin, response);
-    const stale = detectStaleView(response.value.value, {
+    const context = {
       answeringMember: nameAt(origin, response.value.value),
       before: snapshot().members,
       listedAtMs: snapshot().parts.members.observedAtMs,
       unsettled: now() - lastFailureAtMs < UNSETTLED_MS,
-    });
-    if (stale === null) {
-      staleSinceMs = null;
-      return response;
-    }
-    // Do not reset `staleSinceMs` when a list that stays stale is finally accepted, or the next poll would
-    // reject it again.
-    staleSinceMs ??= now();
-    return now() - staleSinceMs < STALE_VIEW_LIMIT_MS ? err(stale) : response;
+    };
+    const stale = await screening.check(response.value.value, context, attemptSignal);
+    return stale === null ? response : err(stale);
   };
 
   const requestDetails = async (origin: string, { apiExtensions }: ServerInfo): Promise<void> => {
@@ -245,6 +245,7 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     // A standalone server that became a cluster has not left, even if it is now listed under another URL.
     const previous = isStandalone(snapshot()) ? [] : snapshot().members;
     const gone = previous.flatMap(originsOf).filter((url) => !staying.has(url));
+    const wasOffline = offlineOrigins(previous);
     update((before) =>
       withMembers(
         { ...before, cluster: { ...before.cluster, clustered: true } },
@@ -261,6 +262,7 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
       names.delete(url);
       deps.onLeft(url);
     }
+    for (const url of offlineOrigins(members)) if (!wasOffline.has(url)) deps.onLeft(url);
   };
 
   return {
@@ -274,7 +276,7 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
       const server = await findServer();
       if (!server.ok) {
         const { error } = server;
-        staleSinceMs = null;
+        screening.endPoll();
         update((before) => withFailure(withFailure(before, 'server', error, now()), 'members', error, now()));
         return 'unanswered';
       }
@@ -304,6 +306,7 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
           deps.onWaiting();
         },
       });
+      screening.endPoll();
       if (!list.ok) {
         // Heartbeats from before an election can expire just after the first valid member list arrives. That
         // list remains valid, even if the next one looks stale.
@@ -315,11 +318,8 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
           isFresh(members, snapshot(), now());
         lastFailureAtMs = now();
         if (!isElectionAftermath) update((before) => withFailure(before, 'members', list.error, now()));
-        // A stale list is usually corrected within seconds, so retry soon. Any other failure resets
-        // `staleSinceMs`.
-        if (list.error.kind === 'stale-view') return 'doubtful';
-        staleSinceMs = null;
-        return 'done';
+        // A stale list is usually corrected within seconds, so retry soon.
+        return list.error.kind === 'stale-view' ? 'doubtful' : 'done';
       }
       endpoints.markResponding(list.value.origin);
       applyMembers(list.value.value, list.value.origin);

@@ -34,25 +34,38 @@ export type StaleViewContext = {
  * heartbeat.
  */
 export function detectStaleView(listed: readonly LxdMember[], context: StaleViewContext): Failure | null {
-  const { answeringMember, before, listedAtMs, unsettled } = context;
   const offline = listed.filter((member) => member.status === 'Offline');
   if (offline.length === 0) return null;
-  const known = new Map(before.map((member) => [member.server_name, member]));
-  const isReachable = ({ server_name }: LxdMember): boolean =>
-    known.get(server_name)?.probe.state === 'answering';
+  const { isReachable, wasUp } = knownStates(context);
   const stale = (who: string): Failure => ({
     kind: 'stale-view',
     message: `stale member list: it reports ${who} as Offline`,
   });
-  const wasUp = ({ server_name }: LxdMember): boolean => {
-    const member = known.get(server_name);
-    return member?.status !== 'Offline' && (member?.probe.since.atMs ?? 0) <= (listedAtMs ?? 0);
-  };
   if (allReportedOffline(listed)) return stale('every member');
-  const own = offline.find((member) => member.server_name === answeringMember && wasUp(member));
+  const own = offline.find((member) => member.server_name === context.answeringMember && wasUp(member));
   if (own !== undefined) return stale(`${own.server_name}, which returned it,`);
   const leader = offline.find((member) => isLeader(member.roles) && isReachable(member));
   if (leader !== undefined) return stale(`the leader ${leader.server_name}, which is reachable,`);
-  const fallen = offline.find((member) => isReachable(member) && wasUp(member));
-  return unsettled && fallen !== undefined ? stale(`${fallen.server_name}, which is reachable,`) : null;
+  const [fallen] = context.unsettled ? newlyOffline(offline, context) : [];
+  return fallen === undefined ? null : stale(`${fallen.server_name}, which is reachable,`);
+}
+
+/** Returns the members that have become Offline although they stayed reachable. */
+export function newlyOffline(listed: readonly LxdMember[], context: StaleViewContext): LxdMember[] {
+  const { isReachable, wasUp } = knownStates(context);
+  return listed.filter((member) => member.status === 'Offline' && isReachable(member) && wasUp(member));
+}
+
+function knownStates({
+  before,
+  listedAtMs,
+}: StaleViewContext): Record<'isReachable' | 'wasUp', (member: LxdMember) => boolean> {
+  const known = new Map(before.map((member) => [member.server_name, member]));
+  return {
+    isReachable: ({ server_name }) => known.get(server_name)?.probe.state === 'answering',
+    wasUp({ server_name }) {
+      const member = known.get(server_name);
+      return member?.status !== 'Offline' && (member?.probe.since.atMs ?? 0) <= (listedAtMs ?? 0);
+    },
+  };
 }
