@@ -7,9 +7,8 @@ import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 /** Counts the predicted outcomes of all evacuations, and names the members that have no prediction. */
 export function PlanTotals({ members }: Pick<MaintenancePlan, 'members'>) {
   const instances = members.flatMap(({ evacuation }) => evacuation.instances);
-  const unpredicted = members.filter(
-    ({ evacuation }) => evacuation.refusal !== null && evacuation.instances.length === 0,
-  );
+  // A blocked evacuation lists at most the instances that block it.
+  const unpredicted = members.filter(({ evacuation }) => evacuation.refusal !== null);
   return (
     <>
       {instances.length > 0 && (
@@ -28,7 +27,7 @@ export function PlanTotals({ members }: Pick<MaintenancePlan, 'members'>) {
       )}
       {unpredicted.length > 0 && (
         <p className="text-soft">
-          There is no prediction for the instances on{' '}
+          There is no complete prediction for the instances on{' '}
           <UntrustedText text={unpredicted.map(({ name }) => name).join(', ')} />, where evacuation is
           currently blocked.
         </p>
