@@ -26,3 +26,11 @@ it.each([
   const grant = await fetchGrant(serverWith(projects, status), 'https://m:8443', own, { deadlineMs: 1000 });
   expect(grant.ok ? grant.value.value.scriptlet : grant.error).toBe(expected);
 });
+
+it('fails instead of ruling out the scriptlet while the server is unavailable', async () => {
+  const own = { fingerprint: 'a'.repeat(64), extensions: new Set([SCRIPTLET_EXTENSION]) };
+  const grant = await fetchGrant(serverWith(['default'], 503), 'https://node-1:8443', own, {
+    deadlineMs: 1000,
+  });
+  expect(grant).toMatchObject({ error: { kind: 'lxd-error' } });
+});

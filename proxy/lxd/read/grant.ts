@@ -1,7 +1,7 @@
 /** Reads the permissions that the cluster grants to the client's own certificate. */
 import { z } from 'zod';
 import { SCRIPTLET_EXTENSION } from '../../domain/grant.ts';
-import { type Result, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../result.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
@@ -71,7 +71,11 @@ export async function fetchGrant(
     // The TLS authorizer denies a project that the certificate does not list, whether or not it exists.
     const probe = await client.get(origin, `/1.0/projects/rollcall-${fingerprint.slice(0, 12)}`, options);
     if (!probe.ok) return probe;
+    // A temporary failure must not be remembered as a missing scriptlet.
+    if (probe.value.status > 500)
+      return err({ kind: 'lxd-error', message: `GET /1.0/projects/NAME: HTTP ${probe.value.status}` });
     const visible = probe.value.status === 404 ? await fetchProjects(client, origin, options) : null;
+    if (visible?.ok === false && visible.error.kind !== 'forbidden') return visible;
     if (visible?.ok === true && visible.value.value.some((name) => !projects.includes(name)))
       return ok({
         ...certificate.value,

@@ -46,7 +46,7 @@ const byName = (a: { name: string }, b: { name: string }): number => a.name.loca
 
 /**
  * `GET /1.0`, and the lists of projects, networks and placement groups. A list that the certificate cannot
- * read is null.
+ * read is null. So is one that failed for another reason, which also sets `leftOut` so that it is retried.
  */
 export async function fetchPlacementSettings(
   client: Pick<LxdClient, 'get'>,
@@ -60,9 +60,13 @@ export async function fetchPlacementSettings(
   const server = await read(client, origin, '/1.0', Server, options);
   if (!server.ok) return server;
   let ms = server.value.ms + (listed.ok ? listed.value.ms : 0);
+  let leftOut: Failure | null = null;
   const readList = async <T extends { name: string }>(path: string, schema: z.ZodType<T[]>) => {
     const response = await read(client, origin, path, schema, options);
-    if (!response.ok) return null;
+    if (!response.ok) {
+      if (!DENIALS.has(response.error.kind)) leftOut = response.error;
+      return null;
+    }
     ms += response.value.ms;
     return response.value.value.toSorted(byName);
   };
@@ -82,5 +86,5 @@ export async function fetchPlacementSettings(
     projects: projects?.filter(({ config }) => Object.keys(config).length > 0).toSorted(byName) ?? null,
     placementGroups,
   };
-  return ok({ value, origin, ms });
+  return ok({ value, origin, ms, leftOut });
 }

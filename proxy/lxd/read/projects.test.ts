@@ -75,6 +75,12 @@ describe('a list over all projects', () => {
     }
   });
 
+  it('reports the projects beyond the request limit as left out', async () => {
+    const client = listing(Array.from({ length: 201 }, (_, index) => `/1.0/projects/p${index}`));
+    const { result } = await read(client, { all: fails('forbidden'), p0: heard(['web']) });
+    expect(result).toMatchObject({ value: { value: ['web'], leftOut: { kind: 'forbidden' } } });
+  });
+
   it('that is empty is believed only of one who sees a project', async () => {
     const none = { all: heard([]) };
     expect((await read(listing(['/1.0/projects/default']), none)).result).toMatchObject({

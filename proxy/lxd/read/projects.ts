@@ -8,6 +8,11 @@ import { type ReadResult, read } from './read.ts';
 /** Bounds the number of sequential per-project requests. */
 const MAX_PROJECTS = 200;
 
+const TOO_MANY_PROJECTS: Failure = {
+  kind: 'forbidden',
+  message: `the server did not list all projects at once, so only the first ${MAX_PROJECTS} were read`,
+};
+
 const NO_PROJECTS: Failure = {
   kind: 'forbidden',
   message: 'the client certificate has no access to any project',
@@ -69,6 +74,7 @@ export async function readAllProjects<T>(
   if (empty) return all;
   const items: T[] = [];
   let { ms, leftOut } = projects.value;
+  if (projects.value.value.length > MAX_PROJECTS) leftOut = TOO_MANY_PROJECTS;
   let gone: Failure | null = null;
   let anySucceeded = false;
   for (const project of projects.value.value.slice(0, MAX_PROJECTS)) {
