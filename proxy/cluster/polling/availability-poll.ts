@@ -15,9 +15,9 @@ import type { MemberDetails } from '../state/member-details.ts';
 
 const DEADLINE_MS = 10_000;
 /** The interval while a resource is unavailable, and of the second check after a return. */
-const RECHECK = { everyMs: 15_000, costShare: 0.02 } as const;
+const RECHECK = { everyMs: 15_000, maxMs: 60_000, costShare: 0.02 } as const;
 /** `costShare` is the fraction of one server core for the whole cluster. */
-const ROUTINE = { everyMs: 600_000, costShare: 0.0005 } as const;
+const ROUTINE = { everyMs: 600_000, maxMs: 3_600_000, costShare: 0.0005 } as const;
 /** A member that returned is marked for at most this long, and failed checks are retried sooner meanwhile. */
 const AFTER_RETURN = { limitMs: 30_000, retryMs: 2000 } as const;
 /** After a check that is not urgent, the poll pauses for this multiple of its duration. */
@@ -62,7 +62,7 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
   let latest: ClusterSnapshot;
   let isRunning = false;
   let poolNames: string[] = [];
-  let defaultNetworks: { names: readonly string[]; expiresAtMs: number } | null = null;
+  let defaultNetworks: { names: readonly string[]; expiresAtMs: number; hasFailed: boolean } | null = null;
   /** Change when the set of pools or networks may have changed. */
   const versions = { pool: '', network: '' };
 
@@ -115,6 +115,7 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     const costMs = response.ok ? response.value.ms : 0;
     defaultNetworks = {
       names: response.ok ? response.value.value : (defaultNetworks?.names ?? []),
+      hasFailed: !response.ok && !FINAL_FAILURES.has(response.error.kind),
       expiresAtMs: now() + (response.ok ? intervalMs(ROUTINE, costMs) : RECHECK.everyMs),
     };
     return defaultNetworks.names;
@@ -179,6 +180,9 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
       : intervalMs(ROUTINE, costMs * latest.members.length);
     last.dueAtMs =
       now() + (last.failures === 0 ? usualMs : Math.min(usualMs, RECHECK.everyMs * 2 ** failures));
+    // Without the list of networks, the check covered only those that were already known.
+    if (kind === 'network' && areNetworksStarted(member) && defaultNetworks?.hasFailed === true)
+      last.dueAtMs = Math.min(last.dueAtMs, now() + RECHECK.maxMs);
     const kinds = isAnswering(member) ? awaited.get(member.url) : undefined;
     if (kinds?.has(kind) === true && last.failures > 0) last.dueAtMs = now() + AFTER_RETURN.retryMs;
     const endsWait = last.failures === 0 && kinds?.delete(kind) === true;
@@ -233,8 +237,8 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
   };
 }
 
-const intervalMs = ({ everyMs, costShare }: typeof RECHECK | typeof ROUTINE, costMs: number): number =>
-  Math.max(everyMs, costMs / costShare);
+const intervalMs = ({ everyMs, maxMs, costShare }: typeof RECHECK | typeof ROUTINE, costMs: number): number =>
+  Math.max(everyMs, Math.min(maxMs, costMs / costShare));
 
 /** An evacuated member starts no networks, which is not a fault. */
 const areNetworksStarted = (member: Member): boolean =>

@@ -18,10 +18,11 @@ import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
 import { changesInstance, createInstanceFollower } from './instance-follower.ts';
+import { type ListName, SCHEDULES, canStallLists, maxIntervalMs } from './list-schedules.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt, missingExtension } from '../state/part.ts';
 import type { MemberDetails } from '../state/member-details.ts';
-import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
+import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts';
 import type { Spacing } from './spacing.ts';
 import { withSlowPollState } from '../state/snapshot.ts';
 
@@ -32,22 +33,8 @@ const RECHECK_MOVE_MS = 1000;
 /** The instances are marked as outdated if a change has not been read after this time. */
 const OUTDATED_AFTER_MS = 3000;
 
-/**
- * The default interval of each poll, and the fraction of one server CPU core that it may use. Together, these
- * polls use less than half of Rollcall's CPU budget of 1% per member, which leaves the rest for the member
- * list. Events provide updates between polls.
- * Even a short list can be expensive. With 5,000 instances, LXD takes a second to list the instances and
- * nearly as long to list the pools, because each pool lists the instances that use it.
- */
-const SCHEDULES = {
-  instances: { everyMs: 60_000, costShare: 0.002 },
-  operations: { everyMs: 20_000, costShare: 0.001 },
-  warnings: { everyMs: 30_000, costShare: 0.0005 },
-  pools: { everyMs: 300_000, costShare: 0.0005 },
-} as const;
-type SlowPollName = keyof typeof SCHEDULES;
-const PLACEMENT_SCHEDULE = { everyMs: 600_000, costShare: 0.0002 } as const;
-const CHANGES_PLACEMENT = /^(?:config|project|network|placement-group)-(?:created|updated|renamed|deleted)$/;
+type SlowPollName = Exclude<ListName, 'placement'>;
+const CHANGES_PLACEMENT = /^(?:project|network|placement-group)-(?:created|updated|renamed|deleted)$/;
 
 export type ClusterPollsDeps = {
   client: LxdClient;
@@ -80,8 +67,10 @@ export type ClusterPolls = {
   markOutdated(snapshot: ClusterSnapshot): ClusterSnapshot;
   /** Fetches one instance, regardless of the load limit of the list. */
   readInstance(instance: InstanceRef): Promise<void>;
-  /** Refreshes everything except the pools. Call it when events may have been missed. */
-  refreshSoon(): void;
+  /** Reloads the lists after an interruption, in which events may have been missed. */
+  reload(): void;
+  /** Call with each snapshot, to detect the outages that stall requests. */
+  onPublish(snapshot: ClusterSnapshot): void;
   refreshOperations(): void;
   /** When the latest complete instance list was requested. Null before the first response. */
   instancesRequestedAtMs(): number | null;
@@ -114,6 +103,19 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       signal,
     });
 
+  let stalledAtMs = Number.NEGATIVE_INFINITY;
+  const scheduleOf = (name: ListName): Omit<SlowPollDeps, 'run' | 'onInterval'> => ({
+    everyMs: () => SCHEDULES[name].everyMs,
+    maxMs: () => maxIntervalMs(name, details.instances.size()),
+    costShare: SCHEDULES[name].costShare,
+    mayHaveStalled: (sinceMs) => stalledAtMs >= sinceMs || canStallLists(snapshot(), now()),
+    ready: () => extensions() !== null,
+    spacing: deps.spacing,
+    clock,
+    random,
+    signal,
+  });
+
   const start = <T>(
     name: SlowPollName,
     extension: string,
@@ -121,10 +123,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     apply: (value: T, requestedAtMs: number) => (before: ClusterSnapshot) => ClusterSnapshot,
   ): SlowPoll =>
     startSlowPoll({
-      everyMs: () => SCHEDULES[name].everyMs,
-      costShare: SCHEDULES[name].costShare,
-      ready: () => extensions() !== null,
-      spacing: deps.spacing,
+      ...scheduleOf(name),
       async run(isRoutine) {
         const requestedAtMs = now();
         const response = supports(extension) ? await request(fetch) : err(missingExtension(extension));
@@ -145,9 +144,6 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
           (before) => withSlowPollState(before, name, { ...before.rings[name], everyMs: Math.round(ms) }),
           true,
         ),
-      clock,
-      random,
-      signal,
     });
 
   const polls: Record<SlowPollName, SlowPoll> = {
@@ -194,20 +190,14 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   };
 
   const placementPoll = startSlowPoll({
-    everyMs: () => PLACEMENT_SCHEDULE.everyMs,
-    costShare: PLACEMENT_SCHEDULE.costShare,
-    ready: () => extensions() !== null,
-    spacing: deps.spacing,
+    ...scheduleOf('placement'),
     async run() {
       const response = await request((origin) => fetchPlacementSettings(client, origin, supports, options));
       if (signal.aborted) return null;
       details.updatePlacementSettings(response.ok ? ok(response.value.value) : response, now());
-      return response.ok ? response.value.ms : null;
+      return response.ok && !response.value.leftOut ? response.value.ms : null;
     },
     onInterval: () => undefined,
-    clock,
-    random,
-    signal,
   });
 
   const refreshInstances = (): void => {
@@ -248,6 +238,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       const { action } = event;
       if (action.startsWith('storage-pool-')) polls.pools.refreshSoon();
       if (action.startsWith('warning-')) polls.warnings.refreshSoon();
+      if (action === 'config-updated') placementPoll.refreshNow();
+      // A profile can change the options of many instances, including whether they are watched.
+      if (action === 'profile-updated') polls.instances.refreshSoon();
       if (CHANGES_PLACEMENT.test(action)) placementPoll.refreshSoon();
       if (MOVES_INSTANCES.test(action)) refreshInstancesNow();
       // Events cannot update a list that has not been loaded, and a list in flight may predate the event.
@@ -276,11 +269,13 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
         rings: { ...before.rings, instances: isOutdated ? { ...ring, outdated: true } : ring },
       };
     },
-    refreshSoon() {
-      refreshInstances();
-      polls.operations.refreshSoon();
-      polls.warnings.refreshSoon();
-      placementPoll.refreshSoon();
+    reload() {
+      refreshInstancesNow();
+      for (const poll of [polls.operations, polls.warnings, placementPoll]) poll.refreshNow();
+      polls.pools.refreshSoon();
+    },
+    onPublish(published) {
+      if (canStallLists(published, now())) stalledAtMs = now();
     },
   };
 }

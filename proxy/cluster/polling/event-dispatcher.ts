@@ -87,7 +87,7 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
       const isOpen = scope !== null;
       const leftOut = scope === 'default-project' ? DEFAULT_PROJECT_ONLY : null;
       // The server does not replay missed events, so reload the lists that depend on them.
-      if (isOpen) clusterPolls.refreshSoon();
+      if (isOpen) clusterPolls.reload();
       publisher.update((before) => {
         const part = isOpen
           ? succeededAt(now(), leftOut)

@@ -47,6 +47,8 @@ export type EventStream = {
    * may never close.
    */
   disconnectFrom(origin: string): void;
+  /** Ends the backoff, if there is one. */
+  retryNow(): void;
 };
 
 /**
@@ -136,6 +138,12 @@ export function listenToEvents({
   });
   open();
   return {
+    retryNow() {
+      failures = 0;
+      if (signal.aborted || streams.has('all-projects')) return;
+      cancelRetry();
+      open();
+    },
     disconnectFrom(origin) {
       for (const stream of streams.values()) if (stream.origin === origin) stream.end();
     },

@@ -36,3 +36,32 @@ it('reloads the list after an evacuation despite the load limit', async () => {
   }, 10_000);
   expect(watching.register.instances.on('node-3').map(({ status }) => status)).not.toContain('Running');
 });
+
+it.each([
+  ['a member', ['node-3'], 5000],
+  ['quorum', ['node-2', 'node-3'], 25_000],
+])('reloads the list when %s returns despite the load limit', async (_, names, downMs) => {
+  const { control, pass, until, watching, isOutdated, clock } = await startWithDelayedList();
+  for (const name of names) await control.kill(name);
+  await pass(downMs);
+  for (const name of names) await control.start(name);
+  const returnedAtMs = clock.nowMs();
+  await until(() => {
+    expect(watching.register.instances.readAtMs()).toBeGreaterThanOrEqual(returnedAtMs);
+    expect(isOutdated()).toBe(false);
+  }, 15_000);
+  expect(watching.latest().rings.instances.everyMs).toBeLessThanOrEqual(90_000);
+});
+
+it('reads each change of the healing setting despite slow responses', async () => {
+  const { sim, watch, until } = await startCluster({ who: 'admin' });
+  const watching = watch({ slowMs: (path) => (path.startsWith('/1.0/projects') ? 500 : 0) });
+  await until(() => expect(watching.latest().rings.events.status).toBe('ok'));
+  for (let seconds = 30; seconds < 38; seconds += 1) {
+    await sim.control.setServerConfig({ 'cluster.healing_threshold': String(seconds) });
+    await until(
+      () => expect(watching.register.placementSettings()?.healingThresholdMs).toBe(seconds * 1000),
+      10_000,
+    );
+  }
+});

@@ -30,6 +30,8 @@ export type MemberMonitorDeps = {
   memberPolls: PollEach<ListedMember>;
   trustWatch: TrustWatch;
   onProbeFailure(origin: string): void;
+  /** Called when a member or the cluster database responds again. */
+  onRecovery(): void;
   spacing: Spacing;
   clock: Clock;
   signal: AbortSignal;
@@ -49,6 +51,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
   const { listPoll, clusterPolls, memberPolls, trustWatch } = deps;
   const members = (): Member[] => current.get().members;
   const extensions = new Map<string, ReadonlySet<string>>();
+  let hasListFailed = false;
 
   const recordServer = ({ url }: ListedMember, { origin, info }: RespondingServer): void => {
     listPoll.recordServer(origin, info);
@@ -67,9 +70,9 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
       (operation) => !isFinal(operation) && maintenanceOf(operation)?.member === member.server_name,
     );
     if (isInterrupted) clusterPolls.refreshOperations();
-    // An evacuated member keeps its status while it is down, so a successful probe is the only sign that its
-    // instances can be read again.
-    if (after?.status === 'Evacuated' && before.state === 'silent') clusterPolls.refreshInstances();
+    // The status does not change during a short outage or while the member is evacuated, so a successful
+    // probe can be the only sign of its return.
+    if (after?.probe.state === 'answering' && before.state !== 'pending') deps.onRecovery();
     // Refresh the member list, which shows the cause and impact of the changed probe result.
     scheduler.refreshSoon();
   };
@@ -135,10 +138,13 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
 
       // Instances and warnings refer to their member by name.
       const previousNames = new Set(before.map(({ server_name }) => server_name));
-      if (before.length === 1 && !previousNames.has(members()[0]?.server_name ?? ''))
-        clusterPolls.refreshSoon();
+      if (before.length === 1 && !previousNames.has(members()[0]?.server_name ?? '')) clusterPolls.reload();
 
       const changed = members().filter(({ url, status }) => previousStatus.get(url) !== status);
+      const isListed = current.get().parts.members.status === 'ok';
+      const hasReturned = changed.some(({ url }) => previousStatus.get(url) === 'Offline');
+      if (hasReturned || (isListed && hasListFailed)) deps.onRecovery();
+      hasListFailed = !isListed;
       if (changed.length === 0) return;
       if (before.length > 0) {
         clusterPolls.refreshInstances();

@@ -143,6 +143,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       );
       deps.publish(published, received);
       availabilityPoll.onPublish(published, received);
+      clusterPolls.onPublish(published);
       checkAccess(published);
     },
   });
@@ -220,7 +221,15 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     onFrame: deps.onFrame,
     onLifecycleEvent: instanceMonitor.onEvent,
   });
-  const monitor = createMemberMonitor({ ...components, spacing, onProbeFailure: events.disconnectFrom });
+  const monitor = createMemberMonitor({
+    ...components,
+    spacing,
+    onProbeFailure: events.disconnectFrom,
+    onRecovery() {
+      clusterPolls.reload();
+      events.retryNow();
+    },
+  });
 
   publisher.publish();
   scheduler.start();

@@ -15,6 +15,7 @@ function begin(differs: Partial<SlowPollDeps> & { tookMs?: () => number | null }
   const { tookMs = () => 5, ...deps } = differs;
   const ring: SlowPoll = startSlowPoll({
     everyMs: () => EVERY_MS,
+    maxMs: () => 90_000,
     costShare: 0.01,
     ready: () => true,
     async run() {
@@ -107,6 +108,37 @@ describe('a ring', () => {
     const { askedMs } = begin({ tookMs: () => null, everyMs: () => 300_000 });
     await vi.advanceTimersByTimeAsync(31_000);
     expect(askedMs).toEqual([0, 15_000, 30_000]);
+  });
+
+  it('never exceeds the longest interval', async () => {
+    const { askedMs } = begin({ tookMs: () => 10_000 });
+    await vi.advanceTimersByTimeAsync(200_000);
+    expect(askedMs).toEqual([0, 10_000, 100_000, 190_000]);
+  });
+
+  it('does not count stalled requests as cost', async () => {
+    const { pausesMs } = begin({ tookMs: () => 10_000, mayHaveStalled: () => true });
+    await vi.advanceTimersByTimeAsync(40_000);
+    expect(new Set(pausesMs)).toEqual(new Set([EVERY_MS]));
+  });
+
+  it('retries an expensive request as soon as a cheap one', async () => {
+    const durations = [800, 800];
+    const { askedMs } = begin({ tookMs: () => durations.shift() ?? null });
+    await vi.advanceTimersByTimeAsync(110_000);
+    expect(askedMs).toEqual([0, 10_000, 90_000, 100_000, 110_000]);
+  });
+
+  it.each([
+    ['refreshSoon', 60_000],
+    ['refreshNow', 10_000],
+  ] as const)('polls on constant calls of %s every %i ms', async (method, gapMs) => {
+    const { askedMs, ring } = begin({ tookMs: () => 2000 });
+    for (let second = 0; second < 400; second += 1) {
+      ring[method]();
+      await vi.advanceTimersByTimeAsync(1000);
+    }
+    expect(Number(askedMs.at(-1)) - Number(askedMs.at(-2))).toBe(gapMs);
   });
 
   it('waits until there is somebody to ask', async () => {

@@ -183,6 +183,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
 
   const grantPoll: SlowPoll = startSlowPoll({
     everyMs: () => GRANT_EVERY_MS,
+    maxMs: () => GRANT_EVERY_MS,
     costShare: GRANT_COST_SHARE,
     ready: () => extensions() !== null && snapshot().parts.server.status === 'ok',
     async run() {
