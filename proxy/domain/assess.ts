@@ -10,6 +10,7 @@ import { awaitingVote } from './reasons/voters.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
 import { isReadingFresh } from './freshness.ts';
+import { describeReducedCoverage } from './instance-coverage.ts';
 import { hasNoRoute } from './member-status.ts';
 import { isStandalone } from './standalone.ts';
 
@@ -81,7 +82,10 @@ function healthySentence(situation: Situation): string {
   const returning = awaitingVote(situation);
   if (returning.length > 0) clauses.push(`${namesWithBe(returning)} waiting for a database vote`);
   if (unprobed.length > 0) clauses.push(`${namesWithHave(unprobed)} not been probed yet`);
-  return `${clauses.join('; ')}.${cannotSeeInstances(situation) ? ' Instances are not monitored.' : ''}`;
+  const limit = cannotSeeInstances(situation)
+    ? 'Instances are not monitored.'
+    : describeReducedCoverage(situation.snapshot.rings, situation.nowMs);
+  return `${clauses.join('; ')}.${limit === null ? '' : ` ${limit}`}`;
 }
 
 /** A failed request counts only when the last list has become stale. */

@@ -1,5 +1,5 @@
 /** Defines when data is stale. The readiness check, the verdict and the UI all use these rules. */
-import type { PartState, Probe, SlowPollState, SnapshotFrame } from '../wire/snapshot.ts';
+import type { PartState, Probe, SlowPollState, SlowPolls, SnapshotFrame } from '../wire/snapshot.ts';
 
 /**
  * A probe of a hung member takes 2 s to time out. Two such probes in a row must not make the result stale.
@@ -52,3 +52,7 @@ export const isReadingFresh = (
   { everyMs }: Pick<SlowPollState, 'everyMs'>,
   nowMs: number,
 ): boolean => isWithinAge({ observedAtMs: atMs }, MAX_MISSED_POLLS * everyMs, nowMs);
+
+/** Whether instances may be shown as live. Events are not applied to the list while its poll fails. */
+export const areInstancesLive = (poll: SlowPolls['instances'], nowMs: number): boolean =>
+  poll.status === 'ok' && poll.outdated !== true && isReadingFresh(poll.observedAtMs, poll, nowMs);

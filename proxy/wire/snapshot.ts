@@ -160,7 +160,8 @@ export type SlowPollState = z.infer<typeof SlowPollState>;
 
 /**
  * The status of each low-frequency poll. `state`, `resources` and `pools` are polled per member and
- * aggregated here. `events` is the status of the event stream.
+ * aggregated here. `events` is the status of the event stream. If it is `ok` with a `failure`, the stream covers
+ * only the default project.
  */
 export const SlowPolls = z.object({
   state: SlowPollState,

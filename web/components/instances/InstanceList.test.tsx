@@ -35,16 +35,25 @@ type Scene = {
   problems?: InstanceProblem[];
   search?: string;
   isOutdated?: boolean;
+  everyMs?: number;
   error?: Error | null;
 };
 
-function render({ instances, usage, problems, search = '', isOutdated = false, error = null }: Scene) {
+function render({
+  instances,
+  usage,
+  problems,
+  search = '',
+  isOutdated = false,
+  everyMs = MINUTE,
+  error = null,
+}: Scene) {
   const list = (
     <InstanceList
       query={{ error, data: { part: instances === null ? REFUSED : OK, value: instances } }}
       usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage } }}
       problems={problems}
-      isOutdated={isOutdated}
+      polls={{ ...snapshotOf().rings, instances: { ...OK, everyMs, ...(isOutdated && { outdated: true }) } }}
       cluster={snapshotOf({}).cluster}
       nowMs={NOW_MS}
       columns={INSTANCE_COLUMNS}
@@ -135,4 +144,9 @@ it('says that the list may be out of date if the proxy is behind or a refresh fa
   expect(render({ instances: three, usage, error: new Error('timed out') }).html).toContain(
     `${note} Failed to refresh: timed out`,
   );
+});
+
+it('states the polling interval only if it is long', () => {
+  expect(render({ instances: three, usage, everyMs: 90_000 }).html).not.toContain('reloaded');
+  expect(render({ instances: three, usage, everyMs: 290_000 }).html).toContain('about every 5 min');
 });

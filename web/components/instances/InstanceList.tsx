@@ -1,10 +1,12 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
+import { areInstancesLive } from '~domain/freshness.ts';
+import { describeLongInterval, describeReducedCoverage } from '~domain/instance-coverage.ts';
 import { instanceId } from '~domain/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
-import type { ClusterIdentity } from '~wire/snapshot.ts';
+import type { ClusterIdentity, SlowPolls } from '~wire/snapshot.ts';
 import type { Filter } from '../../lib/rows.ts';
 import { isInAccessNotice } from '../../lib/access-topics.ts';
 import { formatCount } from '../../lib/units.ts';
@@ -41,8 +43,7 @@ type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
   usage: Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
   problems: readonly InstanceProblem[] | undefined;
-  /** Whether the proxy has yet to read recent changes. */
-  isOutdated: boolean;
+  polls: SlowPolls;
   cluster: ClusterIdentity;
   nowMs: number;
   columns: readonly InstanceColumn[];
@@ -62,7 +63,7 @@ export function InstanceList({
   query,
   usage,
   problems = NONE,
-  isOutdated,
+  polls,
   cluster,
   nowMs,
   columns,
@@ -103,6 +104,8 @@ export function InstanceList({
   // Actions never apply to selected rows that the filter hides.
   const selected = keys.size === 0 ? NONE : shown.filter((instance) => keys.has(instanceId(instance)));
   const isDenied = part !== undefined && isInAccessNotice('instances', part) && all.length === 0;
+  const isOutdated = !areInstancesLive(polls.instances, nowMs);
+  const coverage = describeReducedCoverage(polls, nowMs) ?? describeLongInterval(polls);
   const tools = (
     <>
       <InstanceFilters all={all} filter={filter} onFilter={setFilter} />
@@ -148,6 +151,11 @@ export function InstanceList({
           {query.error === null
             ? 'Rollcall has not read the latest changes yet.'
             : `Failed to refresh: ${query.error.message}`}
+        </p>
+      )}
+      {coverage !== null && (
+        <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
+          {coverage} <DocLink page="instances#reduced-coverage">About coverage</DocLink>
         </p>
       )}
       {all.length > 0 && note}

@@ -1,4 +1,4 @@
-import { isReadingFresh } from '~domain/freshness.ts';
+import { areInstancesLive } from '~domain/freshness.ts';
 import { type StatusShapeKind, productName } from '~domain/member-status.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
@@ -39,7 +39,8 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
   const canAct = useCanAct(cluster.key);
   const isOperator = useViewer()?.role !== 'viewer';
   const problem = instanceProblems?.find((each) => each.project === project && each.name === name);
-  const stale = dashboard.stale || !isReadingFresh(part.observedAtMs, rings.instances, nowMs);
+  const stale =
+    dashboard.stale || !areInstancesLive({ ...rings.instances, observedAtMs: part.observedAtMs }, nowMs);
   const status = value === null || stale ? 'Unknown' : value.status;
   const tone =
     problem?.watched === true && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');

@@ -29,7 +29,7 @@ export function InstancesPage() {
         query={useQuery(clusterInstancesQuery(cluster, at))}
         usage={useQuery(usageQuery(cluster, null, at))}
         problems={view.snapshot.instanceProblems}
-        isOutdated={view.snapshot.rings.instances.outdated === true}
+        polls={view.snapshot.rings}
         cluster={identity}
         nowMs={nowMs}
         columns={INSTANCE_COLUMNS}

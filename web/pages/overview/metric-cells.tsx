@@ -1,6 +1,7 @@
 /** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/duration.ts';
+import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instance.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/thresholds.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
@@ -31,7 +32,7 @@ function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps
         atMs={atMs}
         ring={row.rings[ring]}
         nowMs={nowMs}
-        stale={row.unreachable}
+        stale={row.unreachable || (ring === 'instances' && !areInstancesLive(row.rings.instances, nowMs))}
         className="flex items-center gap-2 max-md:inline-flex"
       >
         {children}

@@ -2,7 +2,7 @@
  * Computes cluster-wide totals. Each includes its member count, so that a partial sum is not mistaken for a
  * complete one.
  */
-import { isReadingFresh } from '~domain/freshness.ts';
+import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { share } from '~domain/usage.ts';
@@ -108,7 +108,7 @@ function storageOf(snapshot: ClusterSnapshot, nowMs: number): Pick<ClusterTotals
 }
 
 function instancesOf({ members, rings }: ClusterSnapshot, nowMs: number): ClusterTotals['instances'] {
-  if (!isReadingFresh(rings.instances.observedAtMs, rings.instances, nowMs)) return null;
+  if (!areInstancesLive(rings.instances, nowMs)) return null;
   const reported = members.flatMap(({ vitals }) => vitals.instances ?? []);
   if (reported.length === 0) return null;
   return {

@@ -42,6 +42,14 @@ describe('wallInstances', () => {
 
   it.each([
     ['the member is unreachable', { isObserved: false }],
+    [
+      'the instance list has unread changes',
+      { frame: snapshotOf({ rings: { instances: { ...frame.rings.instances, outdated: true } } }) },
+    ],
+    [
+      'the instance list failed',
+      { frame: snapshotOf({ rings: { instances: { ...frame.rings.instances, status: 'failed' } } }) },
+    ],
     ['the instance list is stale', { nowMs: NOW_MS + 60 * MINUTE }],
   ])('reports unknown instances if %s', (_title, change) => {
     const problems = [problem('db-1', 'stopped')];

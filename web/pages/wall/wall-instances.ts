@@ -1,5 +1,5 @@
 /** Builds the marks and labels for the instances on a member's tile. */
-import { isReadingFresh } from '~domain/freshness.ts';
+import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
 import { isLimitedToProjects } from '~domain/grant.ts';
 import { instanceLabel, totalInstances } from '~domain/instance.ts';
 import type { InstanceProblem, InstanceProblemKind } from '~wire/instance-problem.ts';
@@ -62,6 +62,17 @@ export function wallInstances(
   const total = totalInstances(counts);
   if (!isObserved || counts.unknown !== undefined || !isReadingFresh(poll.observedAtMs, poll, nowMs))
     return unknownInstances(counts, total);
+  const named = {
+    problemLabels: nameProblems(problems),
+    hasWatchedProblem: problems.some(({ watched }) => watched),
+  };
+  if (!areInstancesLive(poll, nowMs)) {
+    // The tile has one line for details, and open problems matter more than the last known state.
+    return {
+      ...unknownInstances(counts, total),
+      ...(problems.length > 0 && { ...named, lastKnownLabel: null }),
+    };
+  }
   if (total === 0) {
     const countLabels = isLimitedToProjects(frame.trust.grant)
       ? ['No visible instances', 'None visible']
@@ -77,8 +88,7 @@ export function wallInstances(
       ...parts.map((_, dropped) => parts.slice(0, parts.length - dropped).join(', ')),
       formatCount(total),
     ],
-    problemLabels: nameProblems(problems),
-    hasWatchedProblem: problems.some(({ watched }) => watched),
+    ...named,
     lastKnownLabel: null,
   };
 }

@@ -23,7 +23,7 @@ export function InstancesTab() {
       query={query}
       usage={useQuery(usageQuery(cluster, member.server_name, at))}
       problems={view.snapshot.instanceProblems}
-      isOutdated={view.snapshot.rings.instances.outdated === true}
+      polls={view.snapshot.rings}
       cluster={identity}
       nowMs={nowMs}
       columns={COLUMNS}
