@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { snapshotOf } from '../../domain/testing/snapshots.ts';
+import { instance, snapshotOf } from '../../domain/testing/snapshots.ts';
 import type { PartState } from '../../wire/snapshot.ts';
-import { detectAccessChange } from './access-change.ts';
+import { detectAccessChange, detectSilentProject } from './access-change.ts';
 
 it.each<[PartState['status'][], number]>([
   [['pending', 'ok', 'failed', 'ok'], 0],
@@ -14,5 +14,18 @@ it.each<[PartState['status'][], number]>([
   const { rings, ...rest } = snapshotOf();
   for (const status of statuses)
     check({ ...rest, rings: { ...rings, instances: { ...rings.instances, status } } });
+  expect(count).toBe(expected);
+});
+
+it.each([
+  [[], 1],
+  [[{ project: 'shop' }], 0],
+])('with the events %j, reports a new project %i times', (events, expected) => {
+  let count = 0;
+  const check = detectSilentProject(() => (count += 1));
+  const web = instance('web', 'node-1');
+  check([web], []);
+  check([web, { ...web, project: 'shop' }], events);
+  check([web, { ...web, project: 'shop' }], []);
   expect(count).toBe(expected);
 });

@@ -25,7 +25,7 @@ import { PUBLISH_DELAY_MS, createSnapshotPublisher } from './snapshot-publisher.
 import { type Spacing, createSpacing } from './spacing.ts';
 import type { RotatedCertificate } from './certificate-rotation.ts';
 import { watchTrust } from './trust-watch.ts';
-import { detectAccessChange } from './access-change.ts';
+import { detectAccessChange, detectSilentProject } from './access-change.ts';
 import { withUsagePoll } from './usage-poll.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
 import { withMonitoring } from '../state/monitoring.ts';
@@ -113,10 +113,12 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     );
   };
 
-  const checkAccess = detectAccessChange(() => {
+  const onAccessChange = (): void => {
     trustWatch.refreshGrant();
     for (const origin of candidates()) events.disconnectFrom(origin);
-  });
+  };
+  const checkAccess = detectAccessChange(onAccessChange);
+  const checkProjects = detectSilentProject(onAccessChange);
 
   const conditions = createMemberConditions(deps.first.members, details);
   const availabilityPoll = createAvailabilityPoll({
@@ -145,6 +147,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       availabilityPoll.onPublish(published, received);
       clusterPolls.onPublish(published);
       checkAccess(published);
+      checkProjects(details.instances.list(), received);
     },
   });
 
