@@ -41,10 +41,10 @@ it.each([
   ['a member', ['node-3'], 5000],
   ['quorum', ['node-2', 'node-3'], 25_000],
 ])('reloads the list when %s returns despite the load limit', async (_, names, downMs) => {
-  const { control, pass, until, watching, isOutdated, clock } = await startWithDelayedList();
+  const { control, during, pass, until, watching, isOutdated, clock } = await startWithDelayedList();
   for (const name of names) await control.kill(name);
   await pass(downMs);
-  for (const name of names) await control.start(name);
+  await during(Promise.all(names.map((name) => control.start(name))));
   const returnedAtMs = clock.nowMs();
   await until(() => {
     expect(watching.register.instances.readAtMs()).toBeGreaterThanOrEqual(returnedAtMs);

@@ -42,14 +42,6 @@ describe('wallInstances', () => {
 
   it.each([
     ['the member is unreachable', { isObserved: false }],
-    [
-      'the instance list has unread changes',
-      { frame: snapshotOf({ rings: { instances: { ...frame.rings.instances, outdated: true } } }) },
-    ],
-    [
-      'the instance list failed',
-      { frame: snapshotOf({ rings: { instances: { ...frame.rings.instances, status: 'failed' } } }) },
-    ],
     ['the instance list is stale', { nowMs: NOW_MS + 60 * MINUTE }],
   ])('reports unknown instances if %s', (_title, change) => {
     const problems = [problem('db-1', 'stopped')];
@@ -59,6 +51,19 @@ describe('wallInstances', () => {
       lastKnownLabel: '3 were running',
     });
   });
+
+  it.each([{ outdated: true }, { status: 'failed' }] as const)(
+    'shows unknown instances and their open problems if the list is %j',
+    (change) => {
+      const behind = snapshotOf({ rings: { instances: { ...frame.rings.instances, ...change } } });
+      expect(
+        wallInstances(counts, { ...context, frame: behind, problems: [problem('db-1', 'stopped')] }),
+      ).toMatchObject({
+        groups: [{ state: 'unknown', count: 6 }],
+        problemLabels: expect.arrayContaining(['db-1 stopped']),
+      });
+    },
+  );
 
   it('has no last known state for instances that were never observed', () => {
     expect(wallInstances({ ...NO_INSTANCES, unknown: 2, containers: 2 }, context)?.lastKnownLabel).toBeNull();
