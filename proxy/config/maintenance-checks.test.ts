@@ -20,6 +20,10 @@ it.each([
   expect(monitoringWith(`healing: ${text}`)).toEqual({ healing });
 });
 
+it('reads the wait without any check', () => {
+  expect(monitoringWith('maintenance: { wait: 30m }')?.maintenanceWaitMs).toBe(1_800_000);
+});
+
 it('reads a check with its defaults', () => {
   expect(monitoringWith(checks(CEPH))?.maintenanceChecks).toEqual([
     {

@@ -2,21 +2,31 @@
 import { randomUUID } from 'node:crypto';
 import type { LightMyRequestResponse } from 'fastify';
 import { expect } from 'vitest';
+import type { MonitoringConfig } from '../config/config.ts';
 import type { SimOptions } from '../sim/sim.ts';
 import { type MaintenanceCommand, MaintenanceReport, MaintenanceRun } from '../wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../wire/maintenance-summary.ts';
 import { HEADERS, serve, service, sim, startCluster } from './actions-harness.ts';
+import { clusterOf } from './service.ts';
 import { waitFor } from './wait-for.ts';
 
 export const MAINTENANCE = '/api/clusters/prod/maintenance';
 
 /** Starts three members. Each has one running instance, such as `on-node-2`, which an evacuation moves. */
-export async function startWithInstances(options: SimOptions = {}): Promise<void> {
+export async function startWithInstances(
+  options: SimOptions = {},
+  monitoring?: MonitoringConfig,
+): Promise<void> {
   await startCluster({ members: 3, speed: 20, instances: 0, ...options });
   const config = { 'cluster.evacuate': 'migrate' };
   for (const member of ['node-1', 'node-2', 'node-3'])
     await sim.control.createInstance({ name: `on-${member}`, member, status: 'Running', config });
-  await serve();
+  if (monitoring === undefined) return serve();
+  const { clientCertPem, clientKeyPem, clientCertNotAfterMs } = clusterOf(sim, 'prod', sim.admin);
+  const actions = { clientCertPem, clientKeyPem, clientCertNotAfterMs, withoutLogIn: true };
+  await serve(null, null, sim.restricted, {
+    clusters: [{ ...clusterOf(sim, 'prod', sim.restricted), actions, monitoring }],
+  });
 }
 
 export const postTo = (path: string, payload: object): Promise<LightMyRequestResponse> =>

@@ -1,6 +1,7 @@
 /** Performs the checks of a run's current step, and starts its action if one is due. */
 import { createHash } from 'node:crypto';
 import type { Cluster } from '../../../cluster/cluster.ts';
+import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../../config/maintenance-checks.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../domain/time.ts';
 import type { Action, Risks } from '../../../wire/action.ts';
 import type { Actions } from '../actions.ts';
@@ -46,6 +47,9 @@ const RETURN_TIMEOUT_MS = 15 * MINUTE_MS;
 const VERIFY_TIMEOUT_MS = MINUTE_MS;
 /** A request that was in flight when its proxy died may take this long to show in the cluster. */
 const IN_FLIGHT_MS = 5 * SECOND_MS;
+
+export const waitMsOf = (cluster: Cluster): number =>
+  cluster.monitoring()?.maintenanceWaitMs ?? DEFAULT_MAINTENANCE_WAIT_MS;
 
 export async function advance(context: StepContext): Observed {
   const { run, member, cluster, now } = context;
@@ -120,13 +124,20 @@ async function passGates(context: StepContext): Observed {
       Math.max(lastTurnMs, context.tookOverAtMs) + SETTLE_MS,
       run.attemptSinceMs + MIN_SETTLE_MS,
     );
+    // Operations end and votes return by themselves, but an incident needs an operator.
+    const isRecovering =
+      now() - Math.max(run.attemptSinceMs, context.tookOverAtMs) < waitMsOf(cluster) &&
+      blocking.every(
+        ({ id, canRecover, isTransient }) =>
+          canRecover === true || (isTransient === true && id !== 'incident'),
+      );
     // A proxy that has just started has no current data yet.
     const isWarmingUp =
       now() - context.tookOverAtMs < SETTLE_MS && blocking.every(({ state }) => state === 'unknown');
     return {
       kind: 'gates-checked',
       gates,
-      isSettling: isWarmingUp || (now() < settledAtMs && isSettling(blocking)),
+      isSettling: isWarmingUp || isRecovering || (now() < settledAtMs && isSettling(blocking)),
     };
   }
   const notRead = (reason: string): RunEvent | null =>
@@ -164,7 +175,8 @@ export async function awaitWork(context: Pick<StepContext, 'run' | 'member' | 'c
 async function restore(context: StepContext): Observed {
   const { run, member, cluster } = context;
   const { name } = member;
-  const notYet = (reason: string): RunEvent | null => failAfter(context, RETURN_TIMEOUT_MS, reason);
+  const notYet = (reason: string): RunEvent | null =>
+    failAfter(context, Math.max(RETURN_TIMEOUT_MS, waitMsOf(cluster)), reason);
   const readiness = await checkReadiness(cluster, name);
   if (!readiness.ok) {
     context.heartbeatWait.reset();

@@ -4,7 +4,7 @@ import type { FastifyBaseLogger } from 'fastify';
 import type { Clusters } from '../../../cluster/clusters.ts';
 import { SECOND_MS } from '../../../domain/time.ts';
 import type { Peers } from '../ownership.ts';
-import { type StepContext, advance } from './advance.ts';
+import { SETTLE_MS, type StepContext, advance } from './advance.ts';
 import { type HeartbeatWait, createHeartbeatWait } from './heartbeat-wait.ts';
 import type { LatestRuns } from './latest-runs.ts';
 import { ReadyWatch } from './ready-watch.ts';
@@ -102,7 +102,9 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
   const checkIfDue = async (run: RollingRun, seat: Seat): Promise<void> => {
     const isIdle =
       run.pause !== null && run.pause.kind !== 'gate' && run.request === null && seat.ready === null;
-    const interval = run.pause?.kind === 'gate' ? PAUSED_CHECK_TICKS : CHECK_TICKS;
+    // The gates list every instance, which is too expensive to repeat every second for minutes.
+    const isWaitingLong = currentMember(run)?.step === 'gates' && now() - run.attemptSinceMs > SETTLE_MS;
+    const interval = run.pause?.kind === 'gate' || isWaitingLong ? PAUSED_CHECK_TICKS : CHECK_TICKS;
     const phase = phaseOf(run);
     const isDue = seat.checked?.phase !== phase || tick - seat.checked.tick >= interval;
     if (isIdle || seat.isChecking || !isDue) return;

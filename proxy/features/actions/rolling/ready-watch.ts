@@ -4,11 +4,10 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '../../../cluster/cluster.ts';
-import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../../config/maintenance-checks.ts';
 import { isVoter } from '../../../domain/roles.ts';
 import { SECOND_MS } from '../../../domain/time.ts';
 import type { Gate } from '../../../wire/maintenance-run.ts';
-import { SETTLE_MS, awaitWork } from './advance.ts';
+import { SETTLE_MS, awaitWork, waitMsOf } from './advance.ts';
 import { httpGate } from './checks/http-gate.ts';
 import { readServer } from './checks/member-reads.ts';
 import { failsProbe, rebootGates } from './checks/reboot-gates.ts';
@@ -63,7 +62,7 @@ export class ReadyWatch {
     const isDown =
       unresponsive.includes(name) ||
       snapshot.members.some((each) => each.server_name === name && failsProbe(each));
-    const waitMs = cluster.monitoring()?.maintenanceWaitMs ?? DEFAULT_MAINTENANCE_WAIT_MS;
+    const waitMs = waitMsOf(cluster);
     const checks = isDriver ? this.#httpGates(cluster, isHandedOver && isDown, waitMs) : [];
     const gates = [
       // The member's own shutdown can fail requests to the others, which it may forward or serve as the leader.

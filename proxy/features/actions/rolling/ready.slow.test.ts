@@ -11,6 +11,7 @@ import {
   startWithInstances,
   stepOf,
 } from '../../../testing/maintenance-harness.ts';
+import { startReceiver } from '../../../testing/http-receiver.ts';
 import { waitFor } from '../../../testing/wait-for.ts';
 import type { MaintenanceRun } from '../../../wire/maintenance-run.ts';
 
@@ -76,4 +77,42 @@ it('limits an override to the failures that the operator saw', async () => {
   await sim.control.kill('node-4');
   await heldBy(id, 'node-4');
   expect((await postTo(`/${id}/commands`, override)).statusCode).toBe(409);
+});
+
+async function startWithCheck(status: () => number, maintenanceWaitMs: number): Promise<unknown[]> {
+  const { url, requests } = await startReceiver(() => ({ status: status() }));
+  const check = { name: 'ceph', url, login: null, token: null, caPem: null, timeoutMs: 60_000 };
+  await startWithInstances({}, { maintenanceChecks: [check], maintenanceWaitMs });
+  return requests;
+}
+
+it('waits for an HTTP check before and after the evacuation, but not during the reboot', async () => {
+  let status = 503;
+  const requests = await startWithCheck(() => status, 600_000);
+  const id = await startRun(['node-2']);
+  await waitFor(async () => expect((await reportOf(id)).commands).toContain('override'));
+  status = 200;
+  await readyAt(id, 'node-2');
+  status = 503;
+  await heldBy(id, 'ceph');
+  status = 200;
+  await readyAt(id, 'node-2');
+  await sim.control.shutdown('node-2');
+  status = 503;
+  const count = requests.length;
+  await waitFor(() => expect(requests.length).toBeGreaterThan(count + 1));
+  expect(stepOf(await reportOf(id))).toBe('ready');
+});
+
+it('pauses when an HTTP check fails for longer than the configured wait', async () => {
+  let status = 503;
+  await startWithCheck(() => status, 1000);
+  const id = await startRun(['node-2']);
+  expect((await settled(id)).pause?.kind).toBe('gate');
+  status = 200;
+  await send(id, { command: 'resume' });
+  await readyAt(id, 'node-2');
+  status = 503;
+  await heldBy(id, 'ceph');
+  expect((await settled(id)).pause?.kind).toBe('gate');
 });

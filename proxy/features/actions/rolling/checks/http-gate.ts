@@ -1,7 +1,10 @@
 /** The gate for a configured HTTP check. Messages never contain the URL's path, credentials or the response. */
 import type { MaintenanceCheck } from '../../../../config/config.ts';
 import { basicAuthorization, requestUrl } from '../../../../http/outbound/request.ts';
-import type { Gate } from '../../../../wire/maintenance-run.ts';
+import type { GateResult } from './types.ts';
+
+/** These statuses, like redirects, mean that the check is misconfigured. Waiting does not help. */
+const MISCONFIGURED: ReadonlySet<number> = new Set([401, 403, 404, 405]);
 
 export async function httpGate({
   name,
@@ -10,17 +13,27 @@ export async function httpGate({
   token,
   caPem,
   timeoutMs,
-}: MaintenanceCheck): Promise<Gate> {
+}: MaintenanceCheck): Promise<GateResult> {
   const gate = { id: `check:${name}`, label: `Check ${name}` };
   const authorization = token === null ? basicAuthorization(login) : `Bearer ${token}`;
   const response = await requestUrl({ url }, { authorization, caPem, timeoutMs });
   if (!response.ok)
-    return { ...gate, state: 'unknown', message: `The check ${name} got no response: ${response.error}.` };
+    return {
+      ...gate,
+      state: 'unknown',
+      canRecover: true,
+      message: `The check ${name} got no response: ${response.error}.`,
+    };
   const { status } = response.value;
   const message = `The check ${name} returned HTTP status ${status}.`;
   return status >= 200 && status <= 299
     ? { ...gate, state: 'passed', message }
-    : { ...gate, state: 'failed', message: `${message} ${remedyFor(status)}` };
+    : {
+        ...gate,
+        state: 'failed',
+        message: `${message} ${remedyFor(status)}`,
+        ...(status >= 400 && !MISCONFIGURED.has(status) && { canRecover: true }),
+      };
 }
 
 function remedyFor(status: number): string {

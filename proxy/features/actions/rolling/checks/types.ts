@@ -3,7 +3,11 @@ import { z } from 'zod';
 import type { Gate, RunMember } from '../../../../wire/maintenance-run.ts';
 
 /** `isTransient` marks a gate that is expected to pass within seconds, without the operator's help. */
-export type GateResult = Gate & { isTransient?: true };
+export type GateResult = Gate & {
+  isTransient?: true;
+  /** Marks a failure that normally clears by itself within minutes. */
+  canRecover?: true;
+};
 
 const SeenInstance = z.object({
   project: z.string(),
