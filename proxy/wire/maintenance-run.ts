@@ -102,6 +102,8 @@ export const MaintenanceRun = z.object({
   /** Null unless the state is `paused`. */
   pause: z.nullable(MaintenancePause),
   hold: z.exactOptional(MaintenanceHold),
+  /** Present if this state is not stored yet, or could not be compared with the store. */
+  storeWarning: z.exactOptional(z.string()),
   /** The member whose turn it is. Null after the run has ended. */
   current: z.nullable(z.string()),
   members: z.array(RunMember),

@@ -32,13 +32,15 @@ export const runsQuery = (cluster: string) =>
     ...CACHE_OPTIONS,
   });
 
-/** Polls until the run has ended. */
+/** Polls until the run has ended and is stored. */
 export const runQuery = (cluster: string, id: string) =>
   queryOptions({
     queryKey: [...runsKey(cluster), id],
     queryFn: ({ signal }) => get(MaintenanceReport, paths.run(cluster, id), signal),
     refetchInterval: ({ state: { data, error } }) =>
-      (data === undefined ? !isUnknownRun(error) : data.endedAtMs === null) && RUN_REFRESH_MS,
+      (data === undefined
+        ? !isUnknownRun(error)
+        : data.endedAtMs === null || data.storeWarning !== undefined) && RUN_REFRESH_MS,
     ...CACHE_OPTIONS,
   });
 

@@ -81,6 +81,7 @@ export function formatRun(run: MaintenanceRun & { downtime?: InstanceDowntime[] 
   return formatLines([
     `Run ${id} is ${state}. ${describeProgress(run)}.`,
     ...(reason === undefined ? [] : [reason]),
+    ...(run.storeWarning === undefined ? [] : [run.storeWarning]),
     ...gateProblems(gates).map(indent),
     '',
     ...table([['MEMBER', 'STEP', 'SINCE'], ...memberRows]),

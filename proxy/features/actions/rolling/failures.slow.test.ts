@@ -134,7 +134,7 @@ it('pauses when the actions certificate is removed', async () => {
   expect((await postTo(`/${id}/commands`, { command: 'resume' })).statusCode).toBe(403);
 });
 
-it('sends nothing and accepts no command while the store is unwritable', async () => {
+it('sends nothing and rejects a skip while the store is unwritable', async () => {
   let isFull = false;
   wrapStore((store) => ({
     ...store,
@@ -144,7 +144,7 @@ it('sends nothing and accepts no command while the store is unwritable', async (
   await startWithInstances();
   const id = await startRun(['node-2']);
   isFull = true;
-  expect((await postTo(`/${id}/commands`, { command: 'abort' })).statusCode).toBe(503);
+  expect((await postTo(`/${id}/commands`, { command: 'skip', member: 'node-2' })).statusCode).toBe(503);
   await waitFor(async () =>
     expect((await snapshot()).maintenanceRun?.pause?.message).toContain('cannot write'),
   );
@@ -152,4 +152,34 @@ it('sends nothing and accepts no command while the store is unwritable', async (
   isFull = false;
   await waitFor(async () => expect((await reportOf(id)).state).toBe('running'));
   await readyAt(id, 'node-2');
+});
+
+it.each([
+  ['pause', 'paused', 'fails'],
+  ['abort', 'aborted', 'fails'],
+  ['pause', 'paused', 'hangs'],
+] as const)('applies %s at once and stores "%s" later if the store %s', async (command, state, fault) => {
+  let outage: PromiseWithResolvers<void> | null = null;
+  wrapStore((store) => ({
+    ...store,
+    async putRecords(...args) {
+      if (fault === 'hangs') await outage?.promise;
+      return outage === null
+        ? store.putRecords(...args)
+        : err({ kind: 'disk-full', message: 'the disk is full' });
+    },
+  }));
+  await startWithInstances();
+  const id = await startRun(['node-2']);
+  outage = Promise.withResolvers();
+  const unsaved = { state, storeWarning: expect.stringContaining('not stored yet') };
+  expect(await send(id, { command })).toMatchObject(unsaved);
+  expect(await reportOf(id)).toMatchObject(unsaved);
+  outage.resolve();
+  outage = null;
+  await waitFor(async () => expect((await reportOf(id)).storeWarning).toBeUndefined());
+  await service.close();
+  await serve();
+  expect((await reportOf(id)).state).toBe(state);
+  expect(await writes()).toEqual([]);
 });

@@ -28,6 +28,8 @@ export type LatestRuns = {
   impose(run: RollingRun, change: RunChange): void;
   /** Whether an imposed change is not stored yet. */
   isUnsaved(cluster: string): boolean;
+  /** Whether the latest write of the run failed. */
+  hasFailedWrite(cluster: string): boolean;
   saveImposed(): Promise<void>;
   confirmReady(cluster: string, isReady: boolean): void;
   publish(): void;
@@ -192,6 +194,7 @@ export function createLatestRuns({ store, clusters, log, now }: LatestRunsDeps):
     commit,
     impose,
     isUnsaved: (cluster) => imposed.has(cluster),
+    hasFailedWrite: (cluster) => failedWrites.has(cluster),
     saveImposed,
     confirmReady(cluster, isReady) {
       if (isReady) confirmedAtMs.set(cluster, now());

@@ -1,7 +1,8 @@
-/** Starts, lists and controls rolling maintenance runs. A change is acknowledged only after it is stored. */
+/** Starts, lists and controls rolling maintenance runs. Only Pause and Abort apply before they are stored. */
 import * as z from 'zod/mini';
 import type { Cluster } from '../../../cluster/cluster.ts';
-import type { StoreFailure } from '../../../history/store.ts';
+import { SECOND_MS } from '../../../domain/time.ts';
+import type { StoreFailure, StoreResult } from '../../../history/store.ts';
 import type { Audit } from '../../../http/audit.ts';
 import { apiError } from '../../../http/plugins/errors.ts';
 import { type Result, err, ok } from '../../../result.ts';
@@ -18,11 +19,12 @@ import type { Requester } from '../stored-run.ts';
 import { auditCommand, auditStart } from './audit.ts';
 import { computeDowntime } from './checks/downtime.ts';
 import { buildPlan } from './checks/plan.ts';
-import { applyCommand } from './commands.ts';
+import { acceptedCommands, applyCommand } from './commands.ts';
 import type { LatestRuns } from './latest-runs.ts';
-import { type RollingRun, newRun } from './run.ts';
+import { type RollingRun, currentMember, newRun } from './run.ts';
 import type { RollingStore } from './store.ts';
 import { turnsOf, viewOf } from './views.ts';
+import { within } from './within.ts';
 
 type Rejection = { status: 400 | 404 | 409 | 503; error: ApiError };
 type Outcome<T> = Promise<Result<T, Rejection>>;
@@ -46,17 +48,57 @@ export type MaintenanceDeps = { runs: LatestRuns; store: RollingStore; audit: Au
 
 /** A write conflicts only if the driver or another command wrote at the same moment. */
 const MAX_WRITE_ATTEMPTS = 5;
+/** A store that hangs delays Pause and Abort only by this long. */
+const STORE_WAIT_MS = 3 * SECOND_MS;
+const NOT_STORED =
+  'This state is not stored yet, because Rollcall cannot write to its database. It is in effect, but is lost if Rollcall restarts first.';
+const NOT_COMPARED =
+  'Rollcall cannot read its database. This is the last known state of the run, and earlier runs are not listed.';
 
 export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps): Maintenance {
   const activeRun = ({ key }: Cluster): RollingRun | undefined =>
     runs.active().find(({ cluster }) => cluster === key);
 
+  /** The run that this proxy can show and stop without the store. */
+  const cachedRun = ({ key }: Cluster): RollingRun | undefined => {
+    const { run } = runs.get(key);
+    return run !== null && (run.end === null || runs.isUnsaved(key)) ? run : undefined;
+  };
+
+  const show = (run: RollingRun): MaintenanceRun => {
+    const { cluster, id } = run;
+    const isUnsaved =
+      runs.isUnsaved(cluster) && runs.hasFailedWrite(cluster) && runs.get(cluster).run?.id === id;
+    // A run that only looks paused because of the store must still offer Pause.
+    return {
+      ...viewOf(runs.displayed(run)),
+      commands: acceptedCommands(run),
+      ...(isUnsaved && { storeWarning: NOT_STORED }),
+    };
+  };
+
+  /** Another proxy may have changed the run, so its member is not shown as ready. */
+  const showCached = (run: RollingRun): MaintenanceRun => {
+    const isReady = run.end === null && run.hold === null && currentMember(run)?.step === 'ready';
+    const hold = isReady ? { reason: null, sinceMs: run.attemptSinceMs } : run.hold;
+    return {
+      ...show({ ...run, hold }),
+      storeWarning: runs.isUnsaved(run.cluster) ? NOT_STORED : NOT_COMPARED,
+    };
+  };
+
+  const reload = async (cluster: Cluster): StoreResult<void> =>
+    cachedRun(cluster) === undefined
+      ? runs.reload()
+      : ((await within(STORE_WAIT_MS, runs.reload())) ??
+        err({ kind: 'failed', message: 'the database is not responding' }));
+
   /** Reads from the store, because another proxy may have just changed the run. */
   const find = async (cluster: Cluster, id: string): Outcome<RollingRun | undefined> => {
     if (!z.uuid().safeParse(id).success) return ok(undefined);
-    const reloaded = await runs.reload();
+    const reloaded = await reload(cluster);
     if (!reloaded.ok) return err(notRead(reloaded.error));
-    const active = activeRun(cluster);
+    const active = cachedRun(cluster);
     if (active?.id === id) return ok(active);
     const finished = await store.readFinished(cluster.key, id);
     return finished.ok ? ok(finished.value[0]) : err(notRead(finished.error));
@@ -78,10 +120,29 @@ export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps):
     const existing = await find(cluster, request.id);
     if (!existing.ok) return existing;
     if (existing.value !== undefined)
-      return isSameRequest(existing.value, request)
-        ? ok(viewOf(runs.displayed(existing.value)))
-        : err(ID_TAKEN);
+      return isSameRequest(existing.value, request) ? ok(show(existing.value)) : err(ID_TAKEN);
     return activeRun(cluster) === undefined ? null : err(ACTIVE);
+  };
+
+  const storeCommand = async (
+    cluster: Cluster,
+    id: string,
+    command: MaintenanceCommand,
+    requester: Requester,
+  ): Outcome<RollingRun> => {
+    for (let attempt = 1; ; attempt += 1) {
+      const found = await find(cluster, id);
+      if (!found.ok) return found;
+      if (found.value === undefined) return err(NOT_FOUND);
+      const basedOn = runs.get(cluster.key);
+      const run = basedOn.run?.id === id ? basedOn.run : found.value;
+      const next = applyCommand(run, command, requester.name, now());
+      if (!next.ok) return err(notApplicable(next.error));
+      const written = await runs.commit(next.value, basedOn);
+      if (written.ok) return next;
+      if (written.error.kind !== 'conflict' || attempt === MAX_WRITE_ATTEMPTS)
+        return err(notRecorded('command', written.error));
+    }
   };
 
   return {
@@ -110,42 +171,49 @@ export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps):
       return (await existingOutcome(cluster, request)) ?? err(ACTIVE);
     },
     async list(cluster) {
-      const reloaded = await runs.reload();
-      const active = activeRun(cluster);
+      const reloaded = await reload(cluster);
+      const active = cachedRun(cluster);
       const finished = reloaded.ok ? await store.readFinished(cluster.key) : reloaded;
-      if (!finished.ok) return err(notRead(finished.error));
+      if (!finished.ok) return active === undefined ? err(notRead(finished.error)) : ok([showCached(active)]);
       const isStillActive = active !== undefined && !finished.value.some(({ id }) => id === active.id);
-      return ok([...(isStillActive ? [runs.displayed(active)] : []), ...finished.value].map(viewOf));
+      return ok([...(isStillActive ? [active] : []), ...finished.value].map(show));
     },
     async report(cluster, id) {
       const found = await find(cluster, id);
-      if (!found.ok) return found;
+      const cached = cachedRun(cluster);
+      if (!found.ok) return cached?.id === id ? ok({ ...showCached(cached), downtime: [] }) : found;
       const run = found.value;
       if (run === undefined) return err(NOT_FOUND);
       const downtime =
-        run.end === null
-          ? ok(await computeDowntime(cluster, turnsOf(run), null, now))
+        run.end === null || cached?.id === id
+          ? ok(await computeDowntime(cluster, turnsOf(run), run.end?.atMs ?? null, now))
           : await store.readDowntime(cluster.key, id);
       if (!downtime.ok) return err(notRead(downtime.error));
-      return ok({ ...viewOf(runs.displayed(run)), downtime: downtime.value });
+      // "Ready" may have been withdrawn while the downtime was computed.
+      const latest = runs.get(cluster.key).run;
+      return ok({ ...show(latest?.id === id ? latest : run), downtime: downtime.value });
     },
     async command(cluster, id, command, requester) {
-      for (let attempt = 1; ; attempt += 1) {
-        const found = await find(cluster, id);
-        if (!found.ok) return found;
-        if (found.value === undefined) return err(NOT_FOUND);
-        const basedOn = runs.get(cluster.key);
-        const run = basedOn.run?.id === id ? basedOn.run : found.value;
-        const next = applyCommand(run, command, requester.name, now());
-        if (!next.ok) return err({ status: 409, error: apiError('not-applicable', next.error) });
-        const written = await runs.commit(next.value, basedOn);
-        if (written.ok) {
-          auditCommand(audit, run, command, requester);
-          return ok(viewOf(runs.displayed(next.value)));
-        }
-        if (written.error.kind !== 'conflict' || attempt === MAX_WRITE_ATTEMPTS)
-          return err(notRecorded('command', written.error));
+      const before = cachedRun(cluster);
+      const canImpose = before?.id === id && (command.command === 'pause' || command.command === 'abort');
+      const storing = storeCommand(cluster, id, command, requester);
+      const stored = canImpose ? await within(STORE_WAIT_MS, storing) : await storing;
+      if (stored?.ok === true) {
+        auditCommand(audit, stored.value, command, requester);
+        return ok(show(stored.value));
       }
+      if (stored !== undefined && (!canImpose || stored.error.status !== 503)) return stored;
+      const { run } = runs.get(cluster.key);
+      if (run?.id !== id) return err(NOT_FOUND);
+      const atMs = now();
+      const next = applyCommand(run, command, requester.name, atMs);
+      if (!next.ok) return err(notApplicable(next.error));
+      runs.impose(run, (current) => {
+        const applied = applyCommand(current, command, requester.name, atMs);
+        return applied.ok ? applied.value : current;
+      });
+      auditCommand(audit, run, command, requester);
+      return ok({ ...show(next.value), storeWarning: NOT_STORED });
     },
   };
 }
@@ -162,6 +230,10 @@ const notRead = ({ message }: StoreFailure): Rejection => ({
 const notRecorded = (subject: 'run' | 'command', { message }: StoreFailure): Rejection => ({
   status: 503,
   error: apiError('history-unavailable', `The ${subject} could not be recorded: ${message}`, 'Try again.'),
+});
+const notApplicable = (reason: string): Rejection => ({
+  status: 409,
+  error: apiError('not-applicable', reason),
 });
 const NOT_FOUND: Rejection = {
   status: 404,

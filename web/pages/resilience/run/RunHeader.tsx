@@ -77,6 +77,11 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
       )}
       {hasFailed && <RunFailure run={action} inMaintenance />}
       {gates.length > 0 && <GateList gates={gates} />}
+      {run.storeWarning !== undefined && (
+        <p role="alert" className="max-w-[90ch] font-medium">
+          {run.storeWarning}
+        </p>
+      )}
       {children}
     </section>
   );
