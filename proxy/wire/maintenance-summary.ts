@@ -23,6 +23,8 @@ export const MaintenancePause = z.object({
   kind: z.enum(['operator', 'gate', 'failure', 'blocked']),
   message: z.string(),
   atMs: z.number(),
+  /** Set with the kind `operator` if Rollcall paused the run to have an operator confirm it again. */
+  needsConsent: z.exactOptional(z.literal(true)),
 });
 export type MaintenancePause = z.infer<typeof MaintenancePause>;
 

@@ -4,13 +4,14 @@ import { conflictWithRun } from './rolling/conflicts.ts';
 import { createDriver } from './rolling/driver.ts';
 import { createLatestRuns } from './rolling/latest-runs.ts';
 import { createMaintenance } from './rolling/maintenance.ts';
+import { createRevisionMarks } from './rolling/revision-marks.ts';
 import { registerMaintenance } from './rolling/routes.ts';
 import { createRollingStore } from './rolling/store.ts';
 import { registerActions } from './routes.ts';
 
 export const actionsFeature: Feature = (app, deps) => {
   const store = createRollingStore(deps);
-  const runs = createLatestRuns({ ...deps, store });
+  const runs = createLatestRuns({ ...deps, store, marks: createRevisionMarks(deps) });
   const actions = createActions({
     ...deps,
     maintenanceConflict: (cluster, action) => conflictWithRun(runs.get(cluster).run, action),

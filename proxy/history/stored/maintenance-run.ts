@@ -69,15 +69,29 @@ const Member = z.object({
   ),
 });
 
+const Requester = z.object({ name: textOrNull, by: StoredAuthMethod, address: text });
+
 export const StoredMaintenanceRun = z.object({
   cluster: text,
   id: text,
-  requester: z.object({ name: textOrNull, by: StoredAuthMethod, address: text }),
+  requester: Requester,
+  /** Who started or last resumed the run. `rules` is a digest of the settings that gave an external user the role. */
+  consent: z._default(
+    z.nullable(z.object({ requester: Requester, atMs: z.number(), rules: textOrNull })),
+    null,
+  ),
+  /** When a proxy last drove the run, to within a minute. Null for a run of an earlier version. */
+  drivenAtMs: z._default(numberOrNull, null),
   waitFor: z.enum(['reboot', 'continue']),
   startedAtMs: z.number(),
   end: z.nullable(z.object({ state: z.enum(['done', 'aborted']), atMs: z.number() })),
   pause: z.nullable(
-    z.object({ kind: z.enum(['operator', 'gate', 'failure', 'blocked']), message: text, atMs: z.number() }),
+    z.object({
+      kind: z.enum(['operator', 'gate', 'failure', 'blocked']),
+      message: text,
+      atMs: z.number(),
+      needsConsent: z.exactOptional(z.literal(true)),
+    }),
   ),
   /** Set in the step `ready` while the gates do not allow a reboot. `reason` is null until they are checked. */
   hold: z._default(z.nullable(z.object({ reason: textOrNull, sinceMs: z.number() })), null),

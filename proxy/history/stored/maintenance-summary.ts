@@ -24,7 +24,12 @@ export const ActiveRunFact = z.object({
   stepSinceMs: number,
   hold: z.exactOptional(z.object({ reason: z.nullable(text), sinceMs: number })),
   pause: z.nullable(
-    z.object({ kind: z.enum(['operator', 'gate', 'failure', 'blocked']), message: text, atMs: number }),
+    z.object({
+      kind: z.enum(['operator', 'gate', 'failure', 'blocked']),
+      message: text,
+      atMs: number,
+      needsConsent: z.exactOptional(z.literal(true)),
+    }),
   ),
 });
 

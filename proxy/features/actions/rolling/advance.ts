@@ -15,6 +15,7 @@ import { detectReboot, readKernel } from './checks/reboot.ts';
 import type { Sighting } from './checks/types.ts';
 import { detectBlockingUpgrade } from './checks/upgrade.ts';
 import { verifyMember } from './checks/verify.ts';
+import { sponsorOf } from './consent.ts';
 import type { HeartbeatWait } from './heartbeat-wait.ts';
 import { isFullyEvacuated, isFullyRestored, readListing, readPlacement } from './member-state.ts';
 import { type RollingMember, type RollingRun, uncoveredGates } from './run.ts';
@@ -28,6 +29,8 @@ export type StepContext = {
   /** When this proxy took over the run, or 0 if it has always driven it. Timeouts restart then. */
   tookOverAtMs: number;
   heartbeatWait: HeartbeatWait;
+  /** Returns why the run may no longer evacuate in its sponsor's name, or null if it may. */
+  lostRole(): string | null;
   /** Applies the event and stores the result. False if that failed or the run has changed in the meantime. */
   record(event: RunEvent): Promise<boolean>;
   now(): number;
@@ -100,6 +103,8 @@ async function isRemoved(context: StepContext): Promise<boolean> {
 async function passGates(context: StepContext): Observed {
   const { run, member, cluster, now } = context;
   const { name, turn } = member;
+  const lostRole = context.lostRole();
+  if (lostRole !== null) return { kind: 'consent-lapsed', reason: lostRole };
   if (turn !== null) {
     const placement = await readPlacement(cluster, name);
     if (placement.ok && isFullyEvacuated(placement.value)) return { kind: 'found-evacuated' };
@@ -229,7 +234,7 @@ async function startAction(
     return record(requested);
   };
   const request = { id: requested.id, action, ...(acceptedRisks && { acceptedRisks }) };
-  const started = await actions.start(cluster, request, run.requester, { id: run.id, confirm });
+  const started = await actions.start(cluster, request, sponsorOf(run), { id: run.id, confirm });
   // From here on, the stored request and the stored action determine the next step.
   if (wasAsked) return null;
   // A proxy that lost the run has started this action after all.

@@ -2,22 +2,22 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Clusters } from '../../../cluster/clusters.ts';
-import { SECOND_MS } from '../../../domain/time.ts';
+import { MINUTE_MS, SECOND_MS } from '../../../domain/time.ts';
 import type { Peers } from '../ownership.ts';
 import { SETTLE_MS, type StepContext, advance } from './advance.ts';
+import { type ConsentDeps, describeAbsence, describeLostRole } from './consent.ts';
 import { type HeartbeatWait, createHeartbeatWait } from './heartbeat-wait.ts';
 import type { LatestRuns } from './latest-runs.ts';
 import { ReadyWatch } from './ready-watch.ts';
 import { type RollingRun, currentMember } from './run.ts';
 import { type RunEvent, transition } from './transition.ts';
 
-export type DriverDeps = {
+export type DriverDeps = ConsentDeps & {
   runs: LatestRuns;
   actions: StepContext['actions'];
   clusters: Clusters;
   peers: Peers | null;
   log: Pick<FastifyBaseLogger, 'error'>;
-  now(): number;
 };
 
 /** This proxy's bookkeeping for one active run. None of it is needed to continue after a restart. */
@@ -81,6 +81,8 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
       seat.tookOverAtMs = now();
       return;
     }
+    const isHeartbeatDue = run.pause === null && Math.abs(now() - (run.drivenAtMs ?? 0)) >= MINUTE_MS;
+    if (isHeartbeatDue && (await runs.commit({ ...run, drivenAtMs: now() }, basedOn)).ok) return;
     const event = await advance({
       run,
       member,
@@ -88,6 +90,7 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
       actions,
       tookOverAtMs: seat.tookOverAtMs,
       heartbeatWait: seat.heartbeatWait,
+      lostRole: () => describeLostRole(run, cluster.actor()?.withoutLogIn === true, deps),
       record,
       now,
     });
@@ -144,8 +147,21 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
     ready.isChecking = false;
   };
 
+  const pauseAfterAbsence = (run: RollingRun): void => {
+    const atMs = now();
+    const reason = run.pause === null ? describeAbsence(runs.get(run.cluster), atMs) : null;
+    if (reason === null) return;
+    // If only this proxy was cut off from the store, another one has kept driving the run.
+    runs.impose(run, (current) =>
+      current.drivenAtMs === run.drivenAtMs
+        ? transition(current, { kind: 'consent-lapsed', reason }, atMs)
+        : current,
+    );
+  };
+
   const onTick = (): void => {
     tick += 1;
+    runs.active().forEach(pauseAfterAbsence);
     const active = new Map(runs.active().map((run) => [claimOf(run), run]));
     if (tick % CHECK_TICKS === 0) {
       // A notification from another proxy can be lost, so reload regularly while a run is active.
@@ -178,6 +194,7 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
   return {
     async start() {
       await runs.reload();
+      runs.active().forEach(pauseAfterAbsence);
       peers?.listen('records', runs.reload);
       timer = setInterval(onTick, TICK_MS);
     },

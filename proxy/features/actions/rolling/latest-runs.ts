@@ -6,8 +6,10 @@ import { SECOND_MS } from '../../../domain/time.ts';
 import type { StoreResult } from '../../../history/store.ts';
 import { err, ok } from '../../../result.ts';
 import { computeDowntime } from './checks/downtime.ts';
+import type { RevisionMarks } from './revision-marks.ts';
 import { type RollingRun, currentMember } from './run.ts';
 import type { Latest, RollingStore } from './store.ts';
+import { transition } from './transition.ts';
 import { summaryOf, turnsOf, viewOf } from './views.ts';
 
 /** Must be pure, because it is applied again whenever the stored run changes. */
@@ -37,6 +39,7 @@ export type LatestRuns = {
 
 export type LatestRunsDeps = {
   store: RollingStore;
+  marks: RevisionMarks;
   clusters: Clusters;
   log: Pick<FastifyBaseLogger, 'error'>;
   now(): number;
@@ -46,10 +49,14 @@ const NONE: Latest = { run: null, revision: null };
 /** Shorter outages of the store, such as a failover, are not shown. */
 const STALLED_AFTER_MS = 10 * SECOND_MS;
 const CONFIRMATION_MS = 10 * SECOND_MS;
+const RESTORED = {
+  kind: 'consent-lapsed',
+  reason: 'The history appears to be restored from a copy, so this run may be outdated.',
+} as const;
 const CONFLICT = err({ kind: 'conflict', message: 'the run has changed since it was read' } as const);
 const STALLED = 'Rollcall cannot write to its database. The run continues when it can.';
 
-export function createLatestRuns({ store, clusters, log, now }: LatestRunsDeps): LatestRuns {
+export function createLatestRuns({ store, marks, clusters, log, now }: LatestRunsDeps): LatestRuns {
   let byCluster = new Map<string, Latest>();
   const lastFinished = new Map<string, RollingRun>();
   const failedWrites = new Map<string, { firstMs: number; lastMs: number }>();
@@ -123,6 +130,12 @@ export function createLatestRuns({ store, clusters, log, now }: LatestRunsDeps):
     byCluster = new Map();
     for (const cluster of new Set([...loaded.value.keys(), ...imposed.keys()]))
       cache(cluster, loaded.value.get(cluster) ?? NONE);
+    const atMs = now();
+    for (const [cluster, stored] of loaded.value) {
+      // The mark stays until the pause is stored, so that a restart detects the copy again.
+      if (stored.run === null || !marks.isRestored(cluster, stored)) marks.note(cluster, stored);
+      else impose(stored.run, (run) => transition(run, RESTORED, atMs));
+    }
     isLoaded = true;
     publish();
     return ok(undefined);
@@ -153,6 +166,7 @@ export function createLatestRuns({ store, clusters, log, now }: LatestRunsDeps):
         return written;
       }
       failedWrites.delete(key);
+      marks.note(key, written.value);
       imposed.set(key, imposed.get(key)?.slice(included.length) ?? []);
       cache(key, written.value);
       publish();

@@ -20,6 +20,7 @@ import { auditCommand, auditStart } from './audit.ts';
 import { computeDowntime } from './checks/downtime.ts';
 import { buildPlan } from './checks/plan.ts';
 import { acceptedCommands, applyCommand } from './commands.ts';
+import { type ConsentDeps, withConsent } from './consent.ts';
 import type { LatestRuns } from './latest-runs.ts';
 import { type RollingRun, currentMember, newRun } from './run.ts';
 import type { RollingStore } from './store.ts';
@@ -44,7 +45,7 @@ export type Maintenance = {
   ): Outcome<MaintenanceRun>;
 };
 
-export type MaintenanceDeps = { runs: LatestRuns; store: RollingStore; audit: Audit; now(): number };
+export type MaintenanceDeps = ConsentDeps & { runs: LatestRuns; store: RollingStore; audit: Audit };
 
 /** A write conflicts only if the driver or another command wrote at the same moment. */
 const MAX_WRITE_ATTEMPTS = 5;
@@ -55,7 +56,8 @@ const NOT_STORED =
 const NOT_COMPARED =
   'Rollcall cannot read its database. This is the last known state of the run, and earlier runs are not listed.';
 
-export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps): Maintenance {
+export function createMaintenance(deps: MaintenanceDeps): Maintenance {
+  const { runs, store, audit, now } = deps;
   const activeRun = ({ key }: Cluster): RollingRun | undefined =>
     runs.active().find(({ cluster }) => cluster === key);
 
@@ -138,7 +140,11 @@ export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps):
       const run = basedOn.run?.id === id ? basedOn.run : found.value;
       const next = applyCommand(run, command, requester.name, now());
       if (!next.ok) return err(notApplicable(next.error));
-      const written = await runs.commit(next.value, basedOn);
+      const isResumed = run.pause !== null && next.value.pause === null;
+      const written = await runs.commit(
+        isResumed ? withConsent(next.value, requester, deps) : next.value,
+        basedOn,
+      );
       if (written.ok) return next;
       if (written.error.kind !== 'conflict' || attempt === MAX_WRITE_ATTEMPTS)
         return err(notRecorded('command', written.error));
@@ -162,7 +168,7 @@ export function createMaintenance({ runs, store, audit, now }: MaintenanceDeps):
         requester,
         now(),
       );
-      const written = await runs.commit(run, basedOn);
+      const written = await runs.commit(withConsent(run, requester, deps), basedOn);
       if (written.ok) {
         auditStart(audit, run);
         return ok(viewOf(run));

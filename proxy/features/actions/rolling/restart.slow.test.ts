@@ -21,6 +21,7 @@ import {
   postTo,
   readyAt,
   reportOf,
+  send,
   startRun,
   startWithInstances,
   stateRequest,
@@ -120,4 +121,27 @@ it('decides from the cluster if the stored action has expired', async () => {
   await readyAt(id, 'node-2');
   expect((await listActions()).runs).toEqual([]);
   expect(await writes()).toEqual([stateRequest('node-2')]);
+});
+
+it('pauses a run that an older copy of the store brings back, until it is resumed', async () => {
+  let copy: StoredRecord | undefined;
+  wrapStore((store) => ({
+    ...store,
+    putRecords(records, ...rest) {
+      copy ??= records.find(({ kind }) => kind === LATEST_RUN_KIND);
+      return store.putRecords(records, ...rest);
+    },
+  }));
+  await startWithInstances();
+  const id = await startRun(['node-2']);
+  await send(id, { command: 'abort' });
+  await service.close();
+  const store = await openStore();
+  valueOf(await store.putRecords(copy === undefined ? [] : [copy], Date.now()));
+  await store.close();
+  await serve();
+
+  expect((await reportOf(id)).pause).toMatchObject({ needsConsent: true });
+  await send(id, { command: 'resume' });
+  await readyAt(id, 'node-2');
 });

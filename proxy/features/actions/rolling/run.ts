@@ -42,6 +42,8 @@ export function newRun(
     cluster,
     id,
     requester,
+    consent: null,
+    drivenAtMs: nowMs,
     waitFor,
     startedAtMs: nowMs,
     end: null,

@@ -24,6 +24,7 @@ export type RunEvent =
   | { kind: 'rebooted'; reboot: Reboot }
   | { kind: 'verified'; kernel: string | null }
   | { kind: 'member-removed' }
+  | { kind: 'consent-lapsed'; reason: string }
   | { kind: 'halted'; reason: 'failure' | 'blocked'; message: string };
 
 /** The steps in which each event can occur. Null stands for any step. */
@@ -42,6 +43,7 @@ const STEPS: Readonly<Record<RunEvent['kind'], readonly MaintenanceStep[] | null
   verified: ['verifying'],
   'member-removed': null,
   halted: null,
+  'consent-lapsed': null,
 };
 
 const EVIDENCE: Readonly<Record<Reboot['evidence'], string>> = {
@@ -133,6 +135,11 @@ function apply(draft: Draft, event: RunEvent): void {
         'failure',
         `${name} is no longer a member of the cluster. Skip it or abort the run.`,
       );
+    case 'consent-lapsed':
+      member.overrides = [];
+      draft.pause('operator', `${event.reason} Check the cluster, then resume or abort the run.`);
+      if (run.pause !== null) run.pause.needsConsent = true;
+      return;
     case 'halted':
       return draft.pause(event.reason, event.message);
   }

@@ -21,7 +21,7 @@ function ofActiveRun(summary: MaintenanceSummary, cluster: string): Announcement
     // Existing receivers already treat `paused` as the signal to stop.
     warnings.push({ id: idOf(run, member, 'hold', hold.sinceMs), run, event: 'paused', member, title, text });
   }
-  if (pause !== null && pause.kind !== 'operator') {
+  if (pause !== null && (pause.kind !== 'operator' || pause.needsConsent === true)) {
     const title = `${cluster}: maintenance is paused at ${member}`;
     const text = `The run is paused at ${member} (${place}). ${pause.message}`;
     return [
