@@ -28,7 +28,9 @@ import { InstanceFact } from './stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
 import {
   LATEST_RUN_KIND,
+  LOST_RUN_KIND,
   StoredDowntime,
+  StoredLostRun,
   StoredMaintenanceRun,
   downtimeKind,
   finishedRunKind,
@@ -73,6 +75,7 @@ const RECORDS = new Map<string, z.ZodMiniType>([
   ['channel-status', StoredChannelStatus],
   ['action', StoredActionRun],
   [LATEST_RUN_KIND, StoredMaintenanceRun],
+  [LOST_RUN_KIND, StoredLostRun],
   ['instance-dismissal', StoredDismissal],
 ]);
 

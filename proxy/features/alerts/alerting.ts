@@ -19,7 +19,9 @@ import { createChannelStatuses } from './channel-status.ts';
 import { createDeliveryLog } from './delivery-log.ts';
 import { createDispatcher } from './dispatcher.ts';
 import { type IncidentQueries, createIncidentQueries } from './incident-queries.ts';
+import { createLostRunCheck } from './lost-runs.ts';
 import { testChannels } from './messages.ts';
+import { validityOf } from './model/announcements.ts';
 import { summaryOf } from './model/engine.ts';
 import { createRecordBuffer } from './record-buffer.ts';
 import { deleted, loadRecords, silenceRecord } from './records.ts';
@@ -95,7 +97,23 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
   const parts = { ...deps, channels, buffer, statuses };
   const resender = createResender({ ...parts, isOpen: tracker.isOpen });
   const save = (): Promise<unknown> => withTimeout(flush());
-  const dispatcher = createDispatcher({ ...parts, deliveries, resender, save, retryDelayMs });
+  const dispatcher = createDispatcher({
+    ...parts,
+    deliveries,
+    resender,
+    save,
+    retryDelayMs,
+    validityOf: (message) =>
+      validityOf(
+        message,
+        (cluster) =>
+          clusters
+            .all()
+            .find(({ key }) => key === cluster)
+            ?.view().snapshot.maintenanceRun,
+      ),
+  });
+  const checkLostRuns = createLostRunCheck({ ...parts, notify: dispatcher.notify });
   const pingAlive = createAlivePing(settings.aliveUrl, log, now);
 
   const openIncidents = (): Incident[] => tracker.openIncidents().map(acknowledgments.overlay);
@@ -149,6 +167,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     if (isActive) {
       tracker.evaluate(new Map(clusters.all().map(({ key, view }) => [key, view().snapshot])), silences);
       dispatcher.resendOpenAlerts();
+      void checkLostRuns(clusters.all().map(({ key }) => key));
       if (channels.every((channel) => dispatcher.stateOf(channel).problem === null)) pingAlive();
     }
     publish();

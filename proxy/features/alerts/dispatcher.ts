@@ -7,7 +7,7 @@ import type { ChannelStatuses } from './channel-status.ts';
 import type { DeliveryLog } from './delivery-log.ts';
 import { destinationOf } from './destination.ts';
 import { buildDiscardedMessage, buildUndeliveredMessage } from './messages.ts';
-import { type Attempt, type Outbox, createOutbox } from './outbox.ts';
+import { type Attempt, type Outbox, type OutboxDeps, createOutbox } from './outbox.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { deleted, messageKey, messageRecord } from './records.ts';
 import type { Resender } from './resender.ts';
@@ -32,6 +32,7 @@ export type DispatcherDeps = {
   /** Writes the buffer. Resolves after a short time even if the store hangs. */
   save(): Promise<unknown>;
   send: Send;
+  validityOf: OutboxDeps['validityOf'];
   log: Pick<FastifyBaseLogger, 'error' | 'warn'>;
   now(): number;
   retryDelayMs: number;
@@ -69,6 +70,10 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
       log.error({ channel: channel.name, reason: attempt.reason }, 'a notification was not delivered');
     statuses.record(channel, attempt);
     deliveries.record(queued, attempt);
+    void save();
+  };
+  const onOutdated = ({ name }: AlertChannel, message: AlertMessage): void => {
+    dequeue({ channel: name, message });
     void save();
   };
   const onStuck = ({ name }: AlertChannel, message: AlertMessage, attempt: Attempt & { reason: string }) => {
@@ -119,7 +124,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     setSending(isSending) {
       if (isSending === (outbox !== null)) return;
       outbox?.stop();
-      outbox = isSending ? createOutbox({ ...deps, onAttempt, onStuck }) : null;
+      outbox = isSending ? createOutbox({ ...deps, onAttempt, onStuck, onOutdated }) : null;
       if (isSending) deliver([...waiting.values()]);
     },
     resendOpenAlerts() {

@@ -21,6 +21,8 @@ it('gives up no alert on the word of a clock that has just leapt', async ({ onTe
     },
     onAttempt: () => {},
     onStuck: () => {},
+    validityOf: () => 'valid',
+    onOutdated: () => {},
     now: () => nowMs,
     retryDelayMs: 1,
   });
@@ -39,4 +41,26 @@ it('gives up no alert on the word of a clock that has just leapt', async ({ onTe
   await expect.poll(() => tries).toBeGreaterThan(3);
   isAway = false;
   await expect.poll(() => sent).toEqual(['a']);
+});
+
+it('drops an outdated message, and defers an unconfirmed one without blocking others', async ({
+  onTestFinished,
+}) => {
+  const handled: string[] = [];
+  const outbox = createOutbox({
+    send: async () => ok(undefined),
+    validityOf({ id }) {
+      if (id === 'old') return 'outdated';
+      return id === 'ready' && !handled.includes('sent alert') ? 'unconfirmed' : 'valid';
+    },
+    onOutdated: (_channel, { id }) => void handled.push(`dropped ${id}`),
+    onAttempt: (_channel, { id }) => void handled.push(`sent ${id}`),
+    onStuck: () => {},
+    now: () => 0,
+    retryDelayMs: 1,
+  });
+  onTestFinished(() => outbox.stop());
+  for (const id of ['old', 'ready', 'alert'])
+    outbox.add(CHANNEL, { id, kind: 'maintenance', atMs: 0, title: '', text: '', link: null, alert: null });
+  await expect.poll(() => handled).toEqual(['dropped old', 'sent alert', 'sent ready']);
 });

@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { AlertChannel } from '../../config/config.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
+import type { Validity } from './model/announcements.ts';
 import type { Send } from './send.ts';
 
 export type Outbox = {
@@ -19,6 +20,9 @@ export type Attempt = { state: 'delivered' } | { state: 'retry' | 'failed'; reas
 
 export type OutboxDeps = {
   send: Send;
+  /** Asked immediately before each attempt. Later messages overtake an unconfirmed one. */
+  validityOf(message: AlertMessage): Validity;
+  onOutdated(channel: AlertChannel, message: AlertMessage): void;
   onAttempt(channel: AlertChannel, message: AlertMessage, attempt: Attempt): void;
   /** Called once between two deliveries, when a message has failed or is still undelivered after an hour. */
   onStuck(channel: AlertChannel, message: AlertMessage, attempt: Attempt & { reason: string }): void;
@@ -42,7 +46,8 @@ type Queue = {
   isReported: boolean;
 };
 
-export function createOutbox({ send, onAttempt, onStuck, now, retryDelayMs }: OutboxDeps): Outbox {
+export function createOutbox(deps: OutboxDeps): Outbox {
+  const { send, validityOf, onOutdated, onAttempt, onStuck, now, retryDelayMs } = deps;
   const queues = new Map<string, Queue>();
   const stopping = new AbortController();
   const { signal } = stopping;
@@ -63,6 +68,16 @@ export function createOutbox({ send, onAttempt, onStuck, now, retryDelayMs }: Ou
       const { message } = next;
       await next.stored;
       if (signal.aborted) return;
+      const validity = validityOf(message);
+      if (validity !== 'valid') {
+        queue.waiting.shift();
+        if (validity === 'outdated') onOutdated(channel, message);
+        else {
+          queue.waiting.push(next);
+          await pause(retryDelayMs, undefined, { signal }).catch(() => {});
+        }
+        continue;
+      }
       const sent = await send(channel, message, signal);
       if (sent.ok) {
         queue.waiting.shift();

@@ -106,6 +106,10 @@ export const StoredMaintenanceRun = z.object({
 });
 export type StoredMaintenanceRun = z.infer<typeof StoredMaintenanceRun>;
 
+/** Records that the channels were told about a run that can no longer be shown. Its ID is that of the message. */
+export const LOST_RUN_KIND = 'maintenance-lost';
+export const StoredLostRun = z.object({ cluster: text });
+
 export const StoredDowntime = z.object({
   cluster: text,
   instances: z.array(

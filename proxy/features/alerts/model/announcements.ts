@@ -11,8 +11,11 @@ import { type Recipient, wantsAnnouncement } from './routing.ts';
 type Announcement = Pick<AlertMessage, 'id' | 'title' | 'text'> &
   Omit<NonNullable<AlertMessage['maintenance']>, 'cluster'>;
 
+const readyIdOf = ({ id, member, stepSinceMs }: MaintenanceSummary): string =>
+  idOf(id, member, 'ready', stepSinceMs);
+
 function ofActiveRun(summary: MaintenanceSummary, cluster: string): Announcement[] {
-  const { id: run, member, position, total, step, stepSinceMs, pause, hold } = summary;
+  const { id: run, member, position, total, step, pause, hold } = summary;
   const place = `member ${position} of ${total}`;
   const warnings: Announcement[] = [];
   if (hold !== undefined && hold.reason !== null) {
@@ -32,7 +35,7 @@ function ofActiveRun(summary: MaintenanceSummary, cluster: string): Announcement
   if (step !== 'ready' || pause !== null) return warnings;
   const title = `${cluster}: ${member} is ready for maintenance`;
   const text = `${member} (${place}) is evacuated. You can update and reboot it now.`;
-  return [{ id: idOf(run, member, 'ready', stepSinceMs), run, event: 'ready', member, title, text }];
+  return [{ id: readyIdOf(summary), run, event: 'ready', member, title, text }];
 }
 
 function ofEndedRun(ended: EndedMaintenanceRun, cluster: string): Announcement {
@@ -48,6 +51,46 @@ function ofEndedRun(ended: EndedMaintenanceRun, cluster: string): Announcement {
     title: `${cluster}: maintenance ${outcome}`,
     text: `The run ${outcome} after ${formatDuration(endedAtMs - startedAtMs)}: ${describeRunResult(ended)}.${advice}`,
   };
+}
+
+const messageIdOf = (id: string): string => `${id}-maintenance`;
+
+export function addressAnnouncement(
+  { id, title, text, ...details }: Announcement,
+  cluster: string,
+  channels: readonly Recipient[],
+  publicUrl: string | null,
+  nowMs: number,
+): Addressed[] {
+  const path = `/clusters/${encodeURIComponent(cluster)}/maintenance/${encodeURIComponent(details.run)}`;
+  const message: AlertMessage = {
+    id: messageIdOf(id),
+    kind: 'maintenance',
+    atMs: nowMs,
+    title,
+    text,
+    link: publicUrl === null ? null : publicUrl + path,
+    alert: null,
+    maintenance: { cluster, ...details },
+  };
+  return channels
+    .filter((channel) => wantsAnnouncement(channel, cluster, details.member))
+    .map(({ name }) => ({ channel: name, message }));
+}
+
+/** A message is `unconfirmed` while the gates are checked again, for example after a restart. */
+export type Validity = 'valid' | 'unconfirmed' | 'outdated';
+
+/** Only "ready" expires, because a receiver may reboot the host when it arrives. */
+export function validityOf(
+  { id, maintenance }: AlertMessage,
+  activeRun: (cluster: string) => MaintenanceSummary | undefined,
+): Validity {
+  if (maintenance?.event !== 'ready') return 'valid';
+  const run = activeRun(maintenance.cluster);
+  if (run === undefined || run.pause !== null || id !== messageIdOf(readyIdOf(run))) return 'outdated';
+  if (run.step === 'ready') return 'valid';
+  return run.hold?.reason === null ? 'unconfirmed' : 'outdated';
 }
 
 /** Older IDs belong to steps that cannot return. */
@@ -67,22 +110,7 @@ export function announceRun(
   ];
   const due = current.filter(({ id }) => !announced.includes(id));
   if (due.length === 0) return null;
-  const messages = due.flatMap(({ id, title, text, ...details }) => {
-    const path = `/clusters/${encodeURIComponent(cluster.key)}/maintenance/${encodeURIComponent(details.run)}`;
-    const message: AlertMessage = {
-      id: `${id}-maintenance`,
-      kind: 'maintenance',
-      atMs: nowMs,
-      title,
-      text,
-      link: publicUrl === null ? null : publicUrl + path,
-      alert: null,
-      maintenance: { cluster: cluster.key, ...details },
-    };
-    return channels
-      .filter((channel) => wantsAnnouncement(channel, cluster.key, details.member))
-      .map(({ name }) => ({ channel: name, message }));
-  });
+  const messages = due.flatMap((each) => addressAnnouncement(each, cluster.key, channels, publicUrl, nowMs));
   // Current IDs go last, so that the end of the previous run stays listed throughout a long run.
   const ids = current.map(({ id }) => id);
   return {

@@ -3,6 +3,7 @@ import { assess } from '../../../domain/assess.ts';
 import { failed } from '../../../domain/testing/snapshots.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../../../wire/maintenance-summary.ts';
+import { validityOf } from './announcements.ts';
 
 const evacuate = (cluster: Scenario, member: string): void => {
   const statusSince = { atMs: cluster.nowMs, witnessed: true };
@@ -139,6 +140,27 @@ describe('maintenance messages', () => {
     expect(sent().map(({ text }) => text)).toEqual([
       'The run finished after 10 min: 4 of 5 members done, 1 skipped.',
     ]);
+  });
+
+  test('"ready" is withdrawn with the reason, and is valid only until then', () => {
+    const cluster = new Scenario();
+    const stepSinceMs = cluster.nowMs;
+    show(cluster, {});
+    const first = cluster.run(2);
+    const validity = () =>
+      first.map((message) => validityOf(message, () => cluster.overrides.maintenanceRun));
+    expect(validity()).toEqual(['valid']);
+    show(cluster, { step: 'gates', stepSinceMs, hold: { reason: null, sinceMs: stepSinceMs } });
+    expect([cluster.run(2), validity()]).toEqual([[], ['unconfirmed']]);
+    show(cluster, { step: 'gates', hold: { reason: 'node-1 is Offline.', sinceMs: cluster.nowMs } });
+    expect(cluster.run(2)).toMatchObject([
+      { text: expect.stringMatching(/^Do not reboot node-3.*node-1 is Offline/) },
+    ]);
+    show(cluster, { pause: { kind: 'operator', message: 'Paused by ops.', atMs: 2 } });
+    expect(cluster.run(2)).toEqual([]);
+    show(cluster, {});
+    expect(cluster.run(2)).toMatchObject([{ maintenance: { event: 'ready' } }]);
+    expect(validity()).toEqual(['outdated']);
   });
 
   test('the end of the previous run is not repeated during a long run', () => {
