@@ -6,6 +6,12 @@
     upgrade: dist
   become: true
 
+# Another member may have failed during the upgrade. Keep this task directly before the reboot.
+- name: Check that the member is still ready
+  ansible.builtin.command: '{{ rollcall }} maintenance wait {{ rollcall_options }} {{ ready.stdout | quote }}'
+  delegate_to: localhost
+  changed_when: false
+
 - name: Reboot
   ansible.builtin.reboot:
     reboot_timeout: 1800

@@ -253,9 +253,11 @@ export const COMMANDS = [
     summary: 'wait until a member is ready, and print its name',
     details:
       'Waits until a member is ready for maintenance, or the run pauses or ends. Keeps waiting while Rollcall restarts.\n' +
+      'With MEMBER, fails if the run has moved on from that member. Use this immediately before the reboot.\n' +
       'Standard output contains only the name of the ready member.\n' +
       'Exit code: 0 if a member is ready, 3 if the run is done, 4 if it is paused, 5 if it was aborted, 6 on timeout.',
     options: ['timeout', ...MAINTENANCE_OPTIONS],
+    operand: { name: 'MEMBER', required: false },
   },
   {
     name: 'maintenance continue',

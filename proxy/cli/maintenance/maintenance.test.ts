@@ -336,3 +336,12 @@ describe('status', () => {
     expect(stdout).toMatch(/p\/a +12 s .*p\/b +at most 5 s .*p\/c +unknown /s);
   });
 });
+
+test.each([
+  ['node-1', 'ready', 0],
+  ['node-1', 'restoring', 1],
+  ['node-2', 'ready', 1],
+] as const)('wait %s while node-1 is %s exits with %i', async (member, step, exitCode) => {
+  const { env } = await serve(reports({ json: runAt('gates') }, { json: runAt(step) }));
+  expect(await run(['wait', member], env)).toMatchObject({ exitCode });
+});

@@ -37,6 +37,15 @@ export async function waitForRun(
     const run = path.ok ? await readRun(api, path.value) : path;
     if (run.ok) {
       const outcome = outcomeOf(run.value);
+      if (
+        given.operand !== null &&
+        run.value.state === 'running' &&
+        !canBecomeReady(run.value, given.operand)
+      )
+        return errorOutput(
+          `do not reboot ${given.operand}: the run is at ${describeWait(run.value)}`,
+          EXIT.failed,
+        );
       if (outcome !== null) return outputOf(outcome, run.value, isJson);
     } else if (run.error.kind !== 'unavailable') return errorOutput(run.error.message, EXIT.failed);
     if (deadline.aborted) break;
@@ -50,6 +59,10 @@ export async function waitForRun(
     stdout: isJson ? formatJson({ outcome: 'timeout', member: null, run: null }) : '',
   };
 }
+
+const canBecomeReady = ({ members, current }: MaintenanceRun, member: string): boolean =>
+  member === current &&
+  members.some(({ name, step }) => name === member && ['gates', 'evacuating', 'ready'].includes(step));
 
 function outcomeOf({ state, members, current }: MaintenanceRun): Outcome | null {
   if (state !== 'running') return state;
