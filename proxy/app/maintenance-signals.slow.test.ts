@@ -28,6 +28,8 @@ async function start(options: SimOptions) {
   const messages = (): AlertMessage[] =>
     webhook.requests.map(({ body }) => AlertMessage.parse(JSON.parse(body)));
   const restart = async (): Promise<void> => {
+    // A message that is still in flight would be sent again.
+    await waitFor(async () => expect(JSON.parse(await get('/alerts')).channels[0].waiting).toBe(0));
     await service.close();
     await startProxy();
   };
