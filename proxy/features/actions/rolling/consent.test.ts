@@ -46,6 +46,7 @@ const depsWith = (access: Partial<AccessConfig>, token: Partial<IssuedToken> = {
     },
   },
   tokens: { list: () => [{ ...TOKEN, ...token }] },
+  reloadProblem: () => null,
   now: () => 100,
 });
 
@@ -53,6 +54,11 @@ it.each([
   ['account', 'is removed', depsWith({ accounts: [] })],
   ['account', 'becomes a viewer', depsWith({ accounts: [{ ...ACCOUNT, role: 'viewer' }] })],
   ['account', 'loses the cluster', depsWith({ accounts: [{ ...ACCOUNT, clusters: ['lab'] }] })],
+  [
+    'account',
+    'may be locked',
+    { ...depsWith({}), reloadProblem: () => ({ atMs: 101, suspendedAccounts: 1 }) },
+  ],
   ['token', 'is revoked', depsWith({}, { revokedAtMs: 100 })],
   ['token', 'expires', depsWith({}, { expiresAtMs: 100 })],
   ['token', 'is replaced', depsWith({}, { madeAtMs: 101 })],

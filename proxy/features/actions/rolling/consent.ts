@@ -5,6 +5,7 @@ import { canSeeCluster } from '../../../auth/viewer.ts';
 import type { Config } from '../../../config/config.ts';
 import { formatDuration } from '../../../domain/duration.ts';
 import { MAX_REBOOT_MS } from '../../../domain/maintenance-run.ts';
+import type { ReloadProblem } from '../../../wire/settings.ts';
 import type { Requester } from '../stored-run.ts';
 import type { RollingRun } from './run.ts';
 import type { Latest } from './store.ts';
@@ -12,6 +13,7 @@ import type { Latest } from './store.ts';
 export type ConsentDeps = {
   config: Pick<Config, 'access'>;
   tokens: Pick<Tokens, 'list'> | null;
+  reloadProblem(): Pick<ReloadProblem, 'atMs' | 'suspendedAccounts'> | null;
   now(): number;
 };
 
@@ -44,7 +46,7 @@ export function describeAbsence({ run, revision }: Latest, nowMs: number): strin
 export function describeLostRole(
   run: RollingRun,
   allowsAnonymous: boolean,
-  { config, tokens, now }: ConsentDeps,
+  { config, tokens, reloadProblem, now }: ConsentDeps,
 ): string | null {
   const sponsor = sponsorOf(run);
   const { name, by } = sponsor;
@@ -60,15 +62,18 @@ export function describeLostRole(
       ? null
       : `The settings that made ${name} an operator have changed.`;
   }
+  const consentAtMs = run.consent?.atMs ?? run.startedAtMs;
+  const problem = reloadProblem();
+  // An edit that cannot be applied locks the accounts that it removes, but `config` still lists them.
+  if (by === 'account' && problem !== null && problem.suspendedAccounts > 0 && problem.atMs > consentAtMs)
+    return `A configuration change has locked accounts since ${name} confirmed this run.`;
   const issued = tokens === null ? [] : tokens.list();
   if (by === 'token' && issued === null)
     return `The token ${name}, which confirmed this run, cannot be checked.`;
   // A later token with the same name is a different credential.
   const valid = issued?.filter(
     ({ madeAtMs, revokedAtMs, expiresAtMs }) =>
-      madeAtMs <= (run.consent?.atMs ?? run.startedAtMs) &&
-      revokedAtMs === null &&
-      now() < (expiresAtMs ?? Infinity),
+      madeAtMs <= consentAtMs && revokedAtMs === null && now() < (expiresAtMs ?? Infinity),
   );
   const holder = (by === 'token' ? valid : access?.accounts)?.find(
     (each) => each.name === name && each.role === 'operator',
