@@ -4,6 +4,7 @@
  */
 import './old-browser.ts';
 import { type ReactNode, startTransition } from 'react';
+import { flushSync } from 'react-dom';
 import { type Root, createRoot, hydrateRoot } from 'react-dom/client';
 import { type HydrationState, createBrowserRouter } from 'react-router';
 import type { FirstPage } from '~wire/first-page.ts';
@@ -91,6 +92,7 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
       display={parseDisplay(new URLSearchParams(page?.appearance))}
       router={router}
       onReady={() => {
+        if (isReady) return;
         isReady = true;
         void replayEarlyEvents();
       }}
@@ -111,7 +113,8 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
   setTimeout(() => {
     if (isReady) return;
     isClientRendered = true;
-    hydrated?.render(app());
+    // Render synchronously, so that no key press arrives between replacing a field and restoring its focus.
+    flushSync(() => hydrated?.render(app()));
   }, HYDRATION_TIMEOUT_MS);
 }
 

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
+import { delayChunk } from '../fixtures/delay-chunk.ts';
 import { openUserMenu } from '../fixtures/user-menu.ts';
 import { waitUntilHealthy } from '../fixtures/healthy.ts';
 
@@ -9,24 +10,6 @@ const SLOW = { offline: false, latency: 300, downloadThroughput: 50_000, uploadT
 
 const loadingOn = (page: Page) =>
   page.getByText('Loading…', { exact: true }).and(page.getByRole('status', { includeHidden: true }));
-
-/**
- * Delays a script chunk and returns a function that releases it. That function times out if the chunk is
- * never requested.
- */
-async function delayChunk(page: Page, name: string): Promise<() => Promise<void>> {
-  const { promise: released, resolve } = Promise.withResolvers<void>();
-  const { promise: requested, resolve: markRequested } = Promise.withResolvers<void>();
-  await page.route(`**/assets/${name}-*.js`, async (route) => {
-    markRequested();
-    await released;
-    await route.continue();
-  });
-  return async () => {
-    await requested;
-    resolve();
-  };
-}
 
 test('how the cluster stands can be read within 3 s at 50 kB/s', async ({ board, page, rollcall }) => {
   await board.open();
@@ -120,13 +103,12 @@ test(
     const loadKeyboard = await delayChunk(page, 'common');
     const loadDialogs = await delayChunk(page, 'dialogs');
     await board.open('/clusters/prod');
-    await page.evaluate(
-      `addEventListener('keydown', (event) => { if (event.ctrlKey) window.left = !event.defaultPrevented; })`,
-    );
+    await page.evaluate(`addEventListener('keydown', (event) => { window.lastKey = event; }, true)`);
     await page.keyboard.press('Control+k');
-    expect(await page.evaluate('window.left'), 'left to the browser, which has a search of its own').toBe(
-      false,
-    );
+    expect(
+      await page.evaluate('!window.lastKey.defaultPrevented'),
+      'left to the browser, which has a search of its own',
+    ).toBe(false);
     // As a shortcut, "g i" would open the instances page.
     await page.keyboard.type('logi');
     await loadKeyboard();

@@ -13,17 +13,25 @@
     CSS.supports('color', 'light-dark(#fff, #000)');
   if (!isSupported) page.className = 'stuck too-old';
 
-  // Queues clicks and key presses. The app replays them and clears the property when it has started.
+  // Queues user input. The app replays it and clears the property when it has started.
   window.pressedEarly = [];
   function queueEvent(event) {
-    if (!window.pressedEarly) return;
-    window.pressedEarly.push(event);
+    if (!isSupported || !window.pressedEarly || !event.target.closest) return;
+    var control = event.target.closest('button') || event.target;
+    var path = [];
+    for (var node = control; node; node = node.parentElement) path.push(node);
+    window.pressedEarly.push({ event: event, path: path, value: control.value, checked: control.checked });
+    // React may already be listening, and would then handle the event twice.
+    if (event.type !== 'focusin') event.stopPropagation();
+    // A native submission would reload the page without its query string.
+    if (event.type === 'submit') event.preventDefault();
     // Ctrl+K would focus the browser's search field, which would then receive the next keys.
     if ((event.ctrlKey || event.metaKey) && event.key === 'k') event.preventDefault();
   }
   // Use the capture phase, because React stops events during hydration.
-  document.addEventListener('click', queueEvent, true);
-  document.addEventListener('keydown', queueEvent, true);
+  ['click', 'keydown', 'input', 'submit', 'toggle', 'focusin'].forEach(function (type) {
+    document.addEventListener(type, queueEvent, true);
+  });
 
   function setStale(isStale) {
     var otherClasses = page.className.replace(' unanswered', '');
