@@ -100,7 +100,8 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     const { rings, parts, observedAtMs: nowMs } = snapshot;
     const own = reportsFor(record, reports, handled);
     for (const { id } of own) handled.add(id);
-    const isLive = rings.instances.status === 'ok' && rings.events.status === 'ok';
+    const isLive =
+      rings.instances.status === 'ok' && rings.events.status === 'ok' && rings.events.failure === null;
     const next: Maintenance = {
       ...record,
       operation: own.find((each) => each.operation !== null)?.operation ?? record.operation,
