@@ -59,6 +59,7 @@ test.each([
   ['clusters: [1]', { ok: true, value: [{ name: '', id: expect.any(String) }] }],
   ['clusters: prod', { ok: false, error: 'has a clusters value that is not a list' }],
   ['[a, b]', { ok: false, error: 'is not a YAML map' }],
+  ['hosts: [*.a]', { ok: false, error: 'has a value that starts with * and must be quoted' }],
   ['a: [', { ok: false, error: 'is not valid YAML' }],
 ])('%j has its names, or says why not', (text, expected) => {
   expect(clustersIn(text)).toEqual(expected);

@@ -1,5 +1,5 @@
 /** Reads and edits the clusters in a configuration file, preserving all other content, including comments. */
-import { type Document, isMap, isSeq, parseDocument } from 'yaml';
+import { type Document, isMap, isSeq, parseDocument, visit } from 'yaml';
 import { idFromName } from '../../config/values.ts';
 import { type Result, err, ok } from '../../result.ts';
 
@@ -19,6 +19,7 @@ export function clustersIn(text: string | null): Result<Names[], string> {
   if (text === null || text.trim() === '') return ok([]);
   const document = parseDocument(text, { schema: 'failsafe', prettyErrors: false });
   if (document.errors.length > 0) return err('is not valid YAML');
+  if (hasUndefinedAlias(document)) return err('has a value that starts with * and must be quoted');
   if (document.contents !== null && !isMap(document.contents)) return err('is not a YAML map');
   const clusters = document.get('clusters');
   if (clusters === undefined) return ok([]);
@@ -29,6 +30,16 @@ export function clustersIn(text: string | null): Result<Names[], string> {
       return { name, id: isMap(item) && item.has('id') ? String(item.get('id')) : idFromName(name) };
     }),
   );
+}
+
+function hasUndefinedAlias(document: Document): boolean {
+  let isFound = false;
+  visit(document, {
+    Alias(_key, alias) {
+      isFound ||= alias.resolve(document) === undefined;
+    },
+  });
+  return isFound;
 }
 
 /** A cluster entry in the file. Missing fields are null. */
