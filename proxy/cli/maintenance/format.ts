@@ -1,4 +1,5 @@
 /** Formats plans and runs for a terminal. Each line is escaped, so that cluster text cannot add lines. */
+import { plannedInterruptions } from '../../domain/placement/interruptions.ts';
 import { formatPreciseDuration } from '../../domain/duration.ts';
 import { holdReason } from '../../domain/maintenance-run.ts';
 import { escapeControlCharacters } from '../../escape-control-characters.ts';
@@ -114,6 +115,7 @@ export function formatPlan({ members, refusal }: MaintenancePlan): string {
         ].map(indent),
       ];
     }),
+    ...plannedInterruptions(members).map(({ label, text }) => `${label}: ${text}`),
     ...(refusal === null ? [] : ['', `The run cannot start: ${refusal}`]),
   ]);
 }

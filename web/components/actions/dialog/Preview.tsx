@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { ActionPreview } from '~wire/action.ts';
+import { Message } from '../../../ui/Message.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Timestamp } from '../../Timestamp.tsx';
 import { StatusShape } from '../../StatusShape.tsx';
@@ -64,7 +65,7 @@ function Effect({ effect: { weight, text } }: { effect: ActionPreview['effects']
       )}
       <p className="min-w-0 break-words">
         {weight !== 'plain' && <span className="sr-only">{WEIGHTS[weight].prefix}</span>}
-        <UntrustedText text={text} full />
+        <Message text={text} />
       </p>
     </li>
   );

@@ -1,0 +1,22 @@
+/** Names the running instances that a maintenance plan interrupts. */
+import type { InstanceOutcome } from '../../wire/instance-plan.ts';
+import type { MaintenancePlan } from '../../wire/maintenance-run.ts';
+import { qualifiedName } from '../instance-name.ts';
+import { isRunning } from './instance.ts';
+
+/** Worst first. An instance that the evacuation leaves running goes down with its host. */
+const GROUPS: readonly { label: string; outcomes: readonly InstanceOutcome[]; maxNames: number }[] = [
+  { label: 'Deleted', outcomes: ['deleted'], maxNames: Infinity },
+  { label: 'Down until their member is restored', outcomes: ['stops', 'unchanged'], maxNames: Infinity },
+  { label: 'May be down', outcomes: ['fails', 'unknown'], maxNames: Infinity },
+  { label: 'Down while they move, and again while they move back', outcomes: ['restarts'], maxNames: 30 },
+];
+
+export function plannedInterruptions(members: MaintenancePlan['members']): { label: string; text: string }[] {
+  const running = members.flatMap(({ evacuation }) => evacuation.instances).filter(isRunning);
+  return GROUPS.flatMap(({ label, outcomes, maxNames }) => {
+    const names = running.filter(({ outcome }) => outcomes.includes(outcome)).map(qualifiedName);
+    const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : '';
+    return names.length === 0 ? [] : { label, text: `${names.slice(0, maxNames).join(', ')}${more}` };
+  });
+}
