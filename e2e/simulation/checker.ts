@@ -1,0 +1,42 @@
+/** The contract between a run and the checker, which sees only what users see. */
+import type { AlertMessage } from '../../proxy/wire/alerts.ts';
+import type { Scenario, Step } from './scenario.ts';
+import type { Truth } from './truth.ts';
+
+export const CLUSTER = 'lab';
+
+/** Sends a request to Rollcall as an operator. */
+export type Api = (
+  path: string,
+  init?: { method: 'POST' | 'DELETE'; body?: unknown },
+) => Promise<{ status: number; text: string }>;
+
+/** One second of a run. `api` is null while Rollcall is not running. */
+export type Tick = { atMs: number; truth: Truth; api: Api | null; isReceiverUp: boolean };
+
+export type RunLog = {
+  /** The steps that were possible. `toMs` is when a step was undone. */
+  steps: { step: Step; fromMs: number; toMs: number | null }[];
+  /** What the webhook received. It subscribes to every kind of message. */
+  messages: { receivedAtMs: number; message: AlertMessage }[];
+  repairedAtMs: number;
+};
+
+export type Violation = { atMs: number; message: string };
+
+export type InvariantResult = { invariant: string; applied: number; violations: Violation[] };
+
+export type CheckResult = {
+  invariants: InvariantResult[];
+  /** The changes of the truth and of Rollcall's statements, oldest first. */
+  timeline: { atMs: number; source: 'truth' | 'rollcall'; text: string }[];
+};
+
+export type Checker = {
+  observe(tick: Tick): Promise<void>;
+  /** Whether the run can end: everything has recovered, or the time allowed for that has passed. */
+  isDone(log: RunLog): boolean;
+  finish(api: Api, log: RunLog): Promise<CheckResult>;
+};
+
+export type CreateChecker = (scenario: Scenario) => Checker;

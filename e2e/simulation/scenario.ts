@@ -1,0 +1,63 @@
+/** The input of a simulation run. It is plain JSON, so a shrunk scenario can be saved as a regression test. */
+
+export type ServerVersion = 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'incus-6' | 'incus-7';
+
+/** The access of Rollcall's certificate. `restricted` sees no project, and `projects` sees only `default`. */
+export type Access = 'admin' | 'viewer' | 'projects' | 'restricted';
+
+export type InstanceSetup = {
+  /** The initial name, which is unique in the cluster. Steps use it even after a rename. */
+  id: string;
+  project: string;
+  member: string;
+  type: 'container' | 'virtual-machine';
+  storage: 'local' | 'remote';
+  /** `boot.autostart` and `user.rollcall.watch`. Null leaves the key unset. */
+  autostart: boolean | null;
+  watch: boolean | null;
+};
+
+/** The members are named `node-1` to `node-N`. Every instance is running at the start. */
+export type Setup = {
+  version: ServerVersion;
+  access: Access;
+  members: number;
+  instances: InstanceSetup[];
+  healing: boolean;
+};
+
+/** Steps with `forS` are undone after that many seconds. */
+export type HostStep =
+  | { kind: 'crash' | 'restart' | 'freeze' | 'reboot' | 'partition' | 'block'; member: string; forS: number }
+  | { kind: 'power-loss'; members: string[]; forS: number }
+  | { kind: 'force-remove'; member: string };
+
+export type WorkloadStep =
+  | { kind: 'instance-dies' | 'start-fails'; instance: string; forS: number }
+  | { kind: 'instance-reboots'; instance: string }
+  | { kind: 'pool-fills' | 'pool-unavailable'; member: string; forS: number };
+
+export type OperatorStep =
+  | { kind: 'stop' | 'start' | 'rename' | 'delete'; instance: string }
+  | { kind: 'move'; instance: string; member: string }
+  | { kind: 'evacuate'; member: string; forS: number; fails: 'evacuation' | 'restore' | null };
+
+/** Steps that are requests to Rollcall's API. */
+export type DashboardStep =
+  | { kind: 'maintenance'; members: string[]; rebootS: number }
+  | { kind: 'silence'; member: string | null; forS: number }
+  | { kind: 'acknowledge' };
+
+export type ConnectionStep = { kind: 'lose-events' | 'slow-responses' | 'reject-certificate'; forS: number };
+
+export type ProcessStep =
+  | { kind: 'receiver-down'; forS: number }
+  | { kind: 'restart-rollcall'; clean: boolean; forS: number };
+
+export type ClusterStep = HostStep | WorkloadStep | OperatorStep | ConnectionStep;
+
+/** `atS` counts from the time at which Rollcall first reports the healthy cluster. */
+export type Step = (ClusterStep | DashboardStep | ProcessStep) & { atS: number };
+
+/** Any subset of the steps is valid, because a step that is not possible at its time is skipped. */
+export type Scenario = { seed: number; setup: Setup; steps: Step[] };

@@ -1,0 +1,57 @@
+/** What really happens in a cluster, independent of anything that Rollcall reports. */
+import type { ClusterStep } from './scenario.ts';
+
+export type MemberTruth = {
+  name: string;
+  isHostUp: boolean;
+  /** The daemon runs and is not frozen. */
+  isDaemonUp: boolean;
+  /** The member cannot reach the other members. */
+  isPartitioned: boolean;
+  /** Rollcall's network path to the member is blocked. */
+  isBlocked: boolean;
+  isVoter: boolean;
+  isLeader: boolean;
+  /** `failed` means that an operator's evacuation or restore failed and left the member Evacuated. */
+  evacuation: 'none' | 'running' | 'done' | 'failed' | 'restoring' | 'healed';
+  fullPools: string[];
+  unavailablePools: string[];
+};
+
+/**
+ * Why an instance is not running.
+ * - `requested`: a user stopped it or is moving it.
+ * - `planned`: an evacuation or restore stopped it, and has not failed.
+ * - `failed-work`: an evacuation or restore stopped it and then failed, or did not start it again.
+ * - `host`: it stopped with its host.
+ * - `died`: it stopped by itself.
+ */
+export type StopCause = 'requested' | 'planned' | 'failed-work' | 'host' | 'died';
+
+export type InstanceTruth = {
+  id: string;
+  project: string;
+  name: string;
+  member: string;
+  /** Null while the instance is running. */
+  stopped: StopCause | null;
+};
+
+/** Removed members and deleted instances are omitted. */
+export type Truth = {
+  database: 'ready' | 'electing' | 'lost';
+  members: MemberTruth[];
+  instances: InstanceTruth[];
+  areEventsLost: boolean;
+  areResponsesSlow: boolean;
+  isCertificateRejected: boolean;
+};
+
+/** A simulated or real cluster. Its promises can take time on the run's clock. */
+export type TestedCluster = {
+  /** Returns the function that undoes the step, or null if the step is not possible now. */
+  apply(step: ClusterStep): Promise<(() => Promise<void>) | null>;
+  /** Ends all faults, restores all members and starts every instance that no user stopped. */
+  repair(): Promise<void>;
+  truth(): Truth;
+};
