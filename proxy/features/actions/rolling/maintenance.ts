@@ -52,7 +52,7 @@ const MAX_WRITE_ATTEMPTS = 5;
 /** A store that hangs delays Pause and Abort only by this long. */
 const STORE_WAIT_MS = 3 * SECOND_MS;
 const NOT_STORED =
-  'This state is not stored yet, because Rollcall cannot write to its database. It is in effect, but is lost if Rollcall restarts first.';
+  'This state is not stored yet. It is in effect, but is lost if Rollcall restarts before it can write it to its database.';
 const NOT_COMPARED =
   'Rollcall cannot read its database. This is the last known state of the run, and earlier runs are not listed.';
 
@@ -70,7 +70,9 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
   const show = (run: RollingRun): MaintenanceRun => {
     const { cluster, id } = run;
     const isUnsaved =
-      runs.isUnsaved(cluster) && runs.hasFailedWrite(cluster) && runs.get(cluster).run?.id === id;
+      runs.isUnsaved(cluster) &&
+      (run.end !== null || runs.hasFailedWrite(cluster)) &&
+      runs.get(cluster).run?.id === id;
     // A run that only looks paused because of the store must still offer Pause.
     return {
       ...viewOf(runs.displayed(run)),
@@ -192,7 +194,7 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       if (run === undefined) return err(NOT_FOUND);
       const downtime =
         run.end === null || cached?.id === id
-          ? ok(await computeDowntime(cluster, turnsOf(run), run.end?.atMs ?? null, now))
+          ? ok(await computeDowntime(cluster, turnsOf(run), null, now))
           : await store.readDowntime(cluster.key, id);
       if (!downtime.ok) return err(notRead(downtime.error));
       // "Ready" may have been withdrawn while the downtime was computed.
