@@ -1,4 +1,4 @@
-import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance-run.ts';
+import { describeRunPosition, describeRunStep, holdReason, runWarning } from '~domain/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { FittingText } from './FittingText.tsx';
@@ -10,6 +10,7 @@ export function WallMaintenance({ run, onCard = false }: WallMaintenanceProps) {
   const warning = runWarning(run);
   const [where, step] = [describeRunPosition(run), describeRunStep(run)];
   const details = warning === null ? [step] : [`${step}: ${warning}`, step];
+  const shortest = holdReason(run) === null ? where : `Do not reboot ${run.member}`;
   return (
     <div
       role="group"
@@ -20,7 +21,7 @@ export function WallMaintenance({ run, onCard = false }: WallMaintenanceProps) {
       <div className="flex items-center gap-[0.4em] font-semibold">
         <StatusShape shape={warning === null ? 'evacuated' : 'attention'} className="size-[0.8em]" />
         <FittingText
-          texts={onCard ? [where] : [...details.map((text) => `${where} · ${text}`), where]}
+          texts={onCard ? [where] : [...details.map((text) => `${where} · ${text}`), shortest]}
           className="flex-1"
         />
       </div>

@@ -61,7 +61,9 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
           </span>
         </p>
         <div role="status" className="flex flex-col gap-1">
-          <h2 className={`font-medium tracking-[-0.012em] ${isReady && !stale ? 'text-verdict' : 'text-xl'}`}>
+          <h2
+            className={`font-medium tracking-[-0.012em] ${(isReady || holdReason(run) !== null) && !stale ? 'text-verdict' : 'text-xl'}`}
+          >
             <Sentence text={title} members={member === undefined ? [] : [member.name]} />
           </h2>
           <p className="max-w-[90ch] text-pretty text-soft empty:hidden md:text-lg">

@@ -46,7 +46,7 @@ export function rebootGates(situation: RebootSituation): Gate[] {
       ? { state: 'passed', message: 'No other member has failed.' }
       : { state: 'failed', message: problems.join(' '), causes: down.map(absenceOf) };
   return [
-    { id: 'incident', label: 'No open incident', ...health },
+    { id: 'incident', label: 'Other members are up', ...health },
     { id: 'quorum', label: 'Quorum survives', ...checkQuorum(situation, absent, lacksHeartbeats) },
     { id: 'operations', label: 'No other operation', ...checkOperations(situation) },
   ];
