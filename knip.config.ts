@@ -11,6 +11,7 @@ export default {
         'proxy/sim/main.ts',
         'e2e/{run,check,licences,sbom,advisories,screenshots}.ts',
         'e2e/clusters/{main,guard}.ts',
+        'e2e/simulation/{main,thread}.ts',
         'e2e/system/wrong-clock.ts',
         'e2e/**/*.{contract,system,e2e}.ts',
         'packaging/release.ts',

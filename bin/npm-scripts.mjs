@@ -11,6 +11,7 @@ const vite = [packageFile('node_modules/vite/bin/vite.js')];
 const COMMANDS = {
   test: { builds: false, programs: [[packageFile('e2e/run.ts'), ...args]] },
   'test:full': { builds: false, programs: [[packageFile('e2e/run.ts'), '--full', ...args]] },
+  simulate: { builds: false, programs: [[packageFile('e2e/simulation/main.ts'), ...args]] },
   check: { builds: false, programs: [[packageFile('e2e/check.ts'), ...args]] },
   licences: { builds: false, programs: [[packageFile('e2e/licences.ts'), ...args]] },
   sbom: { builds: false, programs: [[packageFile('e2e/sbom.ts'), ...args]] },

@@ -259,6 +259,12 @@ export async function startSim(options: SimOptions = {}) {
     viewer: pairOf(viewer),
     /** A certificate of type `metrics`. It can only read `/1.0/metrics`. */
     metrics: pairOf(metrics),
+    /** Creates and trusts another client certificate with full access. */
+    async addAdmin(name: string): Promise<PemPair> {
+      const added = await clientCertificate(name);
+      trust.trusted.set(...trustEntry(name, added, { trust: 'admin' }));
+      return pairOf(added);
+    },
     control,
     /**
      * Returns the number of pending responses of the daemon at `origin`, or Infinity if it is frozen. A

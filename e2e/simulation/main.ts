@@ -1,0 +1,94 @@
+/** `npm run simulate`. Exits with 1 after a violation, and with 2 if the command line is invalid. */
+import { existsSync } from 'node:fs';
+import type { InvariantResult } from './checker.ts';
+import { scenarioOf } from './generate.ts';
+import { type SimulateOptions, USAGE, parseOptions } from './options.ts';
+import {
+  failureLines,
+  scenarioLines,
+  summaryLines,
+  timelineLines,
+  violationLines,
+  violationsOf,
+} from './output.ts';
+import type { RunResult } from './run.ts';
+import { RUN_COMPLETES, Runner } from './runner.ts';
+import { loadScenario, saveScenario } from './scenario-file.ts';
+import type { Scenario } from './scenario.ts';
+import { shrink } from './shrink.ts';
+
+type Run = { scenario: Scenario; result: RunResult };
+type RunSummary = { invariants: InvariantResult[]; durationMs: number };
+
+const print = (lines: string[]): void => void process.stdout.write(`${lines.join('\n')}\n`);
+
+async function shrinkRun(run: Run, invariant: string, runner: Runner): Promise<Run> {
+  let smallest = run;
+  await shrink(run.scenario.steps, async (steps) => {
+    const scenario = { ...run.scenario, steps };
+    const result = await runner.run(scenario);
+    const fails = violationsOf(result, invariant).length > 0;
+    if (fails) smallest = { scenario, result };
+    return fails;
+  });
+  return smallest;
+}
+
+/** Without a runner, failures are not shrunk. */
+async function report(run: Run, options: SimulateOptions, runner?: Runner): Promise<RunSummary> {
+  const { brief, save } = options;
+  if (options.timeline)
+    print([`seed ${run.scenario.seed}`, ...scenarioLines(run.scenario), ...timelineLines(run.result), '']);
+  const invariants = run.result.invariants.filter(({ invariant }) =>
+    [options.invariant ?? invariant, RUN_COMPLETES].includes(invariant),
+  );
+  for (const { invariant } of invariants.filter(({ violations }) => violations.length > 0)) {
+    const { scenario, result } =
+      brief || runner === undefined ? run : await shrinkRun(run, invariant, runner);
+    print(
+      brief ? violationLines(scenario.seed, result, invariant) : failureLines(scenario, result, invariant),
+    );
+    if (save !== undefined) print([`Saved ${saveScenario(save, { ...scenario, invariant })}`]);
+  }
+  return { invariants, durationMs: run.result.endedAtMs - run.result.startedAtMs };
+}
+
+async function runAll(options: SimulateOptions): Promise<RunSummary[]> {
+  const { seeds, replay, jobs } = options;
+  const queue =
+    replay === undefined ? seeds.values().map((seed) => scenarioOf(seed)) : [loadScenario(replay)].values();
+  const summaries: RunSummary[] = [];
+  const work = async (): Promise<void> => {
+    const runner = new Runner();
+    try {
+      for (const scenario of queue)
+        summaries.push(await report({ scenario, result: await runner.run(scenario) }, options, runner));
+    } finally {
+      await runner.close();
+    }
+  };
+  await Promise.all(Array.from({ length: jobs }, work));
+  return summaries;
+}
+
+function usageError(message: string): number {
+  process.stderr.write(`${message}\n\n${USAGE}`);
+  return 2;
+}
+
+async function main(options: SimulateOptions): Promise<number> {
+  const { replay, invariant } = options;
+  if (replay !== undefined && !existsSync(replay)) return usageError(`--replay: "${replay}" does not exist.`);
+  const runs = await runAll(options);
+  const results = runs.flatMap(({ invariants }) => invariants);
+  const minutes = Math.round(runs.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000);
+  const totals = `Runs: ${runs.length}. Cluster time: ${minutes} min. Real time: ${Math.round(process.uptime())} s.`;
+  print([...summaryLines(results), '', totals]);
+  if (results.some(({ violations }) => violations.length > 0)) return 1;
+  if (invariant !== undefined && !results.some((each) => each.invariant === invariant))
+    return usageError(`--invariant: "${invariant}" is unknown. Omit the option to list the names.`);
+  return 0;
+}
+
+const parsed = parseOptions(process.argv.slice(2));
+process.exitCode = parsed.ok ? await main(parsed.value) : usageError(parsed.error);

@@ -1,0 +1,81 @@
+/** Formats the results of runs for the terminal. Times are seconds on the scale of a step's `atS`. */
+import type { InvariantResult, Violation } from './checker.ts';
+import type { RunResult } from './run.ts';
+import type { Scenario, Step } from './scenario.ts';
+
+const LINES_BEFORE = 25;
+const LINES_AFTER = 8;
+const MAX_VIOLATIONS = 5;
+
+const timeOf = ({ startedAtMs }: RunResult, atMs: number): string =>
+  `${Math.round((atMs - startedAtMs) / 1000)} s`;
+
+const describeStep = ({ kind, atS: _atS, ...fields }: Step): string =>
+  [kind, ...Object.entries(fields).map(([name, value]) => `${name}=${String(value)}`)].join(' ');
+
+export const violationsOf = (result: RunResult, name: string): Violation[] =>
+  result.invariants.find(({ invariant }) => invariant === name)?.violations ?? [];
+
+export const violationLines = (seed: number, result: RunResult, invariant: string): string[] =>
+  violationsOf(result, invariant).map(
+    ({ atMs, message }) => `seed ${seed}: ${invariant} at ${timeOf(result, atMs)}: ${message}`,
+  );
+
+export function scenarioLines({ setup, steps }: Scenario): string[] {
+  const { version, access, members, instances, healing } = setup;
+  return [
+    `Setup: ${version} access=${access} members=${members} instances=${instances.length} healing=${healing}`,
+    'Schedule:',
+    ...steps.map((step) => `${`${step.atS} s`.padStart(8)}  ${describeStep(step)}`),
+  ];
+}
+
+/** With a violation, returns only the lines around it. */
+export function timelineLines(result: RunResult, violation?: Violation): string[] {
+  const { timeline, log } = result;
+  if (timeline.length === 0) return [];
+  const entries = [
+    ...timeline,
+    ...log.steps.flatMap(({ step, fromMs, toMs }) => [
+      { atMs: fromMs, source: 'step', text: describeStep(step) },
+      ...(toMs === null ? [] : [{ atMs: toMs, source: 'step', text: `end of ${describeStep(step)}` }]),
+    ]),
+    { atMs: log.repairedAtMs, source: 'step', text: 'everything is repaired' },
+    ...(violation === undefined ? [] : [{ atMs: violation.atMs, source: 'FAILED', text: violation.message }]),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+  const index = entries.findIndex(({ source }) => source === 'FAILED');
+  const shown =
+    index === -1 ? entries : entries.slice(Math.max(0, index - LINES_BEFORE), index + LINES_AFTER);
+  return [
+    `Timeline (0 s is ${new Date(result.startedAtMs).toISOString()}):`,
+    ...shown.map(
+      ({ atMs, source, text }) => `${timeOf(result, atMs).padStart(8)}  ${source.padEnd(8)}  ${text}`,
+    ),
+  ];
+}
+
+export const failureLines = (scenario: Scenario, result: RunResult, invariant: string): string[] => [
+  ...violationLines(scenario.seed, result, invariant).slice(0, MAX_VIOLATIONS),
+  ...scenarioLines(scenario),
+  ...timelineLines(result, violationsOf(result, invariant)[0]),
+  '',
+];
+
+/** `results` has one entry per run and invariant. */
+export function summaryLines(results: readonly InvariantResult[]): string[] {
+  const groups = [...Map.groupBy(results, ({ invariant }) => invariant)];
+  const width = Math.max(0, ...groups.map(([name]) => name.length));
+  const row = (name: string, ...cells: (string | number)[]): string =>
+    name.padEnd(width) + cells.map((cell) => String(cell).padStart(13)).join('');
+  return [
+    row('Invariant', 'Applied', 'Violations', 'Failed runs'),
+    ...groups.map(([name, runs]) =>
+      row(
+        name,
+        runs.reduce((sum, { applied }) => sum + applied, 0),
+        runs.reduce((sum, { violations }) => sum + violations.length, 0),
+        runs.filter(({ violations }) => violations.length > 0).length,
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,62 @@
+/** Performs the steps of a scenario and logs those that were possible. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RunLog } from './checker.ts';
+import { acknowledge, attendMaintenance, silence, startMaintenance } from './operator.ts';
+import type { Rollcall } from './rollcall.ts';
+import type { Step } from './scenario.ts';
+import type { TestedCluster } from './truth.ts';
+
+export type RunContext = {
+  cluster: TestedCluster;
+  rollcall: Rollcall;
+  receiver: { isUp: boolean };
+  log: RunLog;
+  startedAtMs: number;
+  signal: AbortSignal;
+};
+
+type Finish = () => Promise<void>;
+
+const NOTHING: Finish = async () => {};
+
+/** Resolves when the step has been undone, or to false if it was not possible. */
+export async function perform(step: Step, context: RunContext): Promise<boolean> {
+  const { log, signal } = context;
+  const entry: RunLog['steps'][number] = { step, fromMs: Date.now(), toMs: null };
+  const finish = await begin(step, context);
+  if (finish === null) return false;
+  log.steps.push(entry);
+  if ('forS' in step) await sleep(step.forS * 1000, undefined, { signal });
+  else if (step.kind !== 'maintenance') return true;
+  await finish();
+  entry.toMs = Date.now();
+  return true;
+}
+
+async function begin(step: Step, context: RunContext): Promise<Finish | null> {
+  const { cluster, rollcall, receiver, startedAtMs, signal } = context;
+  const { api } = rollcall;
+  if (step.kind === 'silence') return (await silence(api, step)) ? NOTHING : null;
+  if (step.kind === 'acknowledge') return (await acknowledge(api)) ? NOTHING : null;
+  if (step.kind === 'maintenance') {
+    const id = await startMaintenance(api, step);
+    const reboot = (member: string): Promise<boolean> => {
+      const atS = Math.round((Date.now() - startedAtMs) / 1000);
+      return perform({ kind: 'reboot', member, forS: step.rebootS, atS }, context);
+    };
+    return id === null ? null : () => attendMaintenance(api, id, reboot, signal);
+  }
+  if (step.kind === 'receiver-down') {
+    if (!receiver.isUp) return null;
+    receiver.isUp = false;
+    return async () => {
+      receiver.isUp = true;
+    };
+  }
+  if (step.kind === 'restart-rollcall') {
+    if (!rollcall.isRunning) return null;
+    await (step.clean ? rollcall.stop() : rollcall.kill());
+    return () => rollcall.start();
+  }
+  return cluster.apply(step);
+}

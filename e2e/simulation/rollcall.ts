@@ -1,0 +1,124 @@
+/** Runs the real service in this thread, with its default settings and a SQLite file. */
+import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Service, serve } from '../../proxy/app/serve.ts';
+import { type Config, EXTRA_KINDS } from '../../proxy/config/config.ts';
+import { systemFiles } from '../../proxy/config/files.ts';
+import { DEFAULT_FILE, parseConfig } from '../../proxy/config/parse-config.ts';
+import { formatProblem } from '../../proxy/config/problems.ts';
+import { openStore } from '../../proxy/history/open.ts';
+import { createLog } from '../../proxy/log.ts';
+import { type Random, seededRandom } from '../../proxy/sim/random.ts';
+import type { PemPair } from '../../proxy/sim/sim.ts';
+import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
+import { VERSION } from '../../proxy/version.ts';
+import { type Api, CLUSTER } from './checker.ts';
+
+/** `actions` must differ from `client`. Null disables actions. */
+export type Connection = {
+  endpoints: readonly string[];
+  serverCertPem: string;
+  client: PemPair;
+  actions: PemPair | null;
+};
+
+export class Rollcall {
+  readonly #directory = mkdtempSync(join(tmpdir(), 'rollcall-simulation-'));
+  readonly #config: Config;
+  readonly #random: Random;
+  #service: Service | null = null;
+  /** True while a killed service closes. Its notifications must be discarded. */
+  isBeingKilled = false;
+
+  constructor(connection: Connection, webhookUrl: string, seed: number) {
+    this.#config = configure(this.#directory, connection, webhookUrl);
+    this.#random = seededRandom(seed);
+  }
+
+  get isRunning(): boolean {
+    return this.#service !== null;
+  }
+
+  /** Returns 502 while Rollcall is not running, as a reverse proxy would. */
+  readonly api: Api = async (url, init) => {
+    if (this.#service === null) return { status: 502, text: '' };
+    const hasBody = init?.body !== undefined;
+    const { statusCode, body } = await this.#service.app.inject({
+      url,
+      method: init?.method ?? 'GET',
+      headers: { 'x-rollcall': '1', ...(hasBody && { 'content-type': 'application/json' }) },
+      ...(hasBody && { payload: JSON.stringify(init.body) }),
+    });
+    return { status: statusCode, text: body };
+  };
+
+  async start(): Promise<void> {
+    const config = this.#config;
+    this.#service = await serve({
+      config,
+      log: createLog(config.logLevel, process.stderr),
+      version: VERSION,
+      staticDir: null,
+      enrolling: STUB_ENROLLER,
+      readSettings: () => ({ ok: true, config, warnings: [] }),
+      replace: () => 'the simulation does not reload the configuration',
+      async openStore(location) {
+        const store = await openStore(location ?? ':memory:');
+        if (!store.ok) throw new Error(store.error.message);
+        return store.value;
+      },
+      now: Date.now,
+      random: this.#random,
+    });
+  }
+
+  async stop(): Promise<void> {
+    const service = this.#service;
+    this.#service = null;
+    await service?.close();
+  }
+
+  /** Leaves the files as SIGKILL would, by discarding everything that the shutdown writes. */
+  async kill(): Promise<void> {
+    const { dataDir } = this.#config;
+    const copy = join(this.#directory, 'killed');
+    cpSync(dataDir, copy, { recursive: true, filter: (file) => !file.endsWith('-shm') });
+    this.isBeingKilled = true;
+    await this.stop();
+    this.isBeingKilled = false;
+    rmSync(dataDir, { recursive: true });
+    renameSync(copy, dataDir);
+  }
+
+  async remove(): Promise<void> {
+    await this.stop();
+    rmSync(this.#directory, { recursive: true });
+  }
+}
+
+function configure(cwd: string, connection: Connection, url: string): Config {
+  const { endpoints, serverCertPem, client, actions } = connection;
+  const write = (name: string, text: string): string => {
+    writeFileSync(join(cwd, name), text, { mode: 0o600 });
+    return name;
+  };
+  const writePair = (name: string, { certPem, keyPem }: PemPair): object => ({
+    clientCert: write(`${name}.crt`, certPem),
+    clientKey: write(`${name}.key`, keyPem),
+  });
+  const cluster = {
+    name: CLUSTER,
+    endpoints,
+    serverCert: write('cluster.crt', serverCertPem),
+    ...writePair('client', client),
+    ...(actions !== null && { actions: { ...writePair('actions', actions), withoutLogIn: true } }),
+  };
+  const alerts = { channels: [{ type: 'webhook', url, extraKinds: EXTRA_KINDS }] };
+  write(DEFAULT_FILE, JSON.stringify({ clusters: [cluster], alerts }));
+  const env = { ROLLCALL_LOG_LEVEL: process.env['ROLLCALL_LOG_LEVEL'] ?? 'silent' };
+  const read = parseConfig({ env, flags: {}, cwd, files: systemFiles, nowMs: Date.now() });
+  if (!read.ok) throw new Error(read.problems.map(formatProblem).join('\n'));
+  // Without a file, there is no file watcher, whose events would arrive in real time.
+  return { ...read.config, file: null, listen: { ...read.config.listen, port: 0 } };
+}

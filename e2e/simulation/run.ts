@@ -1,0 +1,91 @@
+/** Runs a scenario against a simulated or real cluster. It uses the global timers, which may be virtual. */
+import { setMaxListeners } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ClustersResponse } from '../../proxy/wire/api.ts';
+import { createChecker } from './check/create-checker.ts';
+import type { Api, CheckResult, RunLog } from './checker.ts';
+import { type RunContext, perform } from './perform.ts';
+import { startReceiver } from './receiver.ts';
+import { type Connection, Rollcall } from './rollcall.ts';
+import type { Scenario } from './scenario.ts';
+import type { TestedCluster } from './truth.ts';
+
+export type RunResult = CheckResult & { log: RunLog; startedAtMs: number; endedAtMs: number };
+
+const TICK_MS = 1000;
+const STARTUP_TIMEOUT_MS = 120_000;
+/** The time between the end of the last step and the repair, in which a partial recovery is visible. */
+const REPAIR_DELAY_MS = 45_000;
+/** Only catches hangs. */
+const WAIT_TIMEOUT_MS = 2 * 3_600_000;
+
+export async function runScenario(
+  scenario: Scenario,
+  cluster: TestedCluster,
+  connection: Connection,
+): Promise<RunResult> {
+  const log: RunLog = { steps: [], messages: [], repairedAtMs: Infinity };
+  const receiver = { isUp: true };
+  const webhook = await startReceiver(log.messages, (): boolean => receiver.isUp && !rollcall.isBeingKilled);
+  const rollcall = new Rollcall(connection, webhook.url, scenario.seed);
+  const ended = new AbortController();
+  const { signal } = ended;
+  setMaxListeners(0, signal);
+  try {
+    await rollcall.start();
+    await waitUntilHealthy(rollcall.api);
+    const startedAtMs = Date.now();
+    const checked = await play(scenario, { cluster, rollcall, receiver, log, startedAtMs, signal });
+    return { ...checked, log, startedAtMs, endedAtMs: Date.now() };
+  } finally {
+    ended.abort();
+    await rollcall.remove();
+    webhook.close();
+  }
+}
+
+async function waitUntilHealthy(api: Api): Promise<void> {
+  const deadlineMs = Date.now() + STARTUP_TIMEOUT_MS;
+  for (;;) {
+    await sleep(TICK_MS - (Date.now() % TICK_MS));
+    const [summary] = ClustersResponse.parse(JSON.parse((await api('/api/clusters')).text)).clusters;
+    if (summary?.level === 'ok') return;
+    if (Date.now() > deadlineMs) throw new Error(`the cluster is not OK at the start: ${summary?.sentence}`);
+  }
+}
+
+async function play(scenario: Scenario, context: RunContext): Promise<CheckResult> {
+  const { cluster, rollcall, receiver, log, startedAtMs } = context;
+  const checker = createChecker(scenario);
+  const errors: unknown[] = [];
+  let activeTasks = 0;
+  const inBackground = async (task: Promise<unknown>): Promise<void> => {
+    activeTasks++;
+    await task.catch((error: unknown) => errors.push(error));
+    activeTasks--;
+  };
+  const observeUntil = async (goal: string, isReached: () => boolean): Promise<void> => {
+    const deadlineMs = Date.now() + WAIT_TIMEOUT_MS;
+    while (!isReached()) {
+      if (Date.now() > deadlineMs) throw new Error(`timed out while waiting for ${goal}`);
+      await sleep(TICK_MS - (Date.now() % TICK_MS));
+      const api = rollcall.isRunning ? rollcall.api : null;
+      await checker.observe({ atMs: Date.now(), truth: cluster.truth(), api, isReceiverUp: receiver.isUp });
+      if (errors.length > 0) throw errors[0];
+    }
+  };
+
+  // Steps start between two observations, so Rollcall never stops during one.
+  for (const step of scenario.steps.toSorted((a, b) => a.atS - b.atS)) {
+    await observeUntil('the next step', () => Date.now() >= startedAtMs + step.atS * 1000);
+    void inBackground(perform(step, context));
+  }
+  await observeUntil('the end of the steps', () => activeTasks === 0);
+  const repairAtMs = Date.now() + REPAIR_DELAY_MS;
+  await observeUntil('the start of the repair', () => Date.now() >= repairAtMs);
+  void inBackground(cluster.repair());
+  await observeUntil('the end of the repair', () => activeTasks === 0);
+  log.repairedAtMs = Date.now();
+  await observeUntil('the recovery', () => checker.isDone(log));
+  return checker.finish(rollcall.api, log);
+}
