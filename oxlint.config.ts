@@ -148,6 +148,24 @@ const stored = restrict(
   TESTS,
 );
 
+/** A checker that shared rules with the product would share its mistakes. */
+const checker = restrict(
+  ['e2e/simulation/check/**'],
+  [
+    {
+      group: [
+        '**/proxy/**',
+        '!**/proxy/wire/**',
+        '~domain/*',
+        '**/web/**',
+        ...GLOBAL_RESTRICTIONS.flatMap(({ group }) => group),
+      ],
+      message: 'The checker may import only the wire schemas, and nothing from domain/ or features/.',
+    },
+  ],
+  TESTS,
+);
+
 /** Tools require a default export from their configuration files. */
 const defaultExports: OxlintOverride = {
   files: ['**/*.config.ts', '.size-limit.ts'],
@@ -231,6 +249,7 @@ export default defineConfig({
     ...roots,
     ...folders,
     stored,
+    checker,
     defaultExports,
   ],
 });

@@ -1,0 +1,94 @@
+/** Samples the truth and Rollcall during a run, and evaluates the invariants at its end. */
+import type { AlertsResponse } from '../../../proxy/wire/alerts.ts';
+import type { CreateChecker, InvariantResult, Violation } from '../checker.ts';
+import type { Evidence, Invariant } from './evidence.ts';
+import { adviceIsSafe } from './invariants/advice-is-safe.ts';
+import { everyNotificationArrives } from './invariants/every-notification-arrives.ts';
+import { everythingRecovers } from './invariants/everything-recovers.ts';
+import { noFalseAlarm } from './invariants/no-false-alarm.ts';
+import { noFalseGreen } from './invariants/no-false-green.ts';
+import { oneOutageIsOneIncident } from './invariants/one-outage-one-incident.ts';
+import { resolvedMeansRecovered } from './invariants/resolved-means-recovered.ts';
+import { viewsAgree } from './invariants/views-agree.ts';
+import type { Frame } from './observability.ts';
+import { outagesOf } from './outages.ts';
+import { readRecords } from './records.ts';
+import { timelineOf } from './timeline.ts';
+import { ALERT_MS, MAX_RETRY_MS, POLL_MS, RECOVERY_MS, STABLE_MS, TICK_MS } from './tolerances.ts';
+import { type View, read, readView, staleParts } from './views.ts';
+
+const INVARIANTS: Readonly<Record<string, Invariant>> = {
+  'no-false-green': noFalseGreen,
+  'no-false-alarm': noFalseAlarm,
+  'resolved-means-recovered': resolvedMeansRecovered,
+  'one-outage-one-incident': oneOutageIsOneIncident,
+  'every-notification-arrives': everyNotificationArrives,
+  'views-agree': viewsAgree,
+  'advice-is-safe': adviceIsSafe,
+  'everything-recovers': everythingRecovers,
+};
+
+/** A violation that repeats is reported once. */
+function evaluate(name: string, invariant: Invariant, evidence: Evidence): InvariantResult {
+  let applied = 0;
+  const violations = new Map<string, Violation>();
+  invariant(evidence, (holds, tag, atMs, detail) => {
+    applied += 1;
+    const message = `${tag}: ${detail}`;
+    if (!holds && !violations.has(message)) violations.set(message, { atMs, message });
+  });
+  return {
+    invariant: name,
+    applied,
+    violations: [...violations.values()].toSorted((a, b) => a.atMs - b.atMs),
+  };
+}
+
+const isRecovered = (view: View): boolean =>
+  view.verdict.level === 'ok' && view.snapshot.incident === undefined && staleParts(view).length === 0;
+
+export const createChecker: CreateChecker = ({ setup }) => {
+  const frames: Frame[] = [];
+  const views: View[] = [];
+  let unsettledAtMs = 0;
+  let mayHaveQueue = false;
+
+  return {
+    async observe({ atMs, truth, api, isReceiverUp }) {
+      let view = api && (frames.at(-1)?.view ?? null);
+      mayHaveQueue ||= !isReceiverUp;
+      // Ticks in real time are not exactly one second apart.
+      if (api !== null && (view === null || atMs - view.atMs > POLL_MS - TICK_MS / 2)) {
+        view = await readView(api, atMs, views);
+        views.push(view);
+        if (!isRecovered(view)) unsettledAtMs = atMs;
+        else if (mayHaveQueue && isReceiverUp) {
+          const { channels }: AlertsResponse = JSON.parse(await read(api, '/api/alerts'));
+          mayHaveQueue = channels.some(({ waiting }) => waiting > 0);
+        }
+      }
+      frames.push({ atMs, truth, view });
+    },
+
+    isDone({ repairedAtMs }) {
+      const nowMs = views.at(-1)?.atMs ?? 0;
+      if (nowMs >= repairedAtMs + RECOVERY_MS + Math.max(STABLE_MS, MAX_RETRY_MS)) return true;
+      return !mayHaveQueue && nowMs >= Math.max(repairedAtMs + ALERT_MS, unsettledAtMs + 3 * POLL_MS);
+    },
+
+    async finish(api, log) {
+      const [first, last] = [frames[0], frames.at(-1)];
+      if (first === undefined || last === undefined) throw new Error('The run has no ticks.');
+      const outages = outagesOf(setup, frames);
+      const affected = last.truth.instances.filter(({ id }) =>
+        outages.some(({ instance, unplanned }) => instance?.id === id && unplanned !== null),
+      );
+      const records = await readRecords(api, { fromMs: first.atMs, toMs: last.atMs }, views, affected);
+      const evidence: Evidence = { ...records, setup, log, frames, views, outages };
+      return {
+        invariants: Object.entries(INVARIANTS).map(([name, each]) => evaluate(name, each, evidence)),
+        timeline: timelineOf(evidence),
+      };
+    },
+  };
+};

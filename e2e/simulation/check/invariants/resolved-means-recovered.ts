@@ -1,0 +1,18 @@
+import { type Assert, type Evidence, incidentsOf } from '../evidence.ts';
+import { isWatched } from '../observability.ts';
+import { tagOf } from '../outages.ts';
+
+/** No incident resolves while anything that it took down is still down. */
+export function resolvedMeansRecovered(evidence: Evidence, assert: Assert): void {
+  for (const outage of evidence.outages) {
+    const { unplanned, instance, label } = outage;
+    if (unplanned === null) continue;
+    const tag = `still-down/${tagOf(outage)}${instance && !isWatched(instance) ? '-unwatched' : ''}`;
+    for (const { endedAtMs, history, title } of incidentsOf(evidence, outage)) {
+      if (endedAtMs === null || endedAtMs < unplanned.fromMs) continue;
+      const atMs = history.findLast(({ kind }) => kind === 'resolved')?.atMs ?? endedAtMs;
+      const isDown = evidence.frames.some((frame) => frame.atMs >= atMs && frame.atMs < unplanned.toMs);
+      assert(!isDown, tag, atMs, `"${title}" resolved while ${label} was still down`);
+    }
+  }
+}

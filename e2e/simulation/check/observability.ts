@@ -1,0 +1,57 @@
+/** What Rollcall could observe, given its access and the state of the cluster and the network. */
+import type { InstanceSetup, Setup } from '../scenario.ts';
+import type { InstanceTruth, MemberTruth, Truth } from '../truth.ts';
+import { between } from './spans.ts';
+import { FRESH_MS, INSTANCE_EVENT_MS, RESUBSCRIBE_MS } from './tolerances.ts';
+import type { View } from './views.ts';
+
+/** One tick. `view` is the latest view, or null while Rollcall is not running. */
+export type Frame = { atMs: number; truth: Truth; view: View | null };
+
+export const memberIn = ({ truth }: Frame, name: string | undefined): MemberTruth | undefined =>
+  truth.members.find((member) => member.name === name);
+
+export const instanceIn = ({ truth }: Frame, id: string): InstanceTruth | undefined =>
+  truth.instances.find((instance) => instance.id === id);
+
+export const isInService = (member: MemberTruth): boolean => member.isDaemonUp && !member.isPartitioned;
+
+export const isHealthy = (member: MemberTruth): boolean => isInService(member) && !member.isBlocked;
+
+export const isVisible = ({ access }: Setup, { project }: { project: string }): boolean =>
+  access !== 'restricted' && (access !== 'projects' || project === 'default');
+
+export const isWatched = ({ watch, autostart }: InstanceSetup): boolean => watch ?? autostart === true;
+
+export const canReadCluster = ({ truth, view }: Frame): boolean =>
+  view !== null &&
+  truth.database === 'ready' &&
+  !truth.isCertificateRejected &&
+  truth.members.some(isHealthy);
+
+/** Whether Rollcall can read the member's instances and pools. */
+export function canReadMember(frame: Frame, name: string | undefined): boolean {
+  const member = memberIn(frame, name);
+  return member !== undefined && isHealthy(member) && canReadCluster(frame);
+}
+
+/** The subscription can be on any member. A stalled member swallows events without closing it. */
+const canDeliverEvents = (frame: Frame): boolean =>
+  canReadCluster(frame) &&
+  !frame.truth.areEventsLost &&
+  !frame.truth.areResponsesSlow &&
+  frame.truth.members.every(isHealthy);
+
+function claimsAllEvents({ view }: Frame): boolean {
+  const events = view?.snapshot.rings.events;
+  return events?.status === 'ok' && events.failure === null;
+}
+
+/** Whether an event must have arrived: Rollcall had time to subscribe, or said that it had subscribed. */
+export function receivesEvents(frames: readonly Frame[], atMs: number): boolean {
+  const since = (ms: number): Frame[] => between(frames, atMs - ms, atMs + INSTANCE_EVENT_MS);
+  return (
+    since(RESUBSCRIBE_MS).every(canDeliverEvents) ||
+    since(FRESH_MS).every((frame) => canDeliverEvents(frame) && claimsAllEvents(frame))
+  );
+}
