@@ -1,7 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { ActionPreview } from '~wire/action.ts';
 import { Message } from '../../../ui/Message.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Timestamp } from '../../Timestamp.tsx';
 import { StatusShape } from '../../StatusShape.tsx';
 import { InstancePlanTable } from './InstancePlanTable.tsx';
