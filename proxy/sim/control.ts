@@ -14,6 +14,7 @@ import { instanceFaults } from './instance-fault-control.ts';
 import { maintain } from './maintenance.ts';
 import type { LoggedRequest } from './shared-server.ts';
 import { garbageKinds } from './garbage.ts';
+import { connectionFaults } from './connection-control.ts';
 import { placementControls } from './placement-control.ts';
 import { cutPower, shutDown, startDaemon, stopDaemon } from './power.ts';
 import type { Cluster } from './request.ts';
@@ -63,6 +64,8 @@ export function createControl({
     return node;
   };
 
+  const connections = connectionFaults(cluster, nodeNamed);
+
   const powerOff = (node: Node, how: 'stop' | 'kill') => stopDaemon(node, how, cluster);
   const powerOn = (node: Node, prepare?: () => void) => startDaemon(node, cluster, prepare);
 
@@ -75,7 +78,7 @@ export function createControl({
   const thaw = ({ member, daemon }: Node): void => {
     if (!member.frozen) return;
     world.thaw(member);
-    daemon.thaw();
+    if (!member.isPathBlocked) daemon.thaw();
   };
 
   /**
@@ -167,7 +170,7 @@ export function createControl({
       powerOff(node, 'kill'),
     ),
     slow: fault(
-      'Delays every response by `ms` of real time. 0 resets it.',
+      'Delays every response by `ms`, regardless of the speed. 0 resets it.',
       { ...example, ms: 1500 },
       z.tuple([Name, z.int().min(0).max(600_000)]),
       (member, ms) => {
@@ -328,6 +331,7 @@ export function createControl({
       trust.refusesAll = false;
       cluster.pools.clearFaults();
       world.upgrades.finish();
+      await connections.loseEvents(false);
       await Promise.all(
         fleet.nodes().map(async (node) => {
           node.garbage = null;
@@ -336,6 +340,8 @@ export function createControl({
           node.member.blocked = false;
           node.member.forced = { load: null, memory: null };
           thaw(node);
+          world.setPartitioned(node.member, false);
+          if (node.member.isPathBlocked) await connections.blockPath(node.member.name, false);
           makeAllAvailable(node.member, cluster);
           await powerOn(node);
           if (node.member.evacuation === 'evacuated') await runMaintenance('restore', node);
@@ -344,9 +350,12 @@ export function createControl({
     }),
 
     ...workloadFaults(cluster, (member) => nodeNamed(member).member),
+    ...connections,
     ...instanceFaults(cluster),
     ...placementControls(cluster, (member) => nodeNamed(member).member),
 
+    /** The live state, for tests that compare a client's view with what really happened. */
+    state: (): Cluster => cluster,
     world: async () => ({
       name: cluster.name,
       // This field holds the simulated version. Its name is kept for compatibility with control API clients.

@@ -7,7 +7,14 @@ import type { Timings } from './timings.ts';
 type Voter = { id: number; responsive: boolean };
 
 /** Why the leader was lost. Determines how long the election takes. */
-export type LossReason = 'crash' | 'freeze' | 'handover';
+export type LossReason = 'crash' | 'freeze' | 'partition' | 'handover';
+
+const electionTimings = {
+  crash: 'electionAfterCrashMs',
+  freeze: 'electionAfterFreezeMs',
+  partition: 'electionAfterPartitionMs',
+  handover: 'handoverMs',
+} as const satisfies Record<LossReason, keyof Timings>;
 
 type State =
   | { kind: 'ready'; leaderId: number }
@@ -41,6 +48,8 @@ export class Database {
   readonly #options: Options;
   readonly #waiting = new Set<(result: DatabaseWaitResult) => void>();
   #state: State;
+  /** The leader whose partition caused the current election. Its return ends the election early. */
+  #isolatedId: number | undefined;
 
   constructor(options: Options, leaderId: number) {
     this.#options = options;
@@ -67,9 +76,10 @@ export class Database {
     } else if (this.#state.kind === 'ready') {
       const { leaderId } = this.#state;
       if (responsive.some((voter) => voter.id === leaderId)) return;
-      if (reason === 'handover') this.#elect(timings.handoverMs, false);
-      else
-        this.#elect(reason === 'crash' ? timings.electionAfterCrashMs : timings.electionAfterFreezeMs, true);
+      this.#elect(timings[electionTimings[reason]], reason !== 'handover');
+      if (reason === 'partition') this.#isolatedId = leaderId;
+    } else if (responsive.some((voter) => voter.id === this.#isolatedId)) {
+      this.#elect(timings.recoveryMs, true);
     }
   }
 
@@ -121,6 +131,7 @@ export class Database {
   }
 
   #elect(afterMs: number, afterFault: boolean, preferredId?: number): void {
+    this.#isolatedId = undefined;
     if (this.#state.kind === 'electing') this.#state.cancel();
     const cancel = this.#options.clock.setTimeout(() => this.#finishElection(), afterMs);
     this.#state = { kind: 'electing', preferredId, afterFault, cancel };

@@ -128,7 +128,11 @@ export class EventSockets {
     const text = JSON.stringify(frame);
     for (const { webSocket, types, includesProject, node } of this.#subscribers) {
       const isWanted = types.has(frame.type) && includesProject(frame.project);
-      if (isWanted && !node.daemon.frozen && !node.member.removed) webSocket.send(text);
+      const { member, daemon } = node;
+      if (!isWanted || member.removed || !this.#options.events.reaches(frame.location, member)) continue;
+      if (!daemon.frozen) webSocket.send(text);
+      // TCP delivers the event late if the connection outlasts the blocked path.
+      else if (member.isPathBlocked) void daemon.whenRunning().then(() => webSocket.send(text));
     }
   }
 

@@ -3,10 +3,10 @@ import { databaseFailure } from './database-failure.ts';
 import { failure, memberNotFound } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import type { Member } from './member.ts';
-import type { SimRequest } from './request.ts';
+import type { Cluster, SimRequest } from './request.ts';
 
 /**
- * Forwards a request to the member `subject`. If that member is down, the request fails after a delay. If it
+ * Forwards a request to the member `subject`. If that member is down or partitioned, the request fails after a delay. If it
  * is frozen, the request waits until it resumes.
  */
 export async function forwardTo(
@@ -18,12 +18,14 @@ export async function forwardTo(
   if (subject === member) return respond(subject);
   const timesOut =
     subject.power === 'down' ||
+    subject.isPartitioned ||
+    member.isPartitioned ||
     (subject.frozen && world.version.product === 'lxd' && world.isOverdue(subject));
   if (timesOut) {
     await sleep(clock, world.timings.forwardErrorMs);
     return failure(world.version.forwardErrorStatus, 'Missing event connection with target cluster member');
   }
-  await cluster.whenRunning(subject);
+  await whenServingMembers(subject, cluster);
   return respond(subject);
 }
 
@@ -35,8 +37,15 @@ export async function forwardToTarget(
   const target = request.query.get('target') ?? '';
   if (target === '') return respond(request.member);
   const { world } = request.cluster;
-  const database = await world.waitForDatabase('usual');
+  const database = await world.waitForDatabase('usual', request.member);
   if (!database.ok) return databaseFailure(database.error, world.version);
   const subject = world.find(target);
   return !subject || subject.removed ? memberNotFound() : forwardTo(subject, request, respond);
+}
+
+/** Resolves once `subject` can serve other members, which a blocked path from clients does not prevent. */
+export async function whenServingMembers(subject: Member, cluster: Cluster): Promise<void> {
+  const { world, clock } = cluster;
+  while (subject.isPathBlocked && subject.frozen) await sleep(clock, world.timings.secondMs);
+  await (subject.isPathBlocked ? world.upgrades.whenServing(subject) : cluster.whenRunning(subject));
 }

@@ -41,6 +41,7 @@ export function heal(member: Member, context: Context): boolean {
   const { afterError, staysEvacuatedAfterFailure } = rulesOf(context);
   const operation = operations.start({ description: 'Healing cluster', location: world.actor() });
   const errors: string[] = [];
+  member.evacuationResult = 'healed';
   for (const instance of instancesToEvacuate({ context, member, mode: '', client: undefined })) {
     const leader = world.leader();
     if (leader && crashesDaemon(instance, context)) {
@@ -80,7 +81,7 @@ function healInstance(instance: Instance, member: Member, context: Context): str
     return `Storage pool "${instance.pool}" unavailable on this server`;
 
   // The server assumes that the instance is not running, without being able to check.
-  const stopped = instances.update(instance, { status: 'Stopped' });
+  const stopped = instances.update(instance, { status: 'Stopped', stopCause: instance.stopCause ?? 'host' });
   const marked = instances.configure(stopped, { [ORIGIN]: stopped.config[ORIGIN] || member.name });
   const moved = migrate(marked, target, context);
   if (!shouldAutostart(moved)) return '';

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 
+import { sleep } from '../clock.ts';
 import { ControlError, faultWith, Config, InstanceRef, instanceNamed, Text } from './fault.ts';
-import { noRequestor } from './instances/boot.ts';
+import { noRequestor, startError } from './instances/boot.ts';
 import { isUp } from './instances/instance.ts';
 import type { Instance } from './instances/instance.ts';
 import { cpuSeconds } from './instances/usage.ts';
@@ -45,16 +46,33 @@ export function instanceFaults(cluster: Cluster) {
       (ref) => {
         const instance = running(ref);
         if (claimAutorestart(instance)) instances.restart(instance, eventOptions(instance));
-        else instances.setStatus(instance, 'Stopped', { ...eventOptions(instance), isClean: true });
+        else
+          instances.setStatus(instance, 'Stopped', {
+            ...eventOptions(instance),
+            isClean: true,
+            cause: 'died',
+          });
       },
     ),
     rebootInstance: faultWith(
       'Restarts an instance from inside. Repeat it for a restart loop.',
       shop,
       InstanceRef,
-      (ref) => {
+      async (ref) => {
         const instance = running(ref);
-        instances.restart(instance, eventOptions(instance));
+        const options = eventOptions(instance);
+        if (world.version.product === 'incus') return instances.restart(instance, options);
+        // On LXD, a reboot looks like a power-off until the instance runs again.
+        const stopped = instances.update(instance, {
+          status: 'Stopped',
+          stopCause: 'died',
+          lastPower: 'STOPPED',
+        });
+        instances.emit('shutdown', stopped, options);
+        await sleep(clock, world.timings[instance.type === 'container' ? 'containerRebootMs' : 'vmRebootMs']);
+        const current = instances.find(instance.project, instance.name);
+        if (current?.status !== 'Stopped' || world.get(current.memberId)?.responsive !== true) return;
+        if (startError(current, cluster) === '') instances.restart(current, options);
       },
     ),
     oomKill: faultWith(

@@ -1,6 +1,7 @@
 import type { Clock } from '../clock.ts';
 import { goTimestamp } from './go-format.ts';
 import type { SimulatedVersion } from './versions.ts';
+import type { Member } from './member.ts';
 import type { Operation, OperationEntry } from './operations.ts';
 import type { Client } from './trust.ts';
 
@@ -47,6 +48,8 @@ export class EventBus {
   readonly #clock: Clock;
   readonly #version: SimulatedVersion;
   readonly #listeners = new Set<(frame: EventFrame) => void>();
+  /** Whether an event from the member named `location` reaches the clients of `member`. */
+  reaches: (location: string, member: Member) => boolean = () => true;
 
   constructor(clock: Clock, version: SimulatedVersion) {
     this.#clock = clock;

@@ -95,7 +95,7 @@ function runStep(job: Job, index: number): void {
       const current = lookUp();
       if (current && action === 'evacuate' && crashesDaemon(current, run.context)) {
         // When the real daemon panics, Go's deferred calls still roll back the member's state.
-        settle(job, 'none');
+        settle(job, 'none', 'failed');
         return run.context.crash(run.member);
       }
       const error = current && step ? step.apply(current) : '';
@@ -114,9 +114,9 @@ function finish(job: Job): void {
     // a restore starts.
     const isOnline =
       action === 'restore' && !world.version.extensions.includes('cluster_evacuating_restoring');
-    return settle(job, isOnline ? 'none' : 'evacuated');
+    return settle(job, isOnline ? 'none' : 'evacuated', 'failed');
   }
-  settle(job, phases[action].after);
+  settle(job, phases[action].after, 'done');
   if (world.version.name !== 'lxd-5.0') {
     const { name } = run.member;
     const source = `/1.0/cluster/members/${name}`;
@@ -129,7 +129,7 @@ function finish(job: Job): void {
 function fail(job: Job): void {
   const { context } = job.run;
   const staysEvacuated = job.action === 'restore' || rulesOf(context).staysEvacuatedAfterFailure;
-  settle(job, staysEvacuated ? 'evacuated' : 'none');
+  settle(job, staysEvacuated ? 'evacuated' : 'none', 'failed');
   context.operations.finish(job.operationId, job.errors.join('\n'));
 }
 
@@ -137,9 +137,24 @@ function fail(job: Job): void {
  * Sets the member's final state. Versions without the Evacuating and Restoring states write it when an
  * operation starts, so if two operations overlap, the later one takes precedence.
  */
-function settle({ action, run: { context, member } }: Job, state: Evacuation): void {
+function settle(job: Job, state: Evacuation, result: 'done' | 'failed'): void {
+  const { action } = job;
+  const { context, member } = job.run;
+  member.evacuationResult = result;
+  if (result === 'failed' || action === 'restore') markLeftStopped(job);
   if (rulesOf(context).hasTransitionalStates || member.evacuation === phases[action].during)
     member.evacuation = state;
   // A restored member gets its vote back only with the next heartbeat round.
   if (action === 'evacuate') context.world.reviewVotes();
+}
+
+/** Records which instances the job has left stopped. Those on other evacuated members still await a restore. */
+function markLeftStopped({ queue, run: { context, member } }: Job): void {
+  const queued = new Set(queue.map(({ id }) => id));
+  for (const instance of context.instances.list()) {
+    if (instance.stopCause !== 'planned') continue;
+    const host = context.world.get(instance.memberId);
+    if (host === member || (queued.has(instance.id) && host?.evacuation === 'none'))
+      context.instances.update(instance, { stopCause: 'failed-work' });
+  }
 }

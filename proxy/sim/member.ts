@@ -18,6 +18,8 @@ type State = {
   /** Roles assigned by an operator, such as `event-hub`. */
   assignedRoles: string[];
   evacuation: Evacuation;
+  /** What last left the member Evacuated. The API does not expose it. */
+  evacuationResult: 'done' | 'failed' | 'healed';
   config: Record<string, string>;
   /** Names of the groups besides `default`. */
   groups: string[];
@@ -56,6 +58,7 @@ export function memberFrom(
     role: 'spare',
     assignedRoles: [],
     evacuation: 'none',
+    evacuationResult: 'done',
     config: {},
     groups: [],
     isInDefaultGroup: true,
@@ -71,7 +74,11 @@ export function memberFrom(
     kernel: kernelVersion,
     isHostOff: false,
     frozen: false,
-    /** Whether the member is up and not frozen. `changedAtMs` is when this last changed. */
+    /** The member cannot reach the other members, but clients can reach it. */
+    isPartitioned: false,
+    /** Clients cannot reach the member, but the other members can. */
+    isPathBlocked: false,
+    /** Whether the member responds to the other members. `changedAtMs` is when this last changed. */
     responsive: true,
     changedAtMs: nowMs - dayMs,
     /** The last heartbeat that the leader recorded in the database. */

@@ -1,5 +1,7 @@
 import { sleep } from '../clock.ts';
+import type { Clock } from '../clock.ts';
 import { listenAgain } from './daemon.ts';
+import type { Daemon } from './daemon.ts';
 import type { Node } from './fleet.ts';
 import { autostart, stopWithHost } from './instances/boot.ts';
 import { maintain } from './maintenance.ts';
@@ -9,11 +11,12 @@ import type { Cluster } from './request.ts';
 export async function stopDaemon(
   { member, daemon }: Node,
   how: 'stop' | 'kill',
-  { world, operations }: Cluster,
+  { world, operations, clock }: Cluster,
 ): Promise<void> {
   world.powerOff(member, how);
   operations.lose(member.name);
   await daemon.close();
+  if (member.isPathBlocked) await dropPackets(daemon, clock);
 }
 
 /** Boots the host if it is off, and starts the daemon. `prepare` runs just before it starts listening. */
@@ -27,7 +30,7 @@ export async function startDaemon(
   if (member.isHostOff) {
     member.isHostOff = false;
     member.bootedAtMs = clock.nowMs();
-    await daemon.close();
+    if (!member.isPathBlocked) await daemon.close();
   }
   await sleep(clock, world.timings.startUpMs);
   prepare();
@@ -48,12 +51,16 @@ export async function shutDown(node: Node, cluster: Cluster): Promise<void> {
   await stopDaemon(node, 'stop', cluster);
 }
 
-/** Switches the host off. Its port keeps accepting connections without responding, so that clients time out. */
 export async function cutPower(node: Node, cluster: Cluster): Promise<void> {
   const { member, daemon } = node;
   await stopDaemon(node, 'kill', cluster);
   stopWithHost(member, cluster, false);
   member.isHostOff = true;
+  await dropPackets(daemon, cluster.clock);
+}
+
+/** Accepts connections without responding, so that clients time out. */
+export async function dropPackets(daemon: Daemon, clock: Clock): Promise<void> {
   daemon.freeze();
-  await listenAgain(daemon, cluster.clock);
+  await listenAgain(daemon, clock);
 }

@@ -171,7 +171,7 @@ export async function handleRequest(
   if (!world.isClustered && route.path.startsWith('/1.0/cluster/groups'))
     return failure(400, 'This server is not clustered');
   if (route.database !== 'unread') {
-    const database = await world.waitForDatabase(route.database ?? 'usual');
+    const database = await world.waitForDatabase(route.database ?? 'usual', request.member);
     if (!database.ok) return databaseFailure(database.error, world.version);
   }
   return handler({ ...request, params });

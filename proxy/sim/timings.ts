@@ -16,6 +16,8 @@ const atSpeedOne = {
   heartbeatSpreadMs: 3000,
   electionAfterCrashMs: 5000,
   electionAfterFreezeMs: 10_000,
+  /** Measured on Incus 7.0.2, where it took 40 to 50 s. */
+  electionAfterPartitionMs: 45_000,
   /** Time to transfer leadership after a clean shutdown or on request. */
   handoverMs: 300,
   /** Time from regaining quorum until the database is available. */
@@ -24,6 +26,9 @@ const atSpeedOne = {
   startUpMs: 800,
   /** Time from the last instance's stop until the daemon exits in a clean shutdown. */
   shutdownMs: 500,
+  /** Estimates of how long LXD reports an instance as Stopped while it reboots itself. */
+  containerRebootMs: 1000,
+  vmRebootMs: 6000,
   metricsCacheMs: 8000,
   evacuationMs: 3000,
   healingIntervalMs: 60_000,

@@ -1,3 +1,4 @@
+import { sleep } from '../clock.ts';
 import type { Clock } from '../clock.ts';
 import { Database } from './database.ts';
 import type { DatabaseWaitResult, LossReason, DatabaseTimeout } from './database.ts';
@@ -94,7 +95,13 @@ export class World {
     return this.#database.kind;
   }
 
-  waitForDatabase(timeout: DatabaseTimeout): Promise<DatabaseWaitResult> {
+  /** `from` is the member that needs the database. While it is partitioned, it retries once per second. */
+  async waitForDatabase(timeout: DatabaseTimeout, from?: Member): Promise<DatabaseWaitResult> {
+    const deadlineMs = this.#clock.nowMs() + this.timings.slowDatabaseErrorMs;
+    while (from?.isPartitioned === true) {
+      if (this.#clock.nowMs() >= deadlineMs) return { ok: false, error: 'transaction-deadline' };
+      await sleep(this.#clock, this.timings.secondMs);
+    }
     return this.#database.wait(timeout);
   }
 
@@ -132,6 +139,11 @@ export class World {
   thaw(member: Member): void {
     member.frozen = false;
     this.#setResponsive(member, 'freeze');
+  }
+
+  setPartitioned(member: Member, isPartitioned: boolean): void {
+    member.isPartitioned = isPartitioned;
+    this.#setResponsive(member, 'partition');
   }
 
   /** Returns false if there is no leader or the member cannot become leader. */
@@ -250,7 +262,7 @@ export class World {
   }
 
   #setResponsive(member: Member, reason: LossReason): void {
-    const responsive = member.power === 'up' && !member.frozen;
+    const responsive = member.power === 'up' && !member.frozen && !member.isPartitioned;
     if (responsive === member.responsive) return;
     member.responsive = responsive;
     member.changedAtMs = this.#clock.nowMs();

@@ -1,4 +1,5 @@
 /** The effect of an evacuation, restore or move on one instance. */
+import { startError } from '../instances/boot.ts';
 import { isUp } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
 import type { Requestor } from '../lifecycle.ts';
@@ -73,7 +74,11 @@ function stopInPlace(
 ): Instance | undefined {
   if (!isUp(instance)) return instance;
   const requestor = requestorIn(rulesOf(context).requestors.evacuationStop, member, client);
-  const stopped = context.instances.setStatus(instance, 'Stopped', { requestor, isClean: !force });
+  const stopped = context.instances.setStatus(instance, 'Stopped', {
+    requestor,
+    isClean: !force,
+    cause: 'planned',
+  });
   return stopped && context.instances.update(stopped, { lastPower: 'RUNNING' });
 }
 
@@ -97,7 +102,18 @@ function moveAway(instance: Instance, target: Member, mode: string, run: Run): s
   if (!starts || isUp(moved)) return '';
   if (lacksVolume) return `Failed to start instance ${describeInstance(instance)}: Storage volume not found`;
   const requestor = requestorIn(rules.requestors.evacuationStart, member, client);
-  instances.setStatus(moved, 'Running', { requestor });
+  return startInstance(moved, requestor, context);
+}
+
+/** Returns an error message, or an empty string on success. */
+function startInstance(
+  instance: Instance,
+  requestor: Requestor | null | undefined,
+  context: Context,
+): string {
+  const error = startError(instance, context);
+  if (error !== '') return `Failed to start instance ${describeInstance(instance)}: ${error}`;
+  context.instances.setStatus(instance, 'Running', { requestor });
   return '';
 }
 
@@ -108,28 +124,24 @@ export function restoreStep(run: Run): Step {
 function restore(instance: Instance, { context, member, client }: Run): string {
   const { instances } = context;
   const { requestors, restoresReadyOrFrozen } = rulesOf(context);
-  const start = (stopped: Instance): void => {
-    const requestor = requestorIn(requestors.restoreStart, member, client);
-    instances.setStatus(stopped, 'Running', { requestor });
-  };
-  if (instance.memberId === member.id) {
-    if (!isUp(instance)) start(instance);
-    return '';
-  }
+  const start = (stopped: Instance): string =>
+    startInstance(stopped, requestorIn(requestors.restoreStart, member, client), context);
+  if (instance.memberId === member.id) return isUp(instance) ? '' : start(instance);
   if (!context.world.get(instance.memberId)?.responsive)
     return `Failed to get instance "${instance.name}": connection refused`;
   const restarts = isUp(instance) && modeOf(instance, '', context) !== 'live-migrate';
   if (restarts && instance.status !== 'Running' && !restoresReadyOrFrozen)
     return 'Migration API failure: Instance must be stopped to be moved statelessly';
   const requestor = requestorIn(requestors.restoreStop, member, client);
-  const ready = restarts ? instances.setStatus(instance, 'Stopped', { requestor, isClean: true }) : instance;
+  const ready = restarts
+    ? instances.setStatus(instance, 'Stopped', { requestor, isClean: true, cause: 'planned' })
+    : instance;
   if (!ready) return 'Migration API failure: Instance not found';
   if (ready.backups?.length) return 'Migration API failure: Instance has backups';
   const error = migrationError(ready, member, context);
   if (error !== '') return `Migration API failure: ${error}`;
   const back = instances.configure(migrate(ready, member, context), { [ORIGIN]: '' });
-  if (restarts) start(back);
-  return '';
+  return restarts ? start(back) : '';
 }
 
 /**
@@ -137,6 +149,7 @@ function restore(instance: Instance, { context, member, client }: Run): string {
  * requires live migration.
  */
 export function migrationError(instance: Instance, target: Member, context: Context): string {
+  if (target.power === 'down' || target.isPartitioned) return `Unable to connect to "${target.name}"`;
   if (isUp(instance) && instance.type === 'container') return rulesOf(context).containerLiveError;
   if (isUp(instance) && !isStatefulVm(instance))
     return 'Stateful migration requires migration.stateful to be set to true';

@@ -5,7 +5,7 @@ import type { SimResponse } from '../envelope.ts';
 import { rulesOf } from '../evacuation/context.ts';
 import { migrate, migrationError } from '../evacuation/steps.ts';
 import { forwardTo } from '../forwarding.ts';
-import { startError } from '../instances/boot.ts';
+import { noRequestor, startError } from '../instances/boot.ts';
 import { isUp, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
 import { requestorOf } from '../lifecycle.ts';
@@ -40,7 +40,14 @@ export function putInstanceState(request: SimRequest): SimResponse {
   if (change.action !== 'stop' && member && isInMaintenance(member, world.version))
     return failure(403, 'Cluster member is evacuated');
   const [verb, status] = STATES[change.action];
-  const requestor = requestorOf(request.client, world.version);
+  // LXD reports the clean stop of a VM as if the guest had powered off. Only the operation names the client.
+  const isAnonymous =
+    world.version.product === 'lxd' &&
+    instance.type === 'virtual-machine' &&
+    status === 'Stopped' &&
+    !change.force;
+  const requestor =
+    isAnonymous && member ? noRequestor(member, request.cluster) : requestorOf(request.client, world.version);
   return operate(request, instance, verb, (current) => {
     const error = status === 'Running' && !isUp(current) ? startError(current, request.cluster) : '';
     if (error !== '') return error;
@@ -53,7 +60,7 @@ export function putInstanceState(request: SimRequest): SimResponse {
 
 /**
  * `POST /1.0/instances/{name}?target=MEMBER` moves an instance. A running instance requires live migration,
- * which is the default on real servers.
+ * which is the default on real servers. Without a target, the request renames the instance.
  */
 export function postInstance(request: SimRequest): SimResponse {
   const { cluster, query, body } = request;
@@ -61,6 +68,7 @@ export function postInstance(request: SimRequest): SimResponse {
   const instance = instanceOf(request);
   const target = world.find(query.get('target') ?? '');
   if (!instance) return instanceNotFound();
+  if (!query.has('target')) return renameInstance(request, instance);
   if (!target || target.removed) return memberNotFound();
   if (target.id === instance.memberId)
     return failure(400, "Target must be different than instance's current location");
@@ -83,6 +91,20 @@ export function postInstance(request: SimRequest): SimResponse {
     return error;
   };
   return operate(request, instance, 'Migrating', move, location);
+}
+
+const Rename = z.object({ name: z.string().min(1) });
+
+function renameInstance(request: SimRequest, instance: Instance): SimResponse {
+  const { instances, world } = request.cluster;
+  const name = Rename.safeParse(request.body).data?.name;
+  if (name === undefined) return failure(400, 'Invalid instance name');
+  if (instances.find(instance.project, name)) return failure(409, `Name "${name}" already in use`);
+  return operate(request, instance, 'Renaming', (current) => {
+    if (isUp(current)) return 'Renaming of running instance not allowed';
+    instances.rename(current, name, { requestor: requestorOf(request.client, world.version) });
+    return '';
+  });
 }
 
 const Patch = z.object({ config: z.record(z.string(), z.string().nullable()).nullish() });

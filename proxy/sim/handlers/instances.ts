@@ -2,7 +2,7 @@ import { instanceScope, projectAccessError } from '../permissions.ts';
 import { sleep } from '../../clock.ts';
 import { failure, success, successFromJson } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
-import { forwardTo } from '../forwarding.ts';
+import { forwardTo, whenServingMembers } from '../forwarding.ts';
 import { apiInstance, fullParts } from '../instances/api-instance.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
@@ -71,7 +71,7 @@ async function forwardToInstance(
   const subject = instance && world.get(instance.memberId);
   if (!instance || !subject) return failure(404, 'Instance not found');
   // Unlike other forwarded requests, this one waits indefinitely for a frozen member.
-  await cluster.whenRunning(subject);
+  await whenServingMembers(subject, cluster);
   return forwardTo(subject, request, (member) => respond(instance, member));
 }
 
@@ -83,15 +83,17 @@ function recursionOf(query: URLSearchParams): 0 | 1 | 2 {
 
 /** Returns the IDs of the members that do not respond. */
 async function unreachableMembers(request: SimRequest, ids: ReadonlySet<number>): Promise<Set<number>> {
-  const { world, clock, whenRunning } = request.cluster;
+  const { world, clock } = request.cluster;
   const others = [...ids].flatMap((id) => world.get(id) ?? []).filter((each) => each !== request.member);
   const isAway = (member: Member): boolean => member.power === 'down' || world.isOverdue(member);
-  const awaited = others.filter((member) => !isAway(member) && member.frozen);
+  const awaited = others.filter((member) => !isAway(member) && !member.responsive);
   if (awaited.length > 0) {
-    await Promise.race([
-      Promise.all(awaited.map(whenRunning)),
-      sleep(clock, world.timings.instancesTimeoutMs),
-    ]);
+    const timeout = sleep(clock, world.timings.instancesTimeoutMs);
+    const responses = awaited.map(async (member) => {
+      while (member.isPartitioned) await sleep(clock, world.timings.secondMs);
+      await whenServingMembers(member, request.cluster);
+    });
+    await Promise.race([Promise.all(responses), timeout]);
   }
-  return new Set(others.filter((member) => isAway(member) || member.frozen).map(({ id }) => id));
+  return new Set(others.filter((member) => isAway(member) || !member.responsive).map(({ id }) => id));
 }

@@ -57,7 +57,9 @@ function serverConfig(member: Member, { world, serverConfig: extra }: Cluster): 
   // A faster simulation has a shorter threshold. Like a real server, it omits the default.
   const thresholdS = world.timings.offlineThresholdMs / 1000;
   const threshold = thresholdS === 20 ? {} : { 'cluster.offline_threshold': String(thresholdS) };
-  return world.databaseState() === 'ready' ? { ...own, ...clusterConfig, ...threshold, ...extra } : own;
+  return world.databaseState() === 'ready' && !member.isPartitioned
+    ? { ...own, ...clusterConfig, ...threshold, ...extra }
+    : own;
 }
 
 /** `GET /1.0/resources`. Needs the database only to resolve `?target=`. */

@@ -40,7 +40,7 @@ export function stopWithHost(member: Member, context: Context, isClean: boolean)
     const stopped = isClean
       ? instances.setStatus(instance, 'Stopped', { isClean, requestor: noRequestor(member, context) })
       : instance;
-    if (stopped) instances.update(stopped, { status: 'Stopped', lastPower: 'RUNNING' });
+    if (stopped) instances.update(stopped, { status: 'Stopped', stopCause: 'host', lastPower: 'RUNNING' });
   }
 }
 

@@ -9,14 +9,24 @@ export type InstanceStatus = keyof typeof instanceStatusCodes;
 export const instanceTypes = ['container', 'virtual-machine'] as const;
 export type InstanceType = (typeof instanceTypes)[number];
 
+/**
+ * Why an instance stopped, which the API does not expose. A stop by an evacuation or restore is `planned`,
+ * and becomes `failed-work` if that operation fails or the restore leaves the instance stopped.
+ */
+export type StopCause = 'requested' | 'planned' | 'failed-work' | 'host' | 'died';
+
 /** The stored state of an instance. Its full configuration is generated on request. */
 export type Instance = {
   id: number;
   name: string;
+  /** Set by the first rename, so that generated values such as `volatile.uuid` stay the same. */
+  originalName?: string;
   project: string;
   type: InstanceType;
   /** The actual status. The API reports Error instead while the member is unreachable. */
   status: InstanceStatus;
+  /** Undefined unless the instance was running and is now stopped. */
+  stopCause?: StopCause | undefined;
   memberId: number;
   /** The storage pool of its root disk. */
   pool: string;

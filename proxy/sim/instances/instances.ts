@@ -6,7 +6,7 @@ import type { PlacementGroup } from '../placement-groups.ts';
 import { hashOf, seededRandom, seededUuid } from '../random.ts';
 import type { Pool } from '../storage/pools.ts';
 import { pathOfInstance, withoutFaults } from './instance.ts';
-import type { Instance, InstanceStatus, InstanceType } from './instance.ts';
+import type { Instance, InstanceStatus, InstanceType, StopCause } from './instance.ts';
 import { populate } from './populate.ts';
 
 type Options = {
@@ -124,12 +124,17 @@ export class Instances {
   setStatus(
     instance: Instance,
     status: InstanceStatus,
-    { isClean = false, ...options }: EventOptions & { isClean?: boolean } = {},
+    {
+      isClean = false,
+      cause = 'requested',
+      ...options
+    }: EventOptions & { isClean?: boolean; cause?: StopCause } = {},
   ): Instance | undefined {
     if (instance.status === status) return instance;
     const isStart = status === 'Running' && instance.status === 'Stopped';
     const after = this.update(instance, {
       status,
+      stopCause: status === 'Stopped' ? cause : undefined,
       lastUsedAtMs: isStart ? this.#options.clock.nowMs() : instance.lastUsedAtMs,
       oomKills: isStart ? 0 : instance.oomKills,
       lastPower: status === 'Error' ? instance.lastPower : lastPowers[status],
@@ -148,9 +153,23 @@ export class Instances {
     const lastUsedAtMs = this.#options.clock.nowMs();
     this.emit(
       'restarted',
-      this.update(instance, { status: 'Running', lastPower: 'RUNNING', lastUsedAtMs, oomKills: 0 }),
+      this.update(instance, {
+        status: 'Running',
+        stopCause: undefined,
+        lastPower: 'RUNNING',
+        lastUsedAtMs,
+        oomKills: 0,
+      }),
       options,
     );
+  }
+
+  /** The name must be unused in the project. */
+  rename(instance: Instance, name: string, options: EventOptions): void {
+    const renamed = { ...instance, name, originalName: instance.originalName ?? instance.name };
+    this.#all.delete(keyOf(instance.project, instance.name));
+    this.#put(renamed);
+    this.emit('renamed', renamed, { ...options, context: { old_name: instance.name } });
   }
 
   /** Updates the instance without emitting a lifecycle event. */
@@ -193,7 +212,7 @@ export class Instances {
     const { name, project, memberId } = instance;
     const member = memberOf(memberId);
     // Instances outlive their daemon, but only the daemon sends events.
-    if (member?.power === 'down' && action === 'shutdown') return;
+    if ((member?.power === 'down' || member?.frozen === true) && action === 'shutdown') return;
     const location = member?.name ?? '';
     events.lifecycle(`instance-${action}`, pathOfInstance(instance), location, { project, name, ...options });
   }

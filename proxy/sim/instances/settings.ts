@@ -53,10 +53,11 @@ const staticNic = ({ project, name }: Instance): Device => {
  * to 4 kB of JSON and contains secrets.
  */
 export function settingsOf(instance: Instance, seed: number): Settings {
-  const random = seededRandom(hashOf(`${seed}/${instance.project}/${instance.name}`));
+  const name = instance.originalName ?? instance.name;
+  const random = seededRandom(hashOf(`${seed}/${instance.project}/${name}`));
   const isContainer = instance.type === 'container';
   const generated = {
-    'cloud-init.user-data': userData(instance.name, random),
+    'cloud-init.user-data': userData(name, random),
     'environment.API_TOKEN': `${secretPrefix}${serial(random, 24, hexDigits)}`,
     'image.description': `${pick(random, images)} amd64`,
     'image.type': isContainer ? 'squashfs' : 'disk-kvm.img',
@@ -68,7 +69,7 @@ export function settingsOf(instance: Instance, seed: number): Settings {
   };
   const config = sorted(mergeConfig(generated, instance.config));
   const devices: Record<string, Device> = {
-    ...(hashOf(instance.name) % 2 === 0 ? { eth0: staticNic(instance) } : {}),
+    ...(hashOf(name) % 2 === 0 ? { eth0: staticNic({ ...instance, name }) } : {}),
     root: { path: '/', pool: instance.pool, size: `${10 * (1 + Math.floor(random() * 8))}GiB`, type: 'disk' },
     ...instance.devices,
   };

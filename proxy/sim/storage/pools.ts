@@ -67,6 +67,10 @@ export class Pools {
     else this.#filled.set(key, share);
   }
 
+  filledShare(pool: Pool, member: Member): number | undefined {
+    return this.#filled.get(keyOf(pool, member));
+  }
+
   setAvailable({ name }: Pool, { id }: Member, available: boolean): void {
     if (available) this.#unavailable.delete(`${name}/${id}`);
     else this.#unavailable.add(`${name}/${id}`);
@@ -84,7 +88,7 @@ export class Pools {
     const { clock, seed, memberCount } = this.#options;
     const random = seededRandom(hashOf(`${seed}/${keyOf(pool, member)}`));
     const baseline = 0.15 + 0.5 * random() + 0.05 * drift(random, clock.nowMs());
-    const share = this.#filled.get(keyOf(pool, member)) ?? baseline;
+    const share = this.filledShare(pool, member) ?? baseline;
     const total = wholePages(
       pool.isShared ? memberCount * 10_000_000_000_000 : hostOf(member.id, seed).poolDisk.size * 0.98,
     );

@@ -1,0 +1,51 @@
+import { z } from 'zod';
+
+import { ControlError, fault, Name } from './fault.ts';
+import type { Node } from './fleet.ts';
+import { dropPackets } from './power.ts';
+import type { Cluster } from './request.ts';
+
+const example = { member: 'node-2', on: true };
+
+/** Creates the control methods for network faults. `nodeNamed` throws for an unknown member. */
+export function connectionFaults({ world, events, clock }: Cluster, nodeNamed: (name: string) => Node) {
+  let areEventsLost = false;
+  events.reaches = (location, member) =>
+    !areEventsLost &&
+    (location === member.name || (!member.isPartitioned && world.find(location)?.isPartitioned !== true));
+
+  return {
+    partition: fault(
+      'Cuts the member off from the other members. Clients still reach it.',
+      example,
+      z.tuple([Name, z.boolean()]),
+      (name, on) => {
+        const { member } = nodeNamed(name);
+        if (on && !world.members().some((other) => other !== member && other.role === 'voter'))
+          throw new ControlError('not-possible', `${name} is the only voter. Partition the others instead.`);
+        world.setPartitioned(member, on);
+      },
+    ),
+    blockPath: fault(
+      'Drops the traffic between clients and the member. Other members still reach it.',
+      example,
+      z.tuple([Name, z.boolean()]),
+      async (name, on) => {
+        const { member, daemon } = nodeNamed(name);
+        member.isPathBlocked = on;
+        if (member.isHostOff || member.frozen) return;
+        if (on) await dropPackets(daemon, clock);
+        else if (member.power === 'down') await daemon.close();
+        else daemon.thaw();
+      },
+    ),
+    loseEvents: fault(
+      'Drops all events while their sockets stay open.',
+      { on: true },
+      z.tuple([z.boolean()]),
+      (on) => {
+        areEventsLost = on;
+      },
+    ),
+  };
+}
