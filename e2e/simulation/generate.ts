@@ -1,0 +1,243 @@
+/** Derives a cluster and a schedule of overlapping steps from a seed. */
+import { hashOf, pick, seededRandom } from '../../proxy/sim/random.ts';
+import type { Random } from '../../proxy/sim/random.ts';
+import { versionNames } from '../../proxy/sim/versions.ts';
+import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
+
+type Kind = Step['kind'];
+type Limits = { setup?: Partial<Setup>; kinds?: readonly Kind[] };
+
+/** The relative frequency of each kind of step. */
+const WEIGHTS: Record<Kind, number> = {
+  crash: 5,
+  restart: 2,
+  freeze: 3,
+  reboot: 4,
+  partition: 3,
+  block: 3,
+  'power-loss': 9,
+  'force-remove': 3,
+  'instance-dies': 4,
+  'start-fails': 4,
+  'instance-reboots': 2,
+  'pool-fills': 3,
+  'pool-unavailable': 2,
+  stop: 3,
+  start: 6,
+  rename: 1,
+  delete: 1,
+  move: 2,
+  evacuate: 7,
+  maintenance: 5,
+  silence: 3,
+  acknowledge: 1,
+  'lose-events': 2,
+  'slow-responses': 1,
+  'reject-certificate': 1,
+  'receiver-down': 2,
+  'restart-rollcall': 5,
+};
+
+/** The share of steps that act on the scenario's main instance or its member, so that faults interact. */
+const RELATED_SHARE = 0.6;
+
+const isKind = (name: string): name is Kind => name in WEIGHTS;
+
+const between = (random: Random, min: number, max: number): number =>
+  min + Math.floor(random() * (max - min + 1));
+
+/** Repeating a choice makes it more likely. */
+function oneOf<Choice>(random: Random, choices: readonly Choice[]): Choice {
+  const choice = pick(random, choices);
+  if (choice === undefined) throw new RangeError('The limits of the scenario leave nothing to choose from.');
+  return choice;
+}
+
+const memberNames = (count: number): string[] =>
+  Array.from({ length: count }, (_, index) => `node-${index + 1}`);
+
+/** `limits.setup` overrides parts of the setup, and `limits.kinds` lists the permitted steps. */
+export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
+  const random = seededRandom(hashOf(`scenario/${seed}`));
+  const setup = setupOf(random, limits.setup ?? {});
+  const kinds = (limits.kinds ?? Object.keys(WEIGHTS).filter(isKind)).flatMap((kind) =>
+    Array.from({ length: WEIGHTS[kind] }, () => kind),
+  );
+  const focus = pick(random, setup.instances);
+  const count = between(random, 2, 7);
+  const steps: Step[] = [];
+  while (steps.length < count) {
+    const draw = drawFor(random, setup, focus, steps);
+    steps.push(
+      oneOf(
+        random,
+        kinds.flatMap((kind) => stepOf(kind, draw) ?? []),
+      ),
+    );
+  }
+  return { seed, setup, steps: steps.toSorted((one, other) => one.atS - other.atS) };
+}
+
+function setupOf(random: Random, given: Partial<Setup>): Setup {
+  const version = given.version ?? oneOf(random, versionNames);
+  const members = given.members ?? oneOf(random, [1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 6, 7]);
+  // LXD 5.0 has neither read-only identities nor healing.
+  const viewer = version === 'lxd-5.0' ? 'admin' : 'viewer';
+  const access = oneOf<Access>(random, [
+    'admin',
+    'admin',
+    'admin',
+    viewer,
+    viewer,
+    viewer,
+    'projects',
+    'restricted',
+  ]);
+  const healing = version !== 'lxd-5.0' && members >= 3 && random() < 0.4;
+  const instances = Array.from({ length: between(random, 3, members + 4) }, (_, index): InstanceSetup => ({
+    id: `app-${index + 1}`,
+    project: oneOf(random, ['default', 'default', 'web']),
+    member: oneOf(random, memberNames(members)),
+    type: random() < 0.3 ? 'virtual-machine' : 'container',
+    storage: members >= 3 && random() < 0.4 ? 'remote' : 'local',
+    autostart: oneOf(random, [true, true, null, null, false]),
+    watch: oneOf(random, [true, true, true, null, null, null, null, false]),
+  }));
+  return { version, access, members, instances, healing, ...given };
+}
+
+/** The values of the next step, drawn before its kind. */
+type Draw = {
+  setup: Setup;
+  /** The steps that start before this one. */
+  earlier: Step[];
+  atS: number;
+  forS: number;
+  instance: InstanceSetup | undefined;
+  member: string;
+  /** The members other than `member`, in random order. */
+  others: string[];
+  /** A number in [0, 1) that selects among the variants of a kind. */
+  variant: number;
+};
+
+function drawFor(random: Random, setup: Setup, focus: InstanceSetup | undefined, steps: Step[]): Draw {
+  const names = memberNames(setup.members);
+  const related = random() < RELATED_SHARE ? focus : undefined;
+  const member = related?.member ?? oneOf(random, names);
+  const atS = startOf(random, pick(random, steps));
+  // Shorter than the offline threshold, around the alert delays, and long enough for healing.
+  const [minS, maxS] = oneOf<[number, number]>(random, [
+    [2, 20],
+    [20, 60],
+    [60, 110],
+    [110, 170],
+  ]);
+  const others = names
+    .filter((name) => name !== member)
+    .map((name) => ({ name, rank: random() }))
+    .toSorted((one, other) => one.rank - other.rank)
+    .map(({ name }) => name);
+  return {
+    setup,
+    earlier: steps.filter((step) => step.atS < atS),
+    atS,
+    forS: between(random, minS, maxS),
+    instance: related ?? pick(random, setup.instances),
+    member,
+    others,
+    variant: random(),
+  };
+}
+
+/** A step starts just after another one, during it, or around its recovery. */
+function startOf(random: Random, other: Step | undefined): number {
+  if (!other) return between(random, 5, 20);
+  const lengthS = 'forS' in other ? other.forS : 40;
+  const offsets = [between(random, 1, 12), between(random, 1, lengthS), lengthS + between(random, -10, 20)];
+  const atS = other.atS + Math.max(1, oneOf(random, offsets));
+  // Late steps would make the run longer without adding overlaps.
+  return atS > 200 ? between(random, 20, 200) : atS;
+}
+
+/** Returns undefined if a step of this kind could have no effect. */
+function stepOf(kind: Kind, draw: Draw): Step | undefined {
+  const { setup, earlier, atS, forS, instance, member, others, variant } = draw;
+  const hasPeers = setup.members > 1;
+  switch (kind) {
+    case 'crash':
+    case 'restart':
+    case 'freeze':
+    case 'reboot':
+    case 'block':
+    case 'pool-fills':
+    case 'pool-unavailable':
+      return { kind, atS, member, forS };
+    case 'partition':
+      return hasPeers ? { kind, atS, member, forS } : undefined;
+    case 'power-loss':
+      return { kind, atS, members: someMembers(draw, 0.7), forS };
+    case 'force-remove': {
+      const dead = deadMember(draw);
+      return hasPeers && dead !== undefined ? { kind, atS, member: dead } : undefined;
+    }
+    case 'instance-dies':
+      return instance && { kind, atS, instance: instance.id, forS };
+    case 'start-fails':
+      // It has an effect only if it outlasts another fault.
+      return instance && { kind, atS, instance: instance.id, forS: forS + 60 };
+    case 'instance-reboots':
+    case 'stop':
+    case 'rename':
+    case 'delete':
+      return instance && { kind, atS, instance: instance.id };
+    case 'start': {
+      const stop = earlier.findLast((step) => step.kind === 'stop' || step.kind === 'instance-dies');
+      return stop && 'instance' in stop ? { kind, atS, instance: stop.instance } : undefined;
+    }
+    case 'move': {
+      const target = [member, ...others].find((name) => name !== instance?.member);
+      return instance && target !== undefined
+        ? { kind, atS, instance: instance.id, member: target }
+        : undefined;
+    }
+    case 'evacuate':
+      return {
+        kind,
+        atS,
+        member,
+        forS,
+        fails: oneOf(() => variant, [null, null, 'evacuation', 'evacuation', 'restore'] as const),
+      };
+    case 'maintenance':
+      return hasPeers && earlier.every((step) => step.kind !== kind)
+        ? { kind, atS, members: someMembers(draw, 0.4).slice(0, 3), rebootS: 5 + (forS % 40) }
+        : undefined;
+    case 'silence':
+      return { kind, atS, member: variant < 0.7 ? member : null, forS: forS + 60 };
+    case 'acknowledge':
+      return earlier.length > 0 ? { kind, atS } : undefined;
+    case 'lose-events':
+    case 'slow-responses':
+    case 'reject-certificate':
+    case 'receiver-down':
+      return { kind, atS, forS };
+    case 'restart-rollcall':
+      return { kind, atS, clean: variant < 0.5, forS };
+  }
+}
+
+/** Returns one member with the probability `singleShare`, and otherwise between two and all. */
+function someMembers({ member, others, variant }: Draw, singleShare: number): string[] {
+  const share = Math.max(0, variant - singleShare) / (1 - singleShare);
+  return [member, ...others.slice(0, Math.ceil(share * others.length))];
+}
+
+function deadMember({ earlier, atS }: Draw): string | undefined {
+  return earlier
+    .filter((step) => 'forS' in step && step.atS + step.forS > atS)
+    .flatMap((step) => {
+      if (step.kind === 'power-loss') return step.members;
+      return step.kind === 'crash' ? [step.member] : [];
+    })[0];
+}

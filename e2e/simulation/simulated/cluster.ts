@@ -1,0 +1,34 @@
+/** Builds the simulated cluster of a scenario. */
+import type { Sim, SimOptions } from '../../../proxy/sim/sim.ts';
+import type { Scenario, Setup } from '../scenario.ts';
+import type { TestedCluster } from '../truth.ts';
+import { SimulatedCluster } from './simulated-cluster.ts';
+
+const HOUR_MS = 3_600_000;
+
+export const simOptionsOf = ({ seed, setup }: Scenario): SimOptions => ({
+  seed,
+  version: setup.version,
+  members: setup.members,
+  instances: 0,
+});
+
+export async function prepareCluster({ control }: Sim, setup: Setup): Promise<TestedCluster> {
+  if (setup.healing) await control.setServerConfig({ 'cluster.healing_threshold': '30' });
+  for (const { id, storage, autostart, watch, ...rest } of setup.instances) {
+    const config = {
+      'boot.autostart': String(autostart ?? ''),
+      'user.rollcall.watch': String(watch ?? ''),
+      'cluster.evacuate': storage === 'local' ? 'stop' : '',
+      // Small enough that capacity never prevents a maintenance run.
+      'limits.memory': '1GiB',
+    };
+    await control.createInstance({ ...rest, name: id, pool: storage, status: 'Running', config });
+  }
+  // Otherwise the first start would look like a recent restart.
+  const { instances, clock } = control.state();
+  const startedAtMs = clock.nowMs() - HOUR_MS;
+  for (const instance of instances.list())
+    instances.update(instance, { createdAtMs: startedAtMs, lastUsedAtMs: startedAtMs });
+  return new SimulatedCluster(control);
+}

@@ -1,0 +1,55 @@
+import type { SimControl } from '../../../proxy/sim/control.ts';
+import type { Member } from '../../../proxy/sim/member.ts';
+
+export type Undo = () => Promise<void>;
+
+type HostFault = 'crash' | 'restart' | 'freeze' | 'reboot' | 'power-loss';
+
+/** Takes daemons and hosts down. A more severe fault replaces a lesser one, whose end then has no effect. */
+export class Hosts {
+  readonly #control: SimControl;
+  /** The function that ends the current fault of each member. */
+  readonly #faults = new Map<Member, Undo>();
+  /** Members that are shutting down or starting, which the simulator cannot interrupt. */
+  readonly #changing = new Set<Member>();
+
+  constructor(control: SimControl) {
+    this.#control = control;
+  }
+
+  async takeDown(member: Member, fault: HostFault): Promise<Undo | null> {
+    if (this.#changing.has(member) || !isPossible(member, fault)) return null;
+    const undo = async (): Promise<void> => {
+      if (this.#faults.get(member) === undo) await this.bringUp(member);
+    };
+    this.#faults.set(member, undo);
+    const { kill, stop, freeze, shutdown, cutPower } = this.#control;
+    const actions = {
+      crash: [kill],
+      restart: [stop],
+      freeze: [freeze],
+      reboot: [shutdown, cutPower],
+      'power-loss': [cutPower],
+    };
+    await this.#change(member, actions[fault]);
+    return undo;
+  }
+
+  /** A member that was removed by force stays down. */
+  async bringUp(member: Member): Promise<void> {
+    this.#faults.delete(member);
+    if (!member.removed)
+      await this.#change(member, [member.frozen ? this.#control.thaw : this.#control.start]);
+  }
+
+  async #change(member: Member, actions: ((name: string) => Promise<void>)[]): Promise<void> {
+    this.#changing.add(member);
+    for (const act of actions) await act(member.name);
+    this.#changing.delete(member);
+  }
+}
+
+function isPossible(member: Member, fault: HostFault): boolean {
+  if (fault === 'power-loss') return !member.isHostOff;
+  return fault === 'crash' ? member.power === 'up' : member.responsive;
+}

@@ -1,0 +1,121 @@
+import type { MaintenanceAction } from '../../../proxy/sim/evacuation/rejection.ts';
+import { ORIGIN } from '../../../proxy/sim/evacuation/steps.ts';
+import { isUp } from '../../../proxy/sim/instances/instance.ts';
+import type { Instance } from '../../../proxy/sim/instances/instance.ts';
+import type { Member } from '../../../proxy/sim/member.ts';
+import type { Cluster } from '../../../proxy/sim/request.ts';
+import { handleRequest } from '../../../proxy/sim/routes.ts';
+import type { Client } from '../../../proxy/sim/trust.ts';
+import { idOf } from './read-truth.ts';
+
+const CLIENT: Client = {
+  trust: 'admin',
+  fingerprint: '0123456789abcdef'.repeat(4),
+  certPem: undefined,
+  address: '127.0.0.1:40000',
+  projects: [],
+};
+
+type ApiCall = { method: string; path: string; query?: Record<string, string>; body: unknown };
+
+/**
+ * A person who manages the cluster without Rollcall. The requests go through the simulator's routes, so they
+ * cause the usual operations and events. Each method waits for its operation, and returns false if the request
+ * was not accepted.
+ */
+export class Operator {
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  find(id: string): Instance | undefined {
+    return this.#cluster.instances.list().find((instance) => idOf(instance) === id);
+  }
+
+  isRunning(id: string): boolean {
+    const instance = this.find(id);
+    return instance !== undefined && isUp(instance);
+  }
+
+  canManage(member: Member | undefined): boolean {
+    return member?.responsive === true && !member.removed && this.#cluster.world.databaseState() === 'ready';
+  }
+
+  async start(id: string): Promise<boolean> {
+    return (
+      !this.isRunning(id) &&
+      this.#onInstance(id, { method: 'PUT', path: '/state', body: { action: 'start' } })
+    );
+  }
+
+  async stop(id: string): Promise<boolean> {
+    return (
+      this.isRunning(id) && this.#onInstance(id, { method: 'PUT', path: '/state', body: { action: 'stop' } })
+    );
+  }
+
+  rename(id: string): Promise<boolean> {
+    return this.#whileStopped(id, { method: 'POST', path: '', body: { name: `${this.find(id)?.name}-new` } });
+  }
+
+  async move(id: string, target: Member): Promise<boolean> {
+    if (!this.canManage(target) || target.evacuation !== 'none' || this.find(id)?.memberId === target.id)
+      return false;
+    const body = { migration: true, live: false };
+    return this.#whileStopped(id, { method: 'POST', path: '', query: { target: target.name }, body });
+  }
+
+  /** Moves back an instance that a failed evacuation left on another member. No restore does that. */
+  async moveBack(id: string): Promise<void> {
+    const origin = this.#cluster.world.find(this.find(id)?.config[ORIGIN] ?? '');
+    if (!origin) return;
+    await this.move(id, origin);
+    if (origin.removed || this.find(id)?.memberId === origin.id)
+      await this.#onInstance(id, { method: 'PATCH', path: '', body: { config: { [ORIGIN]: '' } } });
+  }
+
+  async maintain(action: MaintenanceAction, member: Member): Promise<boolean> {
+    if (member.evacuation !== (action === 'evacuate' ? 'none' : 'evacuated')) return false;
+    return this.#send(member, {
+      method: 'POST',
+      path: `/1.0/cluster/members/${member.name}/state`,
+      body: { action },
+    });
+  }
+
+  async #whileStopped(id: string, call: ApiCall): Promise<boolean> {
+    if (!(await this.stop(id))) return this.#onInstance(id, call);
+    await this.#onInstance(id, call);
+    await this.start(id);
+    return true;
+  }
+
+  async #onInstance(id: string, call: ApiCall): Promise<boolean> {
+    const instance = this.find(id);
+    if (!instance) return false;
+    return this.#send(this.#cluster.world.get(instance.memberId), {
+      ...call,
+      path: `/1.0/instances/${instance.name}${call.path}`,
+      query: { ...call.query, project: instance.project },
+    });
+  }
+
+  async #send(member: Member | undefined, { method, path, query, body }: ApiCall): Promise<boolean> {
+    if (!member || !this.canManage(member)) return false;
+    const cluster = this.#cluster;
+    const request = {
+      cluster,
+      member,
+      client: CLIENT,
+      query: new URLSearchParams(query),
+      body,
+      ifMatch: undefined,
+    };
+    const { httpStatus, location } = await handleRequest(method, path, request);
+    const operationId = location?.split('/').at(-1);
+    if (operationId !== undefined) await cluster.operations.ended(operationId);
+    return httpStatus < 400;
+  }
+}

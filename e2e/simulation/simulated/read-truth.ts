@@ -1,0 +1,54 @@
+import { isUp } from '../../../proxy/sim/instances/instance.ts';
+import type { Instance } from '../../../proxy/sim/instances/instance.ts';
+import type { Member } from '../../../proxy/sim/member.ts';
+import type { Cluster } from '../../../proxy/sim/request.ts';
+import type { MemberTruth, Truth } from '../truth.ts';
+
+/** The manual's default for `pool.degraded`. */
+const FULL_SHARE = 0.95;
+
+export const idOf = ({ originalName, name }: Instance): string => originalName ?? name;
+
+/** Reads the simulator's state, so the result includes the effects of healing and of Rollcall's own actions. */
+export function readTruth(cluster: Cluster): Omit<Truth, 'areEventsLost' | 'areResponsesSlow'> {
+  const { world, instances, trust } = cluster;
+  return {
+    database: world.databaseState(),
+    members: world.members().map((member) => memberTruth(member, cluster)),
+    instances: instances.list().map((instance) => ({
+      id: idOf(instance),
+      project: instance.project,
+      name: instance.name,
+      member: world.get(instance.memberId)?.name ?? '',
+      stopped: isUp(instance) ? null : (instance.stopCause ?? 'requested'),
+    })),
+    isCertificateRejected: trust.refusesAll,
+  };
+}
+
+function memberTruth(member: Member, { world, pools }: Cluster): MemberTruth {
+  const evacuations = {
+    none: 'none',
+    evacuating: 'running',
+    evacuated: member.evacuationResult,
+    restoring: 'restoring',
+  } as const;
+  return {
+    name: member.name,
+    isHostUp: !member.isHostOff,
+    isDaemonUp: member.power === 'up' && !member.frozen,
+    isPartitioned: member.isPartitioned,
+    isBlocked: member.isPathBlocked,
+    isVoter: member.role === 'voter',
+    isLeader: member === world.leader(),
+    evacuation: evacuations[member.evacuation],
+    fullPools: pools
+      .list()
+      .filter((pool) => (pools.filledShare(pool, member) ?? 0) >= FULL_SHARE)
+      .map(({ name }) => name),
+    unavailablePools: pools
+      .list()
+      .map(({ name }) => name)
+      .filter((name) => !pools.isAvailable(name, member)),
+  };
+}

@@ -1,0 +1,233 @@
+import { sleep } from '../../../proxy/clock.ts';
+import type { SimControl } from '../../../proxy/sim/control.ts';
+import { ORIGIN } from '../../../proxy/sim/evacuation/steps.ts';
+import { isUp } from '../../../proxy/sim/instances/instance.ts';
+import type { Instance } from '../../../proxy/sim/instances/instance.ts';
+import type { Member } from '../../../proxy/sim/member.ts';
+import type { Cluster } from '../../../proxy/sim/request.ts';
+import type { ClusterStep } from '../scenario.ts';
+import type { TestedCluster, Truth } from '../truth.ts';
+import { Hosts } from './hosts.ts';
+import type { Undo } from './hosts.ts';
+import { Operator } from './operator.ts';
+import { idOf, readTruth } from './read-truth.ts';
+
+type InstanceStep = Extract<ClusterStep, { instance: string }>;
+type MemberStep = Exclude<Extract<ClusterStep, { member: string }>, InstanceStep>;
+type EvacuationStep = Extract<ClusterStep, { kind: 'evacuate' }>;
+
+const SLOW_RESPONSE_MS = 1500;
+const MAX_REPAIR_ROUNDS = 120;
+
+const nothingToUndo: Undo = async () => {};
+const permanent = (wasPossible: boolean): Undo | null => (wasPossible ? nothingToUndo : null);
+
+const needsStart = (instance: Instance): boolean => !isUp(instance) && instance.stopCause !== 'requested';
+
+/** Performs the steps of a scenario on the simulator. */
+export class SimulatedCluster implements TestedCluster {
+  readonly #control: SimControl;
+  readonly #cluster: Cluster;
+  readonly #hosts: Hosts;
+  readonly #operator: Operator;
+  /** The active faults that are either on or off, by kind and subject. */
+  readonly #switches = new Map<string, Undo>();
+  /** Steps that are being applied or undone. A repair waits for them. */
+  readonly #changes: Promise<unknown>[] = [];
+
+  constructor(control: SimControl) {
+    this.#control = control;
+    this.#cluster = control.state();
+    this.#hosts = new Hosts(control);
+    this.#operator = new Operator(this.#cluster);
+  }
+
+  truth(): Truth {
+    return {
+      ...readTruth(this.#cluster),
+      areEventsLost: this.#switches.has('lose-events'),
+      areResponsesSlow: this.#switches.has('slow-responses'),
+    };
+  }
+
+  async apply(step: ClusterStep): Promise<Undo | null> {
+    const undo = await this.#track(this.#apply(step));
+    return undo && (() => this.#track(undo()));
+  }
+
+  async repair(): Promise<void> {
+    const { world, instances, clock, warnings } = this.#cluster;
+    await Promise.all(this.#changes.splice(0));
+    for (const undo of this.#switches.values()) await undo();
+    await Promise.all(world.members().map((member) => this.#hosts.bringUp(member)));
+    // Requests are rejected until there is a leader and it has heard from the members.
+    for (let round = 0; !this.#isRepaired(); round++) {
+      if (round === MAX_REPAIR_ROUNDS)
+        throw new Error(`The cluster could not be repaired: ${JSON.stringify(this.truth())}`);
+      await sleep(clock, 1000);
+      if (world.members().some((member) => world.isOverdue(member))) continue;
+      for (const member of world.members()) await this.#operator.maintain('restore', member);
+      await Promise.all(instances.list().map((instance) => this.#recover(idOf(instance))));
+    }
+    for (const { name } of world.members()) warnings.resolve(name, 'Failed to autostart instance');
+  }
+
+  #isRepaired(): boolean {
+    const { world, instances } = this.#cluster;
+    return (
+      world.databaseState() === 'ready' &&
+      world.members().every(({ evacuation }) => evacuation === 'none') &&
+      instances.list().every((instance) => !needsStart(instance) && !instance.config[ORIGIN])
+    );
+  }
+
+  async #recover(id: string): Promise<void> {
+    await this.#operator.moveBack(id);
+    const instance = this.#operator.find(id);
+    if (instance && needsStart(instance)) await this.#operator.start(id);
+  }
+
+  #track<Result>(change: Promise<Result>): Promise<Result> {
+    this.#changes.push(change);
+    return change;
+  }
+
+  #member(name: string): Member | undefined {
+    return this.#cluster.world.members().find((member) => member.name === name);
+  }
+
+  async #apply(step: ClusterStep): Promise<Undo | null> {
+    if ('instance' in step) return this.#applyToInstance(step);
+    if ('member' in step) return this.#applyToMember(step);
+    const control = this.#control;
+    switch (step.kind) {
+      case 'power-loss': {
+        const members = step.members.flatMap((name) => this.#member(name) ?? []);
+        const results = await Promise.all(members.map((member) => this.#hosts.takeDown(member, step.kind)));
+        const undos = results.filter((undo) => undo !== null);
+        return undos.length === 0 ? null : async () => void (await Promise.all(undos.map((undo) => undo())));
+      }
+      case 'lose-events':
+        return this.#switchOn(step.kind, control.loseEvents);
+      case 'reject-certificate':
+        return this.#switchOn(step.kind, control.refuseCertificate);
+      case 'slow-responses':
+        return this.#switchOn(step.kind, async (on) => {
+          for (const { name } of this.#cluster.world.members())
+            await control.slow(name, on ? SLOW_RESPONSE_MS : 0);
+        });
+    }
+  }
+
+  async #applyToMember(step: MemberStep): Promise<Undo | null> {
+    const control = this.#control;
+    const { world } = this.#cluster;
+    const member = this.#member(step.member);
+    if (!member) return null;
+    const key = `${step.kind}/${member.name}`;
+    switch (step.kind) {
+      case 'crash':
+      case 'restart':
+      case 'freeze':
+      case 'reboot':
+        return this.#hosts.takeDown(member, step.kind);
+      case 'partition':
+        if (!world.members().some((other) => other !== member && other.role === 'voter')) return null;
+        return this.#switchOn(key, (on) => control.partition(member.name, on));
+      case 'block':
+        return this.#switchOn(key, (on) => control.blockPath(member.name, on));
+      case 'pool-fills':
+        return this.#switchOn(key, (on) => control.fillPool(member.name, 'local', on ? 0.98 : null));
+      case 'pool-unavailable':
+        return this.#switchOn(key, (on) => control.setPoolAvailable(member.name, 'local', !on));
+      case 'force-remove':
+        if (member.power === 'up' || world.databaseState() !== 'ready') return null;
+        await control.remove(member.name);
+        return nothingToUndo;
+      case 'evacuate':
+        return this.#evacuate(member, step);
+    }
+  }
+
+  async #applyToInstance(step: InstanceStep): Promise<Undo | null> {
+    const operator = this.#operator;
+    const id = step.instance;
+    const instance = operator.find(id);
+    if (!instance) return null;
+    const host = this.#cluster.world.get(instance.memberId);
+    switch (step.kind) {
+      case 'instance-dies':
+        if (!isUp(instance)) return null;
+        await this.#control.exitInstance(instance);
+        return async () => {
+          if (operator.find(id)?.stopCause === 'died') await operator.start(id);
+        };
+      case 'instance-reboots':
+        if (!isUp(instance) || !operator.canManage(host)) return null;
+        await this.#control.rebootInstance(instance);
+        return nothingToUndo;
+      case 'start-fails':
+        return this.#failStarts(id);
+      case 'stop':
+      case 'start':
+      case 'rename':
+        return permanent(await operator[step.kind](id));
+      case 'move': {
+        const target = this.#member(step.member);
+        return permanent(target !== undefined && (await operator.move(id, target)));
+      }
+      case 'delete': {
+        const wasStopped = await operator.stop(id);
+        const current = operator.find(id);
+        if (!current || isUp(current) || !operator.canManage(host)) return permanent(wasStopped);
+        await this.#control.deleteInstance(current);
+        return nothingToUndo;
+      }
+    }
+  }
+
+  /** The operation fails halfway because one of the member's instances does not start. */
+  async #evacuate(member: Member, { fails }: EvacuationStep): Promise<Undo | null> {
+    const operator = this.#operator;
+    if (!operator.canManage(member) || member.evacuation !== 'none') return null;
+    const running = this.#cluster.instances
+      .list()
+      .filter((each) => each.memberId === member.id && isUp(each));
+    const failing = running[Math.floor(running.length / 2)];
+    const run = async (action: 'evacuate' | 'restore', shouldFail: boolean): Promise<boolean> => {
+      const allowStarts = shouldFail && failing ? await this.#failStarts(idOf(failing)) : null;
+      const wasAccepted = await operator.maintain(action, member);
+      await allowStarts?.();
+      return wasAccepted;
+    };
+    // An evacuation starts only the instances that it moves.
+    if (failing && fails === 'evacuation')
+      await this.#control.configureInstance({ ...failing, config: { 'cluster.evacuate': 'migrate' } });
+    if (!(await run('evacuate', fails === 'evacuation'))) return null;
+    return async () => {
+      await run('restore', fails === 'restore');
+      if (fails === 'evacuation') await Promise.all(running.map((each) => this.#recover(idOf(each))));
+    };
+  }
+
+  #failStarts(id: string): Promise<Undo | null> {
+    return this.#switchOn(`start-fails/${id}`, async (on) => {
+      const instance = this.#operator.find(id);
+      if (instance)
+        await this.#control.setStartError({ ...instance, error: on ? 'Failed to mount the root disk' : '' });
+    });
+  }
+
+  /** Returns null if the fault is already active. */
+  async #switchOn(key: string, set: (on: boolean) => Promise<void>): Promise<Undo | null> {
+    if (this.#switches.has(key)) return null;
+    const undo = async (): Promise<void> => {
+      if (this.#switches.get(key) !== undo) return;
+      this.#switches.delete(key);
+      await set(false);
+    };
+    this.#switches.set(key, undo);
+    await set(true);
+    return undo;
+  }
+}
