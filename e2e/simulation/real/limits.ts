@@ -1,0 +1,45 @@
+/** Limits the generator to what a cluster on loopback addresses can do. */
+import { scenarioOf } from '../generate.ts';
+import type { InstanceSetup, Scenario, ServerVersion, Step } from '../scenario.ts';
+
+const KINDS: readonly Step['kind'][] = [
+  'crash',
+  'restart',
+  'freeze',
+  'reboot',
+  'power-loss',
+  'instance-dies',
+  'stop',
+  'start',
+  'rename',
+  'delete',
+  'move',
+  'evacuate',
+  'silence',
+  'acknowledge',
+  'receiver-down',
+  'restart-rollcall',
+];
+
+export function realScenarioOf(seed: number, version: ServerVersion): Scenario {
+  // Healing needs remote storage.
+  const { setup, steps } = scenarioOf(seed, { setup: { version, members: 3, healing: false }, kinds: KINDS });
+  return {
+    seed,
+    setup: {
+      ...setup,
+      // The test clusters have no viewer identity.
+      access: setup.access === 'viewer' ? 'admin' : setup.access,
+      instances: setup.instances.map(asLocalContainer),
+    },
+    steps: steps.map(withoutFailure),
+  };
+}
+
+const asLocalContainer = (instance: InstanceSetup): InstanceSetup => ({
+  ...instance,
+  type: 'container',
+  storage: 'local',
+});
+
+const withoutFailure = (step: Step): Step => (step.kind === 'evacuate' ? { ...step, fails: null } : step);
