@@ -47,7 +47,7 @@ describe.skipIf(whyNot !== undefined)(
       const [first, second] = all.proxies;
       if (first === undefined || second === undefined) throw new Error('expected two proxies');
       [one, two] = [first, second];
-      const config = { 'cluster.evacuate': 'migrate' };
+      const config = { 'cluster.evacuate': 'migrate', 'limits.memory': '1GiB' };
       for (const name of INSTANCES)
         await all.sim.control.createInstance({ name, member: 'node-2', status: 'Running', config });
     });
