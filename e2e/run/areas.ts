@@ -8,6 +8,7 @@ type Area = {
 };
 
 const PAGES = 'e2e/specs/';
+const SIMULATION = 'e2e/simulation/';
 const WITH_A_PAST = [
   'timeline',
   'moment',
@@ -32,7 +33,13 @@ export const AREAS: readonly Area[] = [
   },
   {
     changed: ['docs/alerts.md', 'proxy/features/alerts/'],
-    tests: ['proxy/features/alerts/', 'e2e/system/alerts', 'e2e/system/two-member-outage', `${PAGES}alerts`],
+    tests: [
+      'proxy/features/alerts/',
+      'e2e/system/alerts',
+      'e2e/system/two-member-outage',
+      `${PAGES}alerts`,
+      SIMULATION,
+    ],
   },
   {
     changed: ['docs/actions.md', 'proxy/features/actions/', 'web/components/actions/'],
@@ -45,6 +52,7 @@ export const AREAS: readonly Area[] = [
       'e2e/system/disturbed-actions',
       'e2e/system/rolling-maintenance',
       'proxy/demo/maintenance',
+      SIMULATION,
       'e2e/system/placement',
     ],
   },
@@ -119,10 +127,11 @@ export const AREAS: readonly Area[] = [
       'e2e/system/postgres',
       'e2e/system/crash',
       'e2e/system/incident',
+      SIMULATION,
       ...WITH_A_PAST,
     ],
   },
-  { changed: ['proxy/sim/'], tests: ['proxy/', 'e2e/contract/', PAGES] },
+  { changed: ['proxy/sim/'], tests: ['proxy/', 'e2e/contract/', PAGES, SIMULATION] },
   { changed: ['proxy/testing/'], tests: ['proxy/'] },
 
   { changed: ['e2e/specs/', 'e2e/fixtures', 'playwright.config.ts'], tests: [PAGES] },
@@ -131,6 +140,7 @@ export const AREAS: readonly Area[] = [
     changed: ['e2e/clusters/'],
     tests: ['e2e/clusters/', 'e2e/contract/', 'e2e/system/', `${PAGES}real-cluster`],
   },
+  { changed: [SIMULATION], tests: [SIMULATION] },
   { changed: ['e2e/system/'], tests: ['e2e/system/'] },
 ];
 

@@ -77,9 +77,19 @@ function usageError(message: string): number {
 }
 
 async function main(options: SimulateOptions): Promise<number> {
-  const { replay, invariant } = options;
+  const { seeds, replay, real } = options;
   if (replay !== undefined && !existsSync(replay)) return usageError(`--replay: "${replay}" does not exist.`);
-  const runs = await runAll(options);
+  if (real === undefined) return summarize(await runAll(options), options);
+  const { findServer, runReal } = await import('./real/run-real.ts');
+  const server = await findServer(real);
+  if ('missing' in server) return usageError(`--real: ${server.missing}.`);
+  const runs: RunSummary[] = [];
+  for (const seed of seeds) runs.push(await report(await runReal(server, seed), options));
+  return summarize(runs, options);
+}
+
+/** Returns the exit code. */
+function summarize(runs: RunSummary[], { invariant }: SimulateOptions): number {
   const results = runs.flatMap(({ invariants }) => invariants);
   const minutes = Math.round(runs.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000);
   const totals = `Runs: ${runs.length}. Cluster time: ${minutes} min. Real time: ${Math.round(process.uptime())} s.`;

@@ -11,6 +11,6 @@ await import('undici');
 // An error ends the thread, so that a failed run cannot affect the next one.
 parentPort?.on('message', (scenario: Scenario) => {
   void runVirtually(scenario.seed, () => runSimulated(scenario)).then((result) =>
-    parentPort?.postMessage(result),
+    parentPort?.postMessage(result, []),
   );
 });

@@ -101,7 +101,6 @@ export function installClocks(scheduler: Scheduler): void {
   performance.now = () => scheduler.elapsedMs;
   os.uptime = () => scheduler.elapsedMs / 1000;
   // Node takes the Date header from the real clock, which Rollcall would report as clock skew.
-  // oxlint-disable-next-line typescript/unbound-method -- the proxy passes the receiver on
   ServerResponse.prototype.writeHead = new Proxy(ServerResponse.prototype.writeHead, {
     apply(writeHead, response: ServerResponse, args) {
       if (!response.hasHeader('date')) response.setHeader('Date', new Date().toUTCString());
