@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+
+import { scenarioOf } from './generate.ts';
+
+const seeds = Array.from({ length: 200 }, (_, seed) => seed);
+
+it('derives the same scenario from a seed, as plain JSON', () => {
+  expect(JSON.parse(JSON.stringify(scenarioOf(7)))).toStrictEqual(scenarioOf(7));
+});
+
+it('covers all cluster sizes, schedule lengths and kinds of step in 200 seeds', () => {
+  const scenarios = seeds.map((seed) => scenarioOf(seed));
+  expect(new Set(scenarios.map(({ setup }) => setup.members))).toEqual(new Set([1, 2, 3, 4, 5, 6, 7]));
+  expect(new Set(scenarios.map(({ steps }) => steps.length))).toEqual(new Set([2, 3, 4, 5, 6, 7]));
+  expect(new Set(scenarios.flatMap(({ steps }) => steps.map(({ kind }) => kind))).size).toBe(27);
+});
+
+it('uses only the permitted members and kinds of step', () => {
+  const scenarios = seeds.map((seed) =>
+    scenarioOf(seed, { setup: { members: 2 }, kinds: ['crash', 'move'] }),
+  );
+  expect(new Set(scenarios.flatMap(({ steps }) => steps.map(({ kind }) => kind)))).toEqual(
+    new Set(['crash', 'move']),
+  );
+  expect(JSON.stringify(scenarios)).not.toMatch(/node-[3-7]|remote/);
+});
