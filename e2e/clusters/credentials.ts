@@ -34,7 +34,8 @@ export async function makeCredentials(
     await founder.client([...software.trust(file, name), ...limits]);
   };
   await trust('admin', admin);
-  await trust('rollcall', restricted, '--restricted');
+  // LXD 5.21 and 6 require unique names, and tests enroll further certificates as `rollcall`.
+  await trust('rollcall-restricted', restricted, '--restricted');
   await trust('rollcall-default', restrictedWithProjects, '--restricted', '--projects', 'default');
   return {
     serverCertPem,

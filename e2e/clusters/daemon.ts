@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, openSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import { readFile, readdir } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -37,9 +37,16 @@ const TIMEOUT_MS = 240_000;
  */
 const CONTAINMENT = ['--mount', '--'];
 
+/**
+ * LXD 6 can exit with this error if it starts during an election. It is then restarted, as a service manager would
+ * do. Other crashes are left for the tests to observe.
+ */
+const DATABASE_TIMEOUT = 'Failed initializing global database: context deadline exceeded';
+
 export function makeDaemon(options: DaemonOptions): Daemon {
   let child: ChildProcess | undefined;
   let frozen = false;
+  let isEnding = false;
 
   const alive = () =>
     child !== undefined && child.exitCode === null && child.signalCode === null ? child : undefined;
@@ -47,11 +54,30 @@ export function makeDaemon(options: DaemonOptions): Daemon {
     const running = alive();
     if (!running) return;
     const ended = once(running, 'exit');
+    isEnding = true;
     running.kill(signal);
     // A stopped process does not handle SIGTERM until it is resumed.
     if (frozen) running.kill('SIGCONT');
     await ended;
     frozen = false;
+  };
+  const start = (): void => {
+    if (alive()) throw new Error(`the daemon at ${options.host} is running`);
+    const output = openSync(options.outputFile, 'a');
+    const { size: outputOffset } = fstatSync(output);
+    // A separate process group shields the daemon from Ctrl-C in the terminal.
+    child = spawn('unshare', [...CONTAINMENT, ...options.command], {
+      env: options.env,
+      detached: true,
+      stdio: ['ignore', output, output],
+    });
+    closeSync(output);
+    frozen = false;
+    isEnding = false;
+    child.once('exit', (code) => {
+      if (isEnding || code === null || code === 0) return;
+      if (readFileSync(options.outputFile).includes(DATABASE_TIMEOUT, outputOffset)) start();
+    });
   };
 
   return {
@@ -59,18 +85,7 @@ export function makeDaemon(options: DaemonOptions): Daemon {
       if (!alive()) return 'ended';
       return frozen ? 'frozen' : 'running';
     },
-    start() {
-      if (alive()) throw new Error(`the daemon at ${options.host} is running`);
-      const output = openSync(options.outputFile, 'a');
-      // A separate process group shields the daemon from Ctrl-C in the terminal.
-      child = spawn('unshare', [...CONTAINMENT, ...options.command], {
-        env: options.env,
-        detached: true,
-        stdio: ['ignore', output, output],
-      });
-      closeSync(output);
-      frozen = false;
-    },
+    start,
     stop: () => end('SIGTERM'),
     kill: () => end('SIGKILL'),
     async freeze() {

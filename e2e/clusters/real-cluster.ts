@@ -92,7 +92,7 @@ export function realCluster({ software, roster, credentials, startNext, close }:
       await roster.agent().client(['cluster', 'update-certificate', certFile, keyFile]);
       return fingerprintOf(certPem);
     },
-    startLongOperation: () => startSlowDownload(administrator, software.product),
+    startLongOperation: () => startSlowDownload(administrator),
     close,
   };
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { Administrator } from './administrator.ts';
 import { cancellable } from './cancellable.ts';
-import type { Cancellable, Product } from './cluster.ts';
+import type { Cancellable } from './cluster.ts';
 import { pollFor } from './poll-for.ts';
 import { serveSlowImage } from './slow-image.ts';
 
@@ -9,12 +9,9 @@ const Operation = z.object({ id: z.string(), status_code: z.int(), may_cancel: z
 const FINAL = 200;
 
 /** Starts a slow image download and resolves when it can be canceled. */
-export async function startSlowDownload(
-  administrator: Administrator,
-  product: Product,
-): Promise<Cancellable> {
-  const image = await serveSlowImage(product);
-  const source = { type: 'url', url: image.url };
+export async function startSlowDownload(administrator: Administrator): Promise<Cancellable> {
+  const image = await serveSlowImage();
+  const { source } = image;
   const begun = await administrator.request({ method: 'POST', path: '/1.0/images', json: { source } });
   const download = cancellable(administrator, Operation.parse(begun).id);
   const current = async () =>

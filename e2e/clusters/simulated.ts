@@ -11,7 +11,7 @@ import { pollFor } from './poll-for.ts';
 import { tokenHandles } from './tokens.ts';
 
 /** The simulated versions that can be compared with real daemons. */
-export type ContractVersion = 'lxd-5.0' | 'incus-6';
+export type ContractVersion = 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'incus-6';
 
 export type SimulatedOptions = Pick<SimOptions, 'members' | 'speed' | 'seed'> & { version: ContractVersion };
 
