@@ -76,8 +76,9 @@ export const failure = (code: number, error: string, httpStatus = code): SimResp
   body: { type: 'error', status: '', status_code: 0, operation: '', error_code: code, error, metadata: null },
 });
 
-export const notFound = (): SimResponse => failure(404, 'not found');
-export const notImplemented = (): SimResponse => failure(501, 'not implemented');
+export const notFound = ({ notFoundError }: SimulatedVersion): SimResponse => failure(404, notFoundError);
+export const notImplemented = ({ notImplementedError }: SimulatedVersion): SimResponse =>
+  failure(501, notImplementedError);
 export const notAuthorized = ({ untrustedError }: SimulatedVersion): SimResponse =>
   failure(403, untrustedError);
 export const memberNotFound = (): SimResponse => failure(404, 'Cluster member not found');

@@ -59,7 +59,7 @@ export class EventSockets {
    * parameter error.
    */
   respond(method: string, query: URLSearchParams, client: Client): SimResponse {
-    if (client.trust !== 'untrusted' && method !== 'GET') return notImplemented();
+    if (client.trust !== 'untrusted' && method !== 'GET') return notImplemented(this.#options.version);
     return (
       this.#refusal(typesOf(query, client.trust), query, client) ?? { httpStatus: 400, body: 'Bad Request\n' }
     );
@@ -67,7 +67,8 @@ export class EventSockets {
 
   accept({ request, socket, head, pathname, query, client, node }: Upgrade): void {
     const types = typesOf(query, client.trust);
-    const refusal = pathname === '/1.0/events' ? this.#refusal(types, query, client) : notFound();
+    const refusal =
+      pathname === '/1.0/events' ? this.#refusal(types, query, client) : notFound(this.#options.version);
     if (refusal) {
       rejectUpgrade(socket, refusal);
       return;

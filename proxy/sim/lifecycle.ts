@@ -69,9 +69,8 @@ export class EventBus {
     const { project = 'default', name, context, requestor = simulation } = options;
     const namesSubject = this.#version.extensions.includes('event_lifecycle_name_and_project');
     const subject = namesSubject && name !== undefined ? { name, project } : {};
-    // LXD 5.0 includes the requestor in instance events only for changes of the run state.
     const isAnonymous =
-      this.#version.name === 'lxd-5.0' && /^instance-(created|deleted|renamed|updated)$/.test(action);
+      this.#version.anonymousInstanceEvents && /^instance-(created|deleted|renamed|updated)$/.test(action);
     const actor = isAnonymous || requestor === null ? {} : { requestor };
     this.#publish({
       type: 'lifecycle',

@@ -55,7 +55,7 @@ type Route = {
 };
 
 /** Deletion is not simulated for these resources, so authorized clients get 404. */
-const deleteNotFound: Handler = () => notFound();
+const deleteNotFound: Handler = ({ cluster: { world } }) => notFound(world.version);
 
 const identities = 'access_management_tls';
 
@@ -159,12 +159,12 @@ export async function handleRequest(
 ): Promise<SimResponse> {
   const found = match(pathname);
   const { world } = request.cluster;
-  if (!found || !has(world.version, found.route.needs)) return notFound();
+  if (!found || !has(world.version, found.route.needs)) return notFound(world.version);
   const { route, params } = found;
   const isPublic = route.publicMethod === method;
   if (!isPublic && request.client.trust === 'untrusted') return notAuthorized(world.version);
   const handler = handlerFor(route, method, world.version);
-  if (!handler) return notImplemented();
+  if (!handler) return notImplemented(world.version);
   if (!isPublic && !mayUse(route, method, request.client)) return denial(request.client, world.version);
   if (!world.isClustered && route.path === '/1.0/cluster/members')
     return failure(500, 'Server is not clustered');

@@ -246,7 +246,7 @@ describe('what is answered', () => {
     async (path) => {
       await start();
       const { status, json } = await sendRequest(at('/'), { client: sim.restricted, path });
-      expect([status, json]).toEqual([404, error(404, 'not found')]);
+      expect([status, json]).toEqual([404, error(404, 'Not Found')]);
     },
   );
 

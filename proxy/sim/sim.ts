@@ -137,7 +137,8 @@ export async function startSim(options: SimOptions = {}) {
     random,
     version,
     events,
-    onHeartbeat: (leader, member, isHeard) => updateHeartbeatWarning(warnings, leader, member, isHeard),
+    onHeartbeat: (leader, member, isHeard) =>
+      updateHeartbeatWarning({ warnings, version }, leader, member, isHeard),
     members: daemons.map((daemon, index) => ({
       name: memberNames[index] ?? `node-${index + 1}`,
       ...urlsOf(daemon, clusterNetwork),

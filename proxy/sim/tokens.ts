@@ -51,7 +51,8 @@ export function joinToken(serverName: string, context: TokenContext): Operation 
   const online = world.members().filter((each) => !world.isOverdue(each));
   const expiresAt = goTimestamp(clock.nowMs() + joinExpiryMs);
   const metadata = { addresses: online.map(hostOf), expiresAt, serverName };
-  const operation = tokenOf(context, metadata, { resources: { cluster: null } });
+  const project = world.version.joinTokensHaveProject ? 'default' : undefined;
+  const operation = tokenOf(context, metadata, { project, resources: { cluster: null } });
   clock.setTimeout(() => operations.cancel(operation.id), joinExpiryMs);
   const { member, requestor } = context;
   events.lifecycle('cluster-token-created', '/1.0/cluster/members', member.name, { requestor });

@@ -35,6 +35,22 @@ const defaults = {
   /** API extensions are hidden from untrusted clients. */
   hidesExtensions: false,
   untrustedError: 'not authorized',
+  notFoundError: 'not found',
+  notImplementedError: 'not implemented',
+  /** The error for `GET` of an unknown member. */
+  unknownMemberError: 'Cluster member not found',
+  /** The error for a restricted client that replaces another client's certificate. */
+  foreignCertificateError: 'Certificate cannot be changed',
+  /** Instance events other than changes of the run state have no requestor. */
+  anonymousInstanceEvents: true,
+  /** Join tokens belong to the `default` project instead of none. */
+  joinTokensHaveProject: true,
+  /** Reading or listing operations omits their progress. */
+  progressOnlyInEvents: false,
+  /** The warning about a missed heartbeat has the member as its `entity_url`. */
+  warningNamesMember: false,
+  /** One instance of an unreachable member is read from the database, with the status Error. */
+  readsInstanceFromDatabase: false,
   groupNotFoundError: 'Cluster group not found',
   /**
    * The HTTP status codes for subscribing to a forbidden event type and for forwarding to a member that is
@@ -74,6 +90,10 @@ export type SimulatedVersion = typeof defaults & {
   extensions: string[];
   /** If set, restricted certificates get this HTTP status when they list instances with `all-projects`. */
   refusesAllProjects?: 403 | 500;
+  /** If set, listing the instances of an unknown project fails with this error. */
+  unknownProjectError?: string;
+  /** If set, a token fails with this error when a trusted certificate already has its name. */
+  duplicateNameError?: string;
   /** The request fields that can carry a trust token. */
   tokenFields: readonly ('password' | 'trust_token')[];
   /** The `config` value in `GET /1.0` for clients that may not read it. */
@@ -98,6 +118,14 @@ const lxd521: SimulatedVersion = {
   serverVersion: '5.21.7',
   extensions: [...lxd50.extensions, ...lxd521Extensions],
   blockedMessage: 'LXD version is older than other members',
+  untrustedError: 'Forbidden',
+  notFoundError: 'Not Found',
+  notImplementedError: 'Not Implemented',
+  unknownMemberError: 'Cluster member not found {0    0 0 0001-01-01 00:00:00 +0000 UTC [] 0 0 map[] []}',
+  unknownProjectError: 'Failed to get project: Project not found',
+  duplicateNameError: 'This "identity" entry already exists',
+  warningNamesMember: true,
+  readsInstanceFromDatabase: true,
   refusesAllProjects: 403,
   metricsNeedDefaultProject: false,
   tokenFields: ['password', 'trust_token'],
@@ -120,7 +148,12 @@ const lxd6: SimulatedVersion = {
   tokenFields: ['trust_token'],
   reportsClientCertificate: true,
   operationErrorCode: true,
-  untrustedError: 'Forbidden',
+  progressOnlyInEvents: true,
+  anonymousInstanceEvents: false,
+  duplicateNameError: 'Certificate already exists',
+  joinTokensHaveProject: false,
+  foreignCertificateError: 'Forbidden',
+  unknownProjectError: 'Failed getting project: Project not found',
   usesEntityUrl: true,
   looksUpClients: true,
   keepsHeartbeats: true,
@@ -144,6 +177,7 @@ const incus6: SimulatedVersion = {
   refusedEventsStatus: 403,
   databaseName: 'cowsql',
   waitReturnsError: true,
+  anonymousInstanceEvents: false,
   patchesOnlyGroupsOfOne: true,
 };
 

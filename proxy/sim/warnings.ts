@@ -3,6 +3,7 @@ import { goTimestamp } from './go-format.ts';
 import type { Member } from './member.ts';
 import { seededUuid } from './random.ts';
 import type { Random } from './random.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 export const severities = ['low', 'moderate', 'high'] as const;
 
@@ -121,11 +122,11 @@ export class Warnings {
 const offline = 'Offline cluster member';
 
 /**
- * Raises or resolves the leader's warning about a missed heartbeat. The warning identifies the member only by
- * address. Only the leader that raised it can resolve it.
+ * Raises or resolves the leader's warning about a missed heartbeat.
+ * Only the leader that raised it can resolve it.
  */
 export function updateHeartbeatWarning(
-  warnings: Warnings,
+  { warnings, version }: { warnings: Warnings; version: SimulatedVersion },
   leader: Member,
   member: Member,
   isHeard: boolean,
@@ -144,6 +145,7 @@ export function updateHeartbeatWarning(
     location: leader.name,
     type: offline,
     last_message: `Failed to send heartbeat request: Put "https://${host}/internal/database": ${reason}`,
+    entity_url: version.warningNamesMember ? `/1.0/cluster/members/${encodeURIComponent(member.name)}` : '',
     subject,
   });
 }

@@ -56,13 +56,17 @@ export async function scene(version: VersionName, options: SimOptions = {}): Pro
     }
   };
   const printed = (token: object): string => Buffer.from(JSON.stringify(token)).toString('base64');
+  let tokens = 0;
   return {
     sim,
     place,
     ask,
     async token(projects) {
+      // LXD 5.21 and 6 reject a second certificate with the same name.
+      tokens += 1;
+      const name = tokens === 1 ? 'rollcall' : `rollcall-${tokens}`;
       const json = {
-        name: 'rollcall',
+        name,
         type: 'client',
         token: true,
         restricted: projects !== null,
@@ -70,7 +74,7 @@ export async function scene(version: VersionName, options: SimOptions = {}): Pro
       };
       const answer = await ask(sim.admin, 'POST', '/1.0/certificates', json);
       const { metadata } = Operation.parse(answer.json).metadata;
-      return printed({ client_name: 'rollcall', ...metadata, expires_at: NEVER });
+      return printed({ client_name: name, ...metadata, expires_at: NEVER });
     },
     async identityToken(groups) {
       const json = { name: 'rollcall', token: true, groups };

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { ok } from '../../result.ts';
+import { versions } from '../../sim/versions.ts';
 import { error } from '../../sim/testing/client.ts';
 import { type TestTime, startTime } from '../../testing/time.ts';
 import { type Upstream, type UpstreamOptions, startUpstream } from '../../testing/upstream.ts';
@@ -107,7 +108,10 @@ describe('what is asked', () => {
     });
     expect(await upstream.asked()).toEqual([]);
     nowMs = 60_000;
-    expect(await get('/1.0/cluster/members/nobody')).toEqual(notFound);
+    expect(await get('/1.0/cluster/members/nobody')).toEqual({
+      status: 404,
+      json: error(404, versions['lxd-5.21'].unknownMemberError),
+    });
     expect(await upstream.asked()).toEqual(['GET /1.0/cluster/members/nobody']);
   });
 

@@ -83,6 +83,9 @@ function redeem({ cluster, member, client, body }: SimRequest): SimResponse {
   if (world.version.name === 'lxd-5.0' && found.operation.location !== member.name)
     return failure(500, 'Bad certificate add operation data');
   const { name, restricted, projects } = found.asked;
+  const { duplicateNameError } = world.version;
+  if (duplicateNameError !== undefined && [...trust.trusted.values()].some((each) => each.name === name))
+    return failure(409, duplicateNameError);
   trust.trusted.set(client.fingerprint, {
     name,
     certPem: client.certPem,
@@ -131,7 +134,7 @@ export function patchCertificate(request: SimRequest): SimResponse {
   if (found === undefined) return notFound();
   const change = Change.safeParse(request.body);
   const isOwn = client.trust === 'admin' || client.fingerprint === found.fingerprint;
-  if (!isOwn || !change.success) return failure(403, 'Certificate cannot be changed');
+  if (!isOwn || !change.success) return failure(403, request.cluster.world.version.foreignCertificateError);
   return replaceCertificate(request, found.fingerprint, change.data.certificate);
 }
 

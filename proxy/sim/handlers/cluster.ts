@@ -44,7 +44,7 @@ export function getMember(request: SimRequest): SimResponse {
   const subject = subjectOf(request);
   return subject
     ? success(apiMember(world, subject, clock.nowMs()), settingsOf(world, subject))
-    : memberNotFound();
+    : failure(404, world.version.unknownMemberError);
 }
 
 /** `GET /1.0/cluster/members/{name}/state`, forwarded to that member. */

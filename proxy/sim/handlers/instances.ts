@@ -4,7 +4,7 @@ import { failure, success, successFromJson } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo, whenServingMembers } from '../forwarding.ts';
 import { apiInstance, fullParts } from '../instances/api-instance.ts';
-import { pathOfInstance } from '../instances/instance.ts';
+import { instanceStatusCodes, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
 import type { Member } from '../member.ts';
 import { listOf } from '../request.ts';
@@ -18,6 +18,9 @@ export async function getInstances(request: SimRequest): Promise<SimResponse> {
   const { cluster, client, query } = request;
   const scope = instanceScope(client, query, cluster.world.version);
   if (!scope.ok) return scope.response;
+  const { unknownProjectError } = cluster.world.version;
+  if (unknownProjectError !== undefined && !cluster.projects.find(query.get('project') || 'default'))
+    return failure(404, unknownProjectError);
   const instances = cluster.instances.list().filter(({ project }) => scope.includesProject(project));
   const recursion = recursionOf(query);
   if (recursion === 0) return success(instances.map(pathOfInstance));
@@ -35,19 +38,28 @@ export async function getInstances(request: SimRequest): Promise<SimResponse> {
 
 /** `GET /1.0/instances/{name}`, in `?project=` or the default project. */
 export const getInstance = (request: SimRequest): Promise<SimResponse> =>
-  forwardToInstance(request, (instance, member) => {
-    const { seed } = request.cluster;
-    const body = apiInstance(instance, { seed, location: member.name });
-    const { architecture, config, devices, ephemeral, profiles } = body;
-    const isFull = recursionOf(request.query) > 0;
-    return success(isFull ? { ...body, ...fullParts(instance, seed) } : body, {
-      architecture,
-      config,
-      devices,
-      ephemeral,
-      profiles,
-    });
-  });
+  forwardToInstance(
+    request,
+    (instance, member) => {
+      const { seed } = request.cluster;
+      const body = apiInstance(instance, { seed, location: member.name });
+      const { architecture, config, devices, ephemeral, profiles } = body;
+      const isFull = recursionOf(request.query) > 0;
+      return success(isFull ? { ...body, ...fullParts(instance, seed) } : body, {
+        architecture,
+        config,
+        devices,
+        ephemeral,
+        profiles,
+      });
+    },
+    (instance, member) => {
+      const { seed, world } = request.cluster;
+      if (!world.version.readsInstanceFromDatabase || recursionOf(request.query) > 0) return undefined;
+      const stored = apiInstance(instance, { seed, location: member.name });
+      return success({ ...stored, status: 'Error', status_code: instanceStatusCodes.Error });
+    },
+  );
 
 export const getInstanceState = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(request, (instance) => success(fullParts(instance, request.cluster.seed).state));
@@ -61,6 +73,7 @@ export const getInstanceBackups = (request: SimRequest): Promise<SimResponse> =>
 async function forwardToInstance(
   request: SimRequest,
   respond: (instance: Instance, member: Member) => SimResponse,
+  ifUnreachable?: (instance: Instance, member: Member) => SimResponse | undefined,
 ): Promise<SimResponse> {
   const { cluster, client, params, query } = request;
   const { world } = cluster;
@@ -72,7 +85,8 @@ async function forwardToInstance(
   if (!instance || !subject) return failure(404, 'Instance not found');
   // Unlike other forwarded requests, this one waits indefinitely for a frozen member.
   await whenServingMembers(subject, cluster);
-  return forwardTo(subject, request, (member) => respond(instance, member));
+  const response = await forwardTo(subject, request, (member) => respond(instance, member));
+  return response.httpStatus === 503 ? (ifUnreachable?.(instance, subject) ?? response) : response;
 }
 
 function recursionOf(query: URLSearchParams): 0 | 1 | 2 {

@@ -7,8 +7,15 @@ import { requestorOf } from '../lifecycle.ts';
 import type { Operation } from '../operations.ts';
 import { isRecursive } from '../request.ts';
 import type { SimRequest } from '../request.ts';
+import type { SimulatedVersion } from '../versions.ts';
 
 const notFound = (): SimResponse => failure(404, 'Operation not found');
+
+function apiOperation(operation: Operation, version: SimulatedVersion): Operation {
+  if (!version.progressOnlyInEvents || operation.metadata === null) return operation;
+  const kept = Object.entries(operation.metadata).filter(([key]) => !key.endsWith('progress'));
+  return { ...operation, metadata: Object.fromEntries(kept) };
+}
 
 /** `GET /1.0/operations`, grouped by lowercase status. Returns `{}` if there are none. */
 export function getOperations({ cluster, client, query }: SimRequest): SimResponse {
@@ -19,7 +26,9 @@ export function getOperations({ cluster, client, query }: SimRequest): SimRespon
   for (const { operation, project } of cluster.operations.list()) {
     if (!scope.includesProject(project)) continue;
     const group = (byStatus[operation.status.toLowerCase()] ??= []);
-    group.push(recursive ? operation : `/1.0/operations/${operation.id}`);
+    group.push(
+      recursive ? apiOperation(operation, cluster.world.version) : `/1.0/operations/${operation.id}`,
+    );
   }
   return success(byStatus);
 }
@@ -33,7 +42,7 @@ export async function getOperation(request: SimRequest): Promise<SimResponse> {
   const member = world.find(operations.memberOfLost(request.params[0] ?? '') ?? '');
   if (member) return forwardTo(member, request, notFound);
   const found = find(request);
-  return 'httpStatus' in found ? found : success(found);
+  return 'httpStatus' in found ? found : success(apiOperation(found, world.version));
 }
 
 /**
