@@ -1,16 +1,16 @@
 /**
- * Holds the simulated LXD 5.21 and 6, of which no real ones run here, against the shapes of all answers, and the latter against what
- * a real LXD 6.9 answered: `seen/lxd-6.9.json`, of each endpoint one item.
+ * Compares the simulated LXD 5.21 and 6 with the response schemas, and the latter with `seen/lxd-6.9.json`, which
+ * has one recorded item per endpoint. Unlike the contract tests, this needs no daemon of those versions.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { type Sim, startSim } from '../../proxy/sim/sim.ts';
+import { withoutLaterFields } from './differences.ts';
 import { connectTo } from './https.ts';
 import { Success } from './shapes/envelope.ts';
 import { SHAPES } from './shapes/registry.ts';
-import { withoutField } from './shapes/without-field.ts';
 
 const Item = z.record(z.string(), z.unknown());
 const seen = z
@@ -34,24 +34,8 @@ const PATHS = {
 type Endpoint = keyof typeof PATHS;
 const ENDPOINTS = Object.keys(PATHS).filter((path): path is Endpoint => path in PATHS);
 
-/** What the shapes, which are those of LXD 5.0, do not have. */
-const LATER = [
-  'client_certificate',
-  'environment.backup_metadata_version_range',
-  'environment.instance_types',
-  'environment.server_lts',
-  'err_code',
-  'replica_mode',
-  'requestor',
-  'sysinfo.logical_cpus',
-  'used_by',
-];
 const fitting = (endpoint: Endpoint, item: unknown): unknown =>
-  SHAPES[endpoint].parse(
-    endpoint === '/1.0/storage-pools' || endpoint === '/1.0/projects'
-      ? withoutField(item, ['replica_mode'])
-      : LATER.reduce((rest: unknown, field) => withoutField(rest, field.split('.')), item),
-  );
+  SHAPES[endpoint].parse(endpoint === '/1.0/cluster/groups' ? withoutLaterFields(item, 'group') : item);
 
 it.each(ENDPOINTS)('LXD 6.9 answered as the shape has it: %s', (endpoint) => {
   expect(fitting(endpoint, seen[endpoint])).toBeTruthy();

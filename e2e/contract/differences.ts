@@ -22,9 +22,82 @@ export type Difference =
   /** An evacuation fails if an instance has no target. Other releases leave it stopped and report success. */
   | 'no-target-fails'
   /** Responses include `LATER_FIELDS`. */
-  | 'later-fields';
+  | 'later-fields'
+  /** A restricted certificate sees the operations and events of every project, and can create groups. */
+  | 'weak-restrictions'
+  /** A restricted certificate without projects gets filtered metrics instead of 403. */
+  | 'metrics-filtered'
+  /** Members have no state to read. */
+  | 'no-member-state'
+  /** A trust token is sent as `password`, and works only on the member that issued it. */
+  | 'token-as-password'
+  /** Instance events have no name, and evacuations have no lifecycle events. */
+  | 'sparse-events'
+  /** The events for creating and deleting an instance have no requestor. */
+  | 'requestor-omitted'
+  /** Member paths in lists are encoded twice. */
+  | 'paths-encoded-twice'
+  /** An instance on an unreachable member is listed without its type. */
+  | 'type-omitted'
+  /** Voters have the role `database-voter`, and the leader has only `database-leader`. */
+  | 'voter-role'
+  /** Generic errors are the HTTP status text, such as "Forbidden" instead of "not authorized". */
+  | 'status-text-errors'
+  /** Join tokens belong to no project, so restricted certificates do not see them. */
+  | 'join-tokens-outside-projects'
+  /** The error for an unknown member ends with a dump of an empty member. */
+  | 'member-in-error'
+  /** Listing the instances of an unknown project fails instead of returning none. */
+  | 'project-must-exist'
+  /** Group names allow only ASCII characters. */
+  | 'ascii-group-names'
+  /** Responses omit the progress of an operation. */
+  | 'progress-only-in-events'
+  /** A token fails if a trusted certificate already has its name. */
+  | 'certificate-names-unique'
+  /** Replacing another client's certificate fails with a generic error. */
+  | 'foreign-certificate-forbidden'
+  /** The warning about an offline member has that member as its entity. */
+  | 'warning-names-member'
+  /** One instance of an unreachable member is read from the database, with the status Error. */
+  | 'instance-from-database'
+  /** Trusted clients are looked up in the database, so even their `/1.0` needs a leader. */
+  | 'clients-looked-up';
 
 export const SIMULATED: readonly Difference[] = ['warnings-kept'];
+
+export const LXD_5_0: readonly Difference[] = [
+  'weak-restrictions',
+  'no-member-state',
+  'token-as-password',
+  'sparse-events',
+  'requestor-omitted',
+  'paths-encoded-twice',
+  'type-omitted',
+];
+
+const SINCE_LXD_5_21: readonly Difference[] = [
+  'later-fields',
+  'metrics-filtered',
+  'status-text-errors',
+  'member-in-error',
+  'certificate-names-unique',
+  'project-must-exist',
+  'warning-names-member',
+  'instance-from-database',
+];
+
+export const LXD_5_21: readonly Difference[] = [...SINCE_LXD_5_21, 'requestor-omitted'];
+
+export const LXD_6: readonly Difference[] = [
+  ...SINCE_LXD_5_21,
+  'voter-role',
+  'ascii-group-names',
+  'progress-only-in-events',
+  'foreign-certificate-forbidden',
+  'join-tokens-outside-projects',
+  'clients-looked-up',
+];
 
 /** `secrets-hidden` comes from a Debian security update that the simulated version lacks. */
 export const INCUS_6: readonly Difference[] = ['secrets-hidden', 'no-target-fails'];
@@ -32,6 +105,7 @@ export const INCUS_6: readonly Difference[] = ['secrets-hidden', 'no-target-fail
 export const INCUS_7: readonly Difference[] = [
   'members-filtered',
   'lists-cut',
+  'metrics-filtered',
   'names-limited',
   'extensions-hidden',
   'secrets-hidden',
@@ -47,6 +121,11 @@ const LATER_FIELDS = {
     'cpu.sockets.address_sizes',
     'cpu.sockets.cores.cluster',
     'network.cards.vdpa',
+    'storage.disks.device_fs_uuid',
+    'storage.disks.mounted',
+    'storage.disks.used_by',
+    'storage.disks.partitions.device_fs_uuid',
+    'storage.disks.partitions.mounted',
     'usb.devices.serial',
   ],
 } as const;

@@ -4,6 +4,8 @@ import { realIncus, realLxd, simulated } from './targets.ts';
 
 const targets = [
   simulated('lxd-5.0'),
+  simulated('lxd-5.21'),
+  simulated('lxd-6'),
   simulated('incus-6'),
   await realLxd(),
   await realIncus(6),

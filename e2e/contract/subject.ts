@@ -1,5 +1,5 @@
 import { makeIdentity } from '../clusters/identity.ts';
-import type { Identity, Product, TestCluster } from '../clusters/cluster.ts';
+import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import type { Difference } from './differences.ts';
 import { connectTo, type Client } from './https.ts';
 import { Members, type Member } from './shapes/cluster.ts';
@@ -76,8 +76,11 @@ export function rowOf(members: readonly Member[], name: string): Member {
 }
 
 /** The error message for a restricted certificate that lacks permission. */
-export const refusalOf = (product: Product): string =>
-  product === 'lxd' ? 'not authorized' : 'Certificate is restricted';
+export const refusalOf = ({ has }: Subject): string =>
+  has('weak-restrictions') ? 'not authorized' : 'Certificate is restricted';
+
+export const untrustedErrorOf = ({ has }: Subject): string =>
+  has('status-text-errors') ? 'Forbidden' : 'not authorized';
 
 export const isLeader = (member: Member): boolean => member.roles.includes('database-leader');
 

@@ -5,7 +5,7 @@ import { findLxd } from '../clusters/lxd.ts';
 import { startReal } from '../clusters/real.ts';
 import { startSimulated, type ContractVersion } from '../clusters/simulated.ts';
 import type { MaybeAvailable, Software } from '../clusters/software.ts';
-import { type Difference, INCUS_6, INCUS_7, SIMULATED } from './differences.ts';
+import { type Difference, INCUS_6, INCUS_7, LXD_5_0, LXD_5_21, LXD_6, SIMULATED } from './differences.ts';
 import type { Traits } from './subject.ts';
 
 /** A cluster to check, or the reason to skip it. */
@@ -19,7 +19,7 @@ const SHORT_THRESHOLD_S = 11;
 const real = (
   product: string,
   software: MaybeAvailable<Software>,
-  differences: readonly Difference[] = [],
+  differences: readonly Difference[],
 ): Target =>
   'missing' in software
     ? { title: `real ${product}`, missing: software.missing }
@@ -31,12 +31,27 @@ const real = (
         traits: { offlineThresholdMs: SHORT_THRESHOLD_S * 1000, differences },
       };
 
-export const realLxd = async (): Promise<Target> => real('LXD', await findLxd());
+/** Checks the `lxd` that is first on PATH. */
+export async function realLxd(): Promise<Target> {
+  const software = await findLxd();
+  return real('LXD', software, 'missing' in software ? [] : lxdDifferences(software));
+}
+
+function lxdDifferences({ label }: Software): readonly Difference[] {
+  if (label.startsWith('LXD 5.0.')) return LXD_5_0;
+  return label.startsWith('LXD 5.') ? LXD_5_21 : LXD_6;
+}
 
 export const realIncus = async (major: IncusMajor): Promise<Target> =>
   real(`Incus ${major}`, await findIncus(major), major === 6 ? INCUS_6 : INCUS_7);
 
 const SIMULATED_SPEED = 10;
+const SIMULATED_RELEASES: Record<ContractVersion, readonly Difference[]> = {
+  'lxd-5.0': LXD_5_0,
+  'lxd-5.21': LXD_5_21,
+  'lxd-6': LXD_6,
+  'incus-6': [],
+};
 
 export const simulated = (version: ContractVersion): Target => ({
   title: `simulated ${version}`,
@@ -44,5 +59,8 @@ export const simulated = (version: ContractVersion): Target => ({
   real: false,
   start: () => startSimulated({ version, speed: SIMULATED_SPEED }),
   // The simulator uses the default of 20 s.
-  traits: { offlineThresholdMs: 20_000 / SIMULATED_SPEED, differences: SIMULATED },
+  traits: {
+    offlineThresholdMs: 20_000 / SIMULATED_SPEED,
+    differences: [...SIMULATED, ...SIMULATED_RELEASES[version]],
+  },
 });

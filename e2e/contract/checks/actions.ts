@@ -244,7 +244,7 @@ export function actionChecks(subject: () => Subject): void {
       await restart(cluster.restrictedWithProjects);
       const evacuate: Action = { kind: 'evacuate', member, mode: 'auto' };
       const { refusal } = await previewOf(evacuate);
-      expect(refusal).toContain(refusalOf(cluster.product));
+      expect(refusal).toContain(refusalOf(subject()));
       expect(await runAction(evacuate)).toMatchObject({ state: 'failed', message: refusal });
       expect(rowOf(await list(), member).status).toBe('Online');
       await restart(cluster.admin);

@@ -1,16 +1,21 @@
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { fingerprintOf, makeIdentity } from '../../clusters/identity.ts';
 import type { Identity } from '../../clusters/cluster.ts';
 import { outcomeOf, read } from '../responses.ts';
 import { connectTo } from '../https.ts';
 import { Success } from '../shapes/envelope.ts';
-import type { Subject } from '../subject.ts';
+import { type Subject, untrustedErrorOf } from '../subject.ts';
 
 const Token = z.object({ addresses: z.array(z.string()) });
 
 /** Checks trust tokens and certificate replacement. */
 export function certificateChecks(subject: () => Subject): void {
+  /** Each check has its own certificate name, because LXD 5.21 and 6 reject duplicates. */
+  let name = '';
+  beforeEach(({ task }) => {
+    name = `newcomer-${task.id}`;
+  });
   /** Uses a new connection, because an existing one may still be trusted. */
   const once = async <T>(
     endpoint: string,
@@ -26,7 +31,7 @@ export function certificateChecks(subject: () => Subject): void {
   };
   const ownPath = ({ certPem }: Identity) => `/1.0/certificates/${fingerprintOf(certPem)}`;
   const redeem = (endpoint: string, identity: Identity, token: string) => {
-    const field = subject().cluster.product === 'lxd' ? 'password' : 'trust_token';
+    const field = subject().has('token-as-password') ? 'password' : 'trust_token';
     return once(endpoint, identity, (client) =>
       client.ask('/1.0/certificates', { method: 'POST', json: { type: 'client', [field]: token } }),
     );
@@ -37,7 +42,7 @@ export function certificateChecks(subject: () => Subject): void {
   };
   const enrolled = async (projects: readonly string[] | null): Promise<Identity> => {
     const identity = await makeIdentity('newcomer');
-    const token = await subject().cluster.printTrustToken('newcomer', projects);
+    const token = await subject().cluster.printTrustToken(name, projects);
     const { status, body } = await redeem(originIn(token), identity, token);
     expect([status, Success.parse(body).metadata]).toEqual([201, null]);
     return identity;
@@ -53,7 +58,7 @@ export function certificateChecks(subject: () => Subject): void {
       for (const endpoint of subject().cluster.endpoints) {
         const metadata = await once(endpoint, identity, (client) => read(client, ownPath(identity)));
         expect(metadata).toMatchObject({
-          name: 'newcomer',
+          name,
           type: 'client',
           ...grant,
           fingerprint: fingerprintOf(identity.certPem),
@@ -62,7 +67,7 @@ export function certificateChecks(subject: () => Subject): void {
     });
 
     it('is good once', async () => {
-      const token = await subject().cluster.printTrustToken('newcomer', []);
+      const token = await subject().cluster.printTrustToken(name, []);
       expect((await redeem(originIn(token), await makeIdentity('first'), token)).status).toBe(201);
       const second = await redeem(originIn(token), await makeIdentity('second'), token);
       expect([second.status, second.body]).toEqual([
@@ -71,14 +76,22 @@ export function certificateChecks(subject: () => Subject): void {
       ]);
     });
 
+    it('can reuse the name of a trusted certificate, except in LXD 5.21 and 6', async () => {
+      const { cluster, has } = subject();
+      await enrolled([]);
+      const token = await cluster.printTrustToken(name, []);
+      const { status } = await redeem(originIn(token), await makeIdentity('namesake'), token);
+      expect(status).toBe(has('certificate-names-unique') ? 409 : 201);
+    });
+
     it('is worth nothing at another member of LXD 5.0, and then nowhere', async () => {
       const { cluster } = subject();
-      const token = await cluster.printTrustToken('newcomer', []);
+      const token = await cluster.printTrustToken(name, []);
       const elsewhere = cluster.endpoints.find((endpoint) => endpoint !== originIn(token)) ?? '';
       const identity = await makeIdentity('lost');
       const { status } = await redeem(elsewhere, identity, token);
-      expect(status).toBe(cluster.product === 'lxd' ? 500 : 201);
-      if (cluster.product === 'lxd')
+      expect(status).toBe(subject().has('token-as-password') ? 500 : 201);
+      if (subject().has('token-as-password'))
         expect((await redeem(originIn(token), identity, token)).status).toBe(403);
     });
   });
@@ -96,12 +109,12 @@ export function certificateChecks(subject: () => Subject): void {
         for (const endpoint of cluster.endpoints) {
           const metadata = await once(endpoint, next, (client) => read(client, ownPath(next)));
           expect(metadata).toMatchObject({
-            name: 'newcomer',
+            name,
             restricted: projects !== null,
             projects: projects ?? [],
           });
           expect(await once(endpoint, old, (client) => outcomeOf(client, ownPath(next)))).toBe(
-            '403 not authorized',
+            `403 ${untrustedErrorOf(subject())}`,
           );
         }
       },
@@ -114,7 +127,9 @@ export function certificateChecks(subject: () => Subject): void {
       const change = { method: 'PATCH', json: { certificate: next.certPem } } as const;
       const [first = ''] = cluster.endpoints;
       expect(await once(first, identity, (client) => outcomeOf(client, ownPath(cluster.admin), change))).toBe(
-        '403 Certificate cannot be changed',
+        subject().has('foreign-certificate-forbidden')
+          ? '403 Forbidden'
+          : '403 Certificate cannot be changed',
       );
     });
   });

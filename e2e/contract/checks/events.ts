@@ -43,8 +43,7 @@ export function eventChecks(subject: () => Subject): void {
       }
     });
 
-    it('come to a restricted certificate without projects in LXD; in Incus its socket opens and stays silent', async () => {
-      const { cluster } = subject();
+    it('come to a restricted certificate without projects in LXD 5.0; elsewhere its socket opens and stays silent', async () => {
       const restricted = await listenAs('restricted');
       const admin = await listenAs('admin');
       await describeFirst('one');
@@ -52,12 +51,12 @@ export function eventChecks(subject: () => Subject): void {
       // Once one listener has the second event, every eligible listener has the first.
       const updates = () => admin.events.filter(isUpdate).length;
       await eventually(() => expect(updates()).toBeGreaterThanOrEqual(2));
-      expect(restricted.events.some(isUpdate)).toBe(cluster.product === 'lxd');
+      expect(restricted.events.some(isUpdate)).toBe(subject().has('weak-restrictions'));
     });
 
-    it('need all-projects=true for such a certificate in Incus', async () => {
+    it('need all-projects=true for such a certificate, except in LXD 5.0', async () => {
       const opened = listenAs('restricted', undefined, 'type=lifecycle');
-      if (subject().cluster.product === 'lxd') await expect(opened).resolves.toBeDefined();
+      if (subject().has('weak-restrictions')) await expect(opened).resolves.toBeDefined();
       else await expect(opened).rejects.toThrow('refused');
     });
 

@@ -5,7 +5,7 @@ import { outcomeOf, read } from '../responses.ts';
 import { eventually } from '../eventually.ts';
 import { Instances } from '../shapes/instance.ts';
 import { Warning } from '../shapes/warning.ts';
-import { firstOf, isLeader, rowOf, statuses, type Subject } from '../subject.ts';
+import { firstOf, isLeader, rowOf, statuses, type Caller, type Subject } from '../subject.ts';
 import { shakeHands } from '../tls.ts';
 import { JOINED } from './joining.ts';
 
@@ -20,7 +20,7 @@ const SILENT_AFTER_MS = 1500;
  * once the member is Offline.
  */
 const OUT_OF_REACH =
-  /^500 Missing event connection with target cluster member$|^500 Target cluster member is unavailable$|^503 Cluster member ".+" is offline$/;
+  /^50[03] Missing event connection with target cluster member$|^500 Target cluster member is unavailable$|^503 Cluster member ".+" is offline$/;
 
 /**
  * Members fail until quorum is lost, then recover together: first the fourth (a non-voter), then two leaders.
@@ -98,7 +98,7 @@ function failing(subject: () => Subject): void {
         location: JOINED,
         status: 'Error',
         status_code: 112,
-        type: subject().cluster.product === 'lxd' ? '' : 'container',
+        type: subject().has('type-omitted') ? '' : 'container',
         architecture: '',
         description: '',
         created_at: '0001-01-01T00:00:00Z',
@@ -111,10 +111,17 @@ function failing(subject: () => Subject): void {
       });
     });
 
-    it.concurrent('answers nothing about one of them', async () => {
+    it.concurrent('leaves the state of its instance unknown', async () => {
       // A member reports that it is not ready while it shuts down.
       await eventually(async () => {
-        expect(await outcomeOf(admin(), `/1.0/instances/${NAME}`)).toMatch(OUT_OF_REACH);
+        const path = `/1.0/instances/${NAME}`;
+        if (subject().has('instance-from-database')) {
+          expect(await read(admin(), path)).toMatchObject({
+            status: 'Error',
+            status_code: 112,
+            profiles: ['default'],
+          });
+        } else expect(await outcomeOf(admin(), path)).toMatch(OUT_OF_REACH);
       });
     });
 
@@ -148,13 +155,18 @@ function failing(subject: () => Subject): void {
       expect(wordsOf(again)).toEqual(wordsOf(message));
     });
 
-    it.concurrent('is warned of by the leader, which names its address alone', async () => {
+    it.concurrent('is warned of by the leader, which names its address', async () => {
       const { host } = new URL(subject().cluster.endpointOf(JOINED));
       await eventually(async () => {
         const by = await leaderOf();
         const ofIt = (await warnings()).filter(({ last_message }) => last_message.includes(host));
         const warning = firstOf(ofIt.filter(({ location }) => location === by));
-        expect(warning).toMatchObject({ severity: 'low', status: 'new', entity_url: '', project: '' });
+        expect(warning).toMatchObject({
+          severity: 'low',
+          status: 'new',
+          entity_url: subject().has('warning-names-member') ? `/1.0/cluster/members/${JOINED}` : '',
+          project: '',
+        });
       });
     });
 
@@ -174,7 +186,7 @@ function failing(subject: () => Subject): void {
       const probe = async () => {
         const seen = new Set<number>();
         while (!election.signal.aborted) {
-          for (const name of survivors) seen.add((await as('restricted', name).ask('/1.0')).status);
+          for (const name of survivors) seen.add((await as(proberOf(subject()), name).ask('/1.0')).status);
           await sleep(50);
         }
         return seen;
@@ -194,7 +206,8 @@ function failing(subject: () => Subject): void {
       const client = as('restricted', queriedMember());
       await cluster.kill(next);
       await eventually(async () => expect([500, 503]).toContain((await client.ask(MEMBERS)).status));
-      expect((await client.ask('/1.0')).status).toBe(200);
+      expect((await as(proberOf(subject()), queriedMember()).ask('/1.0')).status).toBe(200);
+      if (has('clients-looked-up')) expect((await client.ask('/1.0')).status).not.toBe(200);
 
       const away = cluster.memberNames.filter((each) => !survivors.includes(each));
       await Promise.all(away.map((name) => cluster.start(name)));
@@ -209,6 +222,9 @@ function failing(subject: () => Subject): void {
     });
   });
 }
+
+/** A caller whose request for `/1.0` does not need the database. */
+const proberOf = ({ has }: Subject): Caller => (has('clients-looked-up') ? 'nobody' : 'restricted');
 
 /** Parses the last heartbeat (ms UTC) from an Offline member's message. */
 function heartbeatIn(message: string): number {

@@ -43,7 +43,8 @@ export function groupChecks(subject: () => Subject): void {
     it('may have names that must be encoded', async () => {
       const { cluster, list, has } = subject();
       const name = cluster.memberNames.at(-1) ?? '';
-      const group = has('names-limited') ? LESS_ODD_NAME : ODD_NAME;
+      const odd = has('names-limited') ? LESS_ODD_NAME : ODD_NAME;
+      const group = has('ascii-group-names') ? odd.replace('ä', 'a') : odd;
       await cluster.setGroups(name, [group]);
       try {
         const found = Group.parse(await read(`${GROUPS}/${encodeURIComponent(group)}`));

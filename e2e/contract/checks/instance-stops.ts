@@ -39,7 +39,8 @@ export function instanceStopChecks(subject: () => Subject): void {
       return eventually(() => {
         const events = listener.events.slice(before).map(({ metadata }) => Lifecycle.parse(metadata));
         const stop = firstOf(events.filter(({ action }) => /^instance-(shutdown|stopped)$/.test(action)));
-        return [stop.action, stop.requestor?.protocol];
+        // Later LXD can send a requestor with empty strings instead of none.
+        return [stop.action, stop.requestor?.protocol || undefined];
       });
     };
 
@@ -66,7 +67,7 @@ export function instanceStopChecks(subject: () => Subject): void {
         series,
       );
       const { status } = await subject().as('restricted', host()).ask('/1.0/metrics');
-      expect(status).toBe(subject().has('lists-cut') ? 200 : 403);
+      expect(status).toBe(subject().has('metrics-filtered') ? 200 : 403);
     });
 
     it.each([

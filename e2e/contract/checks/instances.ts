@@ -74,7 +74,11 @@ export function instanceChecks(subject: () => Subject): void {
         (await listed(`/1.0/instances?recursion=1${query}`)).map(({ project }) => project);
       expect(await projectsIn('&project=web')).toEqual(['web']);
       expect(new Set(await projectsIn(''))).toEqual(new Set(['default']));
-      expect(await projectsIn('&project=nothing')).toEqual([]);
+      if (subject().has('project-must-exist')) {
+        expect(await outcomeOf(subject().as('admin'), '/1.0/instances?project=nothing')).toMatch(
+          /^404 .*Project not found$/,
+        );
+      } else expect(await projectsIn('&project=nothing')).toEqual([]);
       expect(await outcomeOf(subject().as('admin'), `${ALL}&project=web`)).toBe(
         '400 Cannot specify a project when requesting all projects',
       );

@@ -37,7 +37,9 @@ export function joiningChecks(subject: () => Subject): void {
       const ended = async () =>
         Object.values(Operations.parse(await read(as('admin'), '/1.0/operations?recursion=1')))
           .flat()
-          .filter((each) => JSON.stringify(each.resources).includes(instance.name))
+          .filter((each) =>
+            JSON.stringify([each.resources, each.metadata?.entity_url]).includes(instance.name),
+          )
           .filter(({ status_code }) => status_code >= FINAL);
       await cluster.createInstance(instance);
       const endedAtMs = Date.now();

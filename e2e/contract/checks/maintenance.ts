@@ -19,7 +19,7 @@ export function maintenanceChecks(subject: () => Subject): void {
       await eventually(async () => expect(rowOf(await list(), name).status).toBe('Online'));
     });
 
-    it('is announced by an event of its own in Incus, and by operations alone in LXD 5.0', async () => {
+    it('is announced by an event of its own, but by operations alone in LXD 5.0', async () => {
       const { cluster, as } = subject();
       const name = firstOf(await followers(subject()));
       const listener = await listen(as('admin'), 'type=lifecycle,operation&all-projects=true');
@@ -30,11 +30,11 @@ export function maintenanceChecks(subject: () => Subject): void {
       // Events from an earlier check may still arrive.
       const announced = () => listener.actions().filter((action) => action.startsWith('cluster-'));
       await eventually(() => firstOf(operations()));
-      if (cluster.product === 'incus') {
+      if (subject().has('sparse-events')) expect(announced()).toEqual([]);
+      else {
         const expected = ['cluster-member-evacuated', 'cluster-member-restored'];
         await eventually(() => expect(announced()).toEqual(expected));
       }
-      if (cluster.product === 'lxd') expect(announced()).toEqual([]);
       listener.close();
     });
   });

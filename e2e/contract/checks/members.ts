@@ -53,8 +53,10 @@ export function memberChecks(subject: () => Subject): void {
       const members = await subject().list();
       const leader = firstOf(members.filter(isLeader));
       expect(members.filter(isLeader)).toHaveLength(1);
-      expect(leader.roles).toContain('database');
-      expect(members.filter((each) => each.roles.includes('database'))).toHaveLength(3);
+      const isRenamed = subject().has('voter-role');
+      const voter = isRenamed ? 'database-voter' : 'database';
+      expect(leader.roles.includes(voter)).toBe(!isRenamed);
+      expect(members.filter((each) => each !== leader).map(({ roles }) => roles)).toEqual([[voter], [voter]]);
       expect(await subject().cluster.leader()).toBe(leader.server_name);
     });
 
@@ -93,7 +95,10 @@ export function memberChecks(subject: () => Subject): void {
     it('is not found when there is none', async () => {
       const { status, body } = await subject().as('restricted').ask(memberPath('nobody'));
       expect(status).toBe(404);
-      expect(Failure.parse(body)).toMatchObject({ error_code: 404, error: 'Cluster member not found' });
+      const error = subject().has('member-in-error')
+        ? expect.stringMatching(/^Cluster member not found \{0 .*\}$/)
+        : 'Cluster member not found';
+      expect(Failure.parse(body)).toMatchObject({ error_code: 404, error });
     });
 
     it('may be renamed, to a name that must be encoded', async () => {
@@ -105,25 +110,26 @@ export function memberChecks(subject: () => Subject): void {
         expect(Member.parse(await read(memberPath(name))).server_name).toBe(name);
         expect(statuses(await list())).toHaveProperty([name], 'Online');
         expect(statuses(await list())).not.toHaveProperty([was]);
-        // LXD encodes these paths twice, so they cannot be requested as listed.
+        // Paths that are encoded twice cannot be requested as listed.
         const paths = z.array(z.string()).parse(await read(LIST));
         const once = memberPath(name);
-        expect(paths.at(-1)).toBe(cluster.product === 'lxd' ? once.replaceAll('%', '%25') : once);
+        expect(paths.at(-1)).toBe(has('paths-encoded-twice') ? once.replaceAll('%', '%25') : once);
       } finally {
         await cluster.rename(name, was);
       }
     });
 
-    it('has a state in Incus, and none in LXD 5.0', async () => {
-      const { cluster, as } = subject();
+    it('has a state, except in LXD 5.0', async () => {
+      const { cluster, as, has } = subject();
+      const hasState = !has('no-member-state');
       for (const name of cluster.memberNames) {
         const { status, body } = await as('restricted').ask(`${memberPath(name)}/state`);
-        expect(status).toBe(cluster.product === 'incus' ? 200 : 501);
-        if (cluster.product === 'incus') MemberState.parse(Success.parse(body).metadata);
+        expect(status).toBe(hasState ? 200 : 501);
+        if (hasState) MemberState.parse(Success.parse(body).metadata);
         else expect(Failure.parse(body).error).toBe('not implemented');
       }
       const { status } = await as('restricted').ask(`${memberPath('nobody')}/state`);
-      expect(status).toBe(cluster.product === 'incus' ? 404 : 501);
+      expect(status).toBe(hasState ? 404 : 501);
     });
   });
 }

@@ -1,7 +1,8 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
 import type { Cancellable } from '../../clusters/cluster.ts';
-import { read } from '../responses.ts';
+import { outcomeOf, read } from '../responses.ts';
+import { listen } from '../events.ts';
 import { eventually } from '../eventually.ts';
 import { Operation, Operations } from '../shapes/operation.ts';
 import { firstOf, TRUSTED, type Caller, type Subject } from '../subject.ts';
@@ -20,8 +21,19 @@ export function operationChecks(subject: () => Subject): void {
     for (const operation of begun.splice(0)) await operation.cancel();
   });
 
-  const listed = async (caller: Caller, query = '') =>
-    Operations.parse(await read(subject().as(caller), `${OPERATIONS}?recursion=1${query}`));
+  const listed = async (caller: Caller, query = '') => {
+    const { cluster, as, has } = subject();
+    const path = `${OPERATIONS}?recursion=1${query}`;
+    const hasAccess =
+      caller === 'admin' ||
+      query.includes('all-projects') ||
+      (caller === 'restrictedWithProjects' && query === '');
+    if (hasAccess || cluster.product === 'incus' || has('weak-restrictions'))
+      return Operations.parse(await read(as(caller), path));
+    // Later LXD denies the list of a project where Incus returns an empty one.
+    expect(await outcomeOf(as(caller), path)).toBe('403 Certificate is restricted');
+    return {};
+  };
   /** Returns the trusted callers that can see a matching operation. */
   const whoFinds = async (isIt: (operation: Operation) => boolean, query = '') => {
     const lists = await Promise.all(TRUSTED.map((caller) => listed(caller, query)));
@@ -51,12 +63,17 @@ export function operationChecks(subject: () => Subject): void {
     });
 
     it('tell how far they have come, and end when they are cancelled', async () => {
-      const { cluster, as } = subject();
+      const { cluster, as, has } = subject();
+      const listener = await listen(as('admin'), 'type=operation');
+      onTestFinished(() => listener.close());
       const download = keep(await cluster.startLongOperation());
       const current = async () => Operation.parse(await read(as('admin'), download.operation));
+      const announced = () =>
+        listener.events.findLast(({ metadata }) => download.operation.endsWith(String(metadata.id)))
+          ?.metadata;
       // Progress may appear shortly after the operation.
       await eventually(async () =>
-        expect(await current()).toMatchObject({
+        expect(has('progress-only-in-events') ? announced() : await current()).toMatchObject({
           class: 'task',
           description: 'Downloading image',
           status: 'Running',
@@ -65,6 +82,9 @@ export function operationChecks(subject: () => Subject): void {
           err: '',
         }),
       );
+      expect((await current()).metadata?.download_progress === undefined).toBe(
+        has('progress-only-in-events'),
+      );
       expect(cluster.memberNames).toContain((await current()).location);
       await download.cancel();
       expect((await current()).status_code).toBeGreaterThanOrEqual(FINAL);
@@ -72,13 +92,14 @@ export function operationChecks(subject: () => Subject): void {
 
     it('give the secrets of tokens away, to restricted certificates too, unless they are hidden', async () => {
       const { cluster, has } = subject();
-      const others = has('secrets-hidden') ? [] : ['restrictedWithProjects'];
-      const tokens = [await cluster.makeJoinToken('never-joins'), await cluster.makeTrustToken('nobody')];
+      const join = await cluster.makeJoinToken('never-joins');
+      const tokens = [join, await cluster.makeTrustToken('nobody')];
       for (const { secret } of tokens.map(keep)) {
+        const isOutsideProjects = secret === join.secret && has('join-tokens-outside-projects');
+        const others = has('secrets-hidden') || isOutsideProjects ? [] : ['restrictedWithProjects'];
         expect(secret).toMatch(/^[0-9a-f]{64}$/);
-        // Tokens are in the project `default`.
         expect(await whoFinds(({ metadata }) => metadata?.secret === secret)).toEqual(
-          cluster.product === 'lxd' ? TRUSTED : ['admin', ...others],
+          has('weak-restrictions') ? TRUSTED : ['admin', ...others],
         );
       }
     });
@@ -86,17 +107,17 @@ export function operationChecks(subject: () => Subject): void {
     it('of one project are no secret in LXD 5.0, and cannot be listed together there', async () => {
       const { cluster } = subject();
       const instance = { name: 'made-in-web', project: 'web', member: firstOf(cluster.memberNames) };
-      const isIt = ({ resources }: Operation) =>
-        JSON.stringify(resources).includes('/1.0/instances/made-in-web');
+      const isIt = ({ resources, metadata }: Operation) =>
+        JSON.stringify([resources, metadata?.entity_url]).includes('/1.0/instances/made-in-web');
       const whoSees = async (query = '') => {
         // Its operations stay listed for 5 s.
         await cluster.createInstance(instance);
         await cluster.deleteInstance(instance);
         return whoFinds(isIt, query);
       };
-      const isLxd = cluster.product === 'lxd';
-      expect(await whoSees('&project=web')).toEqual(isLxd ? TRUSTED : ['admin']);
-      expect(await whoSees('&all-projects=true')).toEqual(isLxd ? [] : ['admin']);
+      const isOpen = subject().has('weak-restrictions');
+      expect(await whoSees('&project=web')).toEqual(isOpen ? TRUSTED : ['admin']);
+      expect(await whoSees('&all-projects=true')).toEqual(isOpen ? [] : ['admin']);
       expect(await whoSees()).toEqual([]);
     });
   });

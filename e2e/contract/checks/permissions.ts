@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { Failure, Success } from '../shapes/envelope.ts';
 import { Server } from '../shapes/server.ts';
-import { firstOf, refusalOf, type Subject } from '../subject.ts';
+import { firstOf, refusalOf, type Subject, untrustedErrorOf } from '../subject.ts';
 
 const PROTECTED = [
   '/1.0/cluster',
@@ -38,7 +38,7 @@ export function permissionChecks(subject: () => Subject): void {
     it.each(PROTECTED)('may not read %s', async (path) => {
       const { status, body } = await subject().as(caller).ask(path);
       expect(status).toBe(403);
-      expect(Failure.parse(body)).toMatchObject({ error_code: 403, error: 'not authorized' });
+      expect(Failure.parse(body)).toMatchObject({ error_code: 403, error: untrustedErrorOf(subject()) });
     });
 
     it('gets 404 for an unknown path all the same', async () => {
@@ -53,7 +53,7 @@ export function permissionChecks(subject: () => Subject): void {
       '/1.0/cluster',
       '/1.0/cluster/members?recursion=1',
       '/1.0/cluster/groups?recursion=1',
-      '/1.0/operations',
+      '/1.0/operations?all-projects=true',
     ])('reads %s at every member', async (path) => {
       for (const name of subject().cluster.memberNames) {
         const { status, body } = await subject().as('restricted', name).ask(path);
@@ -78,7 +78,7 @@ export function permissionChecks(subject: () => Subject): void {
         json: { action: 'evacuate' },
       });
       expect(status).toBe(403);
-      expect(Failure.parse(body).error).toBe(refusalOf(cluster.product));
+      expect(Failure.parse(body).error).toBe(refusalOf(subject()));
     });
   });
 }

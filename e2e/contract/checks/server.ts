@@ -37,9 +37,11 @@ export function serverChecks(subject: () => Subject): void {
           'clustering_evacuation',
         ]),
       );
-      expect(extensions.includes('cluster_member_state')).toBe(cluster.product === 'incus');
+      expect(extensions.includes('cluster_member_state')).toBe(!subject().has('no-member-state'));
       // These extensions determine how Rollcall redeems a trust token.
-      expect(extensions).not.toContain('explicit_trust_token');
+      expect(extensions.includes('explicit_trust_token')).toBe(
+        cluster.product === 'lxd' && !subject().has('token-as-password'),
+      );
       expect(extensions.includes('certificate_description')).toBe(cluster.product === 'incus');
     });
 
@@ -56,7 +58,10 @@ export function serverChecks(subject: () => Subject): void {
       async (path) => {
         const { status, body } = await subject().as('restricted').ask(path);
         expect(status).toBe(404);
-        expect(Failure.parse(body)).toMatchObject({ error_code: 404, error: 'not found' });
+        expect(Failure.parse(body)).toMatchObject({
+          error_code: 404,
+          error: subject().has('status-text-errors') ? 'Not Found' : 'not found',
+        });
       },
     );
 
@@ -67,7 +72,10 @@ export function serverChecks(subject: () => Subject): void {
     ] as const)('has no %s of %s', async (method, path) => {
       const { status, body } = await subject().as('admin').ask(path, { method });
       expect(status).toBe(501);
-      expect(Failure.parse(body)).toMatchObject({ error_code: 501, error: 'not implemented' });
+      expect(Failure.parse(body)).toMatchObject({
+        error_code: 501,
+        error: subject().has('status-text-errors') ? 'Not Implemented' : 'not implemented',
+      });
     });
 
     it('does not do HEAD, so that a proxy must ask with GET', async () => {

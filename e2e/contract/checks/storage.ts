@@ -70,7 +70,7 @@ export function storageChecks(subject: () => Subject): void {
 
     it('are as full as the state of the member says, where there is one', async () => {
       const { cluster, as } = subject();
-      if (cluster.product === 'lxd') return;
+      if (subject().has('no-member-state')) return;
       for (const name of cluster.memberNames) {
         const state = await read(as('restricted', name), `/1.0/cluster/members/${name}/state`);
         const { space } = PoolResources.parse(await read(as('restricted', name), `${LOCAL}/resources`));

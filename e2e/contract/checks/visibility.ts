@@ -4,15 +4,16 @@ import { outcomeOf } from '../responses.ts';
 import { Success } from '../shapes/envelope.ts';
 import { Project } from '../shapes/project.ts';
 import type { Product } from '../../clusters/cluster.ts';
-import { firstOf, type Caller, type Subject } from '../subject.ts';
+import { firstOf, type Caller, type Subject, untrustedErrorOf } from '../subject.ts';
 
 /** The expected result per certificate: `200` with the listed names, or the error. */
 type VisibilityCase = { path: string } & Record<
-  Product,
+  Product | 'lxd50',
   { restricted: string; restrictedWithProjects: string }
 >;
 
 const REFUSED = { restricted: '403 not authorized', restrictedWithProjects: '403 not authorized' };
+const DENIED = '403 Certificate is restricted';
 const NO_PROJECT = (project: string) => `403 User does not have permission for project "${project}"`;
 /** Incus reports a denied list request as a server error. */
 const REFUSED_LIST = '500 User does not have permissions for project';
@@ -26,37 +27,48 @@ const both = (summary: string) => ({ restricted: summary, restrictedWithProjects
 const TABLE: readonly VisibilityCase[] = [
   ...['/1.0/instances?recursion=1&all-projects=true', '/1.0/instances?all-projects=true'].map((path) => ({
     path,
-    lxd: { restricted: '403 not authorized', restrictedWithProjects: '200 ours' },
+    lxd50: { restricted: '403 not authorized', restrictedWithProjects: '200 ours' },
+    lxd: both(DENIED),
     // A certificate without projects gets an empty list even though instances exist.
     incus: { restricted: '200', restrictedWithProjects: '200 ours' },
   })),
   ...['/1.0/instances?recursion=1', '/1.0/instances?recursion=1&project=default'].map((path) => ({
     path,
-    lxd: { restricted: '403 not authorized', restrictedWithProjects: '200 ours' },
+    lxd50: { restricted: '403 not authorized', restrictedWithProjects: '200 ours' },
+    lxd: { restricted: DENIED, restrictedWithProjects: '200 ours' },
     incus: { restricted: NO_PROJECTS('default'), restrictedWithProjects: '200 ours' },
   })),
   {
     path: '/1.0/instances?recursion=1&project=web',
-    lxd: REFUSED,
+    lxd50: REFUSED,
+    lxd: both(DENIED),
     incus: both(NO_PROJECTS('web')),
   },
   {
     path: '/1.0/instances/ours?project=default',
-    lxd: { restricted: '403 not authorized', restrictedWithProjects: '200 ours' },
+    lxd50: { restricted: '403 not authorized', restrictedWithProjects: '200 ours' },
+    lxd: { restricted: NO_PROJECT('default'), restrictedWithProjects: '200 ours' },
     incus: { restricted: NO_PROJECT('default'), restrictedWithProjects: '200 ours' },
   },
-  { path: '/1.0/instances/theirs?project=web', lxd: REFUSED, incus: both(NO_PROJECT('web')) },
+  {
+    path: '/1.0/instances/theirs?project=web',
+    lxd50: REFUSED,
+    lxd: both(NO_PROJECT('web')),
+    incus: both(NO_PROJECT('web')),
+  },
   ...['/1.0/projects', '/1.0/projects?recursion=1'].map((path) => ({
     path,
+    lxd50: { restricted: '200', restrictedWithProjects: '200 default' },
     lxd: { restricted: '200', restrictedWithProjects: '200 default' },
     incus: { restricted: '200', restrictedWithProjects: '200 default' },
   })),
   {
     path: '/1.0/projects/default',
-    lxd: { restricted: '403 not authorized', restrictedWithProjects: '200 default' },
+    lxd50: { restricted: '403 not authorized', restrictedWithProjects: '200 default' },
+    lxd: { restricted: DENIED, restrictedWithProjects: '200 default' },
     incus: { restricted: NO_PROJECT('default'), restrictedWithProjects: '200 default' },
   },
-  { path: '/1.0/projects/web', lxd: REFUSED, incus: both(NO_PROJECT('web')) },
+  { path: '/1.0/projects/web', lxd50: REFUSED, lxd: both(DENIED), incus: both(NO_PROJECT('web')) },
 ];
 
 const Named = z.object({ name: z.string() });
@@ -89,7 +101,8 @@ export function visibilityChecks(subject: () => Subject): void {
       'show a restricted certificate what it may see at $path',
       async ({ path, ...expected }) => {
         const { cluster, has } = subject();
-        const { restricted, restrictedWithProjects } = expected[cluster.product];
+        const { restricted, restrictedWithProjects } =
+          expected[has('weak-restrictions') ? 'lxd50' : cluster.product];
         const expectedOf = (outcome: string) =>
           has('lists-cut') && outcome.startsWith(REFUSED_LIST) ? '200' : outcome;
         expect({
@@ -114,7 +127,8 @@ export function visibilityChecks(subject: () => Subject): void {
     });
 
     it('are not shown to an unknown certificate', async () => {
-      for (const { path } of TABLE) expect(await summaryOf('stranger', path)).toBe('403 not authorized');
+      for (const { path } of TABLE)
+        expect(await summaryOf('stranger', path)).toBe(`403 ${untrustedErrorOf(subject())}`);
     });
   });
 }

@@ -23,9 +23,9 @@ export function warningChecks(subject: () => Subject): void {
     });
 
     it.each(RESTRICTED)('are refused to %s', async (caller) => {
-      const { cluster, as } = subject();
+      const { as } = subject();
       for (const path of [WARNINGS, `${WARNINGS}?recursion=1`]) {
-        expect(await outcomeOf(as(caller), path)).toBe(`403 ${refusalOf(cluster.product)}`);
+        expect(await outcomeOf(as(caller), path)).toBe(`403 ${refusalOf(subject())}`);
       }
     });
   });

@@ -39,7 +39,6 @@ export function workEventChecks(subject: () => Subject): void {
 
   describe('the events of work', () => {
     it('tell of an instance that is made and deleted what, where, and by whom', async () => {
-      const { cluster } = subject();
       const admin = await listenAs('admin');
       const instance = made('short-lived', 'web');
       await makeAndDelete(instance);
@@ -53,11 +52,10 @@ export function workEventChecks(subject: () => Subject): void {
       for (const { location, project, metadata } of lifecycle) {
         expect({ location, project }).toEqual({ location: instance.member, project: 'web' });
         expect(metadata.source).toBe('/1.0/instances/short-lived?project=web');
-        // LXD 5.0 instance events have neither a requestor nor a name field.
-        const isIncus = cluster.product === 'incus';
-        expect(metadata.requestor !== undefined).toBe(isIncus);
-        expect(metadata.name).toBe(isIncus ? instance.name : undefined);
-        expect(metadata.project).toBe(isIncus ? 'web' : undefined);
+        const isDetailed = !subject().has('sparse-events');
+        expect(metadata.requestor !== undefined).toBe(!subject().has('requestor-omitted'));
+        expect(metadata.name).toBe(isDetailed ? instance.name : undefined);
+        expect(metadata.project).toBe(isDetailed ? 'web' : undefined);
       }
       expect(lifecycle[0]?.metadata.context).toMatchObject({ 'storage-pool': 'local', type: 'container' });
     });
@@ -84,8 +82,7 @@ export function workEventChecks(subject: () => Subject): void {
       }
     });
 
-    it('of other projects reach every certificate in LXD 5.0, and none that is restricted in Incus', async () => {
-      const { cluster } = subject();
+    it('of other projects reach every certificate in LXD 5.0, and none that is restricted elsewhere', async () => {
       const listeners = await Promise.all(TRUSTED.map((caller) => listenAs(caller)));
       const narrow = await listenAs('restrictedWithProjects', TYPES);
       await makeAndDelete(made('in-web', 'web'));
@@ -97,11 +94,11 @@ export function workEventChecks(subject: () => Subject): void {
       for (const listener of [admin, withProjects, narrow]) {
         await eventually(() => expect(hears(listener, 'in-default')).toBe(true));
       }
-      const isLxd = cluster.product === 'lxd';
+      const isOpen = subject().has('weak-restrictions');
       expect(hears(admin, 'in-web')).toBe(true);
-      expect(hears(withProjects, 'in-web')).toBe(isLxd);
+      expect(hears(withProjects, 'in-web')).toBe(isOpen);
       expect(hears(narrow, 'in-web')).toBe(false);
-      if (isLxd) {
+      if (isOpen) {
         await eventually(() => expect(hears(restricted, 'in-default')).toBe(true));
       } else expect(restricted.events).toEqual([]);
     });
@@ -116,22 +113,24 @@ export function workEventChecks(subject: () => Subject): void {
           const heard = JSON.stringify(listeners[index]?.events);
           return tokens.every((token) => heard.includes(what(token)));
         });
-      const told = cluster.product === 'lxd' ? TRUSTED : ['admin', 'restrictedWithProjects'];
+      const told = has('weak-restrictions') ? TRUSTED : ['admin', 'restrictedWithProjects'];
       const idOf = ({ operation }: Token) => operation.split('/').at(-1) ?? '';
       await eventually(() => expect(knowing(idOf)).toEqual(told));
-      expect(knowing(({ secret }) => secret)).toEqual(has('secrets-hidden') ? [] : told);
+      // The event that cancels a token is always in `default`, but has only the ID.
+      const toldBoth = has('join-tokens-outside-projects') ? ['admin'] : told;
+      expect(knowing(({ secret }) => secret)).toEqual(has('secrets-hidden') ? [] : toldBoth);
     });
 
-    it('are refused in Incus, for a project that the certificate does not name', async () => {
-      const { cluster, as } = subject();
-      const isLxd = cluster.product === 'lxd';
+    it('are refused for a project that the certificate does not name, except in LXD 5.0', async () => {
+      const { as } = subject();
+      const isOpen = subject().has('weak-restrictions');
       const statusOf = async (caller: Caller, query: string) =>
         (await as(caller).ask(`/1.0/events?${TYPES}${query}`)).status;
       // 400 means that only the WebSocket upgrade was missing.
-      expect(await statusOf('restricted', '')).toBe(isLxd ? 400 : 403);
+      expect(await statusOf('restricted', '')).toBe(isOpen ? 400 : 403);
       expect(await statusOf('restricted', '&all-projects=true')).toBe(400);
       expect(await statusOf('restrictedWithProjects', '')).toBe(400);
-      expect(await statusOf('restrictedWithProjects', '&project=web')).toBe(isLxd ? 400 : 403);
+      expect(await statusOf('restrictedWithProjects', '&project=web')).toBe(isOpen ? 400 : 403);
     });
   });
 }

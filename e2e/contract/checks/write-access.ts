@@ -26,18 +26,18 @@ export function writeAccessChecks(subject: () => Subject): void {
           json: {},
         });
         expect(`${method} ${path}: ${status}`).toBe(`${method} ${path}: 403`);
-        expect(Failure.parse(body).error).toBe(refusalOf(cluster.product));
+        expect(Failure.parse(body).error).toBe(refusalOf(subject()));
       }
     });
 
     it('can make groups in LXD 5.0, the one thing that is not refused', async () => {
-      const { cluster, as } = subject();
+      const { as, has } = subject();
       const path = '/1.0/cluster/groups';
       const { status } = await as('restricted').ask(path, {
         method: 'POST',
         json: { name: 'made-by-restricted' },
       });
-      expect(status).toBe(cluster.product === 'lxd' ? 201 : 403);
+      expect(status).toBe(has('weak-restrictions') ? 201 : 403);
       await as('admin').ask(`${path}/made-by-restricted`, { method: 'DELETE' });
     });
   });

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { Operation } from './operation.ts';
+import { Operation, Requestor } from './operation.ts';
 import { Timestamp } from './scalars.ts';
 
 export const Event = z.strictObject({
@@ -17,10 +17,8 @@ export const LifecycleEvent = z.extend(Event, {
     action: z.string(),
     source: z.string(),
     context: z.optional(z.record(z.string(), z.unknown())),
-    requestor: z.optional(
-      z.strictObject({ username: z.string(), protocol: z.string(), address: z.string() }),
-    ),
-    /** Incus only, for named resources. */
+    requestor: z.optional(Requestor),
+    /** For named resources, except in LXD 5.0. */
     name: z.optional(z.string()),
     project: z.optional(z.string()),
   }),

@@ -13,6 +13,8 @@ export const MemberState = z.strictObject({
     total_swap: z.int(),
     free_swap: z.int(),
     processes: z.int(),
+    /** LXD only. */
+    logical_cpus: z.optional(z.int()),
   }),
   storage_pools: z.record(z.string(), PoolResources),
 });

@@ -1,6 +1,8 @@
 import * as z from 'zod/mini';
 import { Timestamp } from './scalars.ts';
 
+export const Requestor = z.strictObject({ username: z.string(), protocol: z.string(), address: z.string() });
+
 export const Operation = z.strictObject({
   id: z.string(),
   class: z.enum(['task', 'websocket', 'token']),
@@ -11,6 +13,10 @@ export const Operation = z.strictObject({
   updated_at: Timestamp,
   may_cancel: z.boolean(),
   err: z.string(),
+  /** LXD 6 only. */
+  err_code: z.optional(z.int()),
+  /** LXD 5.21 and later. */
+  requestor: z.optional(Requestor),
   /** `none` if the operation started before clustering was enabled. */
   location: z.string(),
   /** Paths by kind. */

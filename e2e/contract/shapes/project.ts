@@ -6,4 +6,6 @@ export const Project = z.strictObject({
   description: z.string(),
   config: Config,
   used_by: z.array(z.string()),
+  /** LXD 6 only. */
+  replica_mode: z.optional(z.string()),
 });

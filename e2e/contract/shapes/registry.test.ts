@@ -3,7 +3,7 @@ import { DOCUMENTED, bare, documentedDefinitions, documentedPathsOf } from './do
 import { fieldPathsOf } from './field-paths.ts';
 import { SHAPES } from './registry.ts';
 
-/** Fields that Incus adds. */
+/** Fields that Incus and later LXD releases add. */
 const ADDED = [
   'auth_user_name',
   'auth_user_method',
@@ -12,6 +12,15 @@ const ADDED = [
   'load.Average5Min',
   'load.Average10Min',
   'load.Processes',
+  'client_certificate',
+  'environment.backup_metadata_version_range',
+  'environment.instance_types',
+  'environment.server_lts',
+  'err_code',
+  'replica_mode',
+  'requestor.address',
+  'requestor.protocol',
+  'requestor.username',
 ];
 
 /** Virtual functions are documented as cards, but have none in turn. */

@@ -26,6 +26,10 @@ const Environment = z.strictObject({
   firewall: z.string(),
   storage: z.string(),
   storage_version: z.string(),
+  /** LXD 5.21 and later. */
+  backup_metadata_version_range: z.optional(z.array(z.int())),
+  instance_types: z.optional(z.array(z.string())),
+  server_lts: z.optional(z.boolean()),
   storage_supported_drivers: z.array(
     z.strictObject({ Name: z.string(), Version: z.string(), Remote: z.boolean() }),
   ),
@@ -38,9 +42,10 @@ export const Server = z.strictObject({
   api_version: z.literal('1.0'),
   auth: z.literal('trusted'),
   auth_methods: z.array(z.string()),
-  /** Incus only. */
+  /** Not in LXD 5.0. */
   auth_user_name: z.optional(z.string()),
   auth_user_method: z.optional(z.string()),
+  client_certificate: z.optional(z.boolean()),
   public: z.literal(false),
   config: z.nullable(z.record(z.string(), z.string())),
   environment: Environment,

@@ -1,0 +1,5 @@
+import { checkCluster } from './suite.ts';
+import { simulated } from './targets.ts';
+
+checkCluster(simulated('lxd-5.21'));
+checkCluster(simulated('lxd-6'));
