@@ -64,8 +64,12 @@ it.skipIf(noAnsible)('the default member tasks are valid with only ansible-core'
   expect(stdout).toMatch(/Upgrade the packages.*Reboot/s);
 });
 
-/** Relies on Rollcall to detect the restart. Returns the restarted members in order. */
-async function driveWithScript({ maintenance, restartDaemon, latestRun }: RollingFixture) {
+/**
+ * Relies on Rollcall to detect the restart on LXD 5.0. Later versions report the host's uptime, so a daemon restart
+ * does not count as a reboot and the script continues explicitly. Returns the restarted members in order.
+ */
+async function driveWithScript({ cluster, maintenance, restartDaemon, latestRun }: RollingFixture) {
+  const reportsUptime = !cluster.label.startsWith('LXD 5.0.');
   const started = await maintenance('start');
   expect(started, started.stderr).toMatchObject({ code: 0 });
   const restarted: string[] = [];
@@ -76,9 +80,13 @@ async function driveWithScript({ maintenance, restartDaemon, latestRun }: Rollin
     const member = stdout.trim();
     await restartDaemon(member, restarted.length === 0 ? LONG_REBOOT_MS : 0);
     restarted.push(member);
+    if (reportsUptime) {
+      const continued = await maintenance('continue', member);
+      expect(continued, continued.stderr).toMatchObject({ code: 0 });
+    }
     await eventually(async () =>
       expect((await latestRun())?.members.find(({ name }) => name === member)).toMatchObject({
-        evidence: 'daemon-restart',
+        evidence: reportsUptime ? 'continue' : 'daemon-restart',
       }),
     );
   }
