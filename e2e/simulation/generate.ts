@@ -41,6 +41,12 @@ const WEIGHTS: Record<Kind, number> = {
 /** The share of steps that act on the scenario's main instance or its member, so that faults interact. */
 const RELATED_SHARE = 0.6;
 
+const MAX_STEPS = 7;
+
+/** These are possible only after certain other steps, so they get an extra chance in a finished schedule. */
+const REACTIONS: readonly Kind[] = ['force-remove', 'start'];
+const REACTION_SHARE = 0.4;
+
 const isKind = (name: string): name is Kind => name in WEIGHTS;
 
 const between = (random: Random, min: number, max: number): number =>
@@ -64,7 +70,7 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
     Array.from({ length: WEIGHTS[kind] }, () => kind),
   );
   const focus = pick(random, setup.instances);
-  const count = between(random, 2, 7);
+  const count = between(random, 2, MAX_STEPS);
   const steps: Step[] = [];
   while (steps.length < count) {
     const draw = drawFor(random, setup, focus, steps);
@@ -75,6 +81,12 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
       ),
     );
   }
+  const draw = drawFor(random, setup, focus, steps);
+  const reactions = REACTIONS.filter((kind) => kinds.includes(kind)).flatMap(
+    (kind) => stepOf(kind, draw) ?? [],
+  );
+  if (reactions.length > 0 && count < MAX_STEPS && random() < REACTION_SHARE)
+    steps.push(oneOf(random, reactions));
   return { seed, setup, steps: steps.toSorted((one, other) => one.atS - other.atS) };
 }
 
