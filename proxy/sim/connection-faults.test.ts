@@ -26,6 +26,13 @@ it('replaces a partitioned leader, which responds only without the database', as
   expect(await statusAt(0, '/1.0/cluster/members')).toBe(200);
 });
 
+it('cannot look up clients on a partitioned LXD 6 member', async () => {
+  await sim.close();
+  sim = await startSim({ members: 3, version: 'lxd-6', speed: 200, instances: 0 });
+  await sim.control.partition('node-2', true);
+  expect(await statusAt(1, '/1.0')).toBe(500);
+});
+
 it('blocks only the path from clients, even after a reboot', async () => {
   await sim.control.blockPath('node-2', true);
   await sim.control.reboot({ member: 'node-2' });

@@ -1,6 +1,7 @@
 import type { DatabaseWaitResult } from './database.ts';
 import { failure } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
+import type { Member } from './member.ts';
 import type { SimulatedVersion } from './versions.ts';
 import type { Client } from './trust.ts';
 import type { World } from './world.ts';
@@ -26,9 +27,13 @@ export function databaseFailure(error: DatabaseError, { databaseName }: Simulate
  * Simulates server versions that look up each trusted client in the database, which makes every request wait
  * for the database. Returns an error response if that wait times out.
  */
-export async function lookUpFailure({ trust }: Client, world: World): Promise<SimResponse | undefined> {
+export async function lookUpFailure(
+  { trust }: Client,
+  world: World,
+  from?: Member,
+): Promise<SimResponse | undefined> {
   if (!world.version.looksUpClients || trust === 'untrusted') return undefined;
-  const database = await world.waitForDatabase('lookup');
+  const database = await world.waitForDatabase('lookup', from);
   if (database.ok) return undefined;
   const prefix = 'Failed getting identity details: Failed beginning transaction';
   return database.error === 'no-leader'

@@ -1,5 +1,5 @@
 import { denial } from './permissions.ts';
-import { databaseFailure } from './database-failure.ts';
+import { databaseFailure, lookUpFailure } from './database-failure.ts';
 import { failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import {
@@ -159,6 +159,9 @@ export async function handleRequest(
 ): Promise<SimResponse> {
   const found = match(pathname);
   const { world } = request.cluster;
+  const refusal =
+    request.member.isPartitioned && (await lookUpFailure(request.client, world, request.member));
+  if (refusal) return refusal;
   if (!found || !has(world.version, found.route.needs)) return notFound(world.version);
   const { route, params } = found;
   const isPublic = route.publicMethod === method;
