@@ -81,7 +81,7 @@ export const createChecker: CreateChecker = ({ setup }) => {
       if (first === undefined || last === undefined) throw new Error('The run has no ticks.');
       const outages = outagesOf(setup, frames);
       const affected = last.truth.instances.filter(({ id }) =>
-        outages.some(({ instance, unplanned }) => instance?.id === id && unplanned !== null),
+        outages.some(({ instance }) => instance?.id === id),
       );
       const records = await readRecords(api, { fromMs: first.atMs, toMs: last.atMs }, views, affected);
       const evidence: Evidence = { ...records, setup, log, frames, views, outages };

@@ -1,6 +1,6 @@
 import type { ReasonCode } from '../../../../proxy/wire/verdict.ts';
 import type { MemberTruth } from '../../truth.ts';
-import type { Assert, Evidence } from '../evidence.ts';
+import { type Assert, type Evidence, hasSubject } from '../evidence.ts';
 import {
   type Frame,
   canReadMember,
@@ -31,6 +31,13 @@ export function noFalseAlarm(evidence: Evidence, assert: Assert): void {
     const { fromMs, toMs } = spanOf(incident);
     const tag = `needless-incident/${incident.problems[0]?.cause}`;
     assert(hasFault(evidence, { fromMs: fromMs - AFTERMATH_MS, toMs }), tag, fromMs, incident.title);
+    for (const problem of incident.problems.filter(({ cause }) => cause === 'member-down')) {
+      const span = { ...spanOf(problem), fromMs: problem.startedAtMs - SERVER_STATUS_MS };
+      const wasDown = evidence.outages.some(
+        (outage) => hasSubject(problem, outage) && overlaps(span, outage),
+      );
+      assert(wasDown, 'called-down/member-down', problem.startedAtMs, `${problem.subject.name} was healthy`);
+    }
   }
   const excuses = evidence.outages.map((outage) => ({ ...outage, toMs: excusedUntilMs(evidence, outage) }));
   for (const view of evidence.views) blamesOnlyWhatIsDown(evidence, excuses, view, assert);

@@ -1,8 +1,9 @@
 import { type Assert, type Evidence, alertDueMs, describes, incidentsOf } from '../evidence.ts';
-import { tagOf } from '../outages.ts';
+import { type Frame, memberIn } from '../observability.ts';
+import { type Outage, tagOf } from '../outages.ts';
 import { type RecordedIncident, type RecordedProblem, spanOf } from '../records.ts';
-import { overlaps, seconds } from '../spans.ts';
-import { FRESH_MS } from '../tolerances.ts';
+import { between, overlaps, seconds } from '../spans.ts';
+import { FRESH_MS, SERVER_STATUS_MS } from '../tolerances.ts';
 
 /** One outage is one incident, whose start and end match the truth or are marked as bounds. */
 export function oneOutageIsOneIncident(evidence: Evidence, assert: Assert): void {
@@ -41,7 +42,7 @@ function spansItsProblems(
 }
 
 /** A problem can span several outages, and can leave out their planned parts. */
-function matchesTruth({ outages }: Evidence, problem: RecordedProblem, assert: Assert): void {
+function matchesTruth({ outages, frames }: Evidence, problem: RecordedProblem, assert: Assert): void {
   const matches = outages.filter((outage) => describes(problem, outage));
   const [first, last] = [matches[0], matches.at(-1)];
   if (first === undefined || last === undefined) return;
@@ -52,6 +53,14 @@ function matchesTruth({ outages }: Evidence, problem: RecordedProblem, assert: A
   if (witnessed)
     check('start-late', startedAtMs, startedAtMs - (first.unplanned ?? first).fromMs, first.lagMs);
   if (endedAtMs === null) return;
-  if (last.unplanned !== null) check('end-early', endedAtMs, last.unplanned.toMs - endedAtMs, FRESH_MS);
+  if (last.unplanned !== null)
+    check('end-early', endedAtMs, earliestEndMs(frames, last, last.unplanned.toMs) - endedAtMs, FRESH_MS);
   check('end-late', endedAtMs, (endedAfterMs ?? endedAtMs) - last.toMs, last.lagMs);
+}
+
+/** A member's problem ends with its first response. A short partition after that looks like a late heartbeat. */
+function earliestEndMs(frames: readonly Frame[], { kind, label }: Outage, toMs: number): number {
+  if (kind !== 'member') return toMs;
+  const recent = between(frames, toMs - SERVER_STATUS_MS, toMs);
+  return recent.findLast((frame) => memberIn(frame, label)?.isDaemonUp === false)?.atMs ?? toMs;
 }

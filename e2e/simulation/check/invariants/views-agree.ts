@@ -1,7 +1,8 @@
 import { type Assert, type Evidence, isFlapping } from '../evidence.ts';
+import { receivesEvents } from '../observability.ts';
 import { spanOf } from '../records.ts';
 import { between, overlaps, seconds, spansWhere } from '../spans.ts';
-import { ALERT_MS, FRESH_MS, INSTANCE_EVENT_MS } from '../tolerances.ts';
+import { ALERT_MS, FRESH_MS, INSTANCE_EVENT_MS, TICK_MS } from '../tolerances.ts';
 import { type View, digestOf, isSameState, valuesOf } from '../views.ts';
 
 /** All views give the same subjects and times, and `?at=` returns what was shown live. */
@@ -11,6 +12,7 @@ export function viewsAgree(evidence: Evidence, assert: Assert): void {
   reportMatchesIncidents(evidence, assert);
   availabilityMatchesProbes(evidence, assert);
   historiesMatchIncidents(evidence, assert);
+  historiesFollowEvents(evidence, assert);
   for (const [index, view] of evidence.views.entries())
     if (view.metrics !== undefined && isSameState(view, evidence.views[index + 1]))
       metricsMatchVerdict(view, view.metrics, assert);
@@ -132,6 +134,26 @@ function historiesMatchIncidents({ outages, histories, incidents, frames }: Evid
   }
 }
 
+/** Each stop and start whose event Rollcall could receive is in the instance's history without a poll. */
+function historiesFollowEvents({ outages, histories, frames }: Evidence, assert: Assert): void {
+  for (const { instance, fromMs, toMs } of outages) {
+    const history = instance && histories.get(instance.id);
+    if (history === undefined) continue;
+    const changes = outages.flatMap((each) => (each.instance === instance ? [each.fromMs, each.toMs] : []));
+    for (const [changedAtMs, before] of [
+      [fromMs, 'Running'],
+      [toMs, 'Stopped'],
+    ] as const) {
+      const atMs = changedAtMs + INSTANCE_EVENT_MS;
+      if (changes.some((ms) => ms > changedAtMs && ms <= atMs + TICK_MS)) continue;
+      const span = history.spans.find((each) => each.fromMs <= atMs && atMs < each.toMs);
+      if (span?.state !== 'observed' || !receivesEvents(frames, changedAtMs)) continue;
+      const detail = `${history.project}/${history.name} is shown as ${before} for ${seconds(span.toMs - changedAtMs)} too long`;
+      assert(span.status !== before, 'missed-event', atMs, detail);
+    }
+  }
+}
+
 function metricsMatchVerdict(
   { atMs, verdict, snapshot, digest }: View,
   metrics: string,
@@ -140,9 +162,12 @@ function metricsMatchVerdict(
   const has = (name: string, labels?: Record<string, string>): boolean =>
     valuesOf(metrics, name, labels).includes(1);
   const problems = verdict.reasons.filter(({ level }) => level !== 'notice');
+  // metrics.md, Limits: unknown and stale values are omitted.
+  const isKnown = (member: string | null): boolean =>
+    valuesOf(metrics, 'rollcall_member_instances', { member: member ?? '', status: 'unknown' }).includes(0);
   const instances = problems
     .flatMap(({ subjects = [] }) => subjects)
-    .filter(({ kind }) => kind === 'instance');
+    .filter(({ kind, member }) => kind === 'instance' && isKnown(member));
   const matches =
     has('rollcall_cluster_level', { level: verdict.level }) &&
     problems.every(({ code, level }) => has('rollcall_cluster_reason', { code, level })) &&
