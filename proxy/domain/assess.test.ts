@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ReasonStart, assess, levelSince } from './assess.ts';
-import { trackStartTimes } from './reasons/start-times.ts';
+import { trackProblems } from '../cluster/problems/tracker.ts';
 import { codesOf, listFailing, one, spare, three, two, verdictOf } from './testing/reasons.ts';
 import {
   type SnapshotOverrides,
@@ -163,7 +163,7 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverri
   silent: { members: [one, two, { ...three, probe: silentFor }] },
   'wrong-answer': { members: [one, two, { ...three, probe: wrong('other-member', { forMs: FOR_MS }) }] },
   'evacuated-silent': {
-    members: [one, two, evacuated('node-3', DAY, { probe: silentFor, evacuatedBy: 'cluster' })],
+    members: [one, two, evacuated('node-3', MINUTE, { probe: silentFor, evacuatedBy: 'cluster' })],
   },
   'evacuation-incomplete': { members: [one, two, evacuated('node-3', FOR_MS, { leftRunning: 2 })] },
   'maintenance-failed': {
@@ -174,6 +174,7 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverri
       pause: { kind: 'failure', message: 'db-1 is not running.', atMs: NOW_MS - FOR_MS },
     },
   },
+  healed: { members: [one, two, evacuated('node-3', FOR_MS, { evacuatedBy: 'cluster' })] },
   'evacuated-too-long': { members: [one, two, evacuated('node-3', DAY + FOR_MS)] },
   'evacuated-at-shutdown': {
     members: [one, two, evacuated('node-3', FOR_MS, { evacuatedAtShutdown: true })],
@@ -217,6 +218,7 @@ type NoticeCode =
   | 'out-of-reach'
   | 'mixed-versions'
   | 'leader-changed'
+  | 'recording'
   | 'groups-failing';
 
 type AgedSnapshot = readonly [agoMs: number, scene: SnapshotOverrides];
@@ -226,7 +228,7 @@ function sinceOf(...scenarios: readonly AgedSnapshot[]): ReasonStart {
   let before = snapshotOf({ members: threeHealthy().map((each) => ({ ...each, vitals: vitals() })) });
   for (const [agoMs, scenario] of scenarios) {
     const seen = snapshotOf({ ...scenario, observedAtMs: NOW_MS - agoMs });
-    before = { ...seen, began: trackStartTimes(before, before.began, seen) };
+    before = trackProblems(before, seen);
   }
   const { sinceMs, witnessed } = levelSince(assess(before, before.observedAtMs));
   return {

@@ -2,37 +2,27 @@
  * Computes a cluster's health verdict: a severity level, a summary sentence and a list of reasons. The
  * browser also runs this code once per second.
  */
-import { withStartTime } from './reasons/start-times.ts';
-import { findReasons } from './reasons/rules.ts';
-import { type Situation, membersWhere } from './reasons/situation.ts';
-import { otherProblemsSuffix, namesWithBe, namesWithHave } from './reasons/phrases.ts';
-import { awaitingVote } from './reasons/voters.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
 import { isReadingFresh } from './freshness.ts';
 import { describeReducedCoverage } from './instance-coverage.ts';
 import { hasNoRoute } from './member-status.ts';
+import { awaitingVote } from './problems/kinds/roles.ts';
+import { namesWithBe, namesWithHave, otherProblemsSuffix } from './problems/phrases.ts';
+import { openProblems, reasonsOf } from './problems/reasons.ts';
+import { type FormatTime, type Situation, membersWhere, situationOf } from './problems/situation.ts';
 import { isStandalone } from './standalone.ts';
-
-/** Severity of each level, for sorting clusters worst first. */
-export const LEVEL_RANK: Readonly<Record<Level, number>> = { critical: 3, unknown: 2, degraded: 1, ok: 0 };
 
 const levelOf = (reason: Reason): Level => (reason.level === 'notice' ? 'ok' : reason.level);
 
 /**
  * Assesses a snapshot at `nowMs` (proxy clock). The result depends on the time: an `ok` snapshot becomes
- * `unknown` after three poll intervals. Pass the third argument to reuse rule results that are already
- * computed.
+ * `unknown` after three poll intervals. Times in sentences are in UTC unless `formatTime` is given.
  */
-export function assess(
-  snapshot: ClusterSnapshot,
-  nowMs: number,
-  { scene: situation, reasons: found } = findReasons(snapshot, nowMs),
-): Verdict {
+export function assess(snapshot: ClusterSnapshot, nowMs: number, formatTime?: FormatTime): Verdict {
+  const situation = situationOf(snapshot, nowMs, formatTime);
   const { quorum } = situation;
-  const reasons = found
-    .map((reason) => withStartTime(reason, snapshot))
-    .toSorted((a, b) => LEVEL_RANK[levelOf(b)] - LEVEL_RANK[levelOf(a)]);
+  const reasons = reasonsOf(openProblems(situation), situation);
   const [worst] = reasons;
   const level = worst === undefined ? 'ok' : levelOf(worst);
   return { level, sentence: headline(reasons) ?? healthySentence(situation), quorum, reasons };

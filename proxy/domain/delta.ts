@@ -9,7 +9,7 @@ import type { Member, Probe } from '../wire/snapshot.ts';
 import { hasSameListing, jsonEqual } from './same-listing.ts';
 
 export function deltaOf(before: ClusterView, after: ClusterView): Delta {
-  const { members, operations, warnings, instanceProblems = [], ...frame } = after.snapshot;
+  const { members, operations, warnings, instanceProblems = [], problems, ...frame } = after.snapshot;
   const listed = before.snapshot.members;
   const isInOrder =
     listed.length === members.length &&
@@ -27,6 +27,7 @@ export function deltaOf(before: ClusterView, after: ClusterView): Delta {
     operations: jsonEqual(before.snapshot.operations, operations) ? null : operations,
     warnings: jsonEqual(before.snapshot.warnings, warnings) ? null : warnings,
     ...(!jsonEqual(before.snapshot.instanceProblems ?? [], instanceProblems) && { instanceProblems }),
+    ...(problems !== undefined && !jsonEqual(before.snapshot.problems, problems) && { problems }),
     changes: addedTo(before.changes, after.changes),
     events: addedTo(before.events, after.events),
     flapping: jsonEqual(before.flapping, after.flapping) ? null : after.flapping,
@@ -94,6 +95,7 @@ export function applyDelta(view: ClusterView, delta: Delta): ClusterView | null 
   }
   const { snapshot } = view;
   const instanceProblems = delta.instanceProblems ?? snapshot.instanceProblems ?? [];
+  const problems = delta.problems ?? snapshot.problems;
   const names = delta.order ?? snapshot.members.map((member) => member.server_name);
   return {
     seq: delta.seq,
@@ -102,6 +104,7 @@ export function applyDelta(view: ClusterView, delta: Delta): ClusterView | null 
       members: names.flatMap((name) => members.get(name) ?? []),
       operations: delta.operations ?? snapshot.operations,
       warnings: delta.warnings ?? snapshot.warnings,
+      ...(problems && { problems }),
       ...(instanceProblems.length > 0 && { instanceProblems }),
     },
     changes: [...delta.changes, ...view.changes].slice(0, MAX_CHANGES),

@@ -8,7 +8,6 @@ import { predecessorsOf } from './predecessors.ts';
 import { instanceProblemChanges, resourceChanges } from './problem-changes.ts';
 import { rolesWithoutLeader } from './roles.ts';
 import { hasSameListing, jsonEqual } from './same-listing.ts';
-import type { RuleResults } from './reasons/rules.ts';
 import type { ClusterSnapshot, Member, PartState } from '../wire/snapshot.ts';
 import { isStandalone } from './standalone.ts';
 import { stripNumbers } from './strip-numbers.ts';
@@ -48,11 +47,10 @@ export const verdictOf = (snapshot: ClusterSnapshot): Verdict =>
   verdicts.get(snapshot) ?? assess(snapshot, snapshot.observedAtMs);
 
 /**
- * Returns the verdict with its timestamp, or null until the cluster has responded for the first time. Pass
- * `found` to reuse rule results.
+ * Returns the verdict with its timestamp, or null until the cluster has responded for the first time.
  */
-export function timedVerdictOf(snapshot: ClusterSnapshot, found?: RuleResults): TimedVerdict | null {
-  const verdict = assess(snapshot, snapshot.observedAtMs, found);
+export function timedVerdictOf(snapshot: ClusterSnapshot): TimedVerdict | null {
+  const verdict = assess(snapshot, snapshot.observedAtMs);
   verdicts.set(snapshot, verdict);
   const { level, sentence, reasons } = verdict;
   if (reasons.some(({ code }) => code === 'waiting')) return null;

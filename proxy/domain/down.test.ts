@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isDown } from './down.ts';
+import { isDown } from './conditions.ts';
 import { cutOff, listFailing, one, three, two } from './testing/reasons.ts';
 import {
   type SnapshotOverrides,

@@ -1,6 +1,7 @@
 import type { Change } from '../wire/change.ts';
 import type { Maintenance } from '../wire/maintenance.ts';
 import type { Member } from '../wire/snapshot.ts';
+import { shapeOf } from './member-status.ts';
 import { type RunState, unplannedDowntime } from './maintenance-run.ts';
 import type { MaintenanceKind } from './operation.ts';
 
@@ -76,3 +77,6 @@ export const isMaintenanceStart = ({ kind, after }: Change): boolean =>
 
 export const isMaintenanceFailure = ({ kind, after }: Change): boolean =>
   kind === 'maintenance' && Object.values(MAINTENANCE_PHASES).some(({ failed }) => failed === after);
+
+export const isEvacuatedByOperator = ({ status, evacuatedBy }: Member): boolean =>
+  shapeOf(status) === 'evacuated' && evacuatedBy === undefined;

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { assess } from './assess.ts';
 import { type MemberVerdict, assessMember } from './member-verdict.ts';
 import type { Member } from '../wire/snapshot.ts';
 import {
@@ -27,7 +26,7 @@ const two = online('node-2');
 /** Assesses the third member of a cluster whose other two members are healthy. */
 function judge(third: Member, differs: SnapshotOverrides = {}): MemberVerdict {
   const snapshot = snapshotOf({ members: [one, two, third], ...differs });
-  return assessMember(third, snapshot, assess(snapshot, NOW_MS).quorum, NOW_MS);
+  return assessMember(third, snapshot, NOW_MS);
 }
 
 const used = (differs: Parameters<typeof vitals>[0]): Member =>
@@ -111,11 +110,10 @@ describe('a member that is not well', () => {
 
   it('is not blamed for its neighbours', () => {
     const snapshot = snapshotOf({ members: [one, offline('node-2'), offline('node-3')] });
-    const { quorum } = assess(snapshot, NOW_MS);
-    expect(assessMember(one, snapshot, quorum, NOW_MS)).toMatchObject({ level: 'ok', reasons: [] });
+    expect(assessMember(one, snapshot, NOW_MS)).toMatchObject({ level: 'ok', reasons: [] });
     const [, second] = snapshot.members;
     if (second === undefined) throw new Error('no second member in the scene');
-    expect(assessMember(second, snapshot, quorum, NOW_MS).sentence).toBe(
+    expect(assessMember(second, snapshot, NOW_MS).sentence).toBe(
       'node-2 has been offline for 4 min, and is unreachable.',
     );
   });
@@ -136,7 +134,7 @@ describe('a member of which one witness says nothing', () => {
     const snapshot = snapshotOf({ members });
     const [first] = members;
     if (first === undefined) throw new Error('no member in the scene');
-    expect(assessMember(first, snapshot, assess(snapshot, NOW_MS).quorum, NOW_MS)).toMatchObject({
+    expect(assessMember(first, snapshot, NOW_MS)).toMatchObject({
       level: 'unknown',
       sentence: 'node-1 responds in 2.4 ms; LXD shows every member as Offline, so its status is unreliable.',
     });
@@ -151,7 +149,7 @@ describe('a member of which one witness says nothing', () => {
     const snapshot = snapshotOf({ members: cutOff, parts: { members: lost, server: lost } });
     const [first] = cutOff;
     if (first === undefined) throw new Error('no member in the scene');
-    expect(assessMember(first, snapshot, assess(snapshot, NOW_MS).quorum, NOW_MS)).toMatchObject({
+    expect(assessMember(first, snapshot, NOW_MS)).toMatchObject({
       level: 'unknown',
       sentence: 'Unknown whether node-1 is up: it is unreachable, and its status in LXD is 20 s old.',
     });

@@ -1,37 +1,31 @@
 /** Computes the verdict for a single member, using the same rules as for the cluster. */
-import { LEVEL_RANK, isMaintenanceNotice } from './assess.ts';
+import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
+import type { Level, Reason } from '../wire/verdict.ts';
+import { isMaintenanceNotice } from './assess.ts';
 import { formatDuration } from './duration.ts';
 import { isReadingFresh } from './freshness.ts';
-import { allReportedOffline } from './quorum.ts';
-import { withStartTime } from './reasons/start-times.ts';
-import { RULES } from './reasons/rules.ts';
-import { type Situation, situationOf } from './reasons/situation.ts';
-import { otherProblemsSuffix } from './reasons/phrases.ts';
-import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
-import type { Level, Quorum, Reason } from '../wire/verdict.ts';
-import { isStandalone } from './standalone.ts';
-import { loadPerThread, memoryShare } from './usage.ts';
 import {
   type ProbeStatus,
   hasNoRoute,
-  reportedStatusOf,
   probeStatusOf,
   productName,
+  reportedStatusOf,
 } from './member-status.ts';
+import { otherProblemsSuffix } from './problems/phrases.ts';
+import { openProblems, reasonsOf } from './problems/reasons.ts';
+import { situationOf } from './problems/situation.ts';
+import { allReportedOffline } from './quorum.ts';
+import { isStandalone } from './standalone.ts';
+import { loadPerThread, memoryShare } from './usage.ts';
 
 /** `sentence` describes the most important finding. `reasons` are sorted worst first. */
 export type MemberVerdict = { level: Level; sentence: string; reasons: readonly Reason[] };
 
-const rankOf = ({ level }: Reason): number => LEVEL_RANK[level === 'notice' ? 'ok' : level];
-
 /** `nowMs` is on the proxy's clock. */
-export function assessMember(
-  member: Member,
-  snapshot: ClusterSnapshot,
-  quorum: Quorum,
-  nowMs: number,
-): MemberVerdict {
-  const reasons = reasonsOf(member, snapshot, quorum, nowMs);
+export function assessMember(member: Member, snapshot: ClusterSnapshot, nowMs: number): MemberVerdict {
+  const situation = situationOf(snapshot, nowMs);
+  const own = openProblems(situation).filter(({ members }) => members.includes(member.server_name));
+  const reasons = reasonsOf(own, situation);
   const [worst, ...others] = reasons.filter(({ level }) => level !== 'notice');
   const probeStatus = probeStatusOf(member.probe, snapshot, nowMs);
   if (worst !== undefined) {
@@ -41,16 +35,6 @@ export function assessMember(
   const unknownReason = whyUnknown(member, snapshot, probeStatus, nowMs);
   if (unknownReason !== null) return { level: 'unknown', sentence: unknownReason, reasons };
   return { level: 'ok', sentence: healthySentence(member, snapshot, reasons, probeStatus, nowMs), reasons };
-}
-
-/** Runs the health rules on a single member and discards cluster-wide results. */
-function reasonsOf(member: Member, snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): Reason[] {
-  const { seen, ...situation } = situationOf(snapshot, quorum, nowMs);
-  const singleMember: Situation = { ...situation, seen: seen.filter((each) => each.member === member) };
-  return RULES.flatMap((rule) => rule(singleMember))
-    .filter(({ members }) => members.includes(member.server_name))
-    .map((reason) => withStartTime(reason, snapshot))
-    .toSorted((a, b) => rankOf(b) - rankOf(a));
 }
 
 /**

@@ -2,7 +2,7 @@
 import type { Member, Since, SnapshotFrame } from '../wire/snapshot.ts';
 import type { ReasonCode } from '../wire/verdict.ts';
 import { shapeOf } from './member-status.ts';
-import { downSince, earliest } from './reasons/phrases.ts';
+import { downSince, earliest } from './problems/phrases.ts';
 
 /** Reason codes that replace each other during one outage of a member, and so share its start time. */
 export const MEMBER_DOWN_CODES: readonly ReasonCode[] = [

@@ -3,7 +3,7 @@ import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { DEFAULT_THRESHOLDS } from '../wire/thresholds.ts';
 import { assess } from './assess.ts';
 import { poolMetricsOf } from './pools.ts';
-import { trackStartTimes } from './reasons/start-times.ts';
+import { trackProblems } from '../cluster/problems/tracker.ts';
 import { codesOf, third, three, verdictOf } from './testing/reasons.ts';
 import { DAY, MINUTE, NOW_MS, evacuated, silent, snapshotOf, vitals } from './testing/snapshots.ts';
 
@@ -36,8 +36,8 @@ describe('pools', () => {
   it('tracks the start time of each pool', () => {
     const before = snapshotOf(third(withPools({ a: 99, b: 10 })));
     const after = snapshotOf(third(withPools({ a: 99, b: 98 })));
-    const began = trackStartTimes(before, { 'pool-full:a/node-3': { atMs: 5, witnessed: true } }, after);
-    expect(startsOf({ ...after, began })).toEqual([
+    const began = { 'pool-full:a/node-3': { atMs: 5, witnessed: true } };
+    expect(startsOf(trackProblems({ ...before, began }, after))).toEqual([
       ['a', 5],
       ['b', NOW_MS],
     ]);
@@ -47,7 +47,7 @@ describe('pools', () => {
     const start = { atMs: 5, witnessed: true };
     const snapshot = snapshotOf({ ...third(withPools({ a: 99 })), began: { 'pool-full/node-3': start } });
     expect(startsOf(snapshot)).toEqual([['a', 5]]);
-    expect(trackStartTimes(snapshot, snapshot.began, snapshot)).toEqual({ 'pool-full:a/node-3': start });
+    expect(trackProblems(snapshot, snapshot).began).toEqual({ 'pool-full:a/node-3': start });
   });
 });
 

@@ -3,7 +3,7 @@ import type { Member, SnapshotFrame } from '../wire/snapshot.ts';
 import type { UnavailableResource } from '../wire/unavailable.ts';
 import { qualifiedName } from './instance-name.ts';
 import { probeStatusOf } from './member-status.ts';
-import { nameList } from './reasons/phrases.ts';
+import { nameList } from './problems/phrases.ts';
 
 export const RESOURCE_LABELS = { pool: 'Storage pool', network: 'Network' } as const;
 

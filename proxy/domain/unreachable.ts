@@ -4,7 +4,7 @@
  */
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { probeStatusOf } from './member-status.ts';
-import { namesOf, singularOrPlural } from './reasons/phrases.ts';
+import { namesOf, singularOrPlural } from './problems/phrases.ts';
 
 /**
  * - `daemon-down`: the host rejected the connection, so it is up.

@@ -1,6 +1,6 @@
 /** Computes how voters are spread over failure domains, and the effect of losing each domain. */
 import { presentVoters } from './quorum.ts';
-import { nameList } from './reasons/phrases.ts';
+import { nameList } from './problems/phrases.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import type { Quorum } from '../wire/verdict.ts';

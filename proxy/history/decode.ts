@@ -1,7 +1,8 @@
-import type * as z from 'zod/mini';
+import * as z from 'zod/mini';
 import type { PendingStop } from '../domain/instance-stops.ts';
 import type { InstanceProblem } from '../wire/instance-problem.ts';
 import type { Instance } from '../wire/instance.ts';
+import { ProblemRecord } from '../wire/problem.ts';
 import type { Warning } from '../wire/warning.ts';
 import { memberOfInstanceKind } from './facts.ts';
 import type { Fact } from './store.ts';
@@ -11,6 +12,7 @@ import { InstanceProblemFact, PendingStopFact } from './stored/instance-problem.
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import { type UnreadableRow, readRow } from './stored/read.ts';
+import { ProblemFact } from './stored/problem.ts';
 import { WarningFact } from './stored/warning.ts';
 
 /**
@@ -27,11 +29,15 @@ export type DecodedFacts = {
   hardware: Map<string, HardwareFact>;
   instances: Instance[];
   instanceProblems: InstanceProblem[];
+  problems: ProblemRecord[];
   pendingStops: PendingStop[];
   warnings: Warning[];
   /** The records that failed to parse. They are missing from the other fields. */
   unreadable: UnreadableRow[];
 };
+
+/** A problem with a code that this version does not know counts as unreadable. */
+const KnownProblem = z.pipe(ProblemFact, ProblemRecord);
 
 export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
   const unreadable: UnreadableRow[] = [];
@@ -52,6 +58,7 @@ export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
     hardware: new Map(read('hardware', HardwareFact)),
     instances: read('instance', InstanceFact).map(([, value]) => value),
     instanceProblems: read('instance-problem', InstanceProblemFact).map(([, value]) => value),
+    problems: read('problem', KnownProblem).map(([, value]) => value),
     pendingStops: read('pending-stop', PendingStopFact).map(([, value]) => value),
     warnings: read('warning', WarningFact).map(([, value]) => value),
     unreadable,

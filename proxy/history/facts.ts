@@ -28,5 +28,6 @@ export const VIEW_KINDS = [
   'counts',
   'warning',
   'instance-problem',
+  'problem',
   'watch',
 ] as const;

@@ -5,7 +5,6 @@
 import * as z from 'zod/mini';
 import { verdictOf } from '../domain/diff.ts';
 import type { PendingStop } from '../domain/instance-stops.ts';
-import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import { isFresh, isProbeFresh } from '../domain/freshness.ts';
@@ -26,13 +25,14 @@ import { LEADER_LANE, VERDICT_LANE, instanceName, memberLane } from './facts.ts'
 import { type ListedInstances, createInstanceLedgers } from './instance-ledgers.ts';
 import { type Ledger, createLedger } from './ledger.ts';
 import { createActionTracker, createOperationTracker, lifecycleOccurrences } from './occurrences.ts';
-import type { Fact, NewOccurrence } from './store.ts';
+import type { Fact, Json, NewOccurrence } from './store.ts';
 import { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import { InstanceProblemFact, PendingStopFact } from './stored/instance-problem.ts';
 import { PlacementFact } from './stored/placement.ts';
+import { ProblemFact } from './stored/problem.ts';
 import { WarningFact } from './stored/warning.ts';
 import { memberOfWarning } from '../domain/warning.ts';
 
@@ -82,12 +82,13 @@ export type RecordWriter = {
 };
 
 /** Makes the ledger contain exactly these entries. */
-function replaceEntries<T extends InstanceRef>(
+function replaceEntries<T extends Json>(
   ledger: Ledger<T>,
   entries: readonly T[],
+  nameOf: (entry: T) => string,
   nowMs: number,
 ): void {
-  const byName = new Map(entries.map((entry) => [instanceName(entry), entry]));
+  const byName = new Map(entries.map((entry) => [nameOf(entry), entry]));
   for (const [name, entry] of byName) ledger.put(name, nowMs, entry);
   for (const name of ledger.names()) if (!byName.has(name)) ledger.drop(name, nowMs);
 }
@@ -114,10 +115,21 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const lanes = createLedger('lane', z.union([MemberLane, LeaderLane, VerdictLane]), emit);
   const instances = createInstanceLedgers(emit);
   const problems = createLedger('instance-problem', InstanceProblemFact, emit);
+  const intervals = createLedger('problem', ProblemFact, emit);
   const pendingStops = createLedger('pending-stop', PendingStopFact, emit);
   const placement = createLedger('placement', PlacementFact, emit);
   const memberLedgers = [members, hosts, pools, counts, servers, hardware];
-  const all = [...memberLedgers, frames, rings, warnings, lanes, problems, pendingStops, placement];
+  const all = [
+    ...memberLedgers,
+    frames,
+    rings,
+    warnings,
+    lanes,
+    problems,
+    intervals,
+    pendingStops,
+    placement,
+  ];
   const operations = createOperationTracker();
   const recordedActions = new Set<string>();
   const endedActions = createActionTracker(recordedActions);
@@ -252,8 +264,10 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
         occurrences.push(...recordWarnings(snapshot));
       instances.update(snapshot, memberData.allInstances);
       if (delta.instanceProblems !== undefined || isFirst)
-        replaceEntries(problems, snapshot.instanceProblems ?? [], snapshot.observedAtMs);
-      replaceEntries(pendingStops, memberData.pendingStops?.() ?? [], snapshot.observedAtMs);
+        replaceEntries(problems, snapshot.instanceProblems ?? [], instanceName, snapshot.observedAtMs);
+      if (delta.problems !== undefined || isFirst)
+        replaceEntries(intervals, snapshot.problems ?? [], ({ key }) => key, snapshot.observedAtMs);
+      replaceEntries(pendingStops, memberData.pendingStops?.() ?? [], instanceName, snapshot.observedAtMs);
       isFirst = false;
       return { facts: drainFacts(), occurrences };
     },

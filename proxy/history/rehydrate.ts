@@ -151,7 +151,7 @@ export function snapshotAt(
   recording: Recording,
   time: PastTime,
 ): ClusterSnapshot {
-  const { order, parts, ...rest } = frame;
+  const { order, parts, recordsProblems, ...rest } = frame;
   const listed = order.flatMap((name) => {
     const fact = facts.members.get(name);
     return fact === undefined ? [] : [{ fact, pools: memberPools(name, facts.pools.get(name), readings) }];
@@ -163,8 +163,15 @@ export function snapshotAt(
     const probe = probeAt(fact.probe, readings.of(name, 'latency'), time);
     return { ...fact, probe, vitals: vitalsAt({ name, facts, readings, time }, pools) };
   });
+  // The records say nothing about a data gap, and an incomplete set of them could read as healthy.
+  const hasProblems =
+    recordsProblems &&
+    time.seenMs === time.atMs &&
+    list !== UNREADABLE &&
+    missingPart('problem', facts) !== UNREADABLE;
   return {
     ...rest,
+    ...(hasProblems && { problems: facts.problems }),
     observedAtMs: time.atMs,
     parts: {
       server: partAt(parts.server, time),

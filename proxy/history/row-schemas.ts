@@ -37,6 +37,7 @@ import {
 } from './stored/maintenance-run.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import { PlacementFact } from './stored/placement.ts';
+import { ProblemFact } from './stored/problem.ts';
 import { WarningFact } from './stored/warning.ts';
 
 const FACTS = new Map<string, z.ZodMiniType>([
@@ -50,6 +51,7 @@ const FACTS = new Map<string, z.ZodMiniType>([
   ['server', ServerFact],
   ['hardware', HardwareFact],
   ['instance-problem', InstanceProblemFact],
+  ['problem', ProblemFact],
   ['pending-stop', PendingStopFact],
   ['placement', PlacementFact],
   ['warning', WarningFact],

@@ -22,6 +22,7 @@ export function savedInstances(resumeState: ResumeState): SavedInstances | null 
     .reduce((latestMs, { fromMs }) => Math.max(latestMs, fromMs), 0);
   const { observed = null, everyMs = 0 } = rings?.instances ?? {};
   // Without events, a fresh list can be one poll interval old.
-  const freshAtMs = last.atMs - (rings?.events.status === 'ok' ? 0 : everyMs);
+  const freshAtMs =
+    last.atMs - (rings?.events.status === 'ok' && rings.events.failure === null ? 0 : everyMs);
   return { list, readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs), pendingStops };
 }

@@ -1,3 +1,4 @@
+import { asUnobserved } from '../domain/problems/record.ts';
 import { setTimeout as pause } from 'node:timers/promises';
 import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
 import type { TimedVerdict } from '../domain/diff.ts';
@@ -127,6 +128,7 @@ export function restoreSnapshot(
     groups: fallback.groups,
     leadership: fallback.leadership,
     began: fallback.began,
+    ...(fallback.problems && { problems: fallback.problems.map((problem) => asUnobserved(problem, atMs)) }),
     parts: {
       server: pending(fallback.parts.server),
       cluster: pending(fallback.parts.cluster),

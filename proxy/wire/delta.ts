@@ -6,6 +6,7 @@ import { RecordedChange } from './change.ts';
 import { RecordedEvent } from './event.ts';
 import { Flapping } from './flapping.ts';
 import { InstanceProblem } from './instance-problem.ts';
+import { ProblemRecord } from './problem.ts';
 import { Operation } from './operation.ts';
 import { ClusterSnapshot, Member, Probe, SnapshotFrame } from './snapshot.ts';
 import { MemberMetrics } from './member-metrics.ts';
@@ -53,6 +54,8 @@ export const Delta = z.object({
   warnings: z.nullable(z.array(Warning)),
   /** Omitted if unchanged. Empty if the last problem has ended. */
   instanceProblems: z.exactOptional(z.array(InstanceProblem)),
+  /** Omitted if unchanged. */
+  problems: z.exactOptional(z.array(ProblemRecord)),
   /** The changes and events recorded since the previous update, newest first. */
   changes: z.array(RecordedChange),
   events: z.array(RecordedEvent),

@@ -30,6 +30,8 @@ export const Problem = z.object({
   startedAtMs: z.number(),
   witnessed: z.boolean(),
   endedAtMs: z.nullable(z.number()),
+  /** Set if Rollcall did not observe the end, which lies between this time and `endedAtMs`. */
+  endedAfterMs: z.exactOptional(z.number()),
   /** How often the problem recurred. Set once it is reported as flapping. */
   flaps: z.exactOptional(z.number()),
 });
@@ -55,6 +57,7 @@ export const IncidentSummary = z.object({
   currentSeverity: z.nullable(Severity),
   startedAtMs: z.number(),
   endedAtMs: z.nullable(z.number()),
+  endedAfterMs: Problem.shape.endedAfterMs,
   acknowledgment: z.nullable(Acknowledgment),
 });
 export type IncidentSummary = z.infer<typeof IncidentSummary>;

@@ -9,6 +9,7 @@ import { HostIdentity } from './host.ts';
 import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
 import { Maintenance } from './maintenance.ts';
 import { Recording } from './history-point.ts';
+import { ProblemRecord } from './problem.ts';
 import { Operation } from './operation.ts';
 import { Trust } from './trust.ts';
 import { MemberMetrics } from './member-metrics.ts';
@@ -216,7 +217,7 @@ export type ClusterIdentity = z.infer<typeof ClusterIdentity>;
 export const Leadership = z.object({ member: z.string(), since: Since, previous: z.nullable(z.string()) });
 export type Leadership = z.infer<typeof Leadership>;
 
-/** The start time of each problem, keyed by code and member. See `proxy/domain/reasons/start-times.ts`. */
+/** The start time of each problem, keyed by code and member. */
 export const ProblemStartTimes = z.record(z.string(), Since);
 export type ProblemStartTimes = z.infer<typeof ProblemStartTimes>;
 
@@ -273,5 +274,10 @@ export const ClusterSnapshot = z.extend(SnapshotFrame, {
   warnings: z.array(Warning),
   /** Open problems, those of watched instances first. Omitted if there are none. */
   instanceProblems: z.exactOptional(z.array(InstanceProblem)),
+  /**
+   * The open problems and those that ended in the last 10 minutes, sorted by key. Omitted in data gaps and in
+   * history from before store format 5.
+   */
+  problems: z.exactOptional(z.array(ProblemRecord)),
 });
 export type ClusterSnapshot = z.infer<typeof ClusterSnapshot>;

@@ -51,6 +51,8 @@ export const ReasonCode = z.enum([
   'quorum-recovering',
   'checking-resources',
   'maintenance-failed',
+  'healed',
+  'recording',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

@@ -5,7 +5,6 @@ import { isFresh } from '~domain/freshness.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { dataGapSentence } from '~domain/recording-gap.ts';
-import { findReasons } from '~domain/reasons/rules.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { type Zone, formatInstant } from './instant.ts';
 
@@ -47,11 +46,7 @@ function computeVerdict(
   missing: MissingDataCause,
   zone: Zone,
 ): Verdict {
-  const verdict = assess(
-    snapshot,
-    nowMs,
-    findReasons(snapshot, nowMs, (atMs) => formatInstant(atMs, zone, nowMs)),
-  );
+  const verdict = assess(snapshot, nowMs, (atMs) => formatInstant(atMs, zone, nowMs));
   if (missing === null || verdict.level !== 'unknown') return verdict;
   const sentence =
     missing === 'witness' ? dataGapSentence(snapshot, nowMs) : lostSentence(nowMs - snapshot.observedAtMs);

@@ -7,9 +7,8 @@ import { deltaOf } from '../../domain/delta.ts';
 import { type LifecycleEvent, MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
 import { type TimedVerdict, diff, timedVerdictOf } from '../../domain/diff.ts';
 import { type FlapDetector, createFlapDetector } from '../../domain/flapping.ts';
-import { trackStartTimes } from '../../domain/reasons/start-times.ts';
-import { findReasons } from '../../domain/reasons/rules.ts';
-import type { ProblemStartTimes, ClusterSnapshot } from '../../wire/snapshot.ts';
+import { trackProblems } from '../problems/tracker.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /**
  * Receives each new view and its delta. If `isContiguous` is false, the delta does not follow the previous
@@ -62,7 +61,8 @@ type ViewEntry = {
    * list.
    */
   shown?: ClusterView | undefined;
-  began: ProblemStartTimes;
+  /** The snapshot from which the problem tracker continues. It differs from the view's after a clock jump. */
+  tracked: ClusterSnapshot;
   flaps: FlapDetector;
   judged: TimedVerdict | null;
 };
@@ -86,8 +86,12 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
     const seq = (clusters.get(snapshot.cluster.key)?.view.seq ?? -1) + 1;
     const view = { seq, snapshot, changes, events, flapping: [] };
     eventId = Math.max(eventId, events[0]?.id ?? 0);
-    const { began } = snapshot;
-    return { view, began, flaps: createFlapDetector(changes), judged: judged ?? timedVerdictOf(snapshot) };
+    return {
+      view,
+      tracked: snapshot,
+      flaps: createFlapDetector(changes),
+      judged: judged ?? timedVerdictOf(snapshot),
+    };
   };
   const notify: ViewListener = (...args) => {
     for (const listener of listeners.keys()) listener(...args);
@@ -114,7 +118,7 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       const view = { ...incoming, seq: before.seq + 1 };
       changeId = Math.max(changeId, view.changes[0]?.id ?? 0);
       eventId = Math.max(eventId, view.events[0]?.id ?? 0);
-      clusters.set(key, { ...known, view, shown: undefined, began: incoming.snapshot.began });
+      clusters.set(key, { ...known, view, shown: undefined, tracked: incoming.snapshot });
       const isContinuation = follows(before.changes, view.changes) && follows(before.events, view.events);
       notify(key, view, deltaOf(before, view), isContinuation && known.shown === undefined);
     },
@@ -126,12 +130,10 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
     },
     publish(incoming, events = []) {
       const { key } = incoming.cluster;
-      const { view: before, shown, flaps, judged: was, began: known } = entryOf(key);
+      const { view: before, shown, flaps, judged: was, tracked } = entryOf(key);
       sizes.set(key, incoming.members.length);
-      const reasons = findReasons(incoming, incoming.observedAtMs);
-      const began = trackStartTimes(before.snapshot, known, incoming, reasons);
-      const snapshot = { ...incoming, began };
-      const is = timedVerdictOf(snapshot, reasons);
+      const snapshot = trackProblems(tracked, incoming);
+      const is = timedVerdictOf(snapshot);
       const found = diff(before.snapshot, snapshot, was, is).map((change) => ({ ...change, id: ++changeId }));
       const newEvents = events.map((event): RecordedEvent => ({ ...event, id: ++eventId }));
       flaps.take(found);
@@ -143,7 +145,13 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
         flapping: flaps.flapping(snapshot.observedAtMs),
       };
       const isWaiting = shown !== undefined && snapshot.parts.members.status === 'pending';
-      clusters.set(key, { view, shown: isWaiting ? shown : undefined, began, flaps, judged: is ?? was });
+      clusters.set(key, {
+        view,
+        shown: isWaiting ? shown : undefined,
+        tracked: snapshot,
+        flaps,
+        judged: is ?? was,
+      });
       const delta = deltaOf(before, view);
       if (!isWaiting) notify(key, view, delta, shown === undefined);
       return { view, delta };
@@ -151,7 +159,7 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
     numberFrom(last) {
       changeId = Math.max(changeId, last);
     },
-    redate: ({ cluster: { key }, began }) => void clusters.set(key, { ...entryOf(key), began }),
+    redate: (tracked) => void clusters.set(tracked.cluster.key, { ...entryOf(tracked.cluster.key), tracked }),
     listen(listener, onRemoved = () => {}) {
       listeners.set(listener, onRemoved);
       return () => listeners.delete(listener);

@@ -35,6 +35,16 @@ export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: 
       events: movePart(rings.events),
     },
     began: Object.fromEntries(Object.entries(began).map(([key, since]) => [key, moveSince(since)])),
+    ...(snapshot.problems && {
+      // `seenAtMs` identifies the stored occurrence, so it stays.
+      problems: snapshot.problems.map((problem) => ({
+        ...problem,
+        since: moveSince(problem.since),
+        ...(problem.lastPresentAtMs !== undefined && { lastPresentAtMs: move(problem.lastPresentAtMs) }),
+        ...(problem.earlierStarts && { earlierStarts: problem.earlierStarts.map(move) }),
+        ...(problem.end && { end: { ...problem.end, atMs: move(problem.end.atMs) } }),
+      })),
+    }),
     leadership: leadership && { ...leadership, since: moveSince(leadership.since) },
     ...(snapshot.instanceProblems && {
       instanceProblems: snapshot.instanceProblems.map((problem) => ({

@@ -3,7 +3,7 @@
  * but a restore does not.
  */
 import { qualifiedName } from '../instance-name.ts';
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import type { PlacementInstance, Plan } from './types.ts';
 
 export const backupsOf = ({ backups }: PlacementInstance): readonly string[] =>

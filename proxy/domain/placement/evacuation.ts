@@ -1,5 +1,5 @@
 /** Predicts what evacuating a member does to each of its instances. */
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import { backupLimits } from './backups.ts';
 import { candidatesFor, clusterGroupOf } from './eligibility.ts';
 import { EPHEMERAL_REASON, isRunning, planned, plannedStop, shouldAutostart } from './instance.ts';

@@ -3,7 +3,7 @@
  * do not check this.
  */
 import { instanceLabel } from '../instance.ts';
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import { isVirtualMachine } from './instance.ts';
 import type { MemoryShortfall, PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
 

@@ -1,5 +1,5 @@
 /** Predicts what restoring an evacuated member does to the instances that were moved or stopped. */
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import { backupLimits, backupObstacle } from './backups.ts';
 import { EPHEMERAL_REASON, isRunning, planned, toMember, wasRunning } from './instance.ts';
 import { checkMemory } from './memory.ts';

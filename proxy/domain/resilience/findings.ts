@@ -1,7 +1,7 @@
 /** Advice on making the cluster more resilient. Findings never change the verdict. */
 import type { FailureScenario, ResilienceFinding } from '../../wire/resilience.ts';
 import { productName } from '../member-status.ts';
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import { clientOf, commandWithName } from '../shell.ts';
 import { counted } from '../summary/phrases.ts';
 import type { IndexedCluster } from './cluster.ts';

@@ -6,7 +6,7 @@ import { ownMode } from '../placement/method.ts';
 import { hostDeviceCaveat, localVolumeObstacle } from '../placement/obstacles.ts';
 import { placementGroupOf } from '../placement/placement-groups.ts';
 import type { PlacementInstance } from '../placement/types.ts';
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import type { IndexedCluster } from './cluster.ts';
 import { distribute } from './distribution.ts';
 import type { Move } from './moves.ts';

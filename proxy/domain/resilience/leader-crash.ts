@@ -6,7 +6,7 @@
 import type { FailureScenario, ResilienceFinding } from '../../wire/resilience.ts';
 import { qualifiedName } from '../instance-name.ts';
 import { crashPreventionCommand, crashesDaemon } from '../placement/method.ts';
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import type { IndexedCluster } from './cluster.ts';
 
 const MAX_COMMANDS = 10;

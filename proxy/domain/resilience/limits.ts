@@ -2,7 +2,7 @@
 import type { MemberCapacity } from '../../wire/resilience.ts';
 import { isRunning } from '../placement/instance.ts';
 import { placementGroupOf } from '../placement/placement-groups.ts';
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import { counted } from '../summary/phrases.ts';
 import type { IndexedCluster } from './cluster.ts';
 import type { ResilienceMember } from './types.ts';

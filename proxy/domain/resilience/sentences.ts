@@ -1,6 +1,6 @@
 /** Summarizes predicted failures in words. */
 import type { DownCause, FailureOutcome, FailureScenario, Overload } from '../../wire/resilience.ts';
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import { counted } from '../summary/phrases.ts';
 
 const CAUSE_LABELS: Readonly<Record<DownCause, string>> = {

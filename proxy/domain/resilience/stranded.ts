@@ -6,7 +6,7 @@ import { isRunning } from '../placement/instance.ts';
 import { methodOf } from '../placement/method.ts';
 import { applyPlacementGroup, placementGroupOf } from '../placement/placement-groups.ts';
 import type { PlacementInstance } from '../placement/types.ts';
-import { nameList } from '../reasons/phrases.ts';
+import { nameList } from '../problems/phrases.ts';
 import { clientOf, commandWithName } from '../shell.ts';
 import type { IndexedCluster } from './cluster.ts';
 import { createCandidateLookup } from './moves.ts';

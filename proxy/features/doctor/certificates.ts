@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { toDay } from '../../config/certificates.ts';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
 import { expiresSoon } from '../../config/tls.ts';
-import { CERTIFICATE_NOTICE_MS } from '../../domain/reasons/cluster.ts';
+import { CERTIFICATE_NOTICE_MS } from '../../domain/problems/kinds/certificates.ts';
 import { type Check, type Finding, type FindingReporter, reporterFor } from './finding.ts';
 import { DAY_MS } from '../../domain/time.ts';
 

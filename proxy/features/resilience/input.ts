@@ -1,5 +1,5 @@
 /** Converts an observation to the input of the failure prediction. */
-import { isDown } from '../../domain/down.ts';
+import { isDown } from '../../domain/conditions.ts';
 import { isReadingFresh } from '../../domain/freshness.ts';
 import { instanceId } from '../../domain/instance.ts';
 import type { PlacementInstance, StringMap } from '../../domain/placement/types.ts';

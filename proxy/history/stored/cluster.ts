@@ -60,6 +60,8 @@ export const FrameFact = z.object({
   }),
   trust: z._default(StoredTrust, { pin: null, grant: null, others: [] }),
   began: z._default(z.record(text, StoredSince), {}),
+  /** Set from store format 5, where the lack of a `problem` record means that there was no problem. */
+  recordsProblems: z.exactOptional(z.literal(true)),
   thresholds: z.exactOptional(StoredThresholds),
   maintenanceRun: z.exactOptional(ActiveRunFact),
   endedMaintenanceRun: z.exactOptional(EndedRunFact),

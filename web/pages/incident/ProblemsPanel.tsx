@@ -1,5 +1,5 @@
 import { Link } from 'react-router';
-import { LEVEL_RANK } from '~domain/assess.ts';
+import { LEVEL_RANK } from '~domain/problems/record.ts';
 import { formatPreciseDuration } from '~domain/duration.ts';
 import { inPastTense } from '~domain/summary/past-tense.ts';
 import type { Incident, Problem } from '~wire/incident.ts';

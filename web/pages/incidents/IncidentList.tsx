@@ -1,5 +1,5 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { LEVEL_RANK } from '~domain/assess.ts';
+import { LEVEL_RANK } from '~domain/problems/record.ts';
 import { type IncidentSelection, incidentsQuery } from '../../api/incidents.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { formatCount } from '../../lib/units.ts';

@@ -20,7 +20,7 @@ export function MemberHeader() {
   const { cluster, member, view, verdict: clusterVerdict, nowMs, missing } = useMember();
   const { snapshot } = view;
   const paths = usePaths();
-  const verdict = assessMember(member, snapshot, clusterVerdict.quorum, nowMs);
+  const verdict = assessMember(member, snapshot, nowMs);
   // If the cluster's status is unknown, so is the member's. Show the cluster's status sentence, which also
   // states for how long.
   const sentence =

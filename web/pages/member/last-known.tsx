@@ -1,6 +1,6 @@
 /** Marks the values of a member that is down as stale at once, without waiting for their polls to fail. */
 import type { ReactNode } from 'react';
-import { isDown } from '~domain/down.ts';
+import { isDown } from '~domain/conditions.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
 import { DatedValue } from '../../components/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';

@@ -1,8 +1,8 @@
 /** Chooses the next steps for lost quorum, members that are down and failed evacuations, in that order. */
-import { isDown } from '~domain/down.ts';
+import { isDown } from '~domain/conditions.ts';
 import { isEvacuationIncomplete } from '~domain/maintenance.ts';
 import { productName, reportedStatusOf } from '~domain/member-status.ts';
-import { namesOf } from '~domain/reasons/phrases.ts';
+import { namesOf } from '~domain/problems/phrases.ts';
 import { type Diagnosis, diagnoseUnreachable } from '~domain/unreachable.ts';
 import type { ClusterIdentity, ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';

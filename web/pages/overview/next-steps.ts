@@ -1,6 +1,6 @@
 /** Chooses the next step for each problem with a pool, a network, an instance or a forgotten evacuation. */
 import { instanceLabel } from '~domain/instance.ts';
-import { nameList } from '~domain/reasons/phrases.ts';
+import { nameList } from '~domain/problems/phrases.ts';
 import { isStandalone } from '~domain/standalone.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';

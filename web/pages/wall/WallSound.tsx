@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { useParams } from 'react-router';
-import { LEVEL_RANK } from '~domain/assess.ts';
+import { LEVEL_RANK } from '~domain/problems/record.ts';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { pageSummary } from '../../lib/page-verdict.ts';

@@ -1,4 +1,4 @@
-import { LEVEL_RANK } from '~domain/assess.ts';
+import { LEVEL_RANK } from '~domain/problems/record.ts';
 import type { Level } from '~wire/verdict.ts';
 import type { Chime } from './chime.ts';
 

@@ -4,7 +4,7 @@ import { instanceLabel } from '../../../domain/instance.ts';
 import { planMove, planStateChange } from '../../../domain/placement/instance-actions.ts';
 import { isRunning } from '../../../domain/placement/instance.ts';
 import type { PlacementInstance } from '../../../domain/placement/types.ts';
-import { nameList } from '../../../domain/reasons/phrases.ts';
+import { nameList } from '../../../domain/problems/phrases.ts';
 import type { Action } from '../../../wire/action.ts';
 import { type Context, type Findings, loss, noSuchMember, plain, visibilityEffects } from './findings.ts';
 

@@ -6,7 +6,7 @@ import { crashPreventionCommand } from '../../../domain/placement/method.ts';
 import { planMoveBack, planRestore } from '../../../domain/placement/restore.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
 import type { PlacementInstance, Plan } from '../../../domain/placement/types.ts';
-import { nameList } from '../../../domain/reasons/phrases.ts';
+import { nameList } from '../../../domain/problems/phrases.ts';
 import { productName, shapeOf } from '../../../domain/member-status.ts';
 import { qualifiedName } from '../../../domain/instance-name.ts';
 import { currentUnavailable } from '../../../domain/unavailable.ts';

@@ -1,6 +1,6 @@
 /** Predicts how taking a member out of service affects database quorum. */
 import { assessQuorum } from '../../../domain/quorum.ts';
-import { nameList } from '../../../domain/reasons/phrases.ts';
+import { nameList } from '../../../domain/problems/phrases.ts';
 import { isStandby, isVoter } from '../../../domain/roles.ts';
 import { shapeOf } from '../../../domain/member-status.ts';
 import type { Member } from '../../../wire/snapshot.ts';

@@ -3,7 +3,7 @@ import { instanceId, instanceLabel } from '../../../domain/instance.ts';
 import { backupsOf } from '../../../domain/placement/backups.ts';
 import { type RoundTripProblem, findRoundTripProblems } from '../../../domain/placement/round-trip.ts';
 import type { PlacementState, Plan } from '../../../domain/placement/types.ts';
-import { nameList } from '../../../domain/reasons/phrases.ts';
+import { nameList } from '../../../domain/problems/phrases.ts';
 import { type Effect, listNames, loss, warning } from './findings.ts';
 
 const BACKUP_REMEDY =

@@ -1,5 +1,5 @@
 /** Previews the actions that do not affect instances. */
-import { nameList } from '../../../domain/reasons/phrases.ts';
+import { nameList } from '../../../domain/problems/phrases.ts';
 import { productName } from '../../../domain/member-status.ts';
 import type { Action } from '../../../wire/action.ts';
 import { type Context, type Findings, findMember, noSuchMember, plain, warning } from './findings.ts';

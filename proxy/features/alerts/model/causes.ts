@@ -1,5 +1,5 @@
 /** The properties of each cause of a problem. */
-import { LEVEL_RANK } from '../../../domain/assess.ts';
+import { LEVEL_RANK } from '../../../domain/problems/record.ts';
 import { MINUTE_MS } from '../../../domain/time.ts';
 import type { Problem, Severity } from '../../../wire/incident.ts';
 

@@ -4,7 +4,6 @@ import { unplannedDowntime } from '../../../domain/maintenance-run.ts';
 import { awaitsHeartbeat, shapeOf } from '../../../domain/member-status.ts';
 import { isMemberListCurrent } from '../../../domain/reachability.ts';
 import { outageStart } from '../../../domain/outage-start.ts';
-import { withStartTime } from '../../../domain/reasons/start-times.ts';
 import { upgradeOf } from '../../../domain/upgrade.ts';
 import type { ProblemSubject, Severity } from '../../../wire/incident.ts';
 import type { ClusterSnapshot, Member, Since } from '../../../wire/snapshot.ts';
@@ -98,7 +97,7 @@ const sinceOf = ({ sinceMs, witnessed }: Reason): Since | undefined =>
 
 /** A reason has the earliest start of all its members, so look up the start for one of them. */
 const trackedSince = (reason: Reason, member: string | null, snapshot: ClusterSnapshot): Since | undefined =>
-  sinceOf(withStartTime({ ...reason, members: member === null ? [] : [member], sinceMs: null }, snapshot));
+  snapshot.problems?.find(({ code, subject }) => code === reason.code && subject.member === member)?.since;
 
 function baseOf(reason: Reason): Omit<Finding, 'key' | 'subject' | 'label'> {
   const { code, level, text } = reason;

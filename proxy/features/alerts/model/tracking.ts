@@ -1,5 +1,5 @@
 /** Follows each problem from its first evidence to its end, with the delay and flap damping. */
-import { LEVEL_RANK } from '../../../domain/assess.ts';
+import { LEVEL_RANK } from '../../../domain/problems/record.ts';
 import { HOUR_MS, SECOND_MS } from '../../../domain/time.ts';
 import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import { delayOf, isOutage } from './causes.ts';

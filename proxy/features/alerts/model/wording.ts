@@ -1,6 +1,6 @@
 /** Builds the sentences of notifications and of an incident's history. */
 import { formatPreciseDuration } from '../../../domain/duration.ts';
-import { nameList } from '../../../domain/reasons/phrases.ts';
+import { nameList } from '../../../domain/problems/phrases.ts';
 import { diagnoseUnreachable } from '../../../domain/unreachable.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Acknowledgment, Incident, Severity } from '../../../wire/incident.ts';

@@ -1,5 +1,5 @@
 /** Describes one incident with the times of its problems. */
-import { LEVEL_RANK } from '../../../domain/assess.ts';
+import { LEVEL_RANK } from '../../../domain/problems/record.ts';
 import { formatPreciseDuration } from '../../../domain/duration.ts';
 import { inPastTense } from '../../../domain/summary/past-tense.ts';
 import { counted } from '../../../domain/summary/phrases.ts';

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { isDown } from '~domain/down.ts';
+import { isDown } from '~domain/conditions.ts';
 import { reportedStatusOf } from '~domain/member-status.ts';
 import { isStandalone } from '~domain/standalone.ts';
 import { diagnoseUnreachable } from '~domain/unreachable.ts';

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../../cluster/cluster.ts';
 import { qualifiedName } from '../../../../domain/instance-name.ts';
 import { failureLabel, hasNoRoute } from '../../../../domain/member-status.ts';
 import { isTrue } from '../../../../domain/placement/instance.ts';
-import { nameList } from '../../../../domain/reasons/phrases.ts';
+import { nameList } from '../../../../domain/problems/phrases.ts';
 import { RESOURCE_LABELS } from '../../../../domain/unavailable.ts';
 import {
   type ResourceRef,

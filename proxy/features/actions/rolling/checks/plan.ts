@@ -1,7 +1,7 @@
 /** Builds the plan that an operator reviews before starting a run. */
 import type { Cluster } from '../../../../cluster/cluster.ts';
 import { shapeOf } from '../../../../domain/member-status.ts';
-import { namesWithBe } from '../../../../domain/reasons/phrases.ts';
+import { namesWithBe } from '../../../../domain/problems/phrases.ts';
 import { isLeader } from '../../../../domain/roles.ts';
 import { isStandalone } from '../../../../domain/standalone.ts';
 import { type Result, err, ok } from '../../../../result.ts';

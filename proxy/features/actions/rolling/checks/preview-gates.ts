@@ -3,7 +3,7 @@ import { instanceLabel } from '../../../../domain/instance.ts';
 import { isFinal } from '../../../../domain/operation.ts';
 import { isRunning } from '../../../../domain/placement/instance.ts';
 import type { Plan } from '../../../../domain/placement/types.ts';
-import { namesWithBe } from '../../../../domain/reasons/phrases.ts';
+import { namesWithBe } from '../../../../domain/problems/phrases.ts';
 import { isVoter, mayVote } from '../../../../domain/roles.ts';
 import type { InstanceOutcome } from '../../../../wire/instance-plan.ts';
 import type { Member } from '../../../../wire/snapshot.ts';

@@ -1,0 +1,92 @@
+import { expect, it } from 'vitest';
+import { assess } from '../../domain/assess.ts';
+import { asUnobserved, isFlapping } from '../../domain/problems/record.ts';
+import { listFailing, third, three } from '../../domain/testing/reasons.ts';
+import {
+  DAY,
+  MINUTE,
+  NOW_MS,
+  SECOND,
+  type SnapshotOverrides,
+  answering,
+  evacuated,
+  failed,
+  offline,
+  silent,
+  snapshotOf,
+  vitals,
+} from '../../domain/testing/snapshots.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { trackProblems } from './tracker.ts';
+
+const track = (...steps: [agoMs: number, scene: SnapshotOverrides][]): ClusterSnapshot =>
+  steps.reduce(
+    (before, [agoMs, scene]) => trackProblems(before, snapshotOf({ ...scene, observedAtMs: NOW_MS - agoMs })),
+    snapshotOf(),
+  );
+const recordOf = ({ problems }: ClusterSnapshot, key: string) => problems?.find((each) => each.key === key);
+const down = (forMs: number) => third({ ...three, probe: silent({ forMs }) });
+const back = (forMs: number) => third({ ...three, probe: answering({ forMs }) });
+const pool = (usedBytes: number) =>
+  third({ ...three, vitals: vitals({ fullestPool: { name: 'local', usedBytes, totalBytes: 100 } }) });
+
+it('records the phases of an outage as one interval that ends with the first response', () => {
+  const listed = offline('node-3', 40 * SECOND, { probe: silent({ forMs: MINUTE }) });
+  const snapshot = track(
+    [MINUTE, down(MINUTE)],
+    [40 * SECOND, third(listed)],
+    [8 * SECOND, third({ ...listed, probe: answering({ forMs: 8 * SECOND }) })],
+    [0, back(8 * SECOND)],
+  );
+  expect(snapshot.problems).toMatchObject([{ since: { atMs: NOW_MS - MINUTE }, worst: { code: 'offline' } }]);
+  expect(snapshot.problems?.[0]?.end).toEqual({ atMs: NOW_MS - 8 * SECOND, outcome: 'recovered' });
+});
+
+it('keeps the verdict degraded until a full pool has been read again', () => {
+  const unread = track([5 * MINUTE, pool(99)], [0, {}]);
+  expect(assess(unread, NOW_MS)).toMatchObject({ level: 'degraded', reasons: [{ code: 'pool-full' }] });
+  expect(assess(trackProblems(unread, snapshotOf(pool(10))), NOW_MS).level).toBe('ok');
+});
+
+it('stores an end within a data gap as a bound', () => {
+  const stored = track([DAY, pool(99)]);
+  const restored = {
+    ...stored,
+    problems: (stored.problems ?? []).map((each) => asUnobserved(each, NOW_MS - DAY)),
+  };
+  expect(trackProblems(restored, snapshotOf(pool(10))).problems).toMatchObject([
+    { end: { afterMs: NOW_MS - DAY, atMs: NOW_MS } },
+  ]);
+});
+
+it('attributes an election to the failed member, but not a quorum loss', () => {
+  const electing = track([0, listFailing('blocked', 2, SECOND)]);
+  expect(recordOf(electing, 'cluster/electing')?.causedBy).toBe('member-down/node-3');
+  const lost = trackProblems(electing, snapshotOf(listFailing('blocked', 1, SECOND)));
+  expect(recordOf(lost, 'cluster/electing')?.end?.outcome).toBe('superseded');
+  expect(recordOf(lost, 'cluster/database')).not.toHaveProperty('causedBy');
+});
+
+it('records downtime after an evacuation as planned, unless healing evacuated the member', () => {
+  const member = evacuated('node-3', MINUTE, { probe: silent({ forMs: SECOND }) });
+  expect(track([0, third(member)]).problems).toMatchObject([{ code: 'down-for-maintenance', planned: true }]);
+  const { problems = [] } = track([0, third({ ...member, evacuatedBy: 'cluster' })]);
+  expect(problems.map(({ code, planned }) => [code, planned])).toEqual([
+    ['healed', undefined],
+    ['evacuated-silent', undefined],
+  ]);
+});
+
+it('reports flapping from the third occurrence', () => {
+  const steps = [50, 40, 30, 20, 10].map((agoS, index): [number, SnapshotOverrides] => [
+    agoS * SECOND,
+    (index % 2 === 0 ? down : back)(agoS * SECOND),
+  ]);
+  expect(track(...steps.slice(0, 3)).problems?.map(isFlapping)).toEqual([false]);
+  expect(track(...steps).problems?.map(isFlapping)).toEqual([true]);
+});
+
+it('does not apply recorded problems to a snapshot that has become stale', () => {
+  for (const scene of [{}, down(MINUTE), { parts: { members: failed('blocked', SECOND) } }])
+    expect(assess(track([0, scene]), NOW_MS + MINUTE).reasons).toMatchObject([{ code: 'unreachable' }]);
+});

@@ -1,0 +1,137 @@
+/** Records every problem as an interval. No later step decides whether something is wrong. */
+import { detectProblems } from '../../domain/problems/detect.ts';
+import type { Detected } from '../../domain/problems/kind.ts';
+import { LEVEL_RANK, STABLE_MS, asUnobserved, atWorst, isOpenProblem } from '../../domain/problems/record.ts';
+import { KINDS } from '../../domain/problems/registry.ts';
+import { type Situation, situationOf } from '../../domain/problems/situation.ts';
+import { detectUnrecorded, startKeysOf } from '../../domain/problems/unrecorded.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Since } from '../../wire/since.ts';
+import type { ClusterSnapshot, ProblemStartTimes } from '../../wire/snapshot.ts';
+import { isDeepStrictEqual } from 'node:util';
+
+/** The evidence of planned work can arrive this much later than its effect. */
+const LATE_PLAN_MS = 15_000;
+/** A shorter lack of observations, as during an election, does not make an end uncertain. */
+const MIN_GAP_MS = 10_000;
+const MAX_EARLIER_STARTS = 200;
+
+function begin(found: Detected, previous: ProblemRecord | undefined, first: Since): ProblemRecord {
+  const { atMs, witnessed } = found.since ?? first;
+  const previousEndMs = previous?.end?.atMs ?? -Infinity;
+  const isRecurrence =
+    previous !== undefined && !previous.planned && previousEndMs - previous.since.atMs < STABLE_MS;
+  return {
+    ...found,
+    since: { atMs: Math.min(first.atMs, Math.max(atMs, previousEndMs)), witnessed },
+    seenAtMs: first.atMs,
+    ...(isRecurrence && {
+      earlierStarts: [...(previous.earlierStarts ?? []), previous.since.atMs].slice(-MAX_EARLIER_STARTS),
+    }),
+  };
+}
+
+function advance(problem: ProblemRecord, { planned, ...found }: Detected, lastMs: number): ProblemRecord {
+  const { since, seenAtMs, earlierStarts, causedBy } = problem;
+  const { code, level, params } = atWorst(problem);
+  const isMilder = found.state === 'recovering' || LEVEL_RANK[found.level] < LEVEL_RANK[level];
+  const lastPresentAtMs = problem.lastPresentAtMs ?? (found.state === 'unobserved' ? lastMs : undefined);
+  return {
+    ...found,
+    since,
+    seenAtMs,
+    ...(earlierStarts && { earlierStarts }),
+    ...(causedBy !== undefined && { causedBy }),
+    ...(isMilder && { worst: { code, level, params } }),
+    ...(found.state !== 'present' && lastPresentAtMs !== undefined && { lastPresentAtMs }),
+    ...(planned && (problem.planned ?? lastMs - seenAtMs < LATE_PLAN_MS) && { planned }),
+  };
+}
+
+/** Ends a problem that is no longer detected, but only on evidence of its recovery. */
+function conclude(problem: ProblemRecord, situation: Situation, lastMs: number): ProblemRecord {
+  const recovery = KINDS[problem.code].recovery(problem, situation);
+  if (recovery === 'unobserved') return asUnobserved(problem, lastMs);
+  if (recovery === 'recovering') return { ...problem, state: recovery, awaitsEvidence: true };
+  const { nowMs } = situation;
+  const { awaitsEvidence: _awaitsEvidence, lastPresentAtMs: afterMs, ...rest } = problem;
+  const { atMs, witnessed } =
+    recovery.at !== undefined && recovery.at.atMs > problem.since.atMs && recovery.at.atMs <= nowMs
+      ? recovery.at
+      : { atMs: Math.max(nowMs, problem.since.atMs), witnessed: problem.state !== 'unobserved' };
+  const isBound = !witnessed && afterMs !== undefined && atMs - afterMs > MIN_GAP_MS;
+  return { ...rest, end: { atMs, ...(isBound && { afterMs }), outcome: recovery.outcome } };
+}
+
+function withCause(
+  problem: ProblemRecord,
+  all: ReadonlyMap<string, ProblemRecord>,
+  nowMs: number,
+): ProblemRecord {
+  const { causedBy: find, notifies } = KINDS[problem.code];
+  const { causedBy, ...rest } = problem;
+  // A cause is permanent, except that a side effect which outlasts its cause becomes a problem of its own.
+  if (find === undefined || !isOpenProblem(problem) || (causedBy !== undefined && notifies !== 'uncaused'))
+    return problem;
+  const cause = find(problem, all, nowMs);
+  return cause === undefined ? rest : { ...rest, causedBy: cause.key };
+}
+
+/** `snapshot.began` is part of the API. It lists the starts that the rest of the snapshot does not show. */
+function startTimesOf(
+  problems: readonly ProblemRecord[],
+  found: ReadonlyMap<string, Detected>,
+): ProblemStartTimes {
+  const tracked = problems.filter(
+    ({ key, level, subject, since, end }) =>
+      end === undefined &&
+      level !== 'notice' &&
+      subject.kind !== 'instance' &&
+      found.get(key)?.since?.atMs !== since.atMs,
+  );
+  return Object.fromEntries(tracked.map((problem) => [startKeysOf(problem)[0], problem.since]));
+}
+
+/** Returns `observed` with its problems. `before` is the previous result, or the last stored snapshot. */
+export function trackProblems(before: ClusterSnapshot, observed: ClusterSnapshot): ClusterSnapshot {
+  const { problems: recorded, began, observedAtMs: lastMs } = before;
+  const snapshot = { ...observed, began, ...(recorded && { problems: recorded }) };
+  // Until the first poll ends, the snapshot shows the state from before Rollcall started.
+  if (snapshot.parts.members.status === 'pending') return snapshot;
+
+  const { observedAtMs: nowMs } = snapshot;
+  const situation = situationOf(snapshot, nowMs);
+  const detected = detectProblems(situation);
+  const found = recorded === undefined ? detectUnrecorded(situation) : detected;
+  const known = new Map(
+    recorded
+      ?.filter(({ end }) => Math.abs(nowMs - (end?.atMs ?? nowMs)) < STABLE_MS)
+      .map((problem) => [problem.key, problem]),
+  );
+  let earlier: Situation | undefined;
+  const wasObservable = (problem: Detected): boolean =>
+    before.parts.members.status !== 'pending' &&
+    KINDS[problem.code].recovery(problem, (earlier ??= situationOf(before, lastMs))) !== 'unobserved';
+
+  const next = new Map(known);
+  for (const [key, problem] of known)
+    if (isOpenProblem(problem) && !found.has(key)) next.set(key, conclude(problem, situation, lastMs));
+  for (const [key, finding] of found) {
+    const problem = known.get(key);
+    next.set(
+      key,
+      problem !== undefined && isOpenProblem(problem)
+        ? advance(problem, finding, lastMs)
+        : begin(finding, problem, { atMs: nowMs, witnessed: wasObservable(finding) }),
+    );
+  }
+  // The store returns records in the order of their keys, and a past verdict must equal the live one.
+  const problems = [...next.values()]
+    .map((problem) => withCause(problem, next, nowMs))
+    .toSorted((a, b) => (a.key < b.key ? -1 : 1));
+  return {
+    ...snapshot,
+    problems: recorded !== undefined && isDeepStrictEqual(recorded, problems) ? recorded : problems,
+    began: startTimesOf(problems, detected),
+  };
+}

@@ -1,0 +1,90 @@
+/** What every kind of problem defines. See "Add a kind of problem" in CONTRIBUTING.md. */
+import type { ProblemSubject } from '../../wire/incident.ts';
+import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
+import type { Since } from '../../wire/since.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import type { Situation } from './situation.ts';
+
+/** The evidence of a problem in one snapshot. It contains no sentences. */
+export type Finding = Pick<ProblemRecord, 'subject' | 'level'> & {
+  params?: ProblemRecord['params'];
+  /** Defaults to the subject's member. */
+  members?: string[];
+  /** Omit it if the snapshot does not show the start. The tracker then uses the time of detection. */
+  since?: Since | undefined;
+  /** Defaults to `present`. Use `unobserved` if the evidence is outdated. */
+  state?: ProblemRecord['state'];
+  isPlanned?: boolean;
+};
+
+/** The parts of a problem that sentences can use, also after it has ended. */
+export type Described = Pick<ProblemRecord, 'code' | 'subject' | 'params'>;
+
+/** A finding with its code and key. A recorded problem has the same fields. */
+export type Detected = Described &
+  Pick<ProblemRecord, 'key' | 'level' | 'members' | 'state' | 'planned' | 'awaitsEvidence' | 'worst'> & {
+    since: Since | undefined;
+  };
+
+/** Problems that share one sentence in the verdict. */
+export type ProblemGroup = { first: Detected; problems: readonly Detected[]; members: readonly Member[] };
+
+/** `at` is the time of the recovery, if the snapshot shows it. */
+export type Recovery = 'unobserved' | 'recovering' | { outcome: ProblemEnd['outcome']; at?: Since };
+
+/** A predicate for one subject and for several, such as `is offline` and `are offline`. */
+export type Predicate = readonly [one: string, many: string];
+
+export type Tense = 'present' | 'past' | 'resolved';
+
+export type ProblemKind = {
+  detect(situation: Situation): Finding[];
+  /** Decides what it means that the problem is no longer detected. */
+  recovery(problem: Detected, situation: Situation): Recovery;
+  /** Kinds that replace each other during one outage share a key. Defaults to the code and the subject. */
+  key?(problem: Described): string;
+  /** The `cause` that incidents publish. Defaults to the code. */
+  cause?(problem: Described): string;
+  /** Finds the cause among the open problems and those that ended recently, which are given by key. */
+  causedBy?(
+    problem: ProblemRecord,
+    others: ReadonlyMap<string, ProblemRecord>,
+    nowMs: number,
+  ): ProblemRecord | undefined;
+  /**
+   * Which problems of this kind are notified. `faults` excludes notices, and `uncaused` also excludes the
+   * consequences of another problem.
+   */
+  notifies: 'all' | 'faults' | 'uncaused' | 'none';
+  /** How long the problem must last before it is notified, if that is longer than `alerts.after`. */
+  delayMs?: number;
+  /** One or two words for a tile or a timeline bar. */
+  label: string;
+  /** The grammatical subject of `wording`. Defaults to the name of the problem's subject. */
+  name?(problem: Described): string;
+  wording: Record<Tense, Predicate | ((problem: Described) => Predicate)>;
+  /** Problems of one level share a sentence unless this returns different values. */
+  groupBy?(problem: Detected): unknown;
+  /** The sentence in the verdict, or null if the page states the problem elsewhere. */
+  sentence(group: ProblemGroup, situation: Situation): string | null;
+  /** Null if there is nothing to do but wait. */
+  nextStep: ((problem: Described) => string) | null;
+};
+
+export const is = (state: string): Predicate => [`is ${state}`, `are ${state}`];
+export const was = (state: string): Predicate => [`was ${state}`, `were ${state}`];
+export const has = (state: string): Predicate => [`has ${state}`, `have ${state}`];
+export const did = (phrase: string): Predicate => [phrase, phrase];
+
+export const CLUSTER: ProblemSubject = { kind: 'cluster', name: null, member: null };
+
+export const subjectOf = ({ server_name: name }: Member): ProblemSubject => ({
+  kind: 'member',
+  name,
+  member: name,
+});
+
+export const seenAt = (atMs: number | null): Since | undefined =>
+  atMs === null ? undefined : { atMs, witnessed: true };
+
+export const textParam = ({ params }: Described, name: string): string => String(params[name] ?? '');

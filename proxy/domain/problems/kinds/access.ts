@@ -1,0 +1,190 @@
+/** The member list cannot be read, for a reason other than a failure of the database. */
+import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
+import type { ReasonCode } from '../../../wire/verdict.ts';
+import { formatDuration } from '../../duration.ts';
+import { isFresh } from '../../freshness.ts';
+import { failureLabel } from '../../member-status.ts';
+import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../reachability.ts';
+import { isStandalone } from '../../standalone.ts';
+import { upgradeOf } from '../../upgrade.ts';
+import { CLUSTER, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
+import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
+import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
+import type { Situation } from '../situation.ts';
+import { memberRecovery } from './member-outage.ts';
+import { standaloneOutage, standaloneSentence } from './standalone.ts';
+
+/** Returns why the member list is unreadable, or null if it is readable or another kind explains it. */
+export function accessFailure(situation: Situation): ReasonCode | null {
+  const { snapshot, quorum, nowMs } = situation;
+  if (standaloneOutage(situation) !== null) return null;
+  if (isMemberListCurrent(snapshot, nowMs)) return snapshot.members.length === 0 ? 'list-failing' : null;
+  if (isDatabaseFailing(snapshot, nowMs) && quorum.voters > 0) return null;
+  const { members, server } = snapshot.parts;
+  const kind = (members.failure ?? server.failure)?.kind;
+  if (kind === undefined && members.status === 'pending') return 'waiting';
+  if (kind === 'pin-mismatch') return 'certificate-mismatch';
+  if (kind === 'untrusted' || kind === 'forbidden') return 'not-trusted';
+  if (kind === 'not-clustered') return kind;
+  if (anyServerResponds(snapshot, nowMs)) return 'list-failing';
+  return isLastRestartOfUpgrade(situation) ? 'blocked' : 'unreachable';
+}
+
+/**
+ * At the end of an upgrade, the last member restarts within seconds. An outage that exceeds this limit has
+ * another cause.
+ */
+const LAST_RESTART_MS = 10 * 60_000;
+
+function isLastRestartOfUpgrade({ snapshot, nowMs }: Situation): boolean {
+  const upgrade = upgradeOf(snapshot);
+  const isRecent = nowMs - (lastResponseTime(snapshot) ?? -Infinity) <= LAST_RESTART_MS;
+  return upgrade !== null && isRecent && upgrade.waiting.length > 0 && upgrade.left.length <= 1;
+}
+
+/**
+ * Time of the last response from any server, or null if there was none. For an unreachable member, uses the
+ * time its probe began to fail.
+ */
+export function lastResponseTime({ parts, members }: ClusterSnapshot): number | null {
+  const times = [parts.members.observedAtMs, parts.server.observedAtMs].filter((time) => time !== null);
+  for (const { probe } of members) {
+    if (probe.state === 'answering' && probe.observedAtMs !== null) times.push(probe.observedAtMs);
+    if (probe.state === 'silent' && probe.since.witnessed) times.push(probe.since.atMs);
+  }
+  return times.length === 0 ? null : Math.max(...times);
+}
+
+function listFailingText(snapshot: ClusterSnapshot, nowMs: number): string {
+  const { observedAtMs, failure } = snapshot.parts.members;
+  const why = failure === null ? '' : `: ${failureLabel(failure.kind)}`;
+  if (isStandalone(snapshot)) return `The server is running but does not complete requests${why}.`;
+  if (observedAtMs === null) return `The member list has never been read${why}.`;
+  return `The member list has not been read for ${formatDuration(nowMs - observedAtMs)}${why}.`;
+}
+
+function unreachableText(snapshot: ClusterSnapshot, lastResponseMs: number | null, nowMs: number): string {
+  if (lastResponseMs === null) return 'No member of the cluster is responding.';
+  const age = formatDuration(nowMs - lastResponseMs);
+  if (isStandalone(snapshot)) return `No data from the server for ${age}.`;
+  // A stale snapshot only shows that no data arrived, not that the members failed to respond.
+  return isFresh(snapshot, snapshot, nowMs)
+    ? `No member of the cluster has responded for ${age}.`
+    : `No data from the cluster for ${age}.`;
+}
+
+const unreadable = (
+  code: ReasonCode,
+): Pick<ProblemKind, 'detect' | 'recovery' | 'key' | 'cause' | 'notifies'> => ({
+  detect(situation) {
+    if (accessFailure(situation) !== code) return [];
+    const { snapshot, nowMs } = situation;
+    // An empty list is current, and does not show when it became empty.
+    const since = isMemberListCurrent(snapshot, nowMs)
+      ? undefined
+      : seenAt(snapshot.parts.members.observedAtMs);
+    return [{ subject: CLUSTER, level: 'unknown', since }];
+  },
+  recovery: byMemberList,
+  key: () => 'cluster/unreadable',
+  cause: () => 'cluster-unreadable',
+  notifies: 'faults',
+});
+
+export const waiting: ProblemKind = {
+  ...unreadable('waiting'),
+  notifies: 'none',
+  label: 'connecting',
+  wording: {
+    present: has('not responded yet'),
+    past: did('had not responded yet'),
+    resolved: has('responded'),
+  },
+  sentence: () => 'Waiting for the first response from the cluster.',
+  nextStep: null,
+};
+
+export const notTrusted: ProblemKind = {
+  ...unreadable('not-trusted'),
+  label: 'not trusted',
+  name: () => "Rollcall's certificate",
+  wording: { present: is('rejected'), past: was('rejected'), resolved: is('accepted again') },
+  sentence: (_group, { snapshot: { parts } }) =>
+    (parts.members.failure ?? parts.server.failure)?.kind === 'forbidden'
+      ? "Rollcall's certificate is not allowed to read the member list."
+      : "The cluster does not trust Rollcall's certificate.",
+  nextStep: () => "Add Rollcall's certificate to the cluster's trust store again, or renew the enrollment.",
+};
+
+export const notClustered: ProblemKind = {
+  ...unreadable('not-clustered'),
+  label: 'not clustered',
+  name: () => 'The server',
+  wording: {
+    present: is('not part of a cluster'),
+    past: was('not part of a cluster'),
+    resolved: is('monitored again'),
+  },
+  sentence: () => 'The server responds but is not part of a cluster.',
+  nextStep: () => "Add the address of a current member to the cluster's endpoints.",
+};
+
+export const listFailing: ProblemKind = {
+  ...unreadable('list-failing'),
+  label: 'unreadable',
+  name: () => 'The member list',
+  wording: { present: is('unreadable'), past: was('unreadable'), resolved: is('readable again') },
+  sentence: (_group, { snapshot, nowMs, product }) =>
+    isMemberListCurrent(snapshot, nowMs)
+      ? `${product} lists no members at all.`
+      : listFailingText(snapshot, nowMs),
+  nextStep: () => "Check the daemon's log on a member.",
+};
+
+/** For a standalone server, this is an outage of its only member. */
+export const unreachable: ProblemKind = {
+  detect(situation) {
+    const outage = standaloneOutage(situation);
+    if (outage?.level === 'unknown') return [outage];
+    if (accessFailure(situation) !== 'unreachable') return [];
+    return [{ subject: CLUSTER, level: 'unknown', since: seenAt(lastResponseTime(situation.snapshot)) }];
+  },
+  recovery(problem, situation) {
+    if (problem.subject.member !== null) return memberRecovery(problem, situation);
+    if (!anyServerResponds(situation.snapshot, situation.nowMs)) return 'unobserved';
+    return situation.quorum.state === 'electing' ? 'recovering' : RECOVERED;
+  },
+  key: ({ subject: { member } }) => (member === null ? UNREACHABLE_KEY : memberDownKey(member)),
+  cause: ({ subject: { member } }) => (member === null ? 'cluster-unreachable' : 'member-down'),
+  notifies: 'faults',
+  label: 'unreachable',
+  wording: { present: is('unreachable'), past: was('unreachable'), resolved: is('reachable again') },
+  sentence(group, situation) {
+    const { snapshot, nowMs } = situation;
+    return (
+      standaloneSentence(group, situation) ?? unreachableText(snapshot, lastResponseTime(snapshot), nowMs)
+    );
+  },
+  nextStep: () => "Check the network from Rollcall's host, then the power and the daemons of the servers.",
+};
+
+export const groupsFailing: ProblemKind = {
+  detect(situation) {
+    const { snapshot, nowMs } = situation;
+    const { groups } = snapshot.parts;
+    // An unreadable member list is reported as a more serious problem.
+    if (groups.status !== 'failed' || isFresh(groups, snapshot, nowMs) || !isListReadable(situation))
+      return [];
+    return [{ subject: CLUSTER, level: 'notice', since: seenAt(groups.failingSinceMs) }];
+  },
+  recovery: byMemberList,
+  notifies: 'none',
+  label: 'groups unreadable',
+  name: () => 'The list of cluster groups',
+  wording: { present: is('unreadable'), past: was('unreadable'), resolved: is('readable again') },
+  sentence(_group, { snapshot }) {
+    const { failure } = snapshot.parts.groups;
+    return failure && `Cluster groups could not be read: ${failureLabel(failure.kind)}.`;
+  },
+  nextStep: null,
+};

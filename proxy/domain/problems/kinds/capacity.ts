@@ -1,0 +1,130 @@
+/** Nearly full storage pools and memory. Only fresh metrics are considered. */
+import type { ProblemSubject } from '../../../wire/incident.ts';
+import type { PoolSpace } from '../../../wire/member-metrics.ts';
+import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
+import type { UsageLimits } from '../../../wire/thresholds.ts';
+import { isReadingFresh } from '../../freshness.ts';
+import { isEvacuatedByOperator } from '../../maintenance.ts';
+import { poolSpacesOf } from '../../pools.ts';
+import { memoryLimits, poolLimits } from '../../thresholds.ts';
+import { MINUTE_MS } from '../../time.ts';
+import { memoryShare, share } from '../../usage.ts';
+import { type Finding, type ProblemGroup, type ProblemKind, is, subjectOf, was } from '../kind.ts';
+import { namesOf } from '../phrases.ts';
+import { byMember, byReading } from '../recovery.ts';
+import type { Situation } from '../situation.ts';
+
+/** The percentage rounds like the UI, but is 100 only if the resource is completely full. */
+function findUsage(subject: ProblemSubject, used: number, limits: UsageLimits, member?: Member): Finding[] {
+  if (used < Math.min(limits.notice, limits.degraded)) return [];
+  return [
+    {
+      subject,
+      level: used >= limits.degraded ? 'degraded' : 'notice',
+      params: { percent: used < 1 ? Math.min(99, Math.round(used * 100)) : 100 },
+      isPlanned: member !== undefined && isEvacuatedByOperator(member),
+    },
+  ];
+}
+
+function percentRange({ problems }: ProblemGroup): string {
+  const percents = problems.map(({ params }) => Number(params['percent']));
+  const [min, max] = [Math.min(...percents), Math.max(...percents)];
+  return min === max ? `${max}%` : `${min}% to ${max}%`;
+}
+
+type FullPool = { member: Member; pool: PoolSpace };
+
+const freshPools = ({ seen, snapshot, nowMs }: Situation): FullPool[] =>
+  seen
+    .filter(({ member }) => isReadingFresh(member.vitals.poolsAtMs, snapshot.rings.pools, nowMs))
+    .flatMap(({ member }) => poolSpacesOf(member.vitals).map((pool) => ({ member, pool })));
+
+/** Tolerance for comparing usage, because members read a shared pool at slightly different times. */
+const SHARED_POOL_TOLERANCE = 0.001;
+
+/** Whether the members report one shared pool rather than local pools with the same name. */
+function isShared(name: string, reports: readonly FullPool[], { pools }: ClusterSnapshot): boolean {
+  const remote = pools.find((pool) => pool.name === name)?.remote ?? null;
+  if (remote !== null) return remote;
+  const [first, ...others] = reports.map(({ pool }) => pool);
+  if (first === undefined || others.length === 0) return false;
+  return others.every(
+    ({ usedBytes, totalBytes }) =>
+      totalBytes === first.totalBytes &&
+      Math.abs(usedBytes - first.usedBytes) <= SHARED_POOL_TOLERANCE * totalBytes,
+  );
+}
+
+const usedShare = ({ pool }: FullPool): number => share(pool.usedBytes, pool.totalBytes);
+
+/** An unavailable pool reports no usage. */
+const byPoolReading = byMember(({ vitals, unavailable }, { snapshot, nowMs }, { subject }) =>
+  unavailable?.some(({ kind, name }) => kind === 'pool' && name === subject.name) === true
+    ? 'unobserved'
+    : byReading(vitals.poolsAtMs, snapshot.rings.pools, nowMs),
+);
+
+export const poolFull: ProblemKind = {
+  detect: (situation) =>
+    [...Map.groupBy(freshPools(situation), ({ pool }) => pool.name)].flatMap(([name, reports]) => {
+      const limits = poolLimits(situation.snapshot, name);
+      if (isShared(name, reports, situation.snapshot))
+        return findUsage({ kind: 'pool', name, member: null }, Math.max(...reports.map(usedShare)), limits);
+      return reports.flatMap((report) =>
+        findUsage(
+          { kind: 'pool', name, member: report.member.server_name },
+          usedShare(report),
+          limits,
+          report.member,
+        ),
+      );
+    }),
+  recovery(problem, situation) {
+    if (problem.subject.member !== null) return byPoolReading(problem, situation);
+    const { members, rings } = situation.snapshot;
+    return byReading(
+      Math.max(...members.map(({ vitals }) => vitals.poolsAtMs ?? 0)),
+      rings.pools,
+      situation.nowMs,
+    );
+  },
+  notifies: 'faults',
+  delayMs: MINUTE_MS,
+  label: 'almost full',
+  wording: {
+    present: is('almost full'),
+    past: was('almost full'),
+    resolved: is('below the usage limit again'),
+  },
+  groupBy: ({ subject }) => subject.name,
+  sentence(group) {
+    const place = group.members.length === 0 ? '' : ` on ${namesOf(group.members)}`;
+    return `Storage pool ${group.first.subject.name} is ${percentRange(group)} full${place}.`;
+  },
+  nextStep: ({ subject: { name, member } }) =>
+    `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
+};
+
+export const memoryFull: ProblemKind = {
+  detect: ({ snapshot, nowMs }) =>
+    snapshot.members.flatMap((member) => {
+      const used = memoryShare(member.vitals);
+      return used !== null && isReadingFresh(member.vitals.resourcesAtMs, snapshot.rings.resources, nowMs)
+        ? findUsage(subjectOf(member), used, memoryLimits(snapshot), member)
+        : [];
+    }),
+  recovery: byMember(({ vitals }, { snapshot, nowMs }) =>
+    byReading(vitals.resourcesAtMs, snapshot.rings.resources, nowMs),
+  ),
+  notifies: 'faults',
+  delayMs: 5 * MINUTE_MS,
+  label: 'low memory',
+  wording: {
+    present: is('almost out of memory'),
+    past: was('almost out of memory'),
+    resolved: is('below the memory limit again'),
+  },
+  sentence: (group) => `Memory is ${percentRange(group)} used on ${namesOf(group.members)}.`,
+  nextStep: ({ subject }) => `Move instances away from ${subject.member}, or lower their memory limits.`,
+};

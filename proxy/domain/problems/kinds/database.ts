@@ -1,0 +1,164 @@
+/** Outages of the cluster database, during which servers respond but member list requests fail. */
+import type { Member } from '../../../wire/snapshot.ts';
+import type { ReasonCode } from '../../../wire/verdict.ts';
+import { formatDuration } from '../../duration.ts';
+import {
+  ELECTION_LIMIT_MS,
+  allReportedOffline,
+  electingMs,
+  isRegainingQuorum,
+  listFailingMs,
+  quorumLostSince,
+  votersReachable,
+} from '../../quorum.ts';
+import { isDatabaseFailing } from '../../reachability.ts';
+import { usesVoterRole } from '../../roles.ts';
+import { isHandoverOfRun, precedingOutage } from '../handover.ts';
+import { CLUSTER, type Finding, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
+import { namesWithBe } from '../phrases.ts';
+import { DATABASE_KEY } from '../record.ts';
+import { byMemberList, isListReadable } from '../recovery.ts';
+import { type Situation, membersWhere } from '../situation.ts';
+
+function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | null {
+  if (!isDatabaseFailing(snapshot, nowMs)) return null;
+  if (quorum.state === 'lost') return 'quorum-lost';
+  if (electingMs(snapshot, nowMs) > ELECTION_LIMIT_MS)
+    return snapshot.parts.members.failure?.kind === 'stale-view' ? 'all-offline' : 'database-silent';
+  // With no known voters, an election is indistinguishable from lost quorum, and `list-failing` applies.
+  if (quorum.voters === 0) return null;
+  return isRegainingQuorum(snapshot, nowMs) ? 'quorum-recovering' : 'electing';
+}
+
+const failing = ({ snapshot }: Situation, level: Finding['level']): Finding => ({
+  subject: CLUSTER,
+  level,
+  since: seenAt(snapshot.parts.members.failingSinceMs),
+});
+
+/** The election that follows an outage of the database is the last phase of that outage. */
+const outage: Pick<ProblemKind, 'key' | 'name' | 'recovery' | 'notifies'> = {
+  key: () => DATABASE_KEY,
+  name: () => 'The cluster database',
+  recovery: (problem, situation) =>
+    situation.quorum.state === 'electing' ? 'recovering' : byMemberList(problem, situation),
+  notifies: 'faults',
+};
+
+export const quorumLost: ProblemKind = {
+  ...outage,
+  detect: (situation) =>
+    databaseFailure(situation) === 'quorum-lost'
+      ? [{ subject: CLUSTER, level: 'critical', since: seenAt(quorumLostSince(situation.snapshot)) }]
+      : [],
+  label: 'quorum lost',
+  name: () => 'Quorum',
+  wording: { present: is('lost'), past: was('lost'), resolved: did('restored') },
+  sentence: (_group, { quorum }) => `Quorum is lost: ${votersReachable(quorum)}, ${quorum.needed} needed.`,
+  nextStep: () => 'Start the members that are down.',
+};
+
+export const databaseSilent: ProblemKind = {
+  ...outage,
+  detect: (situation) =>
+    databaseFailure(situation) === 'database-silent' ? [failing(situation, 'critical')] : [],
+  cause: () => 'database-down',
+  label: 'database down',
+  wording: { present: is('not responding'), past: did('did not respond'), resolved: is('responding again') },
+  sentence(_group, { snapshot, quorum, nowMs }) {
+    const reachable =
+      quorum.voters > 0 && quorum.present >= quorum.needed ? `, with ${votersReachable(quorum)}` : '';
+    return `The cluster database has not responded for ${formatDuration(listFailingMs(snapshot, nowMs))}${reachable}.`;
+  },
+  nextStep: () => 'Check the network between the voters, their disks and the logs of their daemons.',
+};
+
+export const quorumRecovering: ProblemKind = {
+  ...outage,
+  detect: (situation) =>
+    databaseFailure(situation) === 'quorum-recovering'
+      ? [{ ...failing(situation, 'degraded'), state: 'recovering' }]
+      : [],
+  cause: () => 'electing',
+  notifies: 'none',
+  label: 'recovering',
+  wording: { present: is('recovering'), past: was('recovering'), resolved: is('responding again') },
+  sentence(_group, { quorum }) {
+    const progress =
+      quorum.present < quorum.needed
+        ? 'it responds again, but its member list is outdated'
+        : `${votersReachable(quorum)} again, ${quorum.needed} needed`;
+    return `The cluster database is recovering: ${progress}.`;
+  },
+  nextStep: null,
+};
+
+/** A member that failed longer than this before an election neither caused it nor is affected by it. */
+const RELATED_WITHIN_MS = 10_000;
+
+/**
+ * Returns the unreachable members that are attributed to a leader election instead of being reported
+ * separately. This applies to LXD 6, which does not respond to `GET /1.0` without a leader. LXD 6 is detected
+ * by that failure or by its role names.
+ */
+export function coveredByElection(situation: Situation): Member[] {
+  const { snapshot, quorum, nowMs } = situation;
+  if (quorum.state !== 'electing' || isRegainingQuorum(snapshot, nowMs)) return [];
+  if (snapshot.parts.server.status !== 'failed' && !usesVoterRole(snapshot.members)) return [];
+  const earliestMs = (snapshot.parts.members.failingSinceMs ?? nowMs) - RELATED_WITHIN_MS;
+  return membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'silent').filter(
+    ({ probe }) => probe.since.atMs >= earliestMs,
+  );
+}
+
+/** An election that does not end becomes `database-silent`, which is notified. */
+export const electing: ProblemKind = {
+  detect(situation) {
+    if (databaseFailure(situation) !== 'electing') return [];
+    const members = coveredByElection(situation).map(({ server_name }) => server_name);
+    return [{ ...failing(situation, 'degraded'), members, isPlanned: isHandoverOfRun(situation) }];
+  },
+  recovery: (problem, situation) =>
+    databaseFailure(situation) === null ? byMemberList(problem, situation) : { outcome: 'superseded' },
+  causedBy: precedingOutage,
+  notifies: 'none',
+  label: 'election',
+  name: () => 'The cluster database',
+  wording: {
+    present: is('electing a leader'),
+    past: was('electing a leader'),
+    resolved: has('a leader again'),
+  },
+  sentence({ members }) {
+    const more =
+      members.length === 0
+        ? "until then only Rollcall's probes are live"
+        : `${namesWithBe(members)} unreachable`;
+    return `The cluster database is electing a leader; ${more}.`;
+  },
+  nextStep: null,
+};
+
+export const allOffline: ProblemKind = {
+  detect(situation) {
+    const isShown = isListReadable(situation) && allReportedOffline(situation.snapshot.members);
+    return isShown || databaseFailure(situation) === 'all-offline'
+      ? [{ ...failing(situation, 'degraded'), isPlanned: isHandoverOfRun(situation) }]
+      : [];
+  },
+  recovery: byMemberList,
+  key: () => 'cluster/heartbeats',
+  causedBy: precedingOutage,
+  notifies: 'uncaused',
+  label: 'no heartbeats',
+  wording: {
+    present: is('missing all heartbeats'),
+    past: was('missing all heartbeats'),
+    resolved: is('recording heartbeats again'),
+  },
+  sentence: (_group, situation) =>
+    isListReadable(situation)
+      ? `${situation.product} shows every member as Offline, even the responding one. No heartbeats are recorded.`
+      : 'The member list is outdated: it shows even the responding member as Offline. No heartbeats are recorded.',
+  nextStep: () => "Check the clocks of the members and the log of the leader's daemon.",
+};

@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import type { InstanceProblem } from '../../../wire/instance-problem.ts';
+import { verdictOf } from '../../testing/reasons.ts';
+import { DAY, MINUTE, NOW_MS, failed, ring, snapshotOf } from '../../testing/snapshots.ts';
+import { assess } from '../../assess.ts';
+
+const since = { atMs: NOW_MS - 3000, witnessed: true };
+const problem = (name: string, fields: Partial<InstanceProblem> = {}): InstanceProblem => ({
+  project: 'default',
+  name,
+  kind: 'stopped',
+  member: 'node-2',
+  since,
+  watched: true,
+  ...fields,
+});
+
+it.each<[InstanceProblem[], string]>([
+  [[problem('db-1')], 'db-1 stopped at 03:12:04 UTC without a request.'],
+  [
+    [problem('db-1', { project: 'shop', outOfMemory: true, since: { ...since, atMs: since.atMs - DAY } })],
+    'shop/db-1 stopped at 2026-11-22 03:12:04 UTC without a request (out of memory).',
+  ],
+  [
+    [problem('db-1', { since: { ...since, witnessed: false }, lastRunningAtMs: since.atMs - MINUTE })],
+    'db-1 stopped between 03:11:04 UTC and 03:12:04 UTC; Rollcall saw no event and cannot tell whether that was requested.',
+  ],
+  [
+    ['a', 'b', 'c', 'd'].map((name) => problem(name)),
+    'a, b and 2 others stopped at 03:12:04 UTC without a request.',
+  ],
+  [[problem('db-1', { kind: 'not-restarted' })], 'db-1 did not come back after node-2 restarted.'],
+  [[problem('db-1', { kind: 'error' })], 'db-1 is in Error on node-2.'],
+  [
+    [problem('db-1', { kind: 'restart-loop', restarts: 4 })],
+    'db-1 restarts in a loop: 4 restarts since 03:12:04 UTC.',
+  ],
+])('describes problem %#', (instanceProblems, sentence) => {
+  expect(verdictOf({ instanceProblems })).toMatchObject({ level: 'degraded', sentence });
+});
+
+it('reports an unwatched instance as a notice with its subject', () => {
+  const { level, reasons } = verdictOf({ instanceProblems: [problem('ci-7', { watched: false })] });
+  expect(level).toBe('ok');
+  expect(reasons).toMatchObject([
+    {
+      code: 'instance-stopped',
+      level: 'notice',
+      members: ['node-2'],
+      subjects: [{ kind: 'instance', project: 'default', name: 'ci-7', member: 'node-2' }],
+      sinceMs: since.atMs,
+    },
+  ]);
+});
+
+it('formats times with the function of the caller', () => {
+  const { reasons } = assess(
+    snapshotOf({ instanceProblems: [problem('db-1')] }),
+    NOW_MS,
+    () => '04:12:04 CET',
+  );
+  expect(reasons[0]?.text).toContain('at 04:12:04 CET');
+});
+
+it.each([
+  ['access is denied', { ...ring(), status: 'refused' }, true],
+  ['the list is stale', { ...ring(), ...failed('timeout', 10 * MINUTE) }, true],
+  ['one request failed', { ...ring(), ...failed('timeout', 1000) }, false],
+] as const)('says whether instances are monitored when %s', (_, instances, isMentioned) => {
+  expect(verdictOf({ rings: { instances } }).sentence.endsWith('Instances are not monitored.')).toBe(
+    isMentioned,
+  );
+});

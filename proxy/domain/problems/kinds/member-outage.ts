@@ -1,0 +1,228 @@
+/** The phases of a member's outage. They share one key, so the outage is one interval. */
+import type { Member } from '../../../wire/snapshot.ts';
+import { memberCondition } from '../../conditions.ts';
+import { formatDuration } from '../../duration.ts';
+import { MAX_REBOOT_MS, type UnplannedDowntime, unplannedDowntime } from '../../maintenance-run.ts';
+import { isDownForMaintenance } from '../../maintenance.ts';
+import {
+  type ReportedStatus,
+  awaitsHeartbeat,
+  failureLabel,
+  hasNoRoute,
+  hasRespondedSinceStatus,
+  probeStatusOf,
+} from '../../member-status.ts';
+import { statusStart } from '../../outage-start.ts';
+import { allReportedOffline } from '../../quorum.ts';
+import { isMemberListCurrent } from '../../reachability.ts';
+import { isStandalone } from '../../standalone.ts';
+import { changedCertificate } from '../../trust.ts';
+import { upgradeOf } from '../../upgrade.ts';
+import { type Finding, type ProblemKind, is, subjectOf, textParam, was } from '../kind.ts';
+import {
+  downSince,
+  durationSuffix,
+  namesOf,
+  namesWithBe,
+  namesWithHave,
+  singularOrPlural,
+} from '../phrases.ts';
+import { memberDownKey } from '../record.ts';
+import { RECOVERED, byMember, hasStatuses } from '../recovery.ts';
+import { type Situation, membersWhere } from '../situation.ts';
+import { coveredByElection } from './database.ts';
+import { standaloneOutage, standaloneSentence } from './standalone.ts';
+
+export const memberRecovery: ProblemKind['recovery'] = byMember((member, situation) => {
+  const { snapshot, nowMs } = situation;
+  const { probe, statusSince } = member;
+  const condition = memberCondition(member, snapshot, nowMs);
+  const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
+  if (condition === 'planned') return { outcome: 'maintenance' };
+  if (!hasStatuses(situation) || member.status === 'Offline')
+    return isResponding ? 'recovering' : 'unobserved';
+  if (!isResponding) return condition === 'up' && hasNoRoute(probe) ? RECOVERED : 'unobserved';
+  // The outage ended with the first response, unless the member stayed Offline for longer than a heartbeat.
+  return { outcome: 'recovered', at: awaitsHeartbeat(probe, statusSince.atMs) ? probe.since : statusSince };
+});
+
+const phase = (state: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
+  recovery: memberRecovery,
+  key: ({ subject }) => memberDownKey(subject.member),
+  cause: () => 'member-down',
+  notifies: 'faults',
+  wording: { present: is(state), past: was(state), resolved: is('back') },
+  groupBy: ({ params, state: progress }) => [params, progress],
+  nextStep: ({ subject }) =>
+    `Check that the host of ${subject.member} is up and connected to the network, then check its daemon.`,
+});
+
+const outageOf = (member: Member, more: Partial<Finding> = {}): Finding => ({
+  subject: subjectOf(member),
+  level: 'degraded',
+  since: downSince(member),
+  ...more,
+});
+
+const unreachableFor = (members: readonly Member[], nowMs: number): string =>
+  `${namesOf(members)} unreachable${durationSuffix(members, ({ probe }) => probe.since, nowMs)}`;
+
+function listedOffline(situation: Situation, isResponding: boolean): Member[] {
+  const { snapshot, nowMs } = situation;
+  if (allReportedOffline(snapshot.members)) return [];
+  return membersWhere(situation, (lxd) => lxd.shape === 'offline').filter(
+    (member) =>
+      (memberCondition(member, snapshot, nowMs) === 'suspect' && hasRespondedSinceStatus(member)) ===
+      isResponding,
+  );
+}
+
+export const offline: ProblemKind = {
+  ...phase('offline'),
+  detect(situation) {
+    // An upgraded member has no heartbeat at first, as after any restart.
+    const upgraded = upgradeOf(situation.snapshot)?.waiting ?? [];
+    return listedOffline(situation, false).flatMap((member) =>
+      upgraded.includes(member) ? [] : outageOf(member),
+    );
+  },
+  label: 'offline',
+  sentence: ({ members }, { snapshot, nowMs }) =>
+    `${namesWithHave(members)} been offline${durationSuffix(members, (member) => statusStart(member, snapshot), nowMs)}.`,
+};
+
+/** The member has either just recovered, or its heartbeats fail. */
+export const offlineYetAnswering: ProblemKind = {
+  ...phase('reachable but reported as offline'),
+  detect: (situation) =>
+    listedOffline(situation, true).map((member) =>
+      outageOf(member, { state: awaitsHeartbeat(member.probe, situation.nowMs) ? 'recovering' : 'present' }),
+    ),
+  label: 'no heartbeat',
+  sentence: ({ first, members }, { product }) =>
+    first.state === 'recovering'
+      ? `${namesWithBe(members)} back, waiting for ${singularOrPlural(members, 'its', 'their')} next heartbeat.`
+      : `${product} reports that ${namesWithBe(members)} offline, but ${singularOrPlural(members, 'it is', 'they are')} reachable: heartbeats do not arrive, or a clock is wrong.`,
+  nextStep: ({ subject }) =>
+    `Check the network between ${subject.member} and the other members, and compare their clocks.`,
+};
+
+/** Returns the members that fail their probe, unless a total outage, maintenance or an upgrade explains it. */
+function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => boolean): Member[] {
+  const { snapshot, nowMs } = situation;
+  if (isStandalone(snapshot)) return [];
+  const upgrade = upgradeOf(snapshot);
+  return membersWhere(situation, (lxd, { state }) => state === 'silent' && test(lxd)).filter(
+    (member) =>
+      ['suspect', 'down'].includes(memberCondition(member, snapshot, nowMs)) &&
+      (upgrade === null || !(member.status === 'Blocked' || upgrade.waiting.includes(member))),
+  );
+}
+
+/** Omits the members that the sentence about the election names. */
+function outsideElection(members: readonly Member[], situation: Situation): Member[] {
+  const covered = new Set(coveredByElection(situation));
+  return members.filter((member) => !covered.has(member));
+}
+
+export const silent: ProblemKind = {
+  ...phase('unreachable'),
+  detect(situation) {
+    const { snapshot, nowMs } = situation;
+    const outage = standaloneOutage(situation);
+    if (outage !== null) return outage.level === 'unknown' ? [] : [outage];
+    const lacksHeartbeats = allReportedOffline(snapshot.members);
+    return [
+      ...unreachableWhere(situation, ({ shape }) => shape === 'online' || shape === 'attention').map(
+        (member) => outageOf(member, { params: { status: member.status } }),
+      ),
+      ...unreachableWhere(situation, ({ stale }) => stale || lacksHeartbeats).map((member) =>
+        outageOf(member, { isPlanned: isDownForMaintenance(member, snapshot, nowMs) }),
+      ),
+    ];
+  },
+  label: 'unreachable',
+  sentence(group, situation) {
+    const members = outsideElection(group.members, situation);
+    if (members.length === 0) return null;
+    const status = textParam(group.first, 'status');
+    const reported = status === '' ? '' : `; ${situation.product} reports ${status}`;
+    return standaloneSentence(group, situation) ?? `${unreachableFor(members, situation.nowMs)}${reported}.`;
+  },
+};
+
+const evacuationLabel = ({ status, evacuatedBy }: Member): string =>
+  `${status.toLowerCase()}${evacuatedBy === undefined ? '' : ' by the cluster itself'}`;
+
+const describeUnplanned = (cause: UnplannedDowntime): string =>
+  ({
+    evacuating: 'it failed during its evacuation',
+    restoring: 'it failed during its restore',
+    overdue: `a reboot for maintenance should take less than ${formatDuration(MAX_REBOOT_MS)}`,
+    aborted: 'its maintenance run was aborted',
+  })[cause];
+
+/** LXD reports an evacuated member as Evacuated even when it is down, so only the probe detects the failure. */
+export const evacuatedSilent: ProblemKind = {
+  ...phase('unreachable'),
+  detect: (situation) =>
+    unreachableWhere(situation, ({ shape }) => shape === 'evacuated').map((member) =>
+      outageOf(member, {
+        params: {
+          status: member.status,
+          isHealed: member.evacuatedBy !== undefined,
+          run: unplannedDowntime(member, situation.snapshot, situation.nowMs),
+        },
+      }),
+    ),
+  label: 'unreachable',
+  sentence(group, situation) {
+    const { snapshot, nowMs, product } = situation;
+    const members = outsideElection(group.members, situation);
+    const [member] = members;
+    if (member === undefined) return null;
+    const cause = unplannedDowntime(member, snapshot, nowMs);
+    const hidden = `so ${product} does not show ${singularOrPlural(members, 'it', 'them')} as Offline`;
+    const why =
+      cause === null
+        ? `${singularOrPlural(members, 'it is', 'they are')} ${evacuationLabel(member)}, ${hidden}`
+        : describeUnplanned(cause);
+    return `${unreachableFor(members, nowMs)}; ${why}.`;
+  },
+};
+
+export const wrongAnswer: ProblemKind = {
+  ...phase('sending unexpected responses'),
+  detect(situation) {
+    const { snapshot } = situation;
+    return membersWhere(situation, (_lxd, { state }) => state === 'wrong').flatMap((member) => {
+      const failure = member.probe.failure?.kind ?? null;
+      const params = { failure };
+      if (failure !== 'pin-mismatch' && failure !== 'untrusted') return outageOf(member, { params });
+      // A certificate that fails everywhere is one problem of the cluster, and no part of a member's outage.
+      const isClusterWide =
+        (failure === 'pin-mismatch' && changedCertificate(snapshot) !== null) ||
+        (snapshot.parts.members.failure?.kind === failure && !isMemberListCurrent(snapshot, situation.nowMs));
+      return isClusterWide ? [] : outageOf(member, { params, since: undefined });
+    });
+  },
+  label: 'unexpected response',
+  sentence: ({ members }) =>
+    `Unexpected response from ${namesOf(members)}: ${failureLabel(members[0]?.probe.failure?.kind ?? 'garbage')}.`,
+  nextStep: ({ subject }) =>
+    `Check which server responds at the address of ${subject.member}, and its certificates.`,
+};
+
+/** A member is not healthy again until its pools and networks were found available. */
+export const checkingResources: ProblemKind = {
+  ...phase('being checked'),
+  detect: (situation) =>
+    membersWhere(situation, (lxd, { state }) => lxd.shape === 'online' && state === 'answering')
+      .filter(({ awaitsCheck }) => awaitsCheck)
+      .map((member) => outageOf(member, { state: 'recovering', since: member.probe.since })),
+  notifies: 'none',
+  label: 'checking',
+  sentence: ({ members }) =>
+    `${namesWithBe(members)} back; checking ${singularOrPlural(members, 'its', 'their')} storage pools and networks.`,
+  nextStep: null,
+};

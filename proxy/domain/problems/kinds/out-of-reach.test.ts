@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { assessMember } from '../../member-verdict.ts';
+import { testReasons, third, verdictOf } from '../../testing/reasons.ts';
+import { NOW_MS, SECOND, notProbed, offline, online, snapshotOf } from '../../testing/snapshots.ts';
+
+const failure = { kind: 'timeout', message: 'no connection' } as const;
+const probe = { ...notProbed(90 * SECOND), failure, observedAtMs: NOW_MS - SECOND };
+const apart = third(online('node-3', undefined, { probe }));
+const told = 'No route from here to node-3: only LXD reports its status.';
+
+testReasons(
+  { 'out-of-reach': [['a member that nobody can probe from here', apart, 'notice', told, ['node-3']]] },
+  [
+    [
+      'out-of-reach',
+      'of one that was not probed yet',
+      third(online('node-3', undefined, { probe: notProbed() })),
+    ],
+    ['probe-stale', 'of one that is out of reach', apart],
+    ['silent', 'of one that is out of reach', apart],
+  ],
+);
+
+it('leaves the cluster well, and the member too', () => {
+  expect(verdictOf(apart)).toMatchObject({ level: 'ok', sentence: 'All 3 members are online.' });
+  const snapshot = snapshotOf(apart);
+  const [, , member] = snapshot.members;
+  if (member === undefined) throw new Error('no third member');
+  expect(assessMember(member, snapshot, NOW_MS)).toMatchObject({
+    level: 'ok',
+    sentence: expect.stringMatching(/^node-3 is online; no route from here\./),
+  });
+});
+
+it('does not hide that LXD calls it Offline', () => {
+  expect(verdictOf(third(offline('node-3', 240 * SECOND, { probe }))).sentence).toBe(
+    'node-3 has been offline for 4 min.',
+  );
+});

@@ -1,0 +1,127 @@
+/** Evacuations, restores and downtime that an operator has planned. */
+import type { Maintenance } from '../../../wire/maintenance.ts';
+import type { Since } from '../../../wire/since.ts';
+import type { Member } from '../../../wire/snapshot.ts';
+import { memberCondition } from '../../conditions.ts';
+import { formatDuration } from '../../duration.ts';
+import {
+  evacuationBehind,
+  isEvacuatedByOperator,
+  isEvacuationIncomplete,
+  runningMaintenance,
+} from '../../maintenance.ts';
+import { type Finding, type ProblemKind, is, seenAt, subjectOf, was } from '../kind.ts';
+import { durationSuffix, instanceCount, namesOf, namesWithBe, namesWithHave } from '../phrases.ts';
+import { byMember, byMemberList, byRestore, hasStatuses } from '../recovery.ts';
+import { type Situation, membersWhere } from '../situation.ts';
+
+const plannedWork = (member: Member, since: Since): Finding => ({
+  subject: subjectOf(member),
+  level: 'notice',
+  since,
+  isPlanned: member.evacuatedBy === undefined,
+});
+
+const notice: Pick<ProblemKind, 'recovery' | 'notifies' | 'nextStep'> = {
+  recovery: byMemberList,
+  notifies: 'none',
+  nextStep: null,
+};
+
+const runningRecord = (member?: Member): Maintenance | undefined =>
+  member?.maintenance?.state === 'running' ? member.maintenance : undefined;
+
+const findRunning = (situation: Situation, kind: Maintenance['kind']): Finding[] =>
+  membersWhere(situation, ({ stale }) => !stale)
+    .filter((member) => runningMaintenance(member) === kind)
+    .map((member) =>
+      plannedWork(member, seenAt(runningRecord(member)?.startedAtMs ?? null) ?? member.statusSince),
+    );
+
+function describeProgress([member]: readonly Member[], verb: string): string {
+  const { total = 0, moved, stopped } = runningRecord(member)?.progress ?? {};
+  if (total === 0) return '';
+  return `: ${moved} of ${instanceCount(total)} ${verb}${stopped === 0 ? '' : `, ${stopped} stopped`}`;
+}
+
+export const evacuating: ProblemKind = {
+  ...notice,
+  detect: (situation) => findRunning(situation, 'evacuate'),
+  label: 'evacuating',
+  wording: {
+    present: is('being evacuated'),
+    past: was('being evacuated'),
+    resolved: is('no longer being evacuated'),
+  },
+  groupBy: ({ key }) => key,
+  sentence: ({ members }) =>
+    `Evacuating ${namesOf(members)}${describeProgress(members, 'moved')}. Do not power it off yet.`,
+};
+
+export const restoring: ProblemKind = {
+  ...notice,
+  detect: (situation) => findRunning(situation, 'restore'),
+  label: 'restoring',
+  wording: {
+    present: is('being restored'),
+    past: was('being restored'),
+    resolved: is('no longer being restored'),
+  },
+  groupBy: ({ key }) => key,
+  sentence: ({ members }) => `Restoring ${namesOf(members)}${describeProgress(members, 'moved back')}.`,
+};
+
+function describeStart(member: Member, { snapshot, nowMs }: Situation): string {
+  const { statusSince } = member;
+  const maintenance = evacuationBehind(member);
+  if (maintenance === null) {
+    const age = formatDuration(nowMs - statusSince.atMs);
+    return `Evacuated ${statusSince.witnessed ? '' : 'at least '}${age} ago.`;
+  }
+  // For the run of an anonymous user, `by` is the fingerprint of Rollcall's own certificate.
+  const isByRun = snapshot.maintenanceRun?.member === member.server_name;
+  const by = maintenance.by === null || isByRun ? '' : ` by ${maintenance.by}`;
+  return `Evacuated${by} ${formatDuration(nowMs - maintenance.startedAtMs)} ago.`;
+}
+
+export const downForMaintenance: ProblemKind = {
+  ...notice,
+  detect: (situation) =>
+    membersWhere(situation, (_lxd, { state }) => state === 'silent')
+      .filter((member) => memberCondition(member, situation.snapshot, situation.nowMs) === 'planned')
+      .map((member) => plannedWork(member, member.probe.since)),
+  recovery: byMember(({ probe }, situation) => {
+    if (probe.state === 'answering') return { outcome: 'recovered', at: probe.since };
+    return hasStatuses(situation) ? { outcome: 'superseded' } : 'unobserved';
+  }),
+  label: 'maintenance',
+  wording: { present: is('down for maintenance'), past: was('down for maintenance'), resolved: is('back') },
+  sentence({ members }, situation) {
+    const [only, ...others] = members;
+    const start = only === undefined || others.length > 0 ? '' : ` ${describeStart(only, situation)}`;
+    return `${namesWithBe(members)} down for maintenance.${start}`;
+  },
+};
+
+export const evacuated: ProblemKind = {
+  ...notice,
+  detect: (situation) =>
+    membersWhere(situation, ({ shape }, { state }) => shape === 'evacuated' && state !== 'silent')
+      .filter(
+        (member) =>
+          runningMaintenance(member) === null &&
+          !isEvacuationIncomplete(member) &&
+          isEvacuatedByOperator(member),
+      )
+      .map((member) => plannedWork(member, member.statusSince)),
+  recovery: byRestore,
+  label: 'evacuated',
+  wording: { present: is('evacuated'), past: was('evacuated'), resolved: is('restored') },
+  sentence({ members }, { snapshot, nowMs }) {
+    const isUnconfirmed =
+      snapshot.rings.instances.status === 'refused' &&
+      members.some(({ maintenance }) => maintenance?.state !== 'done');
+    const caveat = isUnconfirmed ? '; Rollcall cannot see whether instances still run there' : '';
+    return `${namesWithHave(members)} been evacuated${durationSuffix(members, ({ statusSince }) => statusSince, nowMs)}${caveat}.`;
+  },
+};

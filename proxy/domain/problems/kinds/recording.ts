@@ -1,0 +1,26 @@
+/** Rollcall cannot write its history. This is notified, but says nothing about the cluster's health. */
+import { MINUTE_MS } from '../../time.ts';
+import { CLUSTER, type ProblemKind, did, is, seenAt, textParam } from '../kind.ts';
+import { atOnce } from '../recovery.ts';
+
+export const recording: ProblemKind = {
+  detect({ snapshot }) {
+    const { state, reason, sinceMs } = snapshot.recording;
+    return state === 'recording'
+      ? []
+      : [{ subject: CLUSTER, level: 'notice', since: seenAt(sinceMs), params: { reason } }];
+  },
+  recovery: atOnce,
+  key: () => 'recording',
+  notifies: 'all',
+  delayMs: MINUTE_MS,
+  label: 'not recording',
+  name: () => 'History recording',
+  wording: { present: is('failing'), past: did('failed'), resolved: is('working again') },
+  // Every page has a banner for it.
+  sentence: () => null,
+  nextStep(problem) {
+    const reason = textParam(problem, 'reason');
+    return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. Check its disk or database.`;
+  },
+};

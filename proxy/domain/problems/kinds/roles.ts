@@ -1,0 +1,229 @@
+/** Database roles that are vacant, badly spread or have just changed. */
+import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
+import type { Quorum } from '../../../wire/verdict.ts';
+import { formatDuration } from '../../duration.ts';
+import { isEvacuatedByOperator } from '../../maintenance.ts';
+import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../../member-status.ts';
+import { isMemberListCurrent } from '../../reachability.ts';
+import { isLeader, isVoter, mayVote } from '../../roles.ts';
+import { isStandalone } from '../../standalone.ts';
+import { failureDomains, isSinglePointOfFailure } from '../../voter-spread.ts';
+import { isHandoverOfRun, precedingOutage } from '../handover.ts';
+import {
+  CLUSTER,
+  type Described,
+  type Finding,
+  type Predicate,
+  type ProblemKind,
+  did,
+  has,
+  is,
+  seenAt,
+  subjectOf,
+  textParam,
+  was,
+} from '../kind.ts';
+import { namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
+import { memberDownKey } from '../record.ts';
+import { atOnce, byMemberList } from '../recovery.ts';
+import type { Situation } from '../situation.ts';
+
+/** The leader assigns votes after a heartbeat round, which runs every 10 s by default. */
+const VOTE_GRACE_MS = 60_000;
+
+/** Whether the member was restarted, restored or added so recently that it may not have its vote yet. */
+function hasJustReturned(member: Member, nowMs: number): boolean {
+  const { status, statusSince, probe, maintenance } = member;
+  if (status === 'Offline')
+    return probe.since.witnessed && hasRespondedSinceStatus(member) && awaitsHeartbeat(probe, nowMs);
+  if (status !== 'Online' || probe.state === 'silent' || probe.state === 'wrong') return false;
+  const times = [statusSince, probe.since].flatMap(({ atMs, witnessed }) => (witnessed ? [atMs] : []));
+  if (maintenance?.kind === 'restore') times.push(maintenance.endedAtMs ?? nowMs);
+  return times.some((atMs) => nowMs - atMs <= VOTE_GRACE_MS);
+}
+
+/** `null` means that the member is available and nothing explains why it does not vote. */
+type Cause = 'returning' | 'evacuated' | 'offline' | 'unreachable' | null;
+
+function causeOf(member: Member, nowMs: number): Cause {
+  if (hasJustReturned(member, nowMs)) return 'returning';
+  const shape = shapeOf(member.status);
+  if (shape === 'evacuated' || shape === 'offline') return shape;
+  return member.probe.state === 'silent' ? 'unreachable' : null;
+}
+
+/**
+ * Returns the members that could fill a vacant vote, or an empty list if no vote is vacant. LXD 6 demotes
+ * evacuated and offline voters, and a small cluster has no replacement to promote. An even number of voters
+ * always means that one is missing.
+ */
+function candidatesOf({ members }: ClusterSnapshot, { voters }: Quorum): Member[] {
+  if (members.length < 3 || voters === 0 || (voters >= 3 && voters % 2 === 1)) return [];
+  return mayVote(members).filter(({ roles }) => !isVoter(roles));
+}
+
+/** Returns the members that are back in service and should get a vacant vote within seconds. */
+export const awaitingVote = ({ snapshot, quorum, nowMs }: Situation): Member[] =>
+  candidatesOf(snapshot, quorum).filter((member) => hasJustReturned(member, nowMs));
+
+function describe(members: readonly Member[], cause: Cause): string {
+  const doesNotVote = `${singularOrPlural(members, 'does', 'do')} not vote`;
+  if (cause === 'returning') return `${namesWithHave(members)} just come online and ${doesNotVote} yet`;
+  if (cause === null) return `${namesWithBe(members)} available but ${doesNotVote}`;
+  return `${namesWithBe(members)} ${cause} and ${doesNotVote}`;
+}
+
+const candidatesByCause = ({ snapshot, quorum, nowMs }: Situation): Map<Cause, Member[]> =>
+  Map.groupBy(candidatesOf(snapshot, quorum), (member) => causeOf(member, nowMs));
+
+function findVacantVotes(situation: Situation): Finding[] {
+  const { snapshot, quorum, nowMs } = situation;
+  const { members } = snapshot;
+  if (!isMemberListCurrent(snapshot, nowMs) || members.length === 0 || isStandalone(snapshot)) return [];
+  const byCause = candidatesByCause(situation);
+  if (byCause.size > 0 && !byCause.has(null)) {
+    // Offline and unreachable members are already reported as problems, so their lost vote is only a notice.
+    return [...byCause].flatMap(([cause, group]) =>
+      group.map((member) => ({
+        subject: subjectOf(member),
+        level: quorum.headroom === 0 && cause === 'evacuated' ? 'degraded' : 'notice',
+        params: { cause },
+        isPlanned: isEvacuatedByOperator(member),
+      })),
+    );
+  }
+  if (quorum.voters >= 3) return [];
+  // A cluster of one or two members cannot have three voters, so this is not a fault.
+  const level = members.length < 3 && quorum.voters > 0 ? 'notice' : 'degraded';
+  return [{ subject: CLUSTER, level, isPlanned: isHandoverOfRun(situation) }];
+}
+
+const bySubject =
+  (cluster: Predicate, member: Predicate) =>
+  ({ subject }: Described): Predicate =>
+    subject.member === null ? cluster : member;
+
+export const fewVoters: ProblemKind = {
+  detect: findVacantVotes,
+  recovery(problem, situation) {
+    const isStillVacant = findVacantVotes(situation).some(
+      ({ subject }) =>
+        subject.member === null || subject.member === (problem.subject.member ?? subject.member),
+    );
+    return isStillVacant ? { outcome: 'superseded' } : byMemberList(problem, situation);
+  },
+  key: ({ subject: { member } }) => (member === null ? 'cluster/voters' : `few-voters/${member}`),
+  causedBy(problem, others, nowMs) {
+    const { member } = problem.subject;
+    if (member === null) return precedingOutage(problem, others, nowMs);
+    return others.get(memberDownKey(member)) ?? others.get(`healed/${member}`);
+  },
+  notifies: 'uncaused',
+  label: 'no vote',
+  name: ({ subject }) => subject.member ?? 'The cluster database',
+  wording: {
+    present: bySubject(is('short of voters'), is('not voting')),
+    past: bySubject(was('short of voters'), did('did not vote')),
+    resolved: bySubject(has('enough voters again'), is('no longer missing as a voter')),
+  },
+  groupBy: ({ params }) => params['cause'],
+  sentence({ members }, situation) {
+    const { headroom, voters } = situation.quorum;
+    const [member] = members;
+    if (member !== undefined) {
+      const outcome =
+        headroom === 0
+          ? `losing ${voters === 1 ? 'the only voter' : 'one more voter'} stops the cluster database`
+          : `the cluster database can lose ${headroom} more ${headroom === 1 ? 'voter' : 'voters'}`;
+      return `${describe(members, causeOf(member, situation.nowMs))}: ${outcome}.`;
+    }
+    if (voters === 0) return `${situation.product} lists no voter of the cluster database.`;
+    const only = voters === 1 ? 'Only 1 voter: losing it' : 'Only 2 voters: losing either';
+    const causes = [...candidatesByCause(situation)].map(([cause, group]) => ` ${describe(group, cause)}.`);
+    return `${only} stops the cluster database.${causes.join('')}`;
+  },
+  nextStep: ({ subject: { member } }) =>
+    member === null
+      ? "Check cluster.max_voters and the log of the leader's daemon."
+      : `Keep the other voters running until ${member} is back in service.`,
+};
+
+export const noLeader: ProblemKind = {
+  detect: (situation) =>
+    situation.quorum.state === 'holds' && !situation.snapshot.members.some(({ roles }) => isLeader(roles))
+      ? [{ subject: CLUSTER, level: 'degraded', isPlanned: isHandoverOfRun(situation) }]
+      : [],
+  recovery: byMemberList,
+  key: () => 'cluster/leader',
+  causedBy: precedingOutage,
+  notifies: 'uncaused',
+  label: 'no leader',
+  name: () => 'The cluster database',
+  wording: {
+    present: is('without a leader'),
+    past: was('without a leader'),
+    resolved: has('a leader again'),
+  },
+  sentence: (_group, { product }) => `${product} lists no leader of the cluster database.`,
+  nextStep: () => "Check the logs of the voters' daemons.",
+};
+
+/** A failure domain whose loss would break quorum. Applies only if there are several domains. */
+export const failureDomain: ProblemKind = {
+  detect({ snapshot, quorum }) {
+    const domains = failureDomains(snapshot.members);
+    if (domains.length < 2 || quorum.voters < 3) return [];
+    return domains
+      .filter((domain) => isSinglePointOfFailure(domain, quorum.voters))
+      .map(({ name, voters }) => ({
+        subject: CLUSTER,
+        level: 'notice',
+        params: { domain: name },
+        members: voters.map(({ server_name }) => server_name),
+      }));
+  },
+  recovery: atOnce,
+  key: (problem) => `failure-domain/${textParam(problem, 'domain')}`,
+  notifies: 'none',
+  label: 'voters concentrated',
+  name: (problem) => `Failure domain ${textParam(problem, 'domain')}`,
+  wording: {
+    present: is('needed for quorum'),
+    past: was('needed for quorum'),
+    resolved: is('no longer needed for quorum'),
+  },
+  groupBy: ({ key }) => key,
+  sentence: ({ first, members }, { quorum }) =>
+    `Failure domain ${textParam(first, 'domain')} holds ${members.length} of ${quorum.voters} voters: losing it stops the cluster database.`,
+  nextStep: () => 'Spread the members over at least three failure domains.',
+};
+
+const LEADER_NOTICE_MS = 5 * 60_000;
+
+export const leaderChanged: ProblemKind = {
+  detect({ snapshot: { leadership }, nowMs }) {
+    if (
+      leadership === null ||
+      leadership.previous === null ||
+      nowMs - leadership.since.atMs > LEADER_NOTICE_MS
+    )
+      return [];
+    return [
+      {
+        subject: CLUSTER,
+        level: 'notice',
+        members: [leadership.member],
+        since: seenAt(leadership.since.atMs),
+      },
+    ];
+  },
+  recovery: atOnce,
+  notifies: 'none',
+  label: 'new leader',
+  name: () => 'The leader',
+  wording: { present: has('changed'), past: did('changed'), resolved: is('stable') },
+  sentence: (_group, { snapshot: { leadership: lead }, nowMs }) =>
+    lead &&
+    `The leader changed ${formatDuration(nowMs - lead.since.atMs)} ago, from ${lead.previous} to ${lead.member}.`,
+  nextStep: null,
+};

@@ -1,0 +1,38 @@
+/** The outage of a standalone server, which the kinds `silent` and `unreachable` share. */
+import { formatDuration } from '../../duration.ts';
+import { failureLabel } from '../../member-status.ts';
+import { isStandalone } from '../../standalone.ts';
+import { type Finding, type ProblemGroup, subjectOf } from '../kind.ts';
+import type { Situation } from '../situation.ts';
+
+/** Rollcall switches to another endpoint of the server within this time. */
+const FAILOVER_MS = 10_000;
+
+/**
+ * No other member can confirm the outage. A refused connection shows that the daemon is down, while a missing
+ * response can also be a fault in Rollcall's own network.
+ */
+export function standaloneOutage({ snapshot, seen: [only], nowMs }: Situation): Finding | null {
+  if (!isStandalone(snapshot) || only?.ours.state !== 'silent') return null;
+  const { since, failure } = only.member.probe;
+  const finding = { subject: subjectOf(only.member), since };
+  if (only.lxd.stale) return { ...finding, level: failure?.kind === 'refused' ? 'critical' : 'unknown' };
+  return nowMs - since.atMs < FAILOVER_MS ? null : { ...finding, level: 'degraded' };
+}
+
+/** Returns null for a cluster. */
+export function standaloneSentence(
+  { first, members: [member] }: ProblemGroup,
+  { snapshot, nowMs, product }: Situation,
+): string | null {
+  if (member === undefined || !isStandalone(snapshot)) return null;
+  const { since, failure } = member.probe;
+  const name = member.server_name;
+  const duration = `${since.witnessed ? '' : 'at least '}${formatDuration(nowMs - since.atMs)}`;
+  if (first.level === 'critical')
+    return `The ${product} daemon is down: ${name} has refused connections for ${duration}.`;
+  const state = `${name} has been unreachable for ${duration} (${failureLabel(failure?.kind ?? 'timeout')})`;
+  return first.level === 'degraded'
+    ? `${state}, but another endpoint responds.`
+    : `${state}. The host or the network may be down.`;
+}

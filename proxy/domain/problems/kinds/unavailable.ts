@@ -1,0 +1,59 @@
+/** Storage pools and networks that a member failed to bring up. */
+import type { ProblemSubject } from '../../../wire/incident.ts';
+import type { Member } from '../../../wire/snapshot.ts';
+import type { UnavailableResource } from '../../../wire/unavailable.ts';
+import { qualifiedName } from '../../instance-name.ts';
+import { RESOURCE_LABELS, currentUnavailable, describeDependents } from '../../unavailable.ts';
+import { type ProblemKind, is, was } from '../kind.ts';
+import { namesOf } from '../phrases.ts';
+import { RECOVERED, byMember } from '../recovery.ts';
+
+const resourceOn = (
+  { unavailable }: Member,
+  { kind, name, project }: ProblemSubject,
+): UnavailableResource | undefined =>
+  unavailable?.find((each) => each.kind === kind && each.name === name && each.project === project);
+
+const unavailableKind = (kind: UnavailableResource['kind']): Omit<ProblemKind, 'nextStep'> => ({
+  detect: ({ snapshot, nowMs }) =>
+    snapshot.members.flatMap((member) =>
+      currentUnavailable(member, snapshot, nowMs)
+        .filter((resource) => resource.kind === kind)
+        .map(({ name, project, since, stale }) => ({
+          subject: { kind, name, ...(project && { project }), member: member.server_name },
+          level: 'degraded',
+          since,
+          state: stale ? 'unobserved' : 'present',
+        })),
+    ),
+  // A resource leaves the member's list only when a check finds it available.
+  recovery: byMember((member, _situation, { subject }) =>
+    resourceOn(member, subject) ? 'unobserved' : RECOVERED,
+  ),
+  notifies: 'faults',
+  label: 'unavailable',
+  wording: { present: is('unavailable'), past: was('unavailable'), resolved: is('available again') },
+  groupBy: ({ subject }) => [subject.project, subject.name],
+  sentence({ first, members }) {
+    const resources = members.flatMap((member) => resourceOn(member, first.subject) ?? []);
+    const [resource] = resources;
+    if (resource === undefined) return null;
+    const state = resources.some(({ stale }) => stale)
+      ? `was unavailable on ${namesOf(members)} when last checked`
+      : `is unavailable on ${namesOf(members)}`;
+    const impact = describeDependents(resources) ?? 'Instances that use it cannot start.';
+    return `${RESOURCE_LABELS[kind]} ${qualifiedName(resource)} ${state}. ${impact}`;
+  },
+});
+
+export const poolUnavailable: ProblemKind = {
+  ...unavailableKind('pool'),
+  nextStep: ({ subject: { name, member } }) =>
+    `On ${member}, check that the disk, mount or storage service behind pool ${name} is available.`,
+};
+
+export const networkUnavailable: ProblemKind = {
+  ...unavailableKind('network'),
+  nextStep: ({ subject: { name, member } }) =>
+    `On ${member}, check that the parent interface or uplink of network ${name} exists and that its ports are free.`,
+};

@@ -1,0 +1,164 @@
+/** Evacuations that failed, or that no restore has followed. */
+import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
+import { DEFAULT_THRESHOLDS } from '../../../wire/thresholds.ts';
+import { formatDuration } from '../../duration.ts';
+import { isReadingFresh } from '../../freshness.ts';
+import { allowsDowntime, isWorkingOnMember } from '../../maintenance-run.ts';
+import { isEvacuationIncomplete, runningMaintenance } from '../../maintenance.ts';
+import { type Finding, type ProblemKind, has, is, seenAt, subjectOf, was } from '../kind.ts';
+import { durationSuffix, instanceCount, namesOf, namesWithHave, singularOrPlural } from '../phrases.ts';
+import { memberDownKey } from '../record.ts';
+import { byMemberList, byRestore } from '../recovery.ts';
+import { type Situation, membersWhere } from '../situation.ts';
+
+/** Evacuations belong to no project, so a certificate that is restricted to projects may not see them. */
+const seesAllOperations = ({ rings, trust }: ClusterSnapshot): boolean =>
+  rings.operations.status === 'ok' && (trust.grant?.kind !== 'restricted' || trust.grant.scriptlet === true);
+
+function describeIncomplete(member: Member, { snapshot, nowMs }: Situation): string {
+  const { server_name: name, maintenance, leftRunning, probe } = member;
+  if (leftRunning === undefined) {
+    const result = maintenance?.state === 'failed' ? 'failed' : 'ended with an unknown result';
+    return `The evacuation of ${name} ${result}: instances may still run there. Do not power it off.`;
+  }
+  const { instances: poll } = snapshot.rings;
+  const isCurrent = probe.state !== 'silent' && isReadingFresh(poll.observedAtMs, poll, nowMs);
+  const verb = !isCurrent
+    ? 'ran there when last checked'
+    : leftRunning === 1
+      ? 'still runs there'
+      : 'still run there';
+  const count = `${instanceCount(leftRunning)} ${verb}`;
+  if (maintenance?.kind === 'restore')
+    return `${name} is still evacuated after a restore: ${count}. Do not power it off.`;
+  const state =
+    maintenance === undefined && !seesAllOperations(snapshot) ? 'incomplete or still running' : 'incomplete';
+  return `The evacuation of ${name} is ${state}: ${count}. Do not power it off.`;
+}
+
+/** A run checks the result of its evacuation itself, and knows more than polling does after a restart. */
+function isCheckedByRun(
+  { server_name, leftRunning }: Member,
+  { maintenanceRun: run }: ClusterSnapshot,
+): boolean {
+  if (run?.member !== server_name || !isWorkingOnMember(run) || run.pause?.kind === 'failure') return false;
+  return !allowsDowntime(run) || leftRunning === undefined;
+}
+
+export const evacuationIncomplete: ProblemKind = {
+  detect: (situation) =>
+    membersWhere(situation, ({ stale }) => !stale)
+      .filter(isEvacuationIncomplete)
+      .map((member) => ({
+        subject: subjectOf(member),
+        level: 'degraded',
+        since: seenAt(member.maintenance?.endedAtMs ?? null) ?? member.statusSince,
+        isPlanned: isCheckedByRun(member, situation.snapshot),
+      })),
+  recovery: (problem, situation) =>
+    situation.snapshot.rings.instances.status === 'pending' ? 'unobserved' : byMemberList(problem, situation),
+  notifies: 'faults',
+  label: 'evacuation incomplete',
+  wording: {
+    present: is('incompletely evacuated'),
+    past: was('incompletely evacuated'),
+    resolved: has('no unfinished evacuation anymore'),
+  },
+  groupBy: ({ key }) => key,
+  sentence: ({ members: [member] }, situation) =>
+    member === undefined ? null : describeIncomplete(member, situation),
+  nextStep: ({ subject }) =>
+    `Retry the evacuation of ${subject.member}, or restore the member to bring its instances back.`,
+};
+
+export const maintenanceFailed: ProblemKind = {
+  detect({ snapshot: { maintenanceRun: run }, memberNamed }) {
+    if (run?.pause?.kind !== 'failure' || !['returning', 'restoring', 'verifying'].includes(run.step))
+      return [];
+    const member = memberNamed(run.member);
+    return member === undefined
+      ? []
+      : [{ subject: subjectOf(member), level: 'degraded', since: seenAt(run.pause.atMs) }];
+  },
+  recovery: byMemberList,
+  notifies: 'faults',
+  label: 'not restored',
+  wording: {
+    present: is('not fully restored after maintenance'),
+    past: was('not fully restored after maintenance'),
+    resolved: is('no longer holding up the maintenance run'),
+  },
+  sentence: ({ members }, { snapshot }) =>
+    `${namesOf(members)} did not recover from maintenance. ${snapshot.maintenanceRun?.pause?.message ?? ''}`,
+  nextStep: () => 'Fix the cause that the maintenance run names, then resume the run.',
+};
+
+const evacuatedMembers = (situation: Situation): Member[] =>
+  membersWhere(situation, ({ word }) => word === 'Evacuated').filter(
+    (member) => runningMaintenance(member) === null,
+  );
+
+const awaitingRestore = (
+  state: string,
+): Pick<ProblemKind, 'recovery' | 'notifies' | 'label' | 'wording' | 'nextStep'> => ({
+  recovery: byRestore,
+  notifies: 'faults',
+  label: 'needs restore',
+  wording: { present: is(state), past: was(state), resolved: is('restored') },
+  nextStep: ({ subject }) =>
+    `Restore ${subject.member} when it is ready to run instances. It stays evacuated until then.`,
+});
+
+const limitOf = ({ snapshot }: Situation): number => (snapshot.thresholds ?? DEFAULT_THRESHOLDS).evacuatedMs;
+
+/** The problem starts when the limit is reached, not when the member was evacuated. */
+export const evacuatedTooLong: ProblemKind = {
+  ...awaitingRestore('overdue for a restore'),
+  detect: (situation) =>
+    evacuatedMembers(situation).flatMap((member): Finding[] => {
+      const since = { ...member.statusSince, atMs: member.statusSince.atMs + limitOf(situation) };
+      return situation.nowMs > since.atMs ? [{ subject: subjectOf(member), level: 'degraded', since }] : [];
+    }),
+  // The problem also ends if the limit is raised.
+  recovery: byMemberList,
+  wording: {
+    present: is('overdue for a restore'),
+    past: was('overdue for a restore'),
+    resolved: is('no longer overdue for a restore'),
+  },
+  sentence({ members }, situation) {
+    const duration = durationSuffix(members, ({ statusSince }) => statusSince, situation.nowMs);
+    return `${namesWithHave(members)} been evacuated${duration}. The limit is ${formatDuration(limitOf(situation))}.`;
+  },
+};
+
+const sinceEvacuation = (member: Member): Finding => ({
+  subject: subjectOf(member),
+  level: 'degraded',
+  since: member.statusSince,
+});
+
+const staysEvacuated = (members: readonly Member[]): string =>
+  singularOrPlural(members, 'stays evacuated until it is restored', 'stay evacuated until they are restored');
+
+export const evacuatedAtShutdown: ProblemKind = {
+  ...awaitingRestore('still evacuated after a shutdown'),
+  detect: (situation) =>
+    evacuatedMembers(situation)
+      .filter((member) => member.evacuatedAtShutdown)
+      .map(sinceEvacuation),
+  sentence: ({ members }) =>
+    `${namesOf(members)} evacuated ${singularOrPlural(members, 'itself', 'themselves')} at shutdown and ${staysEvacuated(members)}.`,
+};
+
+/** Healing is never planned work, so the member's outage is not over until it is restored. */
+export const healed: ProblemKind = {
+  ...awaitingRestore('evacuated by healing'),
+  detect: (situation) =>
+    evacuatedMembers(situation)
+      .filter(({ evacuatedBy }) => evacuatedBy !== undefined)
+      .map(sinceEvacuation),
+  causedBy: ({ subject }, others) => others.get(memberDownKey(subject.member)),
+  sentence: ({ members }) =>
+    `${namesWithHave(members)} been evacuated by the cluster itself and ${staysEvacuated(members)}.`,
+};

@@ -1,0 +1,159 @@
+import { describe, expect, it } from 'vitest';
+import type { Member } from '../../../wire/snapshot.ts';
+import { testReasons, verdictOf } from '../../testing/reasons.ts';
+import {
+  MINUTE,
+  answering,
+  blocked,
+  evacuated,
+  failed,
+  offline,
+  online,
+  silent,
+  snapshotOf,
+} from '../../testing/snapshots.ts';
+
+const older = (name: string, roles = ['database-voter']) =>
+  blocked(name, 'LXD version is older than other members', { roles });
+const newer = (name: string, waitsForMs: number) =>
+  blocked(name, 'LXD version is newer than other members', {
+    roles: ['database-voter'],
+    probe: silent({ forMs: waitsForMs }),
+  });
+const leader = older('node-1', ['database-leader']);
+const progress =
+  'Upgrade in progress: node-2 runs the newer version and waits for node-1 and node-3, which are still to be upgraded.';
+
+testReasons(
+  {
+    blocked: [
+      [
+        'one has the newer version',
+        { members: [leader, newer('node-2', 4 * MINUTE), older('node-3')] },
+        'degraded',
+        progress,
+        ['node-1', 'node-2', 'node-3'],
+      ],
+      [
+        'all but one have it',
+        { members: [leader, newer('node-2', 4 * MINUTE), newer('node-3', MINUTE)] },
+        'degraded',
+        'Upgrade in progress: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.',
+        ['node-1', 'node-2', 'node-3'],
+      ],
+      [
+        'the one that has it was evacuated before',
+        {
+          members: [
+            leader,
+            evacuated('node-2', 4 * MINUTE, { roles: [], probe: silent({ forMs: MINUTE }) }),
+            older('node-3'),
+          ],
+        },
+        'degraded',
+        progress,
+        ['node-1', 'node-2', 'node-3'],
+      ],
+      [
+        'the one that has it still lacks a heartbeat',
+        { members: [leader, offline('node-2', MINUTE, { roles: [] }), older('node-3')] },
+        'degraded',
+        progress,
+        ['node-1', 'node-2', 'node-3'],
+      ],
+      [
+        'one has it since a moment ago, and its last answer is of before',
+        { members: [leader, { ...newer('node-2', 0), probe: answering() }, older('node-3')] },
+        'degraded',
+        progress,
+        ['node-1', 'node-2', 'node-3'],
+      ],
+      [
+        'one that is evacuated has it, and its last answer is of before',
+        { members: [leader, evacuated('node-2', MINUTE, { roles: [] }), older('node-3')] },
+        'degraded',
+        progress,
+        ['node-1', 'node-2', 'node-3'],
+      ],
+      [
+        'one of two that are away has it',
+        {
+          members: [
+            leader,
+            evacuated('node-2', MINUTE, { roles: [] }),
+            evacuated('node-3', MINUTE, { roles: [] }),
+          ],
+        },
+        'degraded',
+        'Upgrade in progress: node-1 is still to be upgraded.',
+        ['node-1', 'node-2', 'node-3'],
+      ],
+      [
+        'LXD says of nobody who is behind',
+        { members: ['node-1', 'node-2', 'node-3'].map((name) => blocked(name, 'Needs updating')) },
+        'degraded',
+        'Upgrade in progress: the members run different versions.',
+        ['node-1', 'node-2', 'node-3'],
+      ],
+    ],
+  },
+  [
+    [
+      'offline',
+      'of one that waits for the others',
+      { members: [leader, offline('node-2', MINUTE, { roles: [] }), older('node-3')] },
+    ],
+    [
+      'silent',
+      'of one that waits for the others',
+      { members: [leader, newer('node-2', MINUTE), older('node-3')] },
+    ],
+  ],
+);
+
+it('one that has waited for an hour is a problem of its own', () => {
+  const { sentence, reasons, quorum } = verdictOf({
+    members: [leader, newer('node-2', 60 * MINUTE), older('node-3')],
+  });
+  const halted = 'node-2 has been waiting for 1 h: it will not respond until node-1 and node-3 are upgraded.';
+  expect(sentence).toBe(`${progress} ${halted}`);
+  expect(reasons[1]).toMatchObject({
+    level: 'degraded',
+    members: ['node-2'],
+    text: halted,
+  });
+  expect(quorum).toMatchObject({ state: 'holds', present: 3, voters: 3 });
+});
+
+describe('of Incus, which blocks those alone that are behind', () => {
+  const behind = (name: string, differs: Partial<Member> = {}): Member =>
+    blocked(name, 'Needs updating to newer version', { roles: ['database'], ...differs });
+  const { cluster } = snapshotOf();
+  const incus = { cluster: { ...cluster, product: 'incus' as const } };
+
+  it('is told as one, and those that wait vote', () => {
+    const waits = online('node-2', ['database'], { probe: silent({ forMs: MINUTE }) });
+    const { sentence, reasons, quorum } = verdictOf({
+      ...incus,
+      members: [behind('node-1', { roles: ['database-leader', 'database'] }), waits, behind('node-3')],
+    });
+    expect(sentence).toBe(progress);
+    expect(reasons.map(({ code }) => code)).toEqual(['blocked']);
+    expect(quorum).toMatchObject({ state: 'holds', present: 3 });
+  });
+
+  it('is none while those that are not behind answer', () => {
+    const { sentence } = verdictOf({
+      ...incus,
+      members: [online('node-1', ['database-leader', 'database']), behind('node-2'), online('node-3')],
+    });
+    expect(sentence).toBe('node-2 is blocked: Needs updating to newer version.');
+  });
+
+  it('does not end with a lost quorum, although the last one answers before the others', () => {
+    const waits = (name: string) => online(name, ['database'], { probe: silent({ forMs: MINUTE }) });
+    const members = [behind('node-1', { probe: answering({ forMs: 0 }) }), waits('node-2'), waits('node-3')];
+    const { level, quorum } = verdictOf({ ...incus, members, parts: { members: failed('blocked', 3000) } });
+    expect([level, quorum.state]).toEqual(['degraded', 'electing']);
+  });
+});

@@ -1,0 +1,81 @@
+/** Formats member names and durations for status messages. */
+import { formatDuration } from '../duration.ts';
+import type { Member, Since } from '../../wire/snapshot.ts';
+import type { Reason } from '../../wire/verdict.ts';
+import { shapeOf } from '../member-status.ts';
+
+/** Joins names into a list, such as `node-1 and node-2` or `node-1, node-2 and 3 others`. */
+export function nameList(names: readonly string[]): string {
+  const [first = '', second, third] = names;
+  if (second === undefined) return first;
+  if (third === undefined) return `${first} and ${second}`;
+  return `${first}, ${second} and ${names.length === 3 ? third : `${names.length - 2} others`}`;
+}
+
+export const namesOf = (members: readonly Member[]): string =>
+  nameList(members.map((member) => member.server_name));
+
+/**
+ * Returns the text to append after the worst problem in views that show only one sentence. One additional
+ * problem is included in full. Several are summarized as a count and the affected members.
+ */
+export function otherProblemsSuffix(worst: Reason, others: readonly Reason[]): string {
+  const [other, ...more] = others;
+  if (other === undefined) return '';
+  if (more.length === 0) return ` ${other.text}`;
+  const mentioned = new Set(worst.members);
+  const additional = new Set(others.flatMap(({ members }) => members).filter((name) => !mentioned.has(name)));
+  return ` ${others.length} more problems${additional.size === 0 ? '' : `, also affecting ${nameList([...additional])}`}.`;
+}
+
+/** Picks the singular or plural form for the number of members. */
+export const singularOrPlural = (members: readonly Member[], one: string, many: string): string =>
+  members.length === 1 ? one : many;
+
+/** Returns the member names followed by "is" or "are", such as `node-1 and node-2 are`. */
+export const namesWithBe = (members: readonly Member[]): string =>
+  `${namesOf(members)} ${singularOrPlural(members, 'is', 'are')}`;
+
+/** Returns the member names followed by "has" or "have", such as `node-1 and node-2 have`. */
+export const namesWithHave = (members: readonly Member[]): string =>
+  `${namesOf(members)} ${singularOrPlural(members, 'has', 'have')}`;
+
+export const earliest = (sinces: readonly Since[]): Since | undefined =>
+  sinces.toSorted((a, b) => a.atMs - b.atMs)[0];
+
+/** Returns the earliest start time among the members, or undefined if there is none. */
+export const earliestSince = (
+  members: readonly Member[],
+  sinceOf: (member: Member) => Since | undefined,
+): Since | undefined => earliest(members.flatMap((member) => sinceOf(member) ?? []));
+
+/** Returns when the member first went Offline or failed a probe, or undefined if neither is the case. */
+export const downSince = (member?: Member): Since | undefined =>
+  member &&
+  earliest([
+    ...(shapeOf(member.status) === 'offline' ? [member.statusSince] : []),
+    ...(member.probe.state === 'silent' || member.probe.state === 'wrong' ? [member.probe.since] : []),
+  ]);
+
+/**
+ * Returns a duration suffix such as ` for 4 min`. It uses ` for at least 4 min` if the start was not
+ * observed, and `, the longest for 4 min` if the durations differ.
+ */
+export function durationSuffix(
+  members: readonly Member[],
+  sinceOf: (member: Member) => Since,
+  nowMs: number,
+): string {
+  const sinces = members
+    .map(sinceOf)
+    .toSorted((a, b) => a.atMs - b.atMs || Number(a.witnessed) - Number(b.witnessed));
+  const durations = sinces.map(({ atMs }) => formatDuration(nowMs - atMs));
+  const [longest] = durations;
+  // Omit durations under a second, so that a newly recorded change does not read "for 0 s".
+  if (longest === undefined || longest === formatDuration(0)) return '';
+  const allEqual = durations.every((duration) => duration === longest);
+  const witnessed = allEqual ? sinces.every((since) => since.witnessed) : sinces[0]?.witnessed === true;
+  return `${allEqual ? '' : ', the longest'} for ${witnessed ? '' : 'at least '}${longest}`;
+}
+
+export const instanceCount = (count: number): string => `${count} ${count === 1 ? 'instance' : 'instances'}`;

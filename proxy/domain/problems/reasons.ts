@@ -1,0 +1,83 @@
+/** Renders the open problems of a snapshot as the reasons of a verdict. */
+import type { Reason } from '../../wire/verdict.ts';
+import { isFresh } from '../freshness.ts';
+import { clauseOf, predicateOf } from './describe.ts';
+import type { Detected, ProblemGroup } from './kind.ts';
+import { earliest } from './phrases.ts';
+import { LEVEL_RANK, atWorst, isOpenProblem } from './record.ts';
+import { CODES, KINDS } from './registry.ts';
+import type { Situation } from './situation.ts';
+import { detectUnrecorded } from './unrecorded.ts';
+
+/**
+ * Returns the recorded problems. They do not apply once the snapshot or its member list has become stale, as
+ * in a browser that has lost the proxy. The stale data is then assessed like unrecorded history.
+ */
+export function openProblems(situation: Situation): Detected[] {
+  const { snapshot, nowMs } = situation;
+  const { problems, parts, observedAtMs } = snapshot;
+  const isCurrent =
+    parts.members.status !== 'pending' &&
+    isFresh(snapshot, snapshot, nowMs) &&
+    (isFresh(parts.members, snapshot, nowMs) || !isFresh(parts.members, snapshot, observedAtMs));
+  return problems !== undefined && isCurrent
+    ? problems.filter(isOpenProblem)
+    : [...detectUnrecorded(situation).values()];
+}
+
+function lastObservedSentence({ first, problems }: ProblemGroup): string {
+  return `${clauseOf(problems, predicateOf(first, 'past'))} when last observed.`;
+}
+
+function toReason(problems: readonly Detected[], situation: Situation): Reason[] {
+  const [first] = problems;
+  if (first === undefined) return [];
+  const { code, level, awaitsEvidence } = first;
+  const named = new Set(problems.flatMap(({ members }) => members));
+  const members = situation.snapshot.members.filter(({ server_name }) => named.has(server_name));
+  const group = { first, problems, members };
+  const text = awaitsEvidence ? lastObservedSentence(group) : KINDS[code].sentence(group, situation);
+  if (text === null) return [];
+  const subjects = problems.flatMap(({ subject: { kind, name, ...place } }) =>
+    kind === 'cluster' || kind === 'member' || name === null ? [] : { kind, name, ...place },
+  );
+  const since = earliest(problems.flatMap((problem) => problem.since ?? []));
+  return [
+    {
+      code,
+      level,
+      members: members.map(({ server_name }) => server_name),
+      ...(subjects.length > 0 && { subjects }),
+      text,
+      sinceMs: since?.atMs ?? null,
+      ...(since?.witnessed === false && { witnessed: false }),
+    },
+  ];
+}
+
+function render(problems: readonly Detected[], situation: Situation): Reason[] {
+  const groups = Map.groupBy(problems, (problem) =>
+    JSON.stringify([problem.code, problem.level, KINDS[problem.code].groupBy?.(problem)]),
+  );
+  return [...groups.values()]
+    .flatMap((group) => toReason(group, situation))
+    .toSorted(
+      (a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level] || CODES.indexOf(a.code) - CODES.indexOf(b.code),
+    );
+}
+
+/**
+ * Returns the reasons, worst first. A fault that awaits evidence of its recovery is listed only if the verdict
+ * would otherwise be OK, because any other fault is more useful and usually explains the lack of evidence.
+ */
+export function reasonsOf(problems: readonly Detected[], situation: Situation): Reason[] {
+  const reasons = render(
+    problems.filter(({ awaitsEvidence }) => !awaitsEvidence),
+    situation,
+  );
+  if (reasons.some(({ level }) => level !== 'notice')) return reasons;
+  const unconfirmed = problems
+    .filter(({ awaitsEvidence, level, planned }) => awaitsEvidence && level !== 'notice' && !planned)
+    .map((problem): Detected => ({ ...atWorst(problem), level: 'degraded' }));
+  return [...render(unconfirmed, situation), ...reasons];
+}

@@ -1,0 +1,95 @@
+/** Every kind of problem. Problems of the same level are listed in this order. */
+import type { ReasonCode } from '../../wire/verdict.ts';
+import type { ProblemKind } from './kind.ts';
+import {
+  groupsFailing,
+  listFailing,
+  notClustered,
+  notTrusted,
+  unreachable,
+  waiting,
+} from './kinds/access.ts';
+import { memoryFull, poolFull } from './kinds/capacity.ts';
+import { certificateExpiring, certificateMismatch } from './kinds/certificates.ts';
+import { allOffline, databaseSilent, electing, quorumLost, quorumRecovering } from './kinds/database.ts';
+import {
+  instanceError,
+  instanceNotRestarted,
+  instanceRestartLoop,
+  instanceStopped,
+} from './kinds/instances.ts';
+import {
+  checkingResources,
+  evacuatedSilent,
+  offline,
+  offlineYetAnswering,
+  silent,
+  wrongAnswer,
+} from './kinds/member-outage.ts';
+import { downForMaintenance, evacuated, evacuating, restoring } from './kinds/planned-work.ts';
+import { outOfReach, probeStale, slow } from './kinds/probes.ts';
+import { recording } from './kinds/recording.ts';
+import { failureDomain, fewVoters, leaderChanged, noLeader } from './kinds/roles.ts';
+import { networkUnavailable, poolUnavailable } from './kinds/unavailable.ts';
+import {
+  evacuatedAtShutdown,
+  evacuatedTooLong,
+  evacuationIncomplete,
+  healed,
+  maintenanceFailed,
+} from './kinds/unfinished-work.ts';
+import { blocked, mixedVersions, unknownStatus } from './kinds/versions.ts';
+
+export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
+  evacuating,
+  restoring,
+  'down-for-maintenance': downForMaintenance,
+  'quorum-lost': quorumLost,
+  'database-silent': databaseSilent,
+  'quorum-recovering': quorumRecovering,
+  electing,
+  waiting,
+  unreachable,
+  'not-trusted': notTrusted,
+  'not-clustered': notClustered,
+  'list-failing': listFailing,
+  'certificate-mismatch': certificateMismatch,
+  'all-offline': allOffline,
+  offline,
+  'offline-yet-answering': offlineYetAnswering,
+  silent,
+  'evacuated-silent': evacuatedSilent,
+  'wrong-answer': wrongAnswer,
+  'probe-stale': probeStale,
+  blocked,
+  'unknown-status': unknownStatus,
+  'pool-unavailable': poolUnavailable,
+  'network-unavailable': networkUnavailable,
+  'checking-resources': checkingResources,
+  healed,
+  'evacuation-incomplete': evacuationIncomplete,
+  'maintenance-failed': maintenanceFailed,
+  'evacuated-at-shutdown': evacuatedAtShutdown,
+  'evacuated-too-long': evacuatedTooLong,
+  'no-leader': noLeader,
+  'few-voters': fewVoters,
+  'instance-stopped': instanceStopped,
+  'instance-not-restarted': instanceNotRestarted,
+  'instance-error': instanceError,
+  'instance-restart-loop': instanceRestartLoop,
+  'pool-full': poolFull,
+  'memory-full': memoryFull,
+  'certificate-expiring': certificateExpiring,
+  'failure-domain': failureDomain,
+  slow,
+  evacuated,
+  'out-of-reach': outOfReach,
+  'leader-changed': leaderChanged,
+  'mixed-versions': mixedVersions,
+  'groups-failing': groupsFailing,
+  recording,
+};
+
+export const CODES: readonly ReasonCode[] = Object.keys(KINDS).filter(
+  (code): code is ReasonCode => code in KINDS,
+);

@@ -1,0 +1,63 @@
+/** The input of every kind of problem. */
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { Quorum } from '../../wire/verdict.ts';
+import {
+  type ProbeStatus,
+  type ReportedStatus,
+  probeStatusOf,
+  productName,
+  reportedStatusOf,
+} from '../member-status.ts';
+import { assessQuorum } from '../quorum.ts';
+
+type MemberStatuses = { member: Member; lxd: ReportedStatus; ours: ProbeStatus };
+
+/** `nowMs` is on the proxy's clock, and `product` is "LXD" or "Incus". */
+export type Situation = {
+  snapshot: ClusterSnapshot;
+  quorum: Quorum;
+  nowMs: number;
+  product: string;
+  seen: readonly MemberStatuses[];
+  memberNamed(name: string | null): Member | undefined;
+  formatTime: FormatTime;
+};
+
+/** Formats a time for a sentence, with its zone. */
+export type FormatTime = (atMs: number) => string;
+
+/** Formats a time as `03:12:04 UTC`, preceded by its date unless that is the date of `nowMs`. */
+function formatUtc(atMs: number, nowMs: number): string {
+  const [iso, today] = [new Date(atMs).toISOString(), new Date(nowMs).toISOString().slice(0, 10)];
+  return `${iso.startsWith(today) ? '' : `${iso.slice(0, 10)} `}${iso.slice(11, 19)} UTC`;
+}
+
+/** Computes each member's reported status and probe status once, for all kinds to share. */
+export function situationOf(
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+  formatTime: FormatTime = (atMs) => formatUtc(atMs, nowMs),
+): Situation {
+  const seen = snapshot.members.map((member) => ({
+    member,
+    lxd: reportedStatusOf(member, snapshot, nowMs),
+    ours: probeStatusOf(member.probe, snapshot, nowMs),
+  }));
+  let byName: ReadonlyMap<string | null, Member> | undefined;
+  const memberNamed: Situation['memberNamed'] = (name) =>
+    (byName ??= new Map(snapshot.members.map((member) => [member.server_name, member]))).get(name);
+  return {
+    snapshot,
+    quorum: assessQuorum(snapshot, nowMs),
+    memberNamed,
+    nowMs,
+    product: productName(snapshot.cluster),
+    seen,
+    formatTime,
+  };
+}
+
+export const membersWhere = (
+  { seen }: Situation,
+  test: (lxd: ReportedStatus, ours: ProbeStatus) => boolean,
+): Member[] => seen.filter(({ lxd, ours }) => test(lxd, ours)).map(({ member }) => member);
