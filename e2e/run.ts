@@ -3,7 +3,8 @@ import { type Need, preparePackages, skipEnvironment } from './packages.ts';
 import { changedTests } from './run/changed.ts';
 import { DAILY, FULL, type Phase, PHASES, type Selection } from './run/phases.ts';
 import { formatElapsed, heading, ROOT, run, untilInterrupted } from './run/program.ts';
-import { add, formatTotals, summarizeRun, NONE, type Totals } from './run/totals.ts';
+import { add, formatTotals, summarizeRun, NONE } from './run/totals.ts';
+import type { Totals } from './run/reports.ts';
 
 /** Only a hung phase reaches this timeout. */
 const PHASE_TIMEOUT_MS = 60 * 60_000;

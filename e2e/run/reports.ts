@@ -3,7 +3,8 @@ import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { z } from 'zod';
 import { ROOT } from './program.ts';
-import type { Totals } from './totals.ts';
+
+export type Totals = { passed: number; failed: number; skipped: number };
 
 /** Each entry in `failed` has the test's location, name and first error. */
 export type Report = { totals: Totals; failed: readonly string[] };

@@ -1,6 +1,4 @@
-import type { Report } from './reports.ts';
-
-export type Totals = { passed: number; failed: number; skipped: number };
+import type { Totals, Report } from './reports.ts';
 
 export const NONE: Totals = { passed: 0, failed: 0, skipped: 0 };
 

@@ -3,12 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { assess } from '../../proxy/domain/assess.ts';
 import type { ClusterView } from '../../proxy/wire/delta.ts';
 import { applyDelta } from '../../proxy/domain/delta.ts';
-import type { Verdict } from '../../proxy/wire/verdict.ts';
 import { readEvents, type StreamEvent } from './event-stream.ts';
-import { describeViews } from './timeline.ts';
-
-/** A view, its arrival time in ms UTC, and the verdict at that time. */
-export type ViewSample = { atMs: number; view: ClusterView; verdict: Verdict };
+import { type ViewSample, describeViews } from './timeline.ts';
 
 /** `what` describes the condition in the timeout error. */
 export type ViewWaitOptions = { what: string; sinceMs?: number };

@@ -1,6 +1,10 @@
 /** Formats observations for test failure messages, one line per change. */
-import type { ViewSample } from './live-view.ts';
 import type { MemberListSample } from './lxd-observer.ts';
+import type { ClusterView } from '../../proxy/wire/delta.ts';
+import type { Verdict } from '../../proxy/wire/verdict.ts';
+
+/** A view, its arrival time in ms UTC, and the verdict at that time. */
+export type ViewSample = { atMs: number; view: ClusterView; verdict: Verdict };
 
 /** Times are seconds after `sinceMs`. */
 export function describeViews(samples: readonly ViewSample[], sinceMs: number): string {

@@ -14,9 +14,10 @@ import { eventually } from '../contract/eventually.ts';
 import { startChat, startMailbox } from '../fixtures/receivers.ts';
 import { getJson, getText } from './http.ts';
 import { createWorkload } from './instance-monitoring/workload.ts';
-import { type ViewSample, followCluster } from './live-view.ts';
+import { followCluster } from './live-view.ts';
 import { whyNoLxd } from './lxd-available.ts';
 import { startRestartableProxy } from './restartable-proxy.ts';
+import type { ViewSample } from './timeline.ts';
 
 const KEY = 'prod';
 /** Below the offline threshold of 20 s, with room for a busy machine. Probes run every 2 s. */

@@ -2,8 +2,8 @@
 import { expect } from 'vitest';
 import type { Member } from '../../proxy/wire/snapshot.ts';
 import type { Reason, ReasonCode } from '../../proxy/wire/verdict.ts';
-import type { LiveView, ViewSample } from './live-view.ts';
-import { describeViews } from './timeline.ts';
+import type { LiveView } from './live-view.ts';
+import { type ViewSample, describeViews } from './timeline.ts';
 
 export function memberIn({ view }: ViewSample, name: string): Member | undefined {
   return view.snapshot.members.find(({ server_name }) => server_name === name);

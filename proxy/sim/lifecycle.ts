@@ -2,7 +2,7 @@ import type { Clock } from '../clock.ts';
 import { goTimestamp } from './go-format.ts';
 import type { SimulatedVersion } from './versions.ts';
 import type { Member } from './member.ts';
-import type { Operation, OperationEntry } from './operations.ts';
+import type { Requestor, Operation, OperationEntry } from './operations.ts';
 import type { Client } from './trust.ts';
 
 /** A WebSocket message of `GET /1.0/events`, with the field names of the LXD API. */
@@ -13,8 +13,6 @@ export type EventFrame = {
   location: string;
   project?: string;
 };
-
-export type Requestor = { username: string; protocol: string; address: string };
 
 type Lifecycle = {
   action: string;

@@ -7,10 +7,9 @@ import type { MaintenanceAction } from './evacuation/rejection.ts';
 import { evacuationStep, instancesToEvacuate, instancesToRestore, restoreStep } from './evacuation/steps.ts';
 import type { Run } from './evacuation/steps.ts';
 import type { Instance } from './instances/instance.ts';
-import type { Requestor } from './lifecycle.ts';
 import { isInMaintenance } from './member.ts';
 import type { Member } from './member.ts';
-import type { Operation } from './operations.ts';
+import type { Requestor, Operation } from './operations.ts';
 import type { Evacuation } from './status.ts';
 
 const phases = {

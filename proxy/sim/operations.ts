@@ -1,9 +1,10 @@
 import type { Clock } from '../clock.ts';
 import { goTimestamp } from './go-format.ts';
 import type { SimulatedVersion } from './versions.ts';
-import type { Requestor } from './lifecycle.ts';
 import { seededUuid } from './random.ts';
 import type { Random } from './random.ts';
+
+export type Requestor = { username: string; protocol: string; address: string };
 
 const statusCodes = {
   Pending: 105,

@@ -1,20 +1,32 @@
 import type { Clock } from '../clock.ts';
 import { success } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
-import type { Services } from './handlers/services.ts';
 import type { Instances } from './instances/instances.ts';
 import type { ListCache } from './instances/list-cache.ts';
 import type { EventBus } from './lifecycle.ts';
 import type { Member } from './member.ts';
 import type { Networks } from './networks.ts';
 import type { Operations } from './operations.ts';
-import type { PlacementGroups } from './placement-groups.ts';
+import type { PlacementGroup, PlacementGroups } from './placement-groups.ts';
 import type { Projects } from './projects.ts';
 import type { Pools } from './storage/pools.ts';
 import type { Volumes } from './storage/volumes.ts';
 import type { Client, TrustStore } from './trust.ts';
 import type { Warnings } from './warnings.ts';
 import type { World } from './world.ts';
+
+/** Cluster links, placement groups and replicators of LXD 6.9, with the API's field names. */
+export type Services = {
+  links?: readonly { name: string; description: string; type: string; isReachable: boolean }[];
+  placementGroups?: readonly PlacementGroup[];
+  replicators?: readonly {
+    name: string;
+    project: string;
+    config: { cluster: string; schedule: string };
+    last_run_at: string;
+    last_run_status: string;
+  }[];
+};
 
 /** The state shared by all requests to the simulated cluster. */
 export type Cluster = {

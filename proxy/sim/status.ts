@@ -1,6 +1,8 @@
 import { goDuration, goTime } from './go-format.ts';
 import type { SimulatedVersion } from './versions.ts';
-import type { VersionGap } from './upgrades.ts';
+
+/** A member's version relative to the others, or undefined if all are equal. */
+export type VersionGap = 'newer' | 'older' | undefined;
 
 export type Evacuation = 'none' | 'evacuating' | 'evacuated' | 'restoring';
 

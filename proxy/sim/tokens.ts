@@ -4,9 +4,8 @@ import { z } from 'zod';
 
 import { goTimestamp } from './go-format.ts';
 import { requestorOf } from './lifecycle.ts';
-import type { Requestor } from './lifecycle.ts';
 import type { Member } from './member.ts';
-import type { Operation } from './operations.ts';
+import type { Requestor, Operation } from './operations.ts';
 import type { Cluster, SimRequest } from './request.ts';
 
 const joinExpiryMs = 3 * 3_600_000;

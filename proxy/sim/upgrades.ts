@@ -1,8 +1,6 @@
 import type { SimulatedVersion } from './versions.ts';
 import type { Member } from './member.ts';
-
-/** A member's version relative to the others, or undefined if all are equal. */
-export type VersionGap = 'newer' | 'older' | undefined;
+import type { VersionGap } from './status.ts';
 
 /**
  * Tracks a rolling upgrade. An upgraded member waits for the others before it serves requests, but still

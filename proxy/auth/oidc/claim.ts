@@ -1,4 +1,5 @@
-import type { UserClaims } from './user.ts';
+/** Claims about a user. Their origin is verified, but their content is untrusted. */
+export type UserClaims = { sub: string; [claim: string]: unknown };
 
 /**
  * Looks up a claim by its full name first, because names can be URLs that contain dots. Otherwise treats the

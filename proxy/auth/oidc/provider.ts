@@ -17,9 +17,10 @@ import {
 import { type Result, err, ok } from '../../result.ts';
 import { chooseClientAuth, isClientRejected } from './client-auth.ts';
 import { createLimitedFetch } from './limited-fetch.ts';
-import { type UserClaims, mergeClaims, hasRequiredClaims } from './user.ts';
+import { mergeClaims, hasRequiredClaims } from './user.ts';
 import type { OidcSettings } from './settings.ts';
 import { IssuerMismatchError, type OidcFailure, toOidcFailure } from './errors.ts';
+import type { UserClaims } from './claim.ts';
 
 /** Random values that bind a callback to the login and browser that started it. */
 export type LoginBinding = { state: string; nonce: string; verifier: string };

@@ -1,11 +1,8 @@
 import { type Result, err, ok } from '../../result.ts';
 import type { Role } from '../../wire/session.ts';
 import { readName } from '../../domain/user-name.ts';
-import { getClaim } from './claim.ts';
+import { type UserClaims, getClaim } from './claim.ts';
 import type { OidcSettings } from './settings.ts';
-
-/** Claims about a user. Their origin is verified, but their content is untrusted. */
-export type UserClaims = { sub: string; [claim: string]: unknown };
 
 export type OidcUser = { name: string; role: Role };
 /** `name` goes to the audit log and `reason` to the server log. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 
 import type { VersionName } from '../versions.ts';
-import type { Requestor } from '../lifecycle.ts';
 import { TestCluster } from '../testing/evacuation.ts';
+import type { Requestor } from '../operations.ts';
 
 const formOf = (requestor: Requestor | undefined): string =>
   requestor === undefined ? 'missing' : requestor.protocol || 'empty';

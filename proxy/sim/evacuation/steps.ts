@@ -2,12 +2,12 @@
 import { startError } from '../instances/boot.ts';
 import { isUp } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
-import type { Requestor } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
 import { requestorIn, rulesOf } from './context.ts';
 import type { Context } from './context.ts';
 import { hasLocalVolume, isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
 import { chooseTarget, projectAllows } from './targets.ts';
+import type { Requestor } from '../operations.ts';
 
 export const ORIGIN = 'volatile.evacuate.origin';
 

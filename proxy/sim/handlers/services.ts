@@ -2,21 +2,7 @@ import { mayViewAll } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { pathOfInstance } from '../instances/instance.ts';
-import type { PlacementGroup } from '../placement-groups.ts';
 import type { SimRequest } from '../request.ts';
-
-/** Cluster links, placement groups and replicators of LXD 6.9, with the API's field names. */
-export type Services = {
-  links?: readonly { name: string; description: string; type: string; isReachable: boolean }[];
-  placementGroups?: readonly PlacementGroup[];
-  replicators?: readonly {
-    name: string;
-    project: string;
-    config: { cluster: string; schedule: string };
-    last_run_at: string;
-    last_run_status: string;
-  }[];
-};
 
 /** `GET /1.0/cluster/links`. Clients without permission get an empty list instead of an error. */
 export const getLinks = ({ cluster, client }: SimRequest): SimResponse =>

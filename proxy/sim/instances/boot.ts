@@ -2,12 +2,12 @@
 import { requestorIn, rulesOf } from '../evacuation/context.ts';
 import type { Context } from '../evacuation/context.ts';
 import { shouldAutostart } from '../evacuation/mode.ts';
-import type { Requestor } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
 import type { Cluster } from '../request.ts';
 import { isUp, pathOfInstance } from './instance.ts';
 import type { Instance } from './instance.ts';
 import { settingsOf } from './settings.ts';
+import type { Requestor } from '../operations.ts';
 
 /** The `requestor` of an event that no client requested: empty on LXD 6, missing elsewhere. */
 export const noRequestor = (member: Member, context: Context): Requestor | null | undefined =>

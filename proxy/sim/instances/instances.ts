@@ -1,6 +1,6 @@
 import type { Clock } from '../../clock.ts';
 import type { SimulatedVersion } from '../versions.ts';
-import type { EventBus, Requestor } from '../lifecycle.ts';
+import type { EventBus } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
 import { hashOf, seededRandom, seededUuid } from '../random.ts';
@@ -8,6 +8,7 @@ import type { Pool } from '../storage/pools.ts';
 import { pathOfInstance, withoutFaults } from './instance.ts';
 import type { Instance, InstanceStatus, InstanceType, StopCause } from './instance.ts';
 import { populate } from './populate.ts';
+import type { Requestor } from '../operations.ts';
 
 type Options = {
   clock: Clock;
