@@ -20,7 +20,9 @@ function begin(found: Detected, previous: ProblemRecord | undefined, first: Sinc
   const { atMs, witnessed } = found.since ?? first;
   const previousEndMs = previous?.end?.atMs ?? -Infinity;
   const isRecurrence =
-    previous !== undefined && !previous.planned && previousEndMs - previous.since.atMs < STABLE_MS;
+    previous?.end?.outcome === 'recovered' &&
+    !previous.planned &&
+    previousEndMs - previous.since.atMs < STABLE_MS;
   return {
     ...found,
     since: { atMs: Math.min(first.atMs, Math.max(atMs, previousEndMs)), witnessed },
