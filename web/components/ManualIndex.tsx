@@ -8,6 +8,7 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
     title: 'Daily use',
     pages: [
       ['dashboard', 'Statuses, quorum and members'],
+      ['problems', 'What each status message means'],
       ['instances', 'Which instance problems are reported'],
       ['incidents', 'Acknowledging and silences'],
       ['incident-review', 'From the timeline to a report'],

@@ -20,6 +20,7 @@ const TITLES = {
   maintenance: 'Rolling maintenance',
   metrics: 'Prometheus metrics',
   performance: 'Performance',
+  problems: 'Problems',
   resilience: 'Resilience',
   'reverse-proxy': 'Reverse proxy',
   scale: 'High availability',
