@@ -46,6 +46,7 @@ export const ReasonCode = z.enum([
   'instance-not-restarted',
   'instance-error',
   'instance-restart-loop',
+  'workload-down',
   'evacuated-too-long',
   'evacuated-at-shutdown',
   'quorum-recovering',

@@ -1,4 +1,5 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
+import type { ObservedSnapshot } from '../../domain/instance-evidence.ts';
 import { detectProblems } from '../../domain/problems/detect.ts';
 import type { Detected } from '../../domain/problems/kind.ts';
 import { LEVEL_RANK, STABLE_MS, asUnobserved, atWorst, isOpenProblem } from '../../domain/problems/record.ts';
@@ -62,7 +63,11 @@ function conclude(problem: ProblemRecord, situation: Situation, lastMs: number):
       ? recovery.at
       : { atMs: Math.max(nowMs, problem.since.atMs), witnessed: problem.state !== 'unobserved' };
   const isBound = !witnessed && afterMs !== undefined && atMs - afterMs > MIN_GAP_MS;
-  return { ...rest, end: { atMs, ...(isBound && { afterMs }), outcome: recovery.outcome } };
+  return {
+    ...rest,
+    params: recovery.params ?? rest.params,
+    end: { atMs, ...(isBound && { afterMs }), outcome: recovery.outcome },
+  };
 }
 
 function withCause(
@@ -95,14 +100,17 @@ function startTimesOf(
 }
 
 /** Returns `observed` with its problems. `before` is the previous result, or the last stored snapshot. */
-export function trackProblems(before: ClusterSnapshot, observed: ClusterSnapshot): ClusterSnapshot {
+export function trackProblems(
+  before: ClusterSnapshot,
+  { instanceEvidence, ...observed }: ObservedSnapshot,
+): ClusterSnapshot {
   const { problems: recorded, began, observedAtMs: lastMs } = before;
   const snapshot = { ...observed, began, ...(recorded && { problems: recorded }) };
   // Until the first poll ends, the snapshot shows the state from before Rollcall started.
   if (snapshot.parts.members.status === 'pending') return snapshot;
 
   const { observedAtMs: nowMs } = snapshot;
-  const situation = situationOf(snapshot, nowMs);
+  const situation = situationOf({ ...snapshot, ...(instanceEvidence && { instanceEvidence }) }, nowMs);
   const detected = detectProblems(situation);
   const found = recorded === undefined ? detectUnrecorded(situation) : detected;
   const known = new Map(

@@ -29,8 +29,11 @@ export type Detected = Described &
 /** Problems that share one sentence in the verdict. */
 export type ProblemGroup = { first: Detected; problems: readonly Detected[]; members: readonly Member[] };
 
-/** `at` is the time of the recovery, if the snapshot shows it. */
-export type Recovery = 'unobserved' | 'recovering' | { outcome: ProblemEnd['outcome']; at?: Since };
+/** `at` is the time of the recovery, if the snapshot shows it. `params` are the final values. */
+export type Recovery =
+  | 'unobserved'
+  | 'recovering'
+  | { outcome: ProblemEnd['outcome']; at?: Since; params?: ProblemRecord['params'] };
 
 /** A predicate for one subject and for several, such as `is offline` and `are offline`. */
 export type Predicate = readonly [one: string, many: string];

@@ -39,6 +39,7 @@ import {
   maintenanceFailed,
 } from './kinds/unfinished-work.ts';
 import { blocked, mixedVersions, unknownStatus } from './kinds/versions.ts';
+import { workloadDown } from './kinds/workload.ts';
 
 export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   evacuating,
@@ -66,6 +67,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'pool-unavailable': poolUnavailable,
   'network-unavailable': networkUnavailable,
   'checking-resources': checkingResources,
+  'workload-down': workloadDown,
   healed,
   'evacuation-incomplete': evacuationIncomplete,
   'maintenance-failed': maintenanceFailed,

@@ -1,6 +1,7 @@
 /** The input of every kind of problem. */
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { Member } from '../../wire/snapshot.ts';
 import type { Quorum } from '../../wire/verdict.ts';
+import type { ObservedSnapshot } from '../instance-evidence.ts';
 import {
   type ProbeStatus,
   type ReportedStatus,
@@ -14,7 +15,7 @@ type MemberStatuses = { member: Member; lxd: ReportedStatus; ours: ProbeStatus }
 
 /** `nowMs` is on the proxy's clock, and `product` is "LXD" or "Incus". */
 export type Situation = {
-  snapshot: ClusterSnapshot;
+  snapshot: ObservedSnapshot;
   quorum: Quorum;
   nowMs: number;
   product: string;
@@ -34,7 +35,7 @@ function formatUtc(atMs: number, nowMs: number): string {
 
 /** Computes each member's reported status and probe status once, for all kinds to share. */
 export function situationOf(
-  snapshot: ClusterSnapshot,
+  snapshot: ObservedSnapshot,
   nowMs: number,
   formatTime: FormatTime = (atMs) => formatUtc(atMs, nowMs),
 ): Situation {

@@ -1,0 +1,117 @@
+/** A member's outage lasts until the instances that it ran are back. */
+import type { ProblemRecord } from '../../../wire/problem.ts';
+import { formatDuration } from '../../duration.ts';
+import { areInstancesLive } from '../../freshness.ts';
+import { countOf, namesIn } from '../../instance-evidence.ts';
+import { type Described, type Finding, type Predicate, type ProblemKind, did, is, was } from '../kind.ts';
+import { instanceCount, nameList } from '../phrases.ts';
+import { DATABASE_KEY, UNREACHABLE_KEY, isOpenProblem, memberDownKey } from '../record.ts';
+import type { Situation } from '../situation.ts';
+
+export const workloadKey = (member: string | null): string => `workload/${member}`;
+
+/** If all members fail together, only the cluster has a problem. */
+export const outageBehind = (
+  member: string | null,
+  sinceMs: number,
+  problems: ReadonlyMap<string, ProblemRecord>,
+): ProblemRecord | undefined =>
+  [memberDownKey(member), UNREACHABLE_KEY, DATABASE_KEY]
+    .flatMap((key) => problems.get(key) ?? [])
+    .find(({ planned, end }) => !planned && (end?.atMs ?? Infinity) >= sinceMs);
+
+const recordsOf = ({ snapshot }: Situation): Map<string, ProblemRecord> =>
+  new Map(snapshot.problems?.map((problem) => [problem.key, problem]));
+
+function listed(problem: Described, list: string): string {
+  const [names, count] = [namesIn(problem, list), countOf(problem, list)];
+  return count > names.length ? `${names.slice(0, 2).join(', ')} and ${count - 2} others` : nameList(names);
+}
+
+const isSeenDown = (problem: Described): boolean => countOf(problem, 'unknown') === 0;
+
+function healingSentence(problem: Described, product: string): string {
+  const count = countOf(problem, 'pending');
+  const after = formatDuration(Number(problem.params['healedAfterMs']));
+  const remaining = `${instanceCount(count)} ${count === 1 ? 'is' : 'are'} still down`;
+  return `${product} restarted ${listed(problem, 'healed')} on ${listed(problem, 'healedTo')} after ${after}. ${remaining}.`;
+}
+
+const RESULTS = {
+  keptRunning: 'kept running',
+  restarted: 'restarted',
+  healed: 'restarted on another member',
+  failed: 'did not come back',
+  removed: 'left the cluster',
+} as const;
+
+function resultsOf(problem: Described): string {
+  const results = Object.entries(RESULTS).flatMap(([list, result]) =>
+    countOf(problem, list) === 0 ? [] : `${listed(problem, list)} ${result}`,
+  );
+  const all = [...(problem.params['hostRebooted'] === true ? ['the host rebooted'] : []), ...results];
+  return all.length === 0 ? '' : ` (${all.join('; ')})`;
+}
+
+function pastOf(problem: Described): Predicate {
+  const wasDown =
+    ['restarted', 'healed', 'failed'].some((list) => countOf(problem, list) > 0) ||
+    countOf(problem, 'pending') > countOf(problem, 'unknown');
+  return was(`${wasDown ? 'down' : 'unreachable'}${resultsOf(problem)}`);
+}
+
+export const workloadDown: ProblemKind = {
+  detect(situation) {
+    const { snapshot, nowMs } = situation;
+    const workloads = snapshot.instanceEvidence?.workloads ?? null;
+    // A snapshot that is published again has no new evidence, so its records still apply.
+    if (workloads === null)
+      return (snapshot.problems ?? []).filter(
+        (problem) => problem.code === 'workload-down' && isOpenProblem(problem) && !problem.awaitsEvidence,
+      );
+    if (workloads.size === 0) return [];
+    const records = recordsOf(situation);
+    const state = areInstancesLive(snapshot.rings.instances, nowMs) ? 'present' : 'unobserved';
+    return [...workloads].flatMap(([member, { since, params, end }]): Finding[] => {
+      const known = records.get(workloadKey(member));
+      const isOutage =
+        (known !== undefined && isOpenProblem(known)) ||
+        outageBehind(member, since.atMs, records) !== undefined;
+      if (end !== undefined || !isOutage) return [];
+      return [{ subject: { kind: 'member', name: member, member }, level: 'degraded', since, params, state }];
+    });
+  },
+  recovery({ subject }, { snapshot: { instanceEvidence, rings } }) {
+    if (rings.instances.status === 'refused') return { outcome: 'unmonitored' };
+    if (!instanceEvidence?.workloads) return 'unobserved';
+    const workload = instanceEvidence.workloads.get(subject.member ?? '');
+    return workload?.end ? { ...workload.end, params: workload.params } : { outcome: 'unmonitored' };
+  },
+  key: ({ subject }) => workloadKey(subject.member),
+  causedBy: ({ subject, since }, others) => outageBehind(subject.member, since.atMs, others),
+  notifies: 'none',
+  label: 'awaiting instances',
+  name: ({ subject }) => `The workload of ${subject.member}`,
+  wording: {
+    present: (problem) =>
+      is(`${isSeenDown(problem) ? 'still down' : 'not known to be running'} (${listed(problem, 'pending')})`),
+    past: pastOf,
+    resolved: (problem) =>
+      countOf(problem, 'keptRunning') > 0 &&
+      Object.keys(RESULTS).every((list) => list === 'keptRunning' || countOf(problem, list) === 0)
+        ? did('kept running')
+        : is(`running again${resultsOf(problem)}`),
+  },
+  groupBy: ({ key }) => key,
+  sentence({ first }, situation) {
+    const { member } = first.subject;
+    if (countOf(first, 'healed') > 0) return healingSentence(first, situation.product);
+    // The sentence about the outage covers the instances for as long as it lasts.
+    if (outageBehind(member, Infinity, recordsOf(situation)) !== undefined) return null;
+    const names = listed(first, 'pending');
+    return isSeenDown(first) && situation.memberNamed(member)?.probe.state === 'answering'
+      ? `${member} is back. Still down: ${names}.`
+      : `Not yet seen running after the outage of ${member}: ${names}.`;
+  },
+  nextStep: null,
+};
