@@ -1,4 +1,5 @@
 /** Runs the incident state machine against a scripted cluster, one second at a time. */
+import { trackProblems } from '../cluster/problems/tracker.ts';
 import {
   NOW_MS,
   answering,
@@ -48,10 +49,12 @@ export class Scenario {
   #stored = JSON.stringify(this.state);
   #startedAtMs = NOW_MS - 3_600_000;
   #listReadAtMs = NOW_MS;
+  #tracked: ClusterSnapshot;
 
   constructor(settings: Partial<Context['settings']> = {}, memberCount = 5) {
     this.settings = { afterMs: 15_000, remindMs: null, channels: [channel('slack')], ...settings };
     this.#names = Array.from({ length: memberCount }, (_, index) => `node-${index + 1}`);
+    this.#tracked = this.#observe();
   }
 
   get context(): Context {
@@ -104,6 +107,11 @@ export class Scenario {
   }
 
   snapshot(): ClusterSnapshot {
+    this.#tracked = trackProblems(this.#tracked, this.#observe());
+    return this.#tracked;
+  }
+
+  #observe(): ClusterSnapshot {
     const { nowMs } = this;
     const hasQuorum = this.#names.slice(0, VOTERS).filter(this.isDown).length < 2;
     if (hasQuorum) this.#listReadAtMs = nowMs;

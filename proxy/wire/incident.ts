@@ -26,6 +26,12 @@ export const Problem = z.object({
   severity: Severity,
   /** The state without any time or final period, such as `lxd-2 is offline`. */
   text: z.string(),
+  /** The same in the past tense. Incidents of older versions lack it. */
+  pastText: z.exactOptional(z.string()),
+  /** The key of the problem that caused this one. */
+  causedBy: z.exactOptional(z.string()),
+  /** Set if a silence covers the problem, or did when it ended. */
+  silenced: z.exactOptional(z.literal(true)),
   /** The first evidence from any source. If `witnessed` is false, the problem may be older. */
   startedAtMs: z.number(),
   witnessed: z.boolean(),
@@ -70,6 +76,8 @@ export const IncidentEntry = z.object({
 export type IncidentEntry = z.infer<typeof IncidentEntry>;
 
 export const Incident = z.extend(IncidentSummary, {
+  /** The title in the past tense, once the incident is resolved. Incidents of older versions lack it. */
+  pastTitle: z.exactOptional(z.string()),
   /** Both lists are sorted oldest first. */
   problems: z.array(Problem),
   history: z.array(IncidentEntry),

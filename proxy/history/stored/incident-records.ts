@@ -25,6 +25,7 @@ export const StoredIncidentSummary = z.object({
   currentSeverity: z.nullable(severity),
   startedAtMs: z.number(),
   endedAtMs: numberOrNull,
+  endedAfterMs: z.exactOptional(z.number()),
   acknowledgment: z.nullable(z.object({ atMs: z.number(), by: textOrNull, comment: text })),
 });
 export type StoredIncidentSummary = z.infer<typeof StoredIncidentSummary>;
@@ -45,9 +46,14 @@ export const PastIncident = z.extend(StoredIncidentSummary, {
       startedAtMs: z.number(),
       witnessed: z.boolean(),
       endedAtMs: numberOrNull,
+      endedAfterMs: z.exactOptional(z.number()),
+      pastText: z.exactOptional(text),
+      causedBy: z.exactOptional(text),
+      silenced: z.exactOptional(z.literal(true)),
       flaps: z.exactOptional(z.number()),
     }),
   ),
+  pastTitle: z.exactOptional(text),
   omittedProblems: z.exactOptional(z.number()),
   history: z.array(
     z.object({

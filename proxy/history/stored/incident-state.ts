@@ -1,29 +1,25 @@
 /** The stored state of one cluster's incident tracking. Fields that are added later need defaults. */
 import * as z from 'zod/mini';
-
-const Severity = z.enum(['degraded', 'critical', 'unknown']);
-
-const Subject = z.object({
-  kind: z.enum(['cluster', 'member', 'pool', 'network', 'instance']),
-  name: z.nullable(z.string()),
-  project: z.exactOptional(z.string()),
-  member: z.nullable(z.string()),
-});
-
-const problemFields = {
-  key: z.string(),
-  subject: Subject,
-  cause: z.string(),
-  severity: Severity,
-  startedAtMs: z.number(),
-  witnessed: z.boolean(),
-};
+import { PastIncident } from './incident-records.ts';
+import { ProblemFact } from './problem.ts';
 
 const TrackedProblem = z.object({
-  ...problemFields,
-  /** The two parts of its sentence, such as `node-2` and `is offline`. */
-  label: z.string(),
-  predicate: z.string(),
+  key: z.string(),
+  subject: ProblemFact.shape.subject,
+  cause: z.string(),
+  severity: PastIncident.shape.severity,
+  startedAtMs: z.number(),
+  witnessed: z.boolean(),
+  /** Copied from the record, which may be gone when the end is reported. Empty before store format 5. */
+  code: z._default(z.string(), ''),
+  params: z._default(ProblemFact.shape.params, {}),
+  causedBy: ProblemFact.shape.causedBy,
+  isNotice: z._default(z.boolean(), false),
+  isSilenced: z._default(z.boolean(), false),
+  /** Set for a consequence without an alert of its own: the key of the problem whose alerts it shares. */
+  follows: z._default(z.nullable(z.string()), null),
+  /** When the parameters of such a consequence last changed, until that is reported. */
+  progressAtMs: z._default(z.nullable(z.number()), null),
   /** The delay counts from this time, because the start can be much earlier. */
   firstSeenMs: z.number(),
   /** False until the problem has lasted for the delay. */
@@ -32,15 +28,19 @@ const TrackedProblem = z.object({
   /** When the problem last appeared, and when it disappeared after that. */
   presentSinceMs: z.number(),
   clearSinceMs: z.nullable(z.number()),
+  /** Set if it disappeared unobserved, between this time and `clearSinceMs`. */
+  clearAfterMs: z._default(z.nullable(z.number()), null),
   /** When Rollcall observed the disappearance, which can be later. The delay counts from this time. */
   clearSeenMs: z.nullable(z.number()),
   /** Set if the problem disappeared without a recovery. */
-  outcome: z.nullable(z.enum(['removed', 'maintenance', 'unmonitored'])),
+  outcome: z.nullable(
+    z.enum(['removed', 'maintenance', 'unmonitored', 'dismissed', 'stopped', 'superseded']),
+  ),
   recurrences: z.number(),
   isFlapping: z.boolean(),
   /** Increases with every change that is worth a notification. `change` is the latest one. */
   revision: z.number(),
-  change: z.enum(['began', 'escalated', 'flapping', 'settled']),
+  change: z.enum(['began', 'escalated', 'flapping', 'settled', 'progressed']),
   /** The last revision for which an alert was raised, or 0. */
   alertedRevision: z.number(),
   notified: z.array(z.object({ channel: z.string(), revision: z.number() })),
@@ -65,41 +65,12 @@ const OpenAlert = z.object({
 });
 export type OpenAlert = z.infer<typeof OpenAlert>;
 
-const OpenIncident = z.object({
-  id: z.string(),
-  cluster: z.string(),
-  title: z.string(),
-  severity: Severity,
-  currentSeverity: z.nullable(Severity),
-  startedAtMs: z.number(),
-  endedAtMs: z.nullable(z.number()),
-  acknowledgment: z.nullable(z.object({ atMs: z.number(), by: z.nullable(z.string()), comment: z.string() })),
-  problems: z.array(
-    z.object({
-      ...problemFields,
-      text: z.string(),
-      endedAtMs: z.nullable(z.number()),
-      flaps: z.exactOptional(z.number()),
-    }),
-  ),
-  omittedProblems: z.exactOptional(z.number()),
-  history: z.array(
-    z.object({
-      atMs: z.number(),
-      kind: z.enum(['opened', 'updated', 'flapping', 'acknowledged', 'resolved']),
-      text: z.string(),
-    }),
-  ),
-});
-
 export const IncidentState = z.object({
   cluster: z.string(),
   /** The display name, for messages that are built without a snapshot. */
   name: z.string(),
-  incident: z.nullable(OpenIncident),
+  incident: z.nullable(PastIncident),
   problems: z.array(TrackedProblem),
-  /** Problems that ended recently, to detect flapping. */
-  recent: z.array(z.object({ key: z.string(), endedAtMs: z.number(), recurrences: z.number() })),
   alerts: z.array(OpenAlert),
   /** The channels that received a `began` message for the open incident. */
   introducedTo: z.array(z.string()),

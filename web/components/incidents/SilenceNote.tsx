@@ -20,12 +20,14 @@ function covers({ cluster, member, instance }: Silence, subject: Subject): boole
   return instance.project === subject.instance?.project && instance.name === subject.instance.name;
 }
 
-/** Lists the active and scheduled silences that apply to a member or instance. */
-export function SilenceNote(subject: Subject) {
+/** Lists the active and scheduled silences that apply to a member or instance, or to any of `others`. */
+export function SilenceNote({ others = [], ...subject }: Subject & { others?: readonly Subject[] }) {
   const nowMs = useNow('live');
   const live = useAt() === 'live';
   const { data, error } = useQuery({ ...alertsQuery(), refetchInterval: POLL_INTERVAL_MS, enabled: live });
-  const silences = (data?.silences ?? []).filter((each) => each.toMs > nowMs && covers(each, subject));
+  const silences = (data?.silences ?? []).filter(
+    (each) => each.toMs > nowMs && [subject, ...others].some((one) => covers(each, one)),
+  );
   if (!live || silences.length === 0) return null;
   return (
     <ul aria-label="Silences" className="mt-1.5 flex flex-col gap-2 border-t border-line pt-3">

@@ -1,6 +1,5 @@
 import { Link } from 'react-router';
-import { formatPreciseDuration } from '~domain/duration.ts';
-import { inPastTense } from '~domain/summary/past-tense.ts';
+import { formatSpan } from '~domain/incident-span.ts';
 import type { Incident } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
@@ -8,6 +7,7 @@ import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.
 import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';
 import { SeverityBadge } from '../../components/incidents/SeverityBadge.tsx';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
+import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { useClusterName } from '../../components/incidents/useClusterName.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { Badge } from '../../ui/Badge.tsx';
@@ -26,13 +26,18 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
   const paths = pagePaths(display);
   const name = useClusterName()(cluster);
   const isOpen = endedAtMs === null;
-  // The title names the worst problem, which can end before the incident does.
-  const isCurrent = incident.problems.some((each) => each.endedAtMs === null && each.severity === severity);
-  const title = isCurrent ? incident.title : inPastTense(incident.title);
+  const title = incident.pastTitle ?? incident.title;
   usePageTitle(`${isOpen ? 'Open' : 'Resolved'}: ${title}`, name);
   const members = incident.problems.flatMap((each) =>
     each.endedAtMs === null ? (each.subject.member ?? []) : [],
   );
+  const silenced = incident.problems
+    .filter((each) => each.silenced)
+    .map(({ subject: { kind, name: own, project = 'default', member } }) => ({
+      cluster,
+      member,
+      ...(kind === 'instance' && own !== null && { instance: { project, name: own } }),
+    }));
   return (
     <header className="flex flex-col gap-2">
       <div className="flex flex-wrap items-end justify-between gap-x-6 gap-y-3">
@@ -78,12 +83,10 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
             <>
               {' to '}
               <Timestamp atMs={endedAtMs} nowMs={nowMs} />
+              {incident.endedAfterMs !== undefined && ' or earlier'}
             </>
           )}
-          ,{' '}
-          <span className="font-medium text-ink">
-            {formatPreciseDuration((endedAtMs ?? nowMs) - startedAtMs)}
-          </span>
+          , <span className="font-medium text-ink">{formatSpan(incident, nowMs)}</span>
         </p>
         <p className="min-w-0">
           {acknowledgment === null ? (
@@ -93,6 +96,7 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
           )}
         </p>
       </div>
+      {isOpen && silenced.length > 0 && <SilenceNote cluster={cluster} member={null} others={silenced} />}
     </header>
   );
 }

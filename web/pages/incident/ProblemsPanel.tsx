@@ -1,7 +1,6 @@
 import { Link } from 'react-router';
 import { LEVEL_RANK } from '~domain/problems/record.ts';
-import { formatPreciseDuration } from '~domain/duration.ts';
-import { inPastTense } from '~domain/summary/past-tense.ts';
+import { formatSpan } from '~domain/incident-span.ts';
 import type { Incident, Problem } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
@@ -34,11 +33,24 @@ export function ProblemsPanel({ incident, nowMs }: { incident: Incident; nowMs: 
 }
 
 function ProblemRow({ cluster, problem, nowMs }: { cluster: string; problem: Problem; nowMs: number }) {
-  const { subject, text, severity, startedAtMs, endedAtMs, witnessed, flaps } = problem;
+  const {
+    subject,
+    text,
+    pastText = text,
+    severity,
+    startedAtMs,
+    endedAtMs,
+    endedAfterMs,
+    witnessed,
+    flaps,
+  } = problem;
   const { shape, label } = LEVEL_STYLES[severity];
   const isOpen = endedAtMs === null;
   // An ended problem links to the middle of its period, when every source had noticed it.
-  const paths = pagePaths(useDisplay(), isOpen ? 'live' : Math.round((startedAtMs + endedAtMs) / 2));
+  const paths = pagePaths(
+    useDisplay(),
+    isOpen ? 'live' : Math.round((startedAtMs + (endedAfterMs ?? endedAtMs)) / 2),
+  );
   const { kind, name, member, project = 'default' } = subject;
   const ownPath = member === null ? paths.cluster(cluster) : paths.member(cluster, member);
   return (
@@ -48,20 +60,24 @@ function ProblemRow({ cluster, problem, nowMs }: { cluster: string; problem: Pro
         to={kind === 'instance' && name !== null ? paths.instance(cluster, project, name) : ownPath}
         className="w-fit font-medium hover:text-accent hover:underline"
       >
-        <UntrustedText text={isOpen ? text : inPastTense(text)} />
+        <UntrustedText text={isOpen ? text : pastText} />
       </Link>
-      <span className="whitespace-nowrap">
-        {!witnessed && 'at least '}
-        {formatPreciseDuration((endedAtMs ?? nowMs) - startedAtMs)}
-      </span>
+      <span className="whitespace-nowrap">{formatSpan(problem, nowMs)}</span>
       <p className="col-span-2 col-start-2 text-sm text-soft">
         {label}
-        {flaps !== undefined && ', flapping'} · {isOpen && 'since '}
+        {flaps !== undefined && ', flapping'}
+        {problem.silenced && ', silenced'} · {isOpen && 'since '}
         <Timestamp atMs={startedAtMs} nowMs={nowMs} />
         {!witnessed && ' or earlier'}
         {!isOpen && (
           <>
-            {' to '}
+            {endedAfterMs === undefined ? (
+              ' to '
+            ) : (
+              <>
+                , ended unobserved between <Timestamp atMs={endedAfterMs} nowMs={nowMs} /> and{' '}
+              </>
+            )}
             <Timestamp atMs={endedAtMs} nowMs={nowMs} />
           </>
         )}

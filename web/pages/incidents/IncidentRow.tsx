@@ -1,5 +1,6 @@
 import { Link } from 'react-router';
 import { formatDuration } from '~domain/duration.ts';
+import { formatSpan } from '~domain/incident-span.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.tsx';
 import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';
@@ -31,7 +32,7 @@ export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps
         </Link>
         <p className="text-sm text-soft">
           Started <Timestamp atMs={startedAtMs} nowMs={nowMs} />, {state}{' '}
-          {formatDuration((endedAtMs ?? asOfMs) - startedAtMs)}
+          {formatSpan(incident, asOfMs, formatDuration)}
           {currentSeverity !== null &&
             currentSeverity !== severity &&
             `, was ${LEVEL_STYLES[severity].label}`}

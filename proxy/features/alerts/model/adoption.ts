@@ -1,21 +1,30 @@
 /**
- * Continues the open alerts of versions without incidents. Their keys are coarser than those of problems, so
- * each key becomes a placeholder that the matching findings replace.
+ * Continues the problems that have no record, mostly those of older versions. The keys of versions without
+ * incidents are coarser than those of records, so each becomes a placeholder that the matching records replace.
  */
+import { causeOf } from '../../../domain/problems/describe.ts';
+import { CLUSTER, has, is, was } from '../../../domain/problems/kind.ts';
+import { DATABASE_KEY } from '../../../domain/problems/record.ts';
+import { CODES, KINDS } from '../../../domain/problems/registry.ts';
+import type { Situation } from '../../../domain/problems/situation.ts';
 import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Alert } from '../../../wire/alerts.ts';
-import type { ProblemSubject } from '../../../wire/incident.ts';
-import { DATABASE_KEY } from './causes.ts';
-import { CLUSTER, type Finding, PREDICATES } from './findings.ts';
+import type { ProblemRecord } from '../../../wire/problem.ts';
 import { type Recipient, concerns } from './routing.ts';
-import { createProblem } from './tracking.ts';
+import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
+import { type RecordsByKey, isNotified } from './tracking.ts';
 
 export type LegacyAlert = Alert & { keys: readonly string[] };
 
 const PREFIX = 'legacy:';
 const SEPARATE_CAUSES = /^(?:pool-full|memory-full|certificate-expiring|slow|evacuat.*)$/;
 
-function legacyKeyOf({ key, cause, subject, severity }: Finding): string {
+export const UNMATCHED = {
+  name: 'The problem reported earlier',
+  wording: { present: is('active'), past: was('active'), resolved: has('ended') },
+};
+
+function legacyKeyOf({ key, code: cause, subject, level: severity }: ProblemRecord): string {
   if (cause === 'recording') return key;
   if (subject.kind === 'instance') return `hosted/instance/${subject.project}/${subject.name}`;
   if (cause.endsWith('-unavailable')) return `hosted/${key.replace('-unavailable', '')}`;
@@ -25,16 +34,20 @@ function legacyKeyOf({ key, cause, subject, severity }: Finding): string {
   return `${group}/cluster/${isBlind ? `blind ${severity === 'critical'}` : cause}`;
 }
 
-function describeKey(key: string): Pick<Finding, 'subject' | 'cause' | 'label' | 'predicate'> {
+/** Older versions stored only the cause. If several kinds share it, use the most general one. */
+function withCode(problem: TrackedProblem): TrackedProblem {
+  if (hasKind(problem)) return problem;
+  const codes = ['silent', 'list-failing', ...CODES] as const;
+  return { ...problem, code: codes.find((code) => causeOf({ ...problem, code }) === problem.cause) ?? '' };
+}
+
+function describeKey(key: string): Pick<TrackedProblem, 'subject' | 'cause'> {
   const [group = '', scope, name = ''] = key.split('/');
-  if (scope === 'member') {
-    const subject: ProblemSubject = { kind: 'member', name, member: name };
-    if (group === 'outage')
-      return { subject, cause: 'member-down', label: name, predicate: 'is unavailable' };
-    const predicate = group === 'pool-full' ? 'is low on storage' : (PREDICATES[group] ?? 'is unhealthy');
-    return { subject, cause: group, label: name, predicate };
-  }
-  return { subject: CLUSTER, cause: group, label: 'The problem reported earlier', predicate: 'is active' };
+  if (scope !== 'member') return { subject: CLUSTER, cause: group };
+  return {
+    subject: { kind: 'member', name, member: name },
+    cause: group === 'outage' ? 'member-down' : group,
+  };
 }
 
 export function placeholdersOf(
@@ -46,7 +59,8 @@ export function placeholdersOf(
     for (const key of keys) {
       const since = { atMs: beganAtMs, witnessed: true };
       const severity = level === 'ok' || key.includes('/member/') ? 'degraded' : level;
-      const problem = createProblem({ ...describeKey(key), key: PREFIX + key, severity, since }, nowMs);
+      const description = { ...describeKey(key), key: PREFIX + key, code: '', params: {} };
+      const problem = withCode(createProblem(description, severity, since, nowMs));
       const opened = { isOpen: true, firstSeenMs: beganAtMs, revision: 1, alertedRevision: 1 };
       problems.set(key, { ...problem, ...opened, status: 'unobserved' });
     }
@@ -63,7 +77,7 @@ export function placeholdersOf(
 }
 
 /** Marks the channels that the older version notified, which are not known when its alerts are loaded. */
-export function assignChannels(state: IncidentState, channels: readonly Recipient[]): IncidentState {
+function assignChannels(state: IncidentState, channels: readonly Recipient[]): IncidentState {
   if (state.alerts.every((alert) => alert.channels !== null)) return state;
   const recipients = ({ level, members }: Alert): Recipient[] =>
     channels.filter(
@@ -93,30 +107,65 @@ export function assignChannels(state: IncidentState, channels: readonly Recipien
   };
 }
 
-export function replacePlaceholders(
-  state: IncidentState,
-  findings: ReadonlyMap<string, Finding>,
-): IncidentState {
+export const upgradeState = (state: IncidentState, channels: readonly Recipient[]): IncidentState =>
+  assignChannels({ ...state, problems: state.problems.map(withCode) }, channels);
+
+export function replacePlaceholders(state: IncidentState, records: readonly ProblemRecord[]): IncidentState {
   if (!state.problems.some(({ key }) => key.startsWith(PREFIX))) return state;
   const tracked = new Set(state.problems.map(({ key }) => key));
-  const untracked = [...findings.values()].filter(({ key }) => !tracked.has(key));
-  const matches = Map.groupBy(untracked, (finding) => PREFIX + legacyKeyOf(finding));
+  const untracked = records.filter((record) => isNotified(record) && !tracked.has(record.key));
+  const matches = Map.groupBy(untracked, (record) => PREFIX + legacyKeyOf(record));
   const replace = (problem: TrackedProblem): TrackedProblem[] =>
-    matches.get(problem.key)?.map(({ key, subject, cause, severity, label, predicate }) => ({
-      ...problem,
-      key,
-      subject,
-      cause,
-      severity,
-      label,
-      predicate,
-    })) ?? [problem];
+    matches
+      .get(problem.key)
+      ?.map((record) => ({ ...problem, ...descriptionOf(record), severity: severityOf(record) })) ?? [
+      problem,
+    ];
   return {
     ...state,
     problems: state.problems.flatMap(replace),
     alerts: state.alerts.map((alert) => ({
       ...alert,
-      keys: alert.keys.flatMap((key) => matches.get(key)?.map((finding) => finding.key) ?? key),
+      keys: alert.keys.flatMap((key) => matches.get(key)?.map((record) => record.key) ?? key),
     })),
   };
+}
+
+/** Stands in for a record that was never stored. The kind decides whether the problem is over. */
+function substituteRecord(problem: TrackedProblem, situation: Situation): ProblemRecord {
+  const { key, subject, params, severity: level, presentSinceMs, witnessed, firstSeenMs: seenAtMs } = problem;
+  const code = hasKind(problem) ? problem.code : 'list-failing';
+  const since = { atMs: presentSinceMs, witnessed };
+  const record: ProblemRecord = {
+    key,
+    subject,
+    code,
+    params,
+    level,
+    members: [],
+    since,
+    seenAtMs,
+    state: 'unobserved',
+  };
+  if (situation.snapshot.parts.members.status === 'pending') return record;
+  const recovery = KINDS[code].recovery(record, situation);
+  if (typeof recovery === 'string') return { ...record, state: recovery };
+  const { at, outcome } = recovery;
+  const afterMs = Math.max(seenAtMs, presentSinceMs);
+  const time = at?.witnessed && at.atMs > afterMs ? { atMs: at.atMs } : { atMs: situation.nowMs, afterMs };
+  return { ...record, end: { ...time, outcome } };
+}
+
+/** Returns the snapshot's records, and a substitute for each open problem that lacks one. */
+export function recordsFor(problems: readonly TrackedProblem[], situation: Situation): RecordsByKey {
+  const records = new Map(situation.snapshot.problems?.map((record) => [record.key, record]));
+  for (const problem of problems) {
+    // After a crash, the history can end with an earlier occurrence.
+    const record = records.get(problem.key);
+    const isMissing = record === undefined || (record.end?.atMs ?? Infinity) < problem.presentSinceMs;
+    if (!isMissing || !problem.isOpen) continue;
+    if (problem.status === 'clear') records.delete(problem.key);
+    else records.set(problem.key, substituteRecord(problem, situation));
+  }
+  return records;
 }

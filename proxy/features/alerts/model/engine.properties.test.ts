@@ -77,7 +77,9 @@ function check(script: { action: Action; seconds: number }[]): void {
       expect(ids.has(`${to} ${id}`)).toBe(false);
       ids.add(`${to} ${id}`);
       if (to === 'slack') {
-        expect(kind === 'began').toBe(!isOpenInSlack);
+        // The resolution also follows an earlier end that left silenced problems open.
+        if (incident?.endedAtMs === null) expect(kind === 'began').toBe(!isOpenInSlack);
+        else expect(kind).toBe('ended');
         isOpenInSlack = kind !== 'ended';
       } else if (kind === 'began') openAlerts.add(alert?.id ?? '');
       else expect(openAlerts.delete(alert?.id ?? '')).toBe(true);
@@ -94,7 +96,8 @@ function check(script: { action: Action; seconds: number }[]): void {
       const { problems = [] } = cluster.incidents.get(incident?.id ?? '') ?? {};
       const startMs = Math.min(...problems.map(({ startedAtMs }) => startedAtMs));
       const endMs = Math.max(...problems.map(({ endedAtMs }) => endedAtMs ?? Infinity));
-      expect(text).toContain(`Resolved after ${formatPreciseDuration(endMs - startMs)}:`);
+      const bound = problems[0]?.witnessed ? '' : 'at least ';
+      expect(text).toContain(`Resolved after ${bound}${formatPreciseDuration(endMs - startMs)}:`);
     }
 
     const due = [...faults].filter(([key, { member, delayMs }]) => {

@@ -1,23 +1,34 @@
 /** The incident state machine of one cluster. Its functions perform no I/O and do not modify their arguments. */
 import { isDeepStrictEqual } from 'node:util';
+import { trackProblems } from '../../../cluster/problems/tracker.ts';
+import { isFresh } from '../../../domain/freshness.ts';
+import { asUnobserved } from '../../../domain/problems/record.ts';
+import { type Situation, situationOf } from '../../../domain/problems/situation.ts';
 import type { IncidentState } from '../../../history/stored/incident-state.ts';
 import type { Alert, Silence } from '../../../wire/alerts.ts';
 import type { Acknowledgment, Incident } from '../../../wire/incident.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
-import { type LegacyAlert, assignChannels, placeholdersOf, replacePlaceholders } from './adoption.ts';
+import {
+  type LegacyAlert,
+  placeholdersOf,
+  recordsFor,
+  replacePlaceholders,
+  upgradeState,
+} from './adoption.ts';
 import { announceRun } from './announcements.ts';
+import { inTense, titleOf } from './clauses.ts';
 import {
   type Addressed,
   type Dispatch,
   acknowledgePages,
+  joinCauses,
   notifyChanges,
   notifyStatus,
   withWebhookLinks,
 } from './notifications.ts';
-import { type Observation, observe } from './observation.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
-import { type Recipient, silenceTest } from './routing.ts';
-import { type Changes, track } from './tracking.ts';
+import { type Recipient, markSilenced } from './routing.ts';
+import { type Changes, isNotified, track } from './tracking.ts';
 import { describeAcknowledgment, wordAcknowledgment, wordReminder } from './wording.ts';
 
 export { summaryOf } from './record.ts';
@@ -44,7 +55,6 @@ export const initialState = (cluster: string): IncidentState => ({
   name: cluster,
   incident: null,
   problems: [],
-  recent: [],
   alerts: [],
   introducedTo: [],
   droppedProblems: 0,
@@ -60,30 +70,46 @@ function outcomeOf(before: IncidentState, state: IncidentState, results: Partial
 function dispatchOf(
   state: IncidentState,
   incident: Incident,
-  observation: Observation | null,
+  situation: Situation | null,
   context: Context,
 ): Dispatch {
-  const { nowMs, silences, settings, publicUrl } = context;
+  const { nowMs, settings, publicUrl } = context;
   return {
     name: state.name,
     incident,
     open: state.problems.filter(({ isOpen }) => isOpen),
-    observation,
+    situation,
     nowMs,
     introducedTo: state.introducedTo,
     wasAcknowledged: (state.incident?.acknowledgment ?? null) !== null,
     channels: settings.channels,
     publicUrl,
-    isSilenced: silenceTest(silences, state.cluster, nowMs),
   };
 }
 
 /** An acknowledgment covers only the problems that were open, and as severe, when it was given. */
-function checkAcknowledgment({ incident, open, isSilenced, nowMs }: Dispatch): Incident {
-  if (incident.acknowledgment === null || open.every((each) => each.isAcknowledged || isSilenced(each)))
+function checkAcknowledgment({ incident, open, nowMs }: Dispatch): Incident {
+  if (
+    incident.acknowledgment === null ||
+    open.every((each) => each.isAcknowledged || each.isSilenced || each.follows !== null)
+  )
     return incident;
   const text = 'The acknowledgment was cleared because of a new or worse problem.';
   return withEntry({ ...incident, acknowledgment: null }, { atMs: nowMs, kind: 'updated', text });
+}
+
+function noteSilence(
+  incident: Incident,
+  before: IncidentState,
+  state: IncidentState,
+  atMs: number,
+): Incident {
+  const silencedIn = ({ problems }: IncidentState) =>
+    problems.filter(({ isOpen, isSilenced, follows }) => isOpen && isSilenced && follows === null);
+  const noted = new Set(silencedIn(before).map(({ key }) => key));
+  const added = silencedIn(state).filter(({ key, status }) => !noted.has(key) && status === 'present');
+  const text = titleOf(added, inTense('present'), 'Silenced:');
+  return text === '' ? incident : withEntry(incident, { atMs, kind: 'updated', text: `${text}.` });
 }
 
 /** Records and notifies the changes. `state` already contains the updated problems. */
@@ -91,7 +117,7 @@ function apply(
   before: IncidentState,
   state: IncidentState,
   changes: Changes,
-  observation: Observation | null,
+  situation: Situation | null,
   context: Context,
 ): Outcome {
   const { nowMs, settings } = context;
@@ -99,11 +125,13 @@ function apply(
     state,
     state.problems.filter(({ isOpen }) => isOpen),
     changes,
+    situation,
     nowMs,
   );
   if (record === null) return outcomeOf(before, state);
-  const incident = checkAcknowledgment(dispatchOf(state, record.incident, observation, context));
-  const dispatch = dispatchOf(state, incident, observation, context);
+  const noted = noteSilence(record.incident, before, state, nowMs);
+  const incident = checkAcknowledgment(dispatchOf(state, noted, situation, context));
+  const dispatch = dispatchOf(state, incident, situation, context);
   const { problems, openAlerts, changedAlerts, messages, hasNewAlert } = notifyChanges(
     state.alerts,
     changes.ended,
@@ -138,20 +166,50 @@ function apply(
   });
 }
 
+/** Records from before the first poll are outdated, and a poller that has stalled cannot record that itself. */
+function withCurrentProblems(snapshot: ClusterSnapshot, nowMs: number): ClusterSnapshot {
+  const { parts, problems = [], observedAtMs } = snapshot;
+  if (parts.members.status === 'pending')
+    return { ...snapshot, problems: problems.map((problem) => asUnobserved(problem, observedAtMs)) };
+  return isFresh(snapshot, snapshot, nowMs)
+    ? snapshot
+    : trackProblems(snapshot, { ...snapshot, observedAtMs: nowMs });
+}
+
+function advance(
+  before: IncidentState,
+  upgraded: IncidentState,
+  snapshot: ClusterSnapshot,
+  context: Context,
+): Outcome {
+  const {
+    nowMs,
+    settings: { afterMs },
+    silences,
+  } = context;
+  const { problems: records = [] } = snapshot;
+  if (before.problems.length === 0 && !records.some(isNotified)) return outcomeOf(before, upgraded);
+  const situation = situationOf(snapshot, nowMs);
+  const state = replacePlaceholders(upgraded, records);
+  const changes = track(state.problems, recordsFor(state.problems, situation), {
+    afterMs,
+    nowMs,
+    situation,
+  });
+  const problems = markSilenced(changes.problems, silences, state.cluster, nowMs);
+  return apply(before, joinCauses({ ...state, problems }, changes.ended), changes, situation, context);
+}
+
 /** Advances the state with the cluster's latest snapshot. Call it about once a second. */
 export function step(before: IncidentState, snapshot: ClusterSnapshot, context: Context): Outcome {
-  const { nowMs, settings } = context;
-  const observation = observe(before, snapshot, nowMs);
-  const state = replacePlaceholders(assignChannels(before, settings.channels), observation.findings);
-  const { problems, recent, ...changes } = track(state, observation, settings.afterMs, nowMs);
-  const news = announceRun(state.announced ?? [], snapshot, settings.channels, context.publicUrl, nowMs);
-  const outcome = apply(
-    before,
-    { ...state, name: snapshot.cluster.name, problems, recent, ...(news && { announced: news.announced }) },
-    changes,
-    observation,
-    context,
-  );
+  const { nowMs, settings, publicUrl } = context;
+  const news = announceRun(before.announced ?? [], snapshot, settings.channels, publicUrl, nowMs);
+  const state = {
+    ...upgradeState(before, settings.channels),
+    name: snapshot.cluster.name,
+    ...(news && { announced: news.announced }),
+  };
+  const outcome = advance(before, state, withCurrentProblems(snapshot, nowMs), context);
   return news === null ? outcome : { ...outcome, messages: [...outcome.messages, ...news.messages] };
 }
 
@@ -165,7 +223,7 @@ export function acknowledge(
   const acknowledgment = { atMs, by, comment };
   const entry = { atMs, kind: 'acknowledged', text: describeAcknowledgment(acknowledgment) } as const;
   const incident = withEntry({ ...before.incident, acknowledgment }, entry);
-  const assigned = assignChannels(before, settings.channels);
+  const assigned = upgradeState(before, settings.channels);
   const problems = assigned.problems.map((problem) => ({ ...problem, isAcknowledged: problem.isOpen }));
   // A repetition is not news, but it covers the silenced problems that have begun in the meantime.
   if (hasAcknowledgment(before.incident, acknowledgment)) return outcomeOf(before, { ...assigned, problems });
@@ -181,7 +239,7 @@ export function acknowledge(
 
 /** Closes the incident of a cluster that was removed from the configuration, since it can never resolve. */
 export function closeIncident(before: IncidentState, context: Context): Outcome {
-  const state = assignChannels(before, context.settings.channels);
+  const state = upgradeState(before, context.settings.channels);
   const ended = state.problems
     .filter(({ isOpen }) => isOpen)
     .map((problem) => ({
@@ -189,13 +247,13 @@ export function closeIncident(before: IncidentState, context: Context): Outcome 
       outcome: 'unmonitored' as const,
       endedAtMs: Math.max(problem.startedAtMs, context.nowMs),
     }));
-  return apply(before, { ...state, problems: [], recent: [] }, { changed: [], ended }, null, context);
+  return apply(before, { ...state, problems: [] }, { changed: [], ended }, null, context);
 }
 
 /** Converts the open alerts of an older version, so that they end normally and are not sent again. */
 export function adoptAlerts(cluster: string, alerts: readonly LegacyAlert[], nowMs: number): IncidentState {
   const state = { ...initialState(cluster), ...placeholdersOf(alerts, nowMs), remindFromMs: nowMs };
-  const incident = updateRecord(state, state.problems, { changed: [], ended: [] }, nowMs)?.incident;
+  const incident = updateRecord(state, state.problems, { changed: [], ended: [] }, null, nowMs)?.incident;
   if (incident === undefined) return initialState(cluster);
   const entries = alerts.toSorted((a, b) => a.beganAtMs - b.beganAtMs);
   const history = entries.map(({ beganAtMs, text }, index): Incident['history'][number] => ({

@@ -1,12 +1,12 @@
 /** Turns the changes of an incident into alerts and into messages for each channel. */
 import { MINUTE_MS } from '../../../domain/time.ts';
-import type { OpenAlert, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { IncidentState, OpenAlert, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Alert, AlertMessage } from '../../../wire/alerts.ts';
-import { worstSeverity } from './causes.ts';
 import { idOf, revisionsOf } from './ids.ts';
 import { summaryOf } from './record.ts';
 import { type Recipient, accepts, concerns } from './routing.ts';
-import type { Changes, EndedProblem } from './tracking.ts';
+import { worstSeverity } from './seriousness.ts';
+import { type Changes, type EndedProblem, isEndNews } from './tracking.ts';
 import { type Report, type Wording, describeAlert, wordChanges } from './wording.ts';
 
 export type Addressed = { channel: string; message: AlertMessage };
@@ -17,7 +17,6 @@ export type Dispatch = Report & {
   /** Whether the incident was acknowledged before this change. */
   wasAcknowledged: boolean;
   publicUrl: string | null;
-  isSilenced(problem: TrackedProblem): boolean;
 };
 
 const membersOf = (problems: readonly TrackedProblem[]): string[] => [
@@ -60,8 +59,24 @@ const knownTo = <T extends TrackedProblem>(channel: Recipient, problems: readonl
   problems.filter((problem) => notifiedRevision(problem, channel) > 0);
 
 /** A problem that is no longer observed when its silence ends is reported only if it reappears. */
-const isReportable = (problem: TrackedProblem, dispatch: Dispatch): boolean =>
-  problem.status === 'present' && !dispatch.isSilenced(problem);
+const isReportable = ({ status, isSilenced }: TrackedProblem): boolean => status === 'present' && !isSilenced;
+
+/** A consequence joins the alerts of its cause, and counts as known to the channels that know the cause. */
+export function joinCauses(state: IncidentState, ended: readonly EndedProblem[]): IncidentState {
+  const consequences = Map.groupBy(state.problems, ({ follows }) => follows);
+  const byKey = new Map([...state.problems, ...ended].map((problem) => [problem.key, problem]));
+  const problems = state.problems.map((problem) => {
+    const inherited = (byKey.get(problem.follows ?? '')?.notified ?? [])
+      .filter(({ channel }) => problem.notified.every((own) => own.channel !== channel))
+      .map(({ channel }) => ({ channel, revision: problem.revision }));
+    return { ...problem, notified: [...problem.notified, ...inherited] };
+  });
+  const alerts = state.alerts.map((alert) => {
+    const added = alert.keys.flatMap((key) => consequences.get(key) ?? []).map(({ key }) => key);
+    return { ...alert, keys: [...new Set([...alert.keys, ...added])] };
+  });
+  return { ...state, problems, alerts };
+}
 
 const latestEnd = (ended: readonly EndedProblem[], fromMs: number): number =>
   ended.reduce((latest, { endedAtMs }) => Math.max(latest, endedAtMs), fromMs);
@@ -123,7 +138,7 @@ function updateAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem
   const { cluster } = dispatch.incident;
   const { open, changed, messages } = endAlerts(alerts, ended, dispatch);
   const fresh = dispatch.open.filter(
-    (each) => each.revision > each.alertedRevision && isReportable(each, dispatch),
+    (each) => each.follows === null && each.revision > each.alertedRevision && isReportable(each),
   );
   for (const group of Map.groupBy(fresh, isHosted).values()) {
     const alert: Alert = {
@@ -179,6 +194,15 @@ function changeMessage(channel: Recipient, changes: Changes, dispatch: Dispatch)
   return createMessage(id, isFirst ? 'began' : later, wording, alert, dispatch);
 }
 
+function endsFor(channel: Recipient, ended: readonly EndedProblem[], dispatch: Dispatch): EndedProblem[] {
+  const { open, introducedTo } = dispatch;
+  const known = knownTo(channel, ended);
+  if (known.length > 0) return knownTo(channel, open).length === 0 ? known : known.filter(isEndNews);
+  // The channel's last message said what was still wrong. A pager has already closed its alert.
+  const isPager = channel.type === 'pagerduty' || channel.type === 'alertmanager';
+  return open.length === 0 && introducedTo.includes(channel.name) && !isPager ? [...ended] : [];
+}
+
 /** Returns the messages, the changed alerts, and the open alerts and problems with what was sent. */
 export function notifyChanges(
   alerts: readonly OpenAlert[],
@@ -191,10 +215,11 @@ export function notifyChanges(
   for (const channel of dispatch.channels) {
     const changed = dispatch.open.filter((problem) => {
       const revision = notifiedRevision(problem, channel);
-      const isRelevant = revision > 0 || concerns(channel, dispatch.incident.cluster, problem);
-      return problem.revision > revision && isRelevant && isReportable(problem, dispatch);
+      const isRelevant =
+        revision > 0 || (problem.follows === null && concerns(channel, dispatch.incident.cluster, problem));
+      return problem.revision > revision && isRelevant && isReportable(problem);
     });
-    const changes = { changed, ended: knownTo(channel, ended) };
+    const changes = { changed, ended: endsFor(channel, ended, dispatch) };
     if (changed.length + changes.ended.length === 0) continue;
     for (const problem of changed) sentTo.set(problem, [...(sentTo.get(problem) ?? []), channel.name]);
     const message = changeMessage(channel, changes, dispatch);
@@ -225,9 +250,7 @@ export function notifyStatus(
 ): Addressed[] {
   return dispatch.channels.flatMap((channel) => {
     const known = knownTo(channel, dispatch.open);
-    const isDue = known.some(
-      (each) => kind === 'acknowledged' || (each.status !== 'clear' && !dispatch.isSilenced(each)),
-    );
+    const isDue = known.some((each) => kind === 'acknowledged' || isReportable(each));
     if (!isDue || !accepts(channel, kind)) return [];
     const alert = incidentAlert(known, wording.text, dispatch);
     return {

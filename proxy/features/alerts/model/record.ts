@@ -1,4 +1,5 @@
 /** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
+import type { Situation } from '../../../domain/problems/situation.ts';
 import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type {
   Acknowledgment,
@@ -7,10 +8,11 @@ import type {
   IncidentSummary,
   Problem,
 } from '../../../wire/incident.ts';
-import { compareSeriousness, worstSeverity } from './causes.ts';
+import { asPastTitle, inTense, spanOf, titleOf } from './clauses.ts';
 import { idOf, revisionsOf } from './ids.ts';
+import { compareSeriousness, worstSeverity } from './seriousness.ts';
 import type { Changes } from './tracking.ts';
-import { describeChanges, describeResolution, textOf, titleOf } from './wording.ts';
+import { describeChanges, describeResolution } from './wording.ts';
 
 /** Applies separately to open and to ended problems. */
 const MAX_PROBLEMS = 500;
@@ -18,7 +20,8 @@ const MAX_ENTRIES = 200;
 
 export function summaryOf(incident: Incident): IncidentSummary {
   const { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
-  return { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment };
+  const bound = incident.endedAfterMs === undefined ? {} : { endedAfterMs: incident.endedAfterMs };
+  return { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, ...bound, acknowledgment };
 }
 
 /** Whether the incident already has this acknowledgment, as when a client retries after a timeout. */
@@ -37,17 +40,18 @@ export function withEntry(incident: Incident, entry: IncidentEntry): Incident {
 }
 
 function toProblem(problem: TrackedProblem, endedAtMs: number | null): Problem {
-  const { key, subject, cause, severity, startedAtMs, witnessed, isFlapping, change, recurrences } = problem;
+  const { key, subject, cause, severity, causedBy, isSilenced, isFlapping, change, recurrences } = problem;
   const flaps = isFlapping || change === 'settled' ? { flaps: recurrences } : {};
   return {
     key,
     subject,
     cause,
     severity,
-    text: textOf(problem),
-    startedAtMs,
-    witnessed,
-    endedAtMs,
+    text: titleOf([problem], inTense('present')),
+    pastText: titleOf([problem], inTense('past')),
+    ...spanOf(problem, endedAtMs),
+    ...(causedBy !== undefined && { causedBy }),
+    ...(isSilenced && { silenced: true }),
     ...flaps,
   };
 }
@@ -62,20 +66,34 @@ function limit(problems: readonly Problem[]): readonly Problem[] {
   return [...new Set([first, last, ...problems.toSorted(compareSeriousness)])].slice(0, MAX_PROBLEMS);
 }
 
-function entryOf(incident: Incident, changes: Changes, nowMs: number): IncidentEntry {
+function entryOf(
+  incident: Incident,
+  changes: Changes,
+  situation: Situation | null,
+  nowMs: number,
+): IncidentEntry {
   if (incident.endedAtMs !== null)
-    return { atMs: nowMs, kind: 'resolved', text: describeResolution(incident, changes.ended) };
-  const text = describeChanges(changes, nowMs);
+    return { atMs: nowMs, kind: 'resolved', text: describeResolution(incident, changes.ended, situation) };
+  const text = describeChanges(changes, situation, nowMs);
   if (incident.history.length === 0) return { atMs: nowMs, kind: 'opened', text };
   const isFlapping = changes.changed.some(({ change }) => change === 'flapping');
   return { atMs: nowMs, kind: isFlapping ? 'flapping' : 'updated', text };
 }
 
 /** A resolved incident is named after its most serious problem, which may have ended long before. */
-function finalTitle(problems: readonly Problem[], { ended }: Changes): string {
+function finalTitle(problems: readonly Problem[], { ended }: Changes): Pick<Incident, 'title' | 'pastTitle'> {
   const [worst] = problems.toSorted(compareSeriousness);
   const isLast = worst === undefined || ended.some((each) => compareSeriousness(each, worst) <= 0);
-  return isLast ? titleOf(ended) : worst.text;
+  return isLast
+    ? { title: titleOf(ended), pastTitle: titleOf(ended, asPastTitle) }
+    : { title: worst.text, pastTitle: worst.pastText ?? worst.text };
+}
+
+/** The end is a bound unless a problem was observed to last until then. */
+function endOf(ended: readonly Problem[]): Pick<Incident, 'endedAtMs' | 'endedAfterMs'> {
+  const endedAtMs = Math.max(...ended.map((each) => each.endedAtMs ?? 0));
+  const endedAfterMs = Math.max(...ended.map((each) => each.endedAfterMs ?? each.endedAtMs ?? 0));
+  return { endedAtMs, ...(endedAfterMs < endedAtMs && { endedAfterMs }) };
 }
 
 /** Returns the incident after the changes, or null if there is none. `open` lists the open problems. */
@@ -83,6 +101,7 @@ export function updateRecord(
   state: IncidentState,
   open: readonly TrackedProblem[],
   changes: Changes,
+  situation: Situation | null,
   nowMs: number,
 ): { incident: Incident; droppedProblems: number } | null {
   const { cluster, incident: before } = state;
@@ -97,21 +116,19 @@ export function updateRecord(
   const problems = [...ended, ...limit(open.map((problem) => toProblem(problem, null)))].toSorted(byStart);
   const isResolved = open.length === 0;
   const incident: Incident = {
-    id: before?.id ?? idOf(cluster, revisionsOf(open)[0]),
+    id: before?.id ?? idOf(cluster, revisionsOf(open.filter(({ follows }) => follows === null))[0]),
     cluster,
-    title: isResolved ? finalTitle(problems, changes) : titleOf(open),
+    ...(isResolved ? finalTitle(problems, changes) : { title: titleOf(open) }),
     severity: worstSeverity(problems),
     currentSeverity: isResolved ? null : worstSeverity(open),
     startedAtMs: problems[0]?.startedAtMs ?? nowMs,
-    endedAtMs: isResolved ? Math.max(...ended.map(({ endedAtMs }) => endedAtMs ?? nowMs)) : null,
+    ...(isResolved ? endOf(ended) : { endedAtMs: null }),
     acknowledgment: before?.acknowledgment ?? null,
     problems,
     ...(omittedProblems > 0 && { omittedProblems }),
     history: before?.history ?? [],
   };
-  const hasChanges = changes.changed.length + changes.ended.length > 0;
-  return {
-    incident: hasChanges ? withEntry(incident, entryOf(incident, changes, nowMs)) : incident,
-    droppedProblems,
-  };
+  const entry =
+    changes.changed.length + changes.ended.length > 0 && entryOf(incident, changes, situation, nowMs);
+  return { incident: entry && entry.text !== '' ? withEntry(incident, entry) : incident, droppedProblems };
 }

@@ -1,8 +1,9 @@
 /** Decides which problems concern a channel, and which are silenced. */
 import type { AlertChannel } from '../../../config/config.ts';
+import { memberDownKey } from '../../../domain/problems/record.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { AlertMessage, Silence } from '../../../wire/alerts.ts';
-import { isTotalOutage } from './causes.ts';
+import { isTotalOutage } from './seriousness.ts';
 
 export type Recipient = Pick<
   AlertChannel,
@@ -41,20 +42,27 @@ export function wantsAnnouncement(channel: Recipient, cluster: string, member: s
   );
 }
 
-export function silenceTest(
+/** A member's silence also covers what its problems have caused. A quorum loss has no single cause. */
+export function markSilenced(
+  problems: readonly TrackedProblem[],
   silences: readonly Silence[],
   cluster: string,
   nowMs: number,
-): (problem: TrackedProblem) => boolean {
+): TrackedProblem[] {
   const active = silences.filter(
     (each) => each.fromMs <= nowMs && nowMs < each.toMs && (each.cluster ?? cluster) === cluster,
   );
-  return ({ subject }) =>
+  const members = new Map(problems.map(({ key, subject }) => [key, subject.member]));
+  const isSilenced = ({ subject, causedBy = '' }: TrackedProblem): boolean =>
     active.some(({ member, instance }) =>
       instance === undefined
-        ? member === null || member === subject.member
+        ? member === null ||
+          member === subject.member ||
+          member === members.get(causedBy) ||
+          causedBy === memberDownKey(member)
         : subject.kind === 'instance' &&
           subject.name === instance.name &&
           subject.project === instance.project,
     );
+  return problems.map((problem) => ({ ...problem, isSilenced: isSilenced(problem) }));
 }

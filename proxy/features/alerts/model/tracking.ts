@@ -1,182 +1,235 @@
-/** Follows each problem from its first evidence to its end, with the delay and flap damping. */
-import { LEVEL_RANK } from '../../../domain/problems/record.ts';
+/** Decides when the start, the progress and the end of each recorded problem are reported. */
+import { isDeepStrictEqual } from 'node:util';
+import { reasonsOf } from '../../../domain/problems/reasons.ts';
+import { LEVEL_RANK, isFlapping, isOpenProblem } from '../../../domain/problems/record.ts';
+import { KINDS } from '../../../domain/problems/registry.ts';
+import type { Situation } from '../../../domain/problems/situation.ts';
 import { HOUR_MS, SECOND_MS } from '../../../domain/time.ts';
-import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
-import { delayOf, isOutage } from './causes.ts';
-import type { Finding } from './findings.ts';
-import type { Observation } from './observation.ts';
+import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { ProblemRecord } from '../../../wire/problem.ts';
+import { isClusterOutage, isMemberOutage } from './seriousness.ts';
+import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
 
 export type EndedProblem = TrackedProblem & { endedAtMs: number };
 
 /** `changed` lists the open problems that have a new revision. */
 export type Changes = { changed: TrackedProblem[]; ended: EndedProblem[] };
 
-/** A problem is flapping when it occurs for the third time. */
-const FLAPPING_RECURRENCES = 2;
-const MAX_RECENT = 2000;
+export type RecordsByKey = ReadonlyMap<string, ProblemRecord>;
+
+type Moment = { afterMs: number; nowMs: number; situation: Situation };
 
 /** How much longer an end waits for similar problems, so that they share one notification. */
 const MAX_BATCH_MS = 10 * SECOND_MS;
 
-/** A state that lasts this long is stable. It is 10 minutes with the default delay. */
-const stableAfter = (afterMs: number): number => Math.max(Math.min(40 * afterMs, HOUR_MS), 2 * afterMs);
+/** How long a flapping problem must keep its state before that is reported. It is 10 minutes by default. */
+const dampingOf = (afterMs: number): number => Math.max(Math.min(40 * afterMs, HOUR_MS), 2 * afterMs);
 
-export function createProblem(
-  { key, subject, cause, severity, label, predicate, since }: Omit<Finding, 'detail' | 'role'>,
-  nowMs: number,
-  previous?: IncidentState['recent'][number],
-): TrackedProblem {
-  const startedAtMs = Math.min(nowMs, Math.max(since?.atMs ?? nowMs, previous?.endedAtMs ?? -Infinity));
-  return {
-    key,
-    subject,
-    cause,
-    severity,
-    label,
-    predicate,
-    startedAtMs,
-    witnessed: since?.witnessed ?? true,
-    firstSeenMs: nowMs,
-    isOpen: false,
-    status: 'present',
-    presentSinceMs: startedAtMs,
-    clearSinceMs: null,
-    clearSeenMs: null,
-    outcome: null,
-    recurrences: previous === undefined ? 0 : previous.recurrences + 1,
-    isFlapping: false,
-    revision: 0,
-    change: 'began',
-    alertedRevision: 0,
-    notified: [],
-    isAcknowledged: false,
-  };
+const delayOf = (problem: TrackedProblem, afterMs: number): number =>
+  Math.max(afterMs, hasKind(problem) ? (KINDS[problem.code].delayMs ?? 0) : 0);
+
+const isFault = (record: ProblemRecord): boolean =>
+  isOpenProblem(record) &&
+  !record.planned &&
+  (record.level !== 'notice' || KINDS[record.code].notifies === 'all');
+
+export function isNotified(record: ProblemRecord): boolean {
+  const { notifies } = KINDS[record.code];
+  return isFault(record) && notifies !== 'none' && (notifies !== 'uncaused' || record.causedBy === undefined);
 }
+
+/** The end of a consequence is news only if it changed on the way, as when its instances were restarted. */
+export const isEndNews = ({ follows, outcome, progressAtMs, change }: TrackedProblem): boolean =>
+  follows === null || (outcome === null && (progressAtMs !== null || change === 'progressed'));
 
 const revise = (problem: TrackedProblem, change: TrackedProblem['change']): TrackedProblem =>
   problem.isOpen ? { ...problem, change, revision: problem.revision + 1 } : problem;
 
 /** Clamps to the current time, so that a clock that was set backwards does not delay notifications. */
-const clampTimes = (problem: TrackedProblem, nowMs: number): TrackedProblem => ({
-  ...problem,
-  startedAtMs: Math.min(problem.startedAtMs, nowMs),
-  firstSeenMs: Math.min(problem.firstSeenMs, nowMs),
-  presentSinceMs: Math.min(problem.presentSinceMs, nowMs),
-  clearSinceMs: problem.clearSinceMs === null ? null : Math.min(problem.clearSinceMs, nowMs),
-  clearSeenMs: problem.clearSeenMs === null ? null : Math.min(problem.clearSeenMs, nowMs),
-});
+function clampTimes(problem: TrackedProblem, nowMs: number): TrackedProblem {
+  const next = { ...problem };
+  for (const field of [
+    'startedAtMs',
+    'firstSeenMs',
+    'presentSinceMs',
+    'clearSinceMs',
+    'clearSeenMs',
+    'progressAtMs',
+  ] as const)
+    if ((next[field] ?? nowMs) > nowMs) next[field] = nowMs;
+  return next;
+}
 
-function withFinding(problem: TrackedProblem, finding: Finding, nowMs: number): TrackedProblem {
-  const { subject, cause, severity, label, predicate, role, since } = finding;
+function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowMs: number): TrackedProblem {
+  const isClear = problem.status === 'clear';
+  if (record === undefined || (record.planned && (isClear || !problem.isOpen)))
+    return { ...problem, status: 'clear', clearSeenMs: problem.clearSeenMs ?? nowMs };
+  const { state, end, causedBy, since, params } = record;
+  const { causedBy: _causedBy, ...rest } = problem;
   const next: TrackedProblem = {
-    ...problem,
-    status: 'present',
-    clearSinceMs: null,
-    clearSeenMs: null,
-    outcome: null,
+    ...rest,
+    // A phase of the recovery does not rename the problem.
+    ...(hasKind(problem) && (state === 'present' || record.code === problem.code) && descriptionOf(record)),
+    ...(causedBy !== undefined && { causedBy }),
+    ...(problem.follows !== null && !isDeepStrictEqual(params, problem.params) && { progressAtMs: nowMs }),
+    isNotice: record.level === 'notice',
+    status: end === undefined ? state : 'clear',
+    presentSinceMs: Math.max(problem.startedAtMs, since.atMs),
+    recurrences: Math.max(problem.recurrences, record.earlierStarts?.length ?? 0),
+    isFlapping: problem.isOpen ? problem.isFlapping : isFlapping(record),
+    clearSinceMs: end?.atMs ?? null,
+    clearAfterMs: end?.afterMs ?? null,
+    clearSeenMs: end === undefined ? null : (problem.clearSeenMs ?? nowMs),
+    outcome: end === undefined || end.outcome === 'recovered' ? null : end.outcome,
   };
-  if (problem.clearSinceMs !== null && role !== 'recovering') {
-    next.presentSinceMs = Math.min(nowMs, Math.max(since?.atMs ?? nowMs, problem.clearSinceMs));
-    if (problem.isFlapping) next.recurrences += 1;
-  }
-  // The election that follows a database outage is the last phase of that outage.
-  if (role === 'recovering' || (cause === 'electing' && problem.cause !== cause))
-    return { ...next, status: 'recovering' };
-  const described = { ...next, subject, cause, label, predicate };
+  if (next.status !== 'present') return next;
+  if (!isNotified(record)) return next.isOpen ? next : { ...next, status: 'recovering', firstSeenMs: nowMs };
+  if (next.follows !== null) return revise({ ...next, follows: null, progressAtMs: null }, 'began');
+  const severity = severityOf(record);
   return LEVEL_RANK[severity] > LEVEL_RANK[problem.severity]
-    ? revise({ ...described, severity, isAcknowledged: false }, 'escalated')
-    : described;
+    ? revise({ ...next, severity, isAcknowledged: false }, 'escalated')
+    : next;
 }
 
-function update(problem: TrackedProblem, observation: Observation, nowMs: number): TrackedProblem {
-  const finding = observation.findings.get(problem.key);
-  if (finding !== undefined && (problem.isOpen || finding.role !== 'expected'))
-    return withFinding(problem, finding, nowMs);
-  if (!problem.isOpen) return { ...problem, status: 'clear', clearSinceMs: problem.clearSinceMs ?? nowMs };
-  const absence = observation.absenceOf(problem);
-  if (absence.status !== 'clear') return { ...problem, status: absence.status, clearSeenMs: null };
-  const clearSinceMs = problem.clearSinceMs ?? absence.atMs;
-  return {
-    ...problem,
-    status: 'clear',
-    clearSinceMs,
-    clearSeenMs: problem.clearSeenMs ?? nowMs,
-    outcome: absence.outcome,
-  };
-}
+const fromRecord = (record: ProblemRecord, nowMs: number): TrackedProblem =>
+  update(createProblem(descriptionOf(record), severityOf(record), record.since, nowMs), record, nowMs);
 
 const isPending = ({ isOpen, status }: TrackedProblem): boolean => !isOpen && status === 'present';
 
+const openByKey = (problems: readonly TrackedProblem[]): Map<string | null | undefined, TrackedProblem> =>
+  new Map(problems.filter(({ isOpen }) => isOpen).map((problem) => [problem.key, problem]));
+
 /** Opens the problems that are due, and with them the younger ones that are part of the same failure. */
-function openDue(problems: readonly TrackedProblem[], afterMs: number, nowMs: number): TrackedProblem[] {
-  const isDue = (problem: TrackedProblem): boolean =>
-    nowMs - problem.firstSeenMs >= delayOf(problem, afterMs);
-  const groupOf = (problem: TrackedProblem): string => (isOutage(problem) ? 'outage' : problem.cause);
-  const dueGroups = new Set(problems.filter((each) => isPending(each) && isDue(each)).map(groupOf));
-  return problems.map((problem) => {
-    if (!isPending(problem) || !dueGroups.has(groupOf(problem))) return problem;
-    if (nowMs - problem.firstSeenMs < delayOf(problem, afterMs) - afterMs) return problem;
-    const isFlapping = problem.recurrences >= FLAPPING_RECURRENCES;
-    return revise({ ...problem, isOpen: true, isFlapping }, isFlapping ? 'flapping' : 'began');
-  });
+function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment): TrackedProblem[] {
+  const leftMs = (problem: TrackedProblem): number => problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
+  const groupOf = (problem: TrackedProblem): string =>
+    isMemberOutage(problem) || isClusterOutage(problem) ? 'outage' : problem.cause;
+  const dueGroups = new Set(problems.filter((each) => isPending(each) && leftMs(each) <= 0).map(groupOf));
+  return problems.map((problem) =>
+    isPending(problem) && dueGroups.has(groupOf(problem)) && leftMs(problem) <= afterMs
+      ? revise({ ...problem, isOpen: true }, problem.isFlapping ? 'flapping' : 'began')
+      : problem,
+  );
 }
 
-function settle(problem: TrackedProblem, afterMs: number, nowMs: number): TrackedProblem {
-  const isStable = problem.status === 'present' && nowMs - problem.presentSinceMs >= stableAfter(afterMs);
-  const wasReportedLongAgo = nowMs - problem.firstSeenMs >= stableAfter(afterMs);
-  return problem.isFlapping && isStable && wasReportedLongAgo
+/** Adds the faults that an open problem has caused and that are not notified themselves. */
+function withConsequences(
+  problems: readonly TrackedProblem[],
+  records: RecordsByKey,
+  nowMs: number,
+): TrackedProblem[] {
+  const open = openByKey(problems);
+  // An outage of the whole cluster stands for the outages of its members, which it hides.
+  const outage = [...open.values()].find(isClusterOutage);
+  const all = new Map(problems.map((problem) => [problem.key, problem]));
+  for (const record of records.values()) {
+    const { key, causedBy, state: status } = record;
+    const cause = causedBy === undefined ? undefined : (open.get(causedBy) ?? outage);
+    if (cause === undefined || open.has(key) || !isFault(record) || isNotified(record)) continue;
+    all.set(key, {
+      ...fromRecord(record, nowMs),
+      status,
+      follows: cause.key,
+      isOpen: true,
+      isFlapping: false,
+      revision: 1,
+    });
+  }
+  return [...all.values()];
+}
+
+function settle(problem: TrackedProblem, { afterMs, nowMs }: Moment): TrackedProblem {
+  const stableMs = nowMs - Math.max(problem.presentSinceMs, problem.firstSeenMs);
+  return problem.isFlapping && problem.status === 'present' && stableMs >= dampingOf(afterMs)
     ? revise({ ...problem, isFlapping: false }, 'settled')
     : problem;
 }
 
-function findEnded(problems: readonly TrackedProblem[], afterMs: number, nowMs: number): TrackedProblem[] {
-  const open = problems.filter(({ isOpen }) => isOpen);
-  const overdueMs = ({ clearSeenMs, isFlapping }: TrackedProblem): number =>
-    nowMs - (clearSeenMs ?? nowMs) - (isFlapping ? stableAfter(afterMs) : afterMs);
+function findEnded(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment): TrackedProblem[] {
+  const open = openByKey(problems);
+  const overdueMs = (problem: TrackedProblem): number =>
+    nowMs - (problem.clearSeenMs ?? nowMs) - (problem.isFlapping ? dampingOf(afterMs) : afterMs);
   const batchMs = Math.min(afterMs, MAX_BATCH_MS);
-  const clearing = open.filter((each) => each.status === 'clear' && overdueMs(each) >= -batchMs);
-  const ended = [...Map.groupBy(clearing, ({ cause }) => cause).values()].flatMap((group) => {
-    const due = group.filter((each) => overdueMs(each) >= 0);
-    return due.length === group.length || due.some((each) => overdueMs(each) >= batchMs) ? due : [];
+  const clear = [...open.values()].filter(({ status }) => status === 'clear');
+  // A problem and its consequences share one notification if they recover together.
+  const waiting = new Set(clear.filter((each) => overdueMs(each) < 0).map(({ follows }) => follows));
+  const groups = Map.groupBy(
+    clear.filter((each) => overdueMs(each) >= -batchMs),
+    ({ cause }) => cause,
+  );
+  const ready = new Set(
+    [...groups.values()].flatMap((group) => {
+      const due = group.filter((each) => overdueMs(each) >= 0 && !waiting.has(each.key));
+      return due.length === group.length || due.some((each) => overdueMs(each) >= batchMs) ? due : [];
+    }),
+  );
+  const ended = [...ready].filter(({ follows }) => {
+    const cause = open.get(follows);
+    return cause === undefined || ready.has(cause) || (cause.status === 'present' && !cause.isFlapping);
   });
   // Do not resolve the incident while another problem is about to join it.
-  const isJoining = problems.some((each) => isPending(each) && delayOf(each, afterMs) === afterMs);
-  return isJoining && ended.length === open.length ? [] : ended;
+  const causes = new Set([...open.values()].flatMap(({ key, causedBy }) => [key, causedBy ?? key]));
+  const isJoining = problems.some((each) =>
+    causes.has(each.causedBy ?? '')
+      ? !each.isOpen && each.status !== 'clear'
+      : isPending(each) && delayOf(each, afterMs) === afterMs,
+  );
+  return isJoining && ended.length === open.size ? [] : ended;
+}
+
+/** Reports the changes of a consequence with the next notification, or once they have paused. */
+function withProgress(
+  problems: readonly TrackedProblem[],
+  records: RecordsByKey,
+  hasNews: boolean,
+  { afterMs, nowMs, situation }: Moment,
+): TrackedProblem[] {
+  const open = openByKey(problems);
+  return problems.map((problem) => {
+    const { progressAtMs, status, follows } = problem;
+    const cause = open.get(follows);
+    if (progressAtMs === null || status !== 'present' || cause?.isFlapping) return problem;
+    const isDue = nowMs - progressAtMs >= afterMs && (cause?.status ?? 'present') === 'present';
+    const record = records.get(problem.key);
+    if (record === undefined || !(hasNews || isDue)) return problem;
+    const next = { ...problem, progressAtMs: null };
+    // A change is no news while the kind has nothing to say.
+    return reasonsOf([record], situation).length === 0 ? next : revise(next, 'progressed');
+  });
 }
 
 export function track(
-  state: IncidentState,
-  observation: Observation,
-  afterMs: number,
-  nowMs: number,
-): Changes & Pick<IncidentState, 'problems' | 'recent'> {
-  const known = new Map(state.problems.map((problem) => [problem.key, problem]));
-  const stableMs = stableAfter(afterMs);
-  const recent = new Map(
-    state.recent.filter(({ endedAtMs }) => Math.abs(nowMs - endedAtMs) < stableMs).map((r) => [r.key, r]),
-  );
-  const added = [...observation.findings.values()]
-    .filter(({ key, role }) => role === 'fault' && !known.has(key))
-    .map((finding) => createProblem(finding, nowMs, recent.get(finding.key)));
-  const updated = state.problems
-    .map((problem) => settle(update(clampTimes(problem, nowMs), observation, nowMs), afterMs, nowMs))
-    .filter(({ isOpen, clearSinceMs }) => isOpen || clearSinceMs === null || nowMs - clearSinceMs < afterMs);
-  const all = openDue([...updated, ...added], afterMs, nowMs);
+  before: readonly TrackedProblem[],
+  records: RecordsByKey,
+  moment: Moment,
+): Changes & { problems: TrackedProblem[] } {
+  const { afterMs, nowMs } = moment;
+  const { watchedSinceMs } = moment.situation.snapshot;
+  const revisions = new Map(before.map(({ key, revision }) => [key, revision]));
+  const isChanged = ({ key, revision, follows, change }: TrackedProblem): boolean =>
+    revision > (revisions.get(key) ?? 0) && (follows === null || change === 'progressed');
+  const added = [...records.values()]
+    .filter((record) => !revisions.has(record.key) && isNotified(record))
+    .filter(({ state, causedBy }) => state === 'present' || causedBy !== undefined)
+    .toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }))
+    .map((record) => fromRecord(record, nowMs));
+  const updated = before
+    .map((problem) => settle(clampTimes(update(problem, records.get(problem.key), nowMs), nowMs), moment))
+    .filter(({ isOpen, clearSeenMs }) => isOpen || clearSeenMs === null || nowMs - clearSeenMs < afterMs);
+  const all = withConsequences(openDue([...updated, ...added], moment), records, nowMs);
 
   // The first snapshots after Rollcall's start can be incomplete.
-  const hasJustStarted = Math.abs(nowMs - observation.snapshot.watchedSinceMs) < afterMs;
-  const ending = new Set(hasJustStarted ? [] : findEnded(all, afterMs, nowMs));
+  const ending = new Set(Math.abs(nowMs - watchedSinceMs) < afterMs ? [] : findEnded(all, moment));
   const ended = [...ending].map((problem) => ({
     ...problem,
     endedAtMs: Math.max(problem.startedAtMs, problem.clearSinceMs ?? nowMs),
   }));
-  for (const { key, endedAtMs, presentSinceMs, recurrences } of ended)
-    recent.set(key, { key, endedAtMs, recurrences: endedAtMs - presentSinceMs < stableMs ? recurrences : 0 });
-  const problems = all.filter((problem) => !ending.has(problem));
-  return {
-    problems,
-    recent: [...recent.values()].slice(-MAX_RECENT),
-    changed: problems.filter(({ key, revision }) => revision > (known.get(key)?.revision ?? 0)),
-    ended,
-  };
+  const remaining = all.filter((problem) => !ending.has(problem));
+  const problems = withProgress(
+    remaining,
+    records,
+    ended.some(isEndNews) || remaining.some(isChanged),
+    moment,
+  );
+  return { problems, changed: problems.filter(isChanged), ended };
 }

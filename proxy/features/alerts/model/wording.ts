@@ -1,51 +1,43 @@
-/** Builds the sentences of notifications and of an incident's history. */
-import { formatPreciseDuration } from '../../../domain/duration.ts';
-import { nameList } from '../../../domain/problems/phrases.ts';
+/** Builds the texts of notifications and of an incident's history. */
+import { formatSpan } from '../../../domain/incident-span.ts';
+import { shapeOf } from '../../../domain/member-status.ts';
+import { is } from '../../../domain/problems/kind.ts';
+import { reasonsOf } from '../../../domain/problems/reasons.ts';
+import { DATABASE_KEY } from '../../../domain/problems/record.ts';
+import { KINDS } from '../../../domain/problems/registry.ts';
+import type { Situation } from '../../../domain/problems/situation.ts';
 import { diagnoseUnreachable } from '../../../domain/unreachable.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Acknowledgment, Incident, Severity } from '../../../wire/incident.ts';
-import { compareSeriousness, worstSeverity } from './causes.ts';
-import type { Observation } from './observation.ts';
-import type { Changes, EndedProblem } from './tracking.ts';
+import type { Member } from '../../../wire/snapshot.ts';
+import {
+  asEnded,
+  asTitle,
+  continued,
+  describeEnds,
+  describeState,
+  inTense,
+  sentences,
+  spanOf,
+  titleOf,
+} from './clauses.ts';
+import { compareSeriousness, isMemberOutage, worstSeverity } from './seriousness.ts';
+import { hasKind } from './tracked-problem.ts';
+import { type Changes, type EndedProblem, isEndNews } from './tracking.ts';
 
 export type Wording = { title: string; text: string };
 
-/** The incident after a change. `observation` is null if the change did not come from a snapshot. */
+/** The incident after a change. `situation` is null if the change did not come from a snapshot. */
 export type Report = {
   name: string;
   incident: Incident;
   open: readonly TrackedProblem[];
-  observation: Observation | null;
+  situation: Situation | null;
   nowMs: number;
 };
 
-/** Channels limit the size of a message, so lists end with a count. */
-const MAX_GROUPS = 4;
-const MAX_NAMES = 6;
 const MAX_DETAILS = 3;
-
-const NOUNS: Readonly<Record<string, string>> = {
-  pool: 'Storage pool',
-  network: 'Network',
-  instance: 'Instance',
-};
-
-const RECOVERIES: Readonly<Record<string, string>> = {
-  'member-down': 'is back',
-  'quorum-lost': 'restored',
-  'database-down': 'is responding again',
-  'cluster-unreachable': 'is reachable again',
-  'certificate-mismatch': 'is trusted again',
-  'probe-stale': 'is being probed again',
-  'pool-unavailable': 'is available again',
-  'network-unavailable': 'is available again',
-};
-
-const OUTCOMES = {
-  removed: 'is no longer part of the cluster',
-  maintenance: 'is now down for maintenance',
-  unmonitored: 'is no longer monitored',
-} as const;
+const MAX_STEPS = 2;
 
 const STATES: Readonly<Record<Severity, string>> = {
   degraded: ' is degraded',
@@ -53,127 +45,35 @@ const STATES: Readonly<Record<Severity, string>> = {
   unknown: ', status unknown',
 };
 
-/** Text from a cluster or a user may contain line breaks and invisible characters. */
-const toSingleLine = (text: string): string => text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ');
+const isPresent = ({ status }: TrackedProblem): boolean => status === 'present';
+const isHolding = ({ status }: TrackedProblem): boolean => status !== 'clear';
+const isConsequence = ({ follows }: TrackedProblem): boolean => follows !== null;
 
-const sentences = (...parts: string[]): string => toSingleLine(parts.filter((part) => part !== '').join(' '));
+/** Applies the filter unless that would leave nothing to say. */
+const preferring = <T>(items: readonly T[], test: (item: T) => boolean): readonly T[] =>
+  items.some(test) ? items.filter(test) : items;
 
-/** Includes the date unless it is the date of the message. */
-function formatTime(atMs: number, nowMs: number): string {
-  const [time, now] = [new Date(atMs).toISOString(), new Date(nowMs).toISOString()];
-  return `${time.slice(0, 10) === now.slice(0, 10) ? '' : `${time.slice(0, 10)} `}${time.slice(11, 19)} UTC`;
-}
-
-type Group<T> = { problems: T[]; predicate: string };
-
-function groupsOf<T extends TrackedProblem>(
-  problems: readonly T[],
-  predicateOf: (p: T) => string,
-): Group<T>[] {
-  const groups = Map.groupBy(problems.toSorted(compareSeriousness), (problem) =>
-    problem.subject.kind === 'cluster' ? problem.key : `${problem.subject.kind} ${predicateOf(problem)}`,
+/** Returns the sentences that the verdict has for the problems. They contain the current figures. */
+function figuresOf(problems: readonly TrackedProblem[], situation: Situation | null): string {
+  if (situation === null) return '';
+  const keys = new Set(problems.map(({ key }) => key));
+  const records = situation.snapshot.problems?.filter(
+    ({ key, end, awaitsEvidence }) => keys.has(key) && !end && !awaitsEvidence,
   );
-  return [...groups.values()].flatMap((group) =>
-    group[0] === undefined ? [] : { problems: group, predicate: predicateOf(group[0]) },
-  );
-}
-
-function listNames(names: readonly string[], isShort: boolean): string {
-  if (isShort || names.length <= 3) return nameList(names);
-  return names.length <= MAX_NAMES
-    ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-    : `${names.slice(0, MAX_NAMES - 1).join(', ')} and ${names.length - MAX_NAMES + 1} others`;
-}
-
-function clause({ problems, predicate }: Group<TrackedProblem>, isShort = false): string {
-  const names = listNames([...new Set(problems.map(({ label }) => label))], isShort);
-  const noun = NOUNS[problems[0]?.subject.kind ?? ''];
-  if (problems.length === 1) return `${noun === undefined ? '' : `${noun} `}${names} ${predicate}`;
-  const plural = predicate.replace(/^is /, 'are ').replace(/^was /, 'were ');
-  return `${noun === undefined ? '' : `${noun}s `}${names} ${plural}`;
-}
-
-function describeGroups<T>(groups: readonly Group<T>[], describe: (group: Group<T>) => string): string {
-  const shown = groups.length === MAX_GROUPS + 1 ? groups : groups.slice(0, MAX_GROUPS);
-  const more = groups.slice(shown.length).reduce((sum, { problems }) => sum + problems.length, 0);
   return sentences(
-    ...shown.map((group) => `${describe(group)}.`),
-    more === 0 ? '' : `${more} more problems.`,
+    ...reasonsOf(records ?? [], situation)
+      .slice(0, MAX_DETAILS)
+      .map(({ text }) => text),
   );
 }
 
-/** Continues a sentence with a clause, without changing the case of a name. */
-const lowerFirst = (text: string): string =>
-  text.replace(/^(?:The|Quorum|Storage|Networks?|Instances?|History) /, (word) => word.toLowerCase());
-
-export const textOf = (problem: TrackedProblem): string =>
-  toSingleLine(clause({ problems: [problem], predicate: problem.predicate }));
-
-const recordedPredicate = ({ isFlapping, predicate }: TrackedProblem): string =>
-  isFlapping ? 'is flapping' : predicate;
-
-/** Names the most serious of the problems. */
-export function titleOf(problems: readonly TrackedProblem[]): string {
-  const [worst] = groupsOf(problems, recordedPredicate);
-  return worst === undefined ? '' : toSingleLine(clause(worst, true));
-}
-
-function currentPredicate({ status, predicate, isFlapping, cause, outcome }: TrackedProblem): string {
-  if (status === 'unobserved') return `${predicate.replace(/^is /, 'was ')} when last observed`;
-  if (isFlapping)
-    return `is flapping and currently ${status === 'present' ? predicate.replace(/^is /, '') : 'recovering'}`;
-  if (status === 'present') return predicate;
-  if (outcome !== null) return OUTCOMES[outcome];
-  if (cause !== 'quorum-lost') return 'is recovering';
-  return status === 'clear' ? 'holds again' : 'is being restored';
-}
-
-function sinceSuffix(problems: readonly TrackedProblem[], nowMs: number): string {
-  const starts = problems
-    .filter(({ status }) => status === 'present')
-    .map((each) => ({
-      atMs: each.change === 'settled' || each.isFlapping ? each.presentSinceMs : each.startedAtMs,
-      each,
-    }))
-    .toSorted((a, b) => a.atMs - b.atMs);
-  const [first, last] = [starts[0], starts.at(-1)];
-  if (first === undefined || last === undefined) return '';
-  const time = formatTime(first.atMs, nowMs);
-  const which = time === formatTime(last.atMs, nowMs) ? '' : ', the first';
-  return `${which} since ${time}${first.each.witnessed ? '' : ' or earlier'}`;
-}
-
-const describeState = (problems: readonly TrackedProblem[], nowMs: number): string =>
-  describeGroups(
-    groupsOf(problems, currentPredicate),
-    (group) => clause(group) + sinceSuffix(group.problems, nowMs),
+function nextSteps(problems: readonly TrackedProblem[]): string {
+  const byKind = Map.groupBy(
+    problems.filter(isPresent).toSorted(compareSeriousness).filter(hasKind),
+    ({ code }) => code,
   );
-
-function endPredicate({ cause, predicate, outcome, subject, isFlapping }: TrackedProblem): string {
-  if (outcome === 'removed' && subject.kind !== 'member') return OUTCOMES.unmonitored;
-  if (outcome !== null) return OUTCOMES[outcome];
-  if (isFlapping) return 'is stable again';
-  // The instance may also have been deleted, or its problem dismissed.
-  if (subject.kind === 'instance') return 'is no longer reported as failed';
-  if (cause === 'cluster-unreadable') return 'is no longer preventing monitoring';
-  return RECOVERIES[cause] ?? predicate.replace(/^is (?:still )?/, 'is no longer ');
-}
-
-function durationSuffix(problems: readonly EndedProblem[]): string {
-  const [longest, ...others] = problems
-    .map(({ startedAtMs, endedAtMs, witnessed }) => ({ ms: endedAtMs - startedAtMs, witnessed }))
-    .toSorted((a, b) => b.ms - a.ms);
-  if (longest === undefined) return '';
-  const duration = formatPreciseDuration(longest.ms);
-  const isSame = others.every(({ ms }) => formatPreciseDuration(ms) === duration);
-  return `${isSame ? '' : ', the slowest'} after ${longest.witnessed ? '' : 'at least '}${duration}`;
-}
-
-function describeEnds(ended: readonly EndedProblem[]): string {
-  return describeGroups(
-    groupsOf(ended, endPredicate),
-    (group) => clause(group) + durationSuffix(group.problems),
-  );
+  const steps = [...byKind].flatMap(([code, [first]]) => (first && KINDS[code].nextStep?.(first)) ?? []);
+  return sentences(...[...new Set(steps)].slice(0, MAX_STEPS));
 }
 
 function dampingNote(changed: readonly TrackedProblem[]): string {
@@ -182,132 +82,167 @@ function dampingNote(changed: readonly TrackedProblem[]): string {
   return changed.some(({ change }) => change === 'settled') ? 'The flapping has stopped.' : '';
 }
 
-export const describeChanges = ({ changed, ended }: Changes, nowMs: number): string =>
-  sentences(describeState(changed, nowMs), dampingNote(changed), describeEnds(ended));
-
-/** Returns current figures, and what the probes show about the hosts of members that are down. */
-function describeDetails(problems: readonly TrackedProblem[], { observation, open, nowMs }: Report): string {
-  if (observation === null) return '';
-  const { findings, snapshot } = observation;
-  const { present: reachable, voters, needed } = observation.verdict.quorum;
-  const detailOf = ({ key, cause }: TrackedProblem): string | null =>
-    cause === 'quorum-lost'
-      ? `${reachable} of ${voters} voters ${reachable === 1 ? 'is' : 'are'} reachable; ${needed} are needed.`
-      : (findings.get(key)?.detail ?? null);
-  const present = problems.filter(({ status }) => status === 'present').toSorted(compareSeriousness);
-  const details = new Set(present.flatMap((problem) => detailOf(problem) ?? []));
-  // Any member that is down can help to restore quorum.
-  const down = new Set(
-    (present.some(({ cause }) => cause === 'quorum-lost') ? open : present)
-      .filter(
-        ({ key, cause, status }) =>
-          cause === 'member-down' && status === 'present' && findings.get(key)?.detail === null,
-      )
-      .map(({ label }) => label),
+export const describeChanges = (
+  { changed, ended }: Changes,
+  situation: Situation | null,
+  nowMs: number,
+): string =>
+  sentences(
+    describeState(
+      changed.filter((each) => !isConsequence(each)),
+      nowMs,
+    ),
+    dampingNote(changed),
+    describeEnds(ended.filter(isEndNews)),
+    figuresOf(changed.filter(isConsequence), situation),
   );
-  const members = snapshot.members.filter(({ server_name }) => down.has(server_name));
-  const diagnoses = diagnoseUnreachable(members, snapshot, nowMs).map((d) => `${d.finding} ${d.advice}`);
-  return sentences(...[...details].slice(0, MAX_DETAILS), ...diagnoses.slice(0, 2));
+
+/** Returns current figures and next steps. For a member that is down, the probe gives more specific ones. */
+function describeDetails(problems: readonly TrackedProblem[], { situation, open, nowMs }: Report): string {
+  if (situation === null) return '';
+  const unreachable = (problem: TrackedProblem): Member[] => {
+    const member = situation.memberNamed(problem.subject.member);
+    const isSilent = member?.probe.state === 'silent' && shapeOf(member.status) !== 'evacuated';
+    return isSilent && isMemberOutage(problem) && isPresent(problem) ? [member] : [];
+  };
+  // Any member that is down can help to restore quorum.
+  const down = (problems.some(({ key }) => key === DATABASE_KEY) ? open : problems).flatMap(unreachable);
+  const diagnoses = diagnoseUnreachable(down, situation.snapshot, nowMs).slice(0, MAX_STEPS);
+  const others = problems.filter((problem) => unreachable(problem).length === 0);
+  return sentences(
+    figuresOf([...others, ...open.filter(isConsequence)], situation),
+    ...diagnoses.flatMap(({ finding, advice }) => [finding, advice]),
+    nextSteps(others.filter(({ key }) => key !== DATABASE_KEY || down.length === 0)),
+  );
 }
 
 /** Warns if voters are down and one more failure would lose quorum. */
-function quorumRisk({ observation }: Report): string {
-  if (observation === null) return '';
-  const { state, headroom, present, voters, sentence } = observation.verdict.quorum;
+function quorumRisk({ situation }: Report): string {
+  if (situation === null) return '';
+  const { state, headroom, present, voters, sentence } = situation.quorum;
   return state === 'holds' && headroom === 0 && present < voters ? sentence : '';
 }
 
 export const describeAlert = (problems: readonly TrackedProblem[], report: Report): string =>
   sentences(describeState(problems, report.nowMs), describeDetails(problems, report));
 
+/** Names a severity only for the problems that the cluster's status counts too. */
 function stillState(open: readonly TrackedProblem[]): string {
-  const holding = open.filter(({ status, isFlapping }) => status !== 'clear' || isFlapping);
-  if (holding.length === 0) return 'Confirming the recovery';
-  const severity = worstSeverity(holding);
+  const faults = open.filter((each) => isHolding(each) && !each.isNotice);
+  if (faults.length === 0) return open.some(isHolding) ? 'Still open' : 'Confirming the recovery';
+  const severity = worstSeverity(faults);
   return severity === 'unknown' ? 'Status still unknown' : `Still ${severity}`;
 }
 
-const currentState = ({ open, nowMs }: Report): string =>
-  `${stillState(open)}: ${lowerFirst(describeState(open, nowMs))}`;
+function currentState({ open, situation, nowMs }: Report): string {
+  const figures = figuresOf(open.filter(isConsequence), situation);
+  const own = open.filter((each) => !isConsequence(each));
+  const stated = figures === '' && !own.some(isHolding) ? open : own;
+  return sentences(figures, describeState(stated, nowMs, `${stillState(open)}:`));
+}
 
-export function describeResolution(incident: Incident, ended: readonly EndedProblem[]): string {
-  if (ended.every(({ outcome }) => outcome === 'unmonitored'))
+const isClosed = (ended: readonly EndedProblem[], situation: Situation | null): boolean =>
+  situation === null && ended.every(({ outcome }) => outcome === 'unmonitored');
+
+export function describeResolution(
+  incident: Incident,
+  ended: readonly EndedProblem[],
+  situation: Situation | null,
+): string {
+  if (isClosed(ended, situation))
     return 'Closed because the cluster is no longer monitored. Its state is unknown.';
-  const after = ` after ${incidentDuration(incident)}`;
-  const ends = describeEnds(ended).replaceAll(`, the slowest${after}.`, '.').replaceAll(`${after}.`, '.');
-  return sentences(`Resolved${after}: ${lowerFirst(ends)}`, describeEarlier(incident, ended));
+  const duration = formatSpan(incident);
+  return sentences(
+    describeEnds(preferring(ended, isEndNews), `Resolved after ${duration}:`, duration),
+    incident.endedAfterMs === undefined ? '' : 'Rollcall did not observe when it ended.',
+    describeEarlier(incident, ended),
+  );
 }
 
 /** Names the most serious of the problems that ended before the last ones. */
 function describeEarlier({ problems }: Incident, ended: readonly EndedProblem[]): string {
   const last = new Set(ended.map(({ key, startedAtMs }) => `${key} ${startedAtMs}`));
   const [worst] = problems
-    .filter(({ key, startedAtMs, flaps }) => !last.has(`${key} ${startedAtMs}`) && flaps === undefined)
+    .filter(
+      ({ key, startedAtMs, flaps, causedBy }) =>
+        !last.has(`${key} ${startedAtMs}`) && flaps === undefined && causedBy === undefined,
+    )
     .toSorted(compareSeriousness);
-  if (worst === undefined || worst.endedAtMs === null) return '';
-  const duration = `${worst.witnessed ? '' : 'at least '}${formatPreciseDuration(worst.endedAtMs - worst.startedAtMs)}`;
-  return `During the incident, ${lowerFirst(worst.text).replace(' is ', ' was ')} for ${duration}.`;
+  if (worst?.pastText === undefined) return '';
+  return `${continued('During the incident,', worst.pastText, worst.subject)} for ${formatSpan(worst)}.`;
 }
 
-/** Names the members that are down, which a title about the whole cluster would otherwise omit. */
-function downSuffix(changed: readonly TrackedProblem[], open: readonly TrackedProblem[]): string {
-  const down = open.filter(({ cause, status }) => cause === 'member-down' && status === 'present');
-  if (down.length === 0 || changed.toSorted(compareSeriousness)[0]?.subject.kind !== 'cluster') return '';
-  return `, ${clause({ problems: down, predicate: 'is down' }, true)}`;
-}
-
-function incidentDuration({ startedAtMs, endedAtMs, problems }: Incident): string {
-  const atLeast = problems[0]?.witnessed === false ? 'at least ' : '';
-  return atLeast + formatPreciseDuration((endedAtMs ?? startedAtMs) - startedAtMs);
+function wordStarts({ changed, ended }: Changes, report: Report): Wording {
+  const { name, open, situation, nowMs } = report;
+  const keys = new Set(changed.map(({ key }) => key));
+  const others = open.filter((each) => !keys.has(each.key) && !isConsequence(each));
+  // A title about the whole cluster would otherwise omit the members that are down.
+  const isClusterWide = changed.toSorted(compareSeriousness)[0]?.subject.kind === 'cluster';
+  const down = open.filter((each) => isClusterWide && isMemberOutage(each) && isPresent(each));
+  const lead = `${name}${STATES[worstSeverity(open.filter(isHolding))]}:`;
+  return {
+    title: titleOf(changed, asTitle, lead) + titleOf(down, () => is('down'), ','),
+    text: sentences(
+      describeChanges({ changed, ended }, situation, nowMs),
+      describeState(others, nowMs, 'Also:'),
+      quorumRisk(report),
+      describeDetails(changed, report),
+    ),
+  };
 }
 
 export function wordChanges({ changed, ended }: Changes, report: Report): Wording {
-  const { name, incident, open, nowMs } = report;
-  if (changed.length > 0) {
-    const keys = new Set(changed.map(({ key }) => key));
-    const others = open.filter(({ key }) => !keys.has(key));
-    return {
-      title: toSingleLine(
-        `${name}${STATES[worstSeverity(open)]}: ${lowerFirst(titleOf(changed))}${downSuffix(changed, open)}`,
-      ),
-      text: sentences(
-        describeChanges({ changed, ended }, nowMs),
-        others.length === 0 ? '' : `Also: ${lowerFirst(describeState(others, nowMs))}`,
-        quorumRisk(report),
-        describeDetails(changed, report),
-      ),
-    };
+  const { name, incident, open, situation } = report;
+  const started = changed.filter((each) => !isConsequence(each));
+  if (started.length > 0) return wordStarts({ changed: started, ended }, report);
+  const news = preferring(ended, isEndNews);
+  if (open.length === 0) {
+    const title = isClosed(ended, situation)
+      ? sentences(`${name}: no longer monitored`)
+      : titleOf(news, asEnded, `${name}: resolved after ${formatSpan(incident)},`);
+    return { title, text: describeResolution(incident, ended, situation) };
   }
-  const [worst] = groupsOf(ended, endPredicate);
-  const change = worst === undefined ? '' : lowerFirst(clause(worst, true));
-  if (open.length > 0) {
-    const holding = titleOf(open.filter(({ status }) => status === 'present'));
-    const remaining = holding === '' ? '' : `: ${lowerFirst(holding)}`;
-    return {
-      title: toSingleLine(`${name}: ${change}; ${stillState(open).toLowerCase()}${remaining}`),
-      text: sentences(describeEnds(ended), currentState(report), quorumRisk(report)),
-    };
-  }
-  const isUnmonitored = ended.every(({ outcome }) => outcome === 'unmonitored');
-  const state = isUnmonitored
-    ? 'no longer monitored'
-    : `resolved after ${incidentDuration(incident)}, ${change}`;
-  return { title: toSingleLine(`${name}: ${state}`), text: describeResolution(incident, ended) };
+  // The sentence about what a member has left behind already says that the member is back.
+  const causes = new Set(
+    open.filter((each) => isPresent(each) && each.subject.member !== null).map(({ follows }) => follows),
+  );
+  const isBack = (each: EndedProblem): boolean =>
+    news.length === 1 &&
+    isMemberOutage(each) &&
+    each.outcome === null &&
+    !each.isFlapping &&
+    causes.has(each.key);
+  const back = news.find(isBack);
+  const still = stillState(open).toLowerCase() + titleOf(open.filter(isPresent), asTitle, ':');
+  return {
+    title:
+      news.length === 0
+        ? titleOf(changed, asTitle, `${name}:`)
+        : `${titleOf(news, asEnded, `${name}:`)}; ${still}`,
+    text: sentences(
+      back === undefined
+        ? describeEnds(news)
+        : `${titleOf(news, inTense('past'))} for ${formatSpan(spanOf(back, back.endedAtMs))}.`,
+      currentState(report),
+      quorumRisk(report),
+      nextSteps(open.filter((each) => each.causedBy !== undefined && !isConsequence(each))),
+    ),
+  };
 }
 
 export function describeAcknowledgment({ by, comment }: Acknowledgment): string {
   const stop = /[.!?]$/.test(comment) ? '' : '.';
-  return toSingleLine(
+  return sentences(
     `Acknowledged${by === null ? '' : ` by ${by}`}${comment === '' ? '' : `: ${comment}`}${stop}`,
   );
 }
 
 export const wordAcknowledgment = (acknowledgment: Acknowledgment, report: Report): Wording => ({
-  title: toSingleLine(`${report.name}: acknowledged, ${lowerFirst(report.incident.title)}`),
+  title: titleOf(preferring(report.open, isPresent), asTitle, `${report.name}: acknowledged,`),
   text: sentences(describeAcknowledgment(acknowledgment), currentState(report)),
 });
 
 export const wordReminder = (report: Report): Wording => ({
-  title: toSingleLine(`${report.name}: reminder, ${lowerFirst(report.incident.title)}`),
+  title: titleOf(report.open.filter(isPresent), asTitle, `${report.name}: reminder,`),
   text: sentences('The incident is not acknowledged.', currentState(report), quorumRisk(report)),
 });

@@ -1,0 +1,154 @@
+/** Renders the states and the ends of an incident's problems with the wording of their kinds. */
+import { formatPreciseDuration } from '../../../domain/duration.ts';
+import { type IncidentSpan, formatSpan } from '../../../domain/incident-span.ts';
+import { clauseOf, predicateOf } from '../../../domain/problems/describe.ts';
+import { type Predicate, type Tense, is, was } from '../../../domain/problems/kind.ts';
+import { nameList } from '../../../domain/problems/phrases.ts';
+import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { ProblemSubject } from '../../../wire/incident.ts';
+import { UNMATCHED } from './adoption.ts';
+import { compareSeriousness } from './seriousness.ts';
+import { hasKind } from './tracked-problem.ts';
+import type { EndedProblem } from './tracking.ts';
+
+/** Channels limit the size of a message, so lists end with a count. */
+const MAX_GROUPS = 4;
+const MAX_NAMES = 6;
+
+const OUTCOMES: Readonly<Record<NonNullable<TrackedProblem['outcome']>, Predicate>> = {
+  removed: is('no longer part of the cluster'),
+  maintenance: is('now down for maintenance'),
+  unmonitored: is('no longer monitored'),
+  dismissed: is('no longer expected to run'),
+  stopped: was('stopped on request'),
+  superseded: is('now covered by another problem'),
+};
+
+/** Text from a cluster or a user may contain line breaks and invisible characters. */
+export const sentences = (...parts: string[]): string =>
+  parts
+    .filter((part) => part !== '')
+    .join(' ')
+    .replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ');
+
+/** Continues `lead` with a clause about `subject`. Proper names keep their case. */
+export function continued(lead: string, text: string, subject: ProblemSubject): string {
+  const keepsCase = lead === '' || text.startsWith(subject.name ?? 'Rollcall');
+  return sentences(lead, keepsCase ? text : text.charAt(0).toLowerCase() + text.slice(1));
+}
+
+/** Includes the date unless it is the date of the message. */
+function formatTime(atMs: number, nowMs: number): string {
+  const [time, now] = [new Date(atMs).toISOString(), new Date(nowMs).toISOString()];
+  return `${time.slice(0, 10) === now.slice(0, 10) ? '' : `${time.slice(0, 10)} `}${time.slice(11, 19)} UTC`;
+}
+
+type Phrasing = (problem: TrackedProblem) => Predicate;
+
+export const inTense =
+  (tense: Tense): Phrasing =>
+  (problem) =>
+    hasKind(problem) ? predicateOf(problem, tense) : UNMATCHED.wording[tense];
+
+export const asTitle: Phrasing = (problem) =>
+  problem.isFlapping ? is('flapping') : inTense('present')(problem);
+export const asPastTitle: Phrasing = (problem) =>
+  problem.isFlapping ? was('flapping') : inTense('past')(problem);
+
+export const asEnded: Phrasing = (problem) => {
+  if (problem.outcome !== null) return OUTCOMES[problem.outcome];
+  return problem.isFlapping ? is('stable again') : inTense('resolved')(problem);
+};
+
+const asCurrent: Phrasing = (problem) => {
+  const { status, isFlapping, outcome } = problem;
+  if (outcome !== null) return OUTCOMES[outcome];
+  const [one, many] = inTense(status === 'present' ? 'present' : 'past')(problem);
+  if (status === 'unobserved') return [`${one} when last observed`, `${many} when last observed`];
+  if (status !== 'present') return is(isFlapping ? 'recovering after flapping' : 'recovering');
+  return isFlapping ? [`is flapping and ${one}`, `are flapping and ${many}`] : [one, many];
+};
+
+function groupsOf<T extends TrackedProblem>(problems: readonly T[], phrasing: Phrasing): T[][] {
+  const groups = Map.groupBy(problems.toSorted(compareSeriousness), (problem) =>
+    problem.subject.kind === 'cluster' ? problem.key : `${problem.subject.kind} ${phrasing(problem)[0]}`,
+  );
+  return [...groups.values()];
+}
+
+function longList(names: readonly string[]): string {
+  if (names.length <= 3) return nameList(names);
+  return names.length <= MAX_NAMES
+    ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+    : `${names.slice(0, MAX_NAMES - 1).join(', ')} and ${names.length - MAX_NAMES + 1} others`;
+}
+
+function clause(group: readonly TrackedProblem[], phrasing: Phrasing, lead: string, list = nameList): string {
+  const [first] = group;
+  if (first === undefined) return '';
+  const predicate = phrasing(first);
+  const text = hasKind(first)
+    ? clauseOf(group.filter(hasKind), predicate, list)
+    : `${UNMATCHED.name} ${predicate[0]}`;
+  return continued(lead, text, first.subject);
+}
+
+/** Names the most serious of the problems. Returns an empty string if there is none. */
+export const titleOf = (problems: readonly TrackedProblem[], phrasing = asTitle, lead = ''): string =>
+  clause(groupsOf(problems, phrasing)[0] ?? [], phrasing, lead);
+
+function describe<T extends TrackedProblem>(
+  problems: readonly T[],
+  phrasing: Phrasing,
+  lead: string,
+  suffixOf: (group: readonly T[]) => string,
+): string {
+  const groups = groupsOf(problems, phrasing);
+  const shown = groups.length === MAX_GROUPS + 1 ? groups : groups.slice(0, MAX_GROUPS);
+  const more = groups.slice(shown.length).flat().length;
+  return sentences(
+    ...shown.map(
+      (group, index) => `${clause(group, phrasing, index === 0 ? lead : '', longList)}${suffixOf(group)}.`,
+    ),
+    more === 0 ? '' : `${more} more problems.`,
+  );
+}
+
+function sinceSuffix(problems: readonly TrackedProblem[], nowMs: number): string {
+  const starts = problems
+    .filter(({ status }) => status === 'present')
+    .map(({ change, isFlapping, presentSinceMs, startedAtMs, witnessed }) => ({
+      atMs: change === 'settled' || isFlapping ? presentSinceMs : startedAtMs,
+      witnessed,
+    }))
+    .toSorted((a, b) => a.atMs - b.atMs);
+  const [first, last] = [starts[0], starts.at(-1)];
+  if (first === undefined || last === undefined) return '';
+  const time = formatTime(first.atMs, nowMs);
+  const which = time === formatTime(last.atMs, nowMs) ? '' : ', the first';
+  return `${which} since ${time}${first.witnessed ? '' : ' or earlier'}`;
+}
+
+export const describeState = (problems: readonly TrackedProblem[], nowMs: number, lead = ''): string =>
+  describe(problems, asCurrent, lead, (group) => sinceSuffix(group, nowMs));
+
+const lengthOf = ({ startedAtMs, endedAtMs }: EndedProblem): number => endedAtMs - startedAtMs;
+
+export const spanOf = (
+  { startedAtMs, witnessed, clearAfterMs }: TrackedProblem,
+  endedAtMs: number | null,
+): IncidentSpan & { witnessed: boolean } => ({
+  startedAtMs,
+  witnessed,
+  endedAtMs,
+  ...(endedAtMs !== null && clearAfterMs !== null && { endedAfterMs: Math.min(clearAfterMs, endedAtMs) }),
+});
+
+/** Omits a duration that equals `stated`, which `lead` already contains. */
+export const describeEnds = (ended: readonly EndedProblem[], lead = '', stated = ''): string =>
+  describe(ended, asEnded, lead, (group) => {
+    const longest = group.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
+    const duration = formatSpan(spanOf(longest, longest.endedAtMs));
+    const isSame = new Set(group.map((each) => formatPreciseDuration(lengthOf(each)))).size === 1;
+    return duration === stated ? '' : `${isSame ? '' : ', the slowest'} after ${duration}`;
+  });

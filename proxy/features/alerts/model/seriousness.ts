@@ -1,0 +1,25 @@
+/** Ranks the problems of an incident. */
+import { DATABASE_KEY, LEVEL_RANK, UNREACHABLE_KEY, memberDownKey } from '../../../domain/problems/record.ts';
+import type { Problem, Severity } from '../../../wire/incident.ts';
+
+type Ranked = Pick<Problem, 'key' | 'subject' | 'severity' | 'causedBy'>;
+
+export const isMemberOutage = ({ key, subject }: Ranked): boolean => key === memberDownKey(subject.member);
+export const isClusterOutage = ({ key }: Ranked): boolean => key === DATABASE_KEY || key === UNREACHABLE_KEY;
+
+/** Whether no server responds. For a standalone server, that is a problem of its only member. */
+export const isTotalOutage = (problem: Ranked): boolean =>
+  problem.key === UNREACHABLE_KEY || (isMemberOutage(problem) && problem.severity === 'unknown');
+
+const weightOf = (problem: Ranked): number =>
+  isClusterOutage(problem) ? 3 : isMemberOutage(problem) ? 2 : Number(problem.causedBy === undefined);
+
+/** Sorts the most serious problem first, and a cause before its consequences. */
+export const compareSeriousness = (a: Ranked, b: Ranked): number =>
+  LEVEL_RANK[b.severity] - LEVEL_RANK[a.severity] || weightOf(b) - weightOf(a);
+
+export const worstSeverity = (items: readonly { severity: Severity }[]): Severity =>
+  items.reduce<Severity>(
+    (worst, { severity }) => (LEVEL_RANK[severity] > LEVEL_RANK[worst] ? severity : worst),
+    'degraded',
+  );

@@ -1,0 +1,54 @@
+/** Copies what a notification needs from a problem's record. */
+import { causeOf } from '../../../domain/problems/describe.ts';
+import type { Described } from '../../../domain/problems/kind.ts';
+import { KINDS } from '../../../domain/problems/registry.ts';
+import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { Severity } from '../../../wire/incident.ts';
+import type { ProblemRecord } from '../../../wire/problem.ts';
+
+/** False for an alert of an older version that matches no kind. */
+export const hasKind = <T extends TrackedProblem>(problem: T): problem is T & Described =>
+  problem.code in KINDS;
+
+export const severityOf = ({ level }: ProblemRecord): Severity => (level === 'notice' ? 'degraded' : level);
+
+type Description = Pick<TrackedProblem, 'key' | 'subject' | 'cause' | 'code' | 'params'>;
+
+export function descriptionOf(record: ProblemRecord): Description {
+  const { key, subject, code, params } = record;
+  return { key, subject, code, params, cause: causeOf(record) };
+}
+
+export function createProblem(
+  description: Description,
+  severity: Severity,
+  since: ProblemRecord['since'],
+  nowMs: number,
+): TrackedProblem {
+  const startedAtMs = Math.min(nowMs, since.atMs);
+  return {
+    ...description,
+    severity,
+    startedAtMs,
+    witnessed: since.witnessed,
+    firstSeenMs: nowMs,
+    isOpen: false,
+    status: 'present',
+    presentSinceMs: startedAtMs,
+    clearSinceMs: null,
+    clearAfterMs: null,
+    clearSeenMs: null,
+    outcome: null,
+    follows: null,
+    progressAtMs: null,
+    recurrences: 0,
+    isFlapping: false,
+    isNotice: false,
+    isSilenced: false,
+    revision: 0,
+    change: 'began',
+    alertedRevision: 0,
+    notified: [],
+    isAcknowledged: false,
+  };
+}
