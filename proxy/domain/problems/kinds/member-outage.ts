@@ -2,7 +2,12 @@
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
 import { formatDuration } from '../../duration.ts';
-import { MAX_REBOOT_MS, type UnplannedDowntime, unplannedDowntime } from '../../maintenance-run.ts';
+import {
+  MAX_REBOOT_MS,
+  type UnplannedDowntime,
+  allowsDowntime,
+  unplannedDowntime,
+} from '../../maintenance-run.ts';
 import { isDownForMaintenance } from '../../maintenance.ts';
 import {
   type ReportedStatus,
@@ -119,6 +124,17 @@ function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => b
   );
 }
 
+/** The run has verified the evacuation, whose result polling no longer knows after a restart of Rollcall. */
+function isReleasedByRun(member: Member, { snapshot, nowMs }: Situation): boolean {
+  const { maintenanceRun: run } = snapshot;
+  if (run?.member !== member.server_name || !allowsDowntime(run)) return false;
+  return (
+    member.evacuatedBy === undefined &&
+    member.leftRunning === undefined &&
+    unplannedDowntime(member, snapshot, nowMs) === null
+  );
+}
+
 /** Omits the members that the sentence about the election names. */
 function outsideElection(members: readonly Member[], situation: Situation): Member[] {
   const covered = new Set(coveredByElection(situation));
@@ -168,6 +184,7 @@ export const evacuatedSilent: ProblemKind = {
   detect: (situation) =>
     unreachableWhere(situation, ({ shape }) => shape === 'evacuated').map((member) =>
       outageOf(member, {
+        isPlanned: isReleasedByRun(member, situation),
         params: {
           status: member.status,
           isHealed: member.evacuatedBy !== undefined,
