@@ -25,7 +25,7 @@ export type Scene = {
   sim: Sim;
   place: MemoryFileSystem;
   /** Creates an unrestricted token if `projects` is null. */
-  token(projects: readonly string[] | null): Promise<string>;
+  token(projects: readonly string[] | null, name?: string): Promise<string>;
   identityToken(groups: readonly string[]): Promise<string>;
   /** Sends a request to the first member with this client certificate. */
   ask(
@@ -61,10 +61,10 @@ export async function scene(version: VersionName, options: SimOptions = {}): Pro
     sim,
     place,
     ask,
-    async token(projects) {
+    async token(projects, chosenName) {
       // LXD 5.21 and 6 reject a second certificate with the same name.
       tokens += 1;
-      const name = tokens === 1 ? 'rollcall' : `rollcall-${tokens}`;
+      const name = chosenName ?? (tokens === 1 ? 'rollcall' : `rollcall-${tokens}`);
       const json = {
         name,
         type: 'client',

@@ -127,3 +127,11 @@ it('spends no token before the files could be written', async () => {
   here.place.full.clear();
   await enrolled(token);
 });
+
+it('advises another name if the cluster already trusts a certificate with the name of the token', async () => {
+  here = await scene('lxd-6');
+  await enrolled(await here.token([], 'same'));
+  expect(await here.enroll(await here.token([], 'same'), { name: 'second' })).toMatchObject({
+    error: { remedy: expect.stringContaining('with a name that') },
+  });
+});

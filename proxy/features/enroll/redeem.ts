@@ -40,6 +40,9 @@ export function redemptionOf({ text, forIdentity }: EnrollToken, extensions: rea
 export const isIncus = (extensions: readonly string[]): boolean =>
   extensions.includes('certificate_description') && !extensions.includes('explicit_trust_token');
 
+/** LXD 5.21 and later reject a token whose name a trusted certificate already has. */
+export const NAME_TAKEN_HINT = 'create a new token with a name that the cluster does not trust yet';
+
 const TIMEOUT_MS = 30_000;
 
 /** A server whose certificate matches the token's fingerprint. */
@@ -63,7 +66,7 @@ export async function findIssuer(
 }
 
 /** If `responded` is false, the server may or may not have accepted the token. */
-export type RedeemFailure = Failure & { responded: boolean };
+export type RedeemFailure = Failure & { responded: boolean; isNameTaken?: boolean };
 
 /**
  * Redeems the token at the issuing member. On LXD 5.0, any other member rejects the token and invalidates it.
@@ -87,5 +90,5 @@ export async function redeem(
   if (accepted.ok) return ok(null);
   // Redact the token in case the server echoes it.
   const message = accepted.error.message.replaceAll(token.text, '(token)');
-  return err({ ...accepted.error, message, responded: true });
+  return err({ ...accepted.error, message, responded: true, isNameTaken: response.value.status === 409 });
 }

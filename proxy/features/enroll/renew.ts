@@ -21,7 +21,7 @@ import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } f
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import { PKI_HINT, isSignedByCa, remedyAfterAcceptance } from './pki.ts';
-import { findIssuer, redeem } from './redeem.ts';
+import { NAME_TAKEN_HINT, findIssuer, redeem } from './redeem.ts';
 import { parseToken } from './token.ts';
 import { replaceCertificate } from './replace-certificate.ts';
 
@@ -225,7 +225,8 @@ async function renewWithToken(
       });
     const redeemed = await redeem(client, token, issuer.value);
     if (redeemed.ok) return ok(issuer.value.origin);
-    const { responded, message } = redeemed.error;
+    const { responded, isNameTaken, message } = redeemed.error;
+    if (isNameTaken === true) return err({ settled: true, failure: serverFailure(message, NAME_TAKEN_HINT) });
     const remedy = responded
       ? `create a new token (this one may be used up) and try again; ${PKI_HINT}`
       : `the new certificate may already be trusted; ${RETRY_HINT}`;

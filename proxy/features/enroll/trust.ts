@@ -10,7 +10,7 @@ import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './fa
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { PKI_HINT } from './pki.ts';
 import type { EnrollFileSystem } from './file-system.ts';
-import { type TokenIssuer, findIssuer, redeem } from './redeem.ts';
+import { type TokenIssuer, NAME_TAKEN_HINT, findIssuer, redeem } from './redeem.ts';
 import type { EnrollToken } from './token.ts';
 
 /** Absolute output paths. The cluster certificate is saved only if `serverCert` is set. */
@@ -60,7 +60,7 @@ export async function becomeTrusted<Files extends PairFiles, T>(
     if (!written.ok) return written;
     const redeemed = await redeem(client, token, issuer.value);
     if (!redeemed.ok) {
-      const { responded, message } = redeemed.error;
+      const { responded, isNameTaken, message } = redeemed.error;
       if (!responded)
         return err(
           serverFailure(
@@ -69,7 +69,9 @@ export async function becomeTrusted<Files extends PairFiles, T>(
           ),
         );
       for (const path of texts.keys()) place.remove(path);
-      return err(serverFailure(message, `${RETRY_HINT}; ${PKI_HINT}`));
+      return err(
+        serverFailure(message, isNameTaken === true ? NAME_TAKEN_HINT : `${RETRY_HINT}; ${PKI_HINT}`),
+      );
     }
     return await finish({ client, identity, origin: issuer.value.origin, files });
   } finally {
