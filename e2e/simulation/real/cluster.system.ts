@@ -1,8 +1,9 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { TestCluster } from '../../clusters/cluster.ts';
-import { findLxd, startLxd } from '../../clusters/lxd.ts';
+import { findLxd } from '../../clusters/lxd.ts';
 import type { Setup } from '../scenario.ts';
 import { prepareRealCluster } from './cluster.ts';
+import { startDaemons } from './daemons.ts';
 
 const CONTAINER = { type: 'container', storage: 'local', watch: true } as const;
 const SETUP: Setup = {
@@ -16,13 +17,16 @@ const SETUP: Setup = {
   ],
 };
 
-describe.skipIf('missing' in (await findLxd()))('the truth of a real cluster', () => {
+const software = await findLxd();
+
+describe('the truth of a real cluster', () => {
+  if ('missing' in software) return it.skip(`not here: ${software.missing}`);
   let daemons: TestCluster;
   let cluster: Awaited<ReturnType<typeof prepareRealCluster>>;
   const stops = (): (string | null)[] => cluster.truth().instances.map(({ stopped }) => stopped);
 
   beforeAll(async () => {
-    daemons = await startLxd();
+    daemons = await startDaemons(software, SETUP.members);
     cluster = await prepareRealCluster(daemons, SETUP, () => undefined);
   });
   afterEach(() => cluster.repair());

@@ -1,8 +1,6 @@
 /** A `TestedCluster` of real daemons and containers. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import * as z from 'zod/mini';
 import type { TestCluster } from '../../clusters/cluster.ts';
-import { votersIn } from '../../clusters/database-roles.ts';
 import { pollFor } from '../../clusters/poll-for.ts';
 import { connectToServer, instancePath } from '../../system/placement/server-api.ts';
 import type { ClusterStep, InstanceSetup, Setup } from '../scenario.ts';
@@ -14,20 +12,16 @@ import { changePower, createWorkload } from './workload.ts';
 
 type Undo = () => Promise<void>;
 
-const AllOnline = z.array(z.object({ status: z.literal('Online') }));
-
 const REPAIR_INTERVAL_MS = 2000;
 
 const keep: Undo = async () => undefined;
 
-/** Names the members and starts the instances of `setup`. `close` leaves the daemons running. */
+/** Starts the instances of `setup`. `close` leaves the daemons running. */
 export async function prepareRealCluster(
   daemons: TestCluster,
   setup: Setup,
   onFailure: (error: unknown) => void,
 ): Promise<TestedCluster & { close(): Promise<void> }> {
-  for (const [index, name] of daemons.memberNames.entries())
-    await renameMember(daemons, name, `node-${index + 1}`);
   for (const instance of setup.instances) await launch(daemons, instance);
 
   const state = initialState(setup, daemons.files.dir);
@@ -114,18 +108,6 @@ export async function prepareRealCluster(
 function once(undo: Undo): Undo {
   let result: Promise<void> | undefined;
   return () => (result ??= undo());
-}
-
-/** A daemon caches its name, so a restart ensures that its events carry the new one. */
-async function renameMember(daemons: TestCluster, name: string, newName: string): Promise<void> {
-  await daemons.rename(name, newName);
-  await daemons.stop(newName);
-  await daemons.start(newName);
-  const api = connectToServer(daemons, newName);
-  await pollFor(async () => {
-    const list = await api.request('GET', '/1.0/cluster/members?recursion=1').catch(() => null);
-    return (AllOnline.safeParse(list).success && votersIn(list) === daemons.memberNames.length) || undefined;
-  }, 'has a member that does not return');
 }
 
 async function launch(

@@ -2,11 +2,11 @@
 import type { Identity, TestCluster } from '../../clusters/cluster.ts';
 import { findIncus } from '../../clusters/incus.ts';
 import { findLxd } from '../../clusters/lxd.ts';
-import { startReal } from '../../clusters/real.ts';
 import type { MaybeAvailable, Software } from '../../clusters/software.ts';
 import { type RunResult, runScenario } from '../run.ts';
 import type { Access, Scenario, ServerVersion } from '../scenario.ts';
 import { prepareRealCluster } from './cluster.ts';
+import { startDaemons } from './daemons.ts';
 import { realScenarioOf } from './limits.ts';
 
 export type RealServer = { software: Software; version: ServerVersion };
@@ -36,7 +36,7 @@ export async function runReal(
   const scenario = realScenarioOf(seed, version);
   const { setup } = scenario;
   note(`Running seed ${seed} on ${software.label}. This takes several minutes.`);
-  const daemons = await startReal(software, { members: setup.members });
+  const daemons = await startDaemons(software, setup.members);
   try {
     const cluster = await prepareRealCluster(daemons, setup, (error) =>
       note(`An operator's request failed: ${String(error)}`),
