@@ -65,6 +65,8 @@ function blamesOnlyWhatIsDown(
       );
       assert(wasDown, tag, atMs, `${name} is running or was stopped on purpose`);
     }
+    if (code === 'electing')
+      assert(!hasStableLeader(recent(SERVER_STATUS_MS)), tag, atMs, 'the leader did not change');
     if (code !== 'quorum-lost') continue;
     const mayBeLost = recent(SERVER_STATUS_MS).some(
       ({ truth }) => truth.database !== 'ready' || !truth.members.some(isHealthy),
@@ -72,6 +74,10 @@ function blamesOnlyWhatIsDown(
     assert(mayBeLost, tag, atMs, 'the database has quorum and is reachable');
   }
 }
+
+const hasStableLeader = (frames: readonly Frame[]): boolean =>
+  frames.every(({ truth }) => truth.database === 'ready' && truth.members.every(isHealthy)) &&
+  new Set(frames.map(({ truth }) => truth.members.find(({ isLeader }) => isLeader)?.name)).size === 1;
 
 /** Returns the time until which a stopped instance may be reported. Without its event, any stop may be. */
 function excusedUntilMs({ frames }: Evidence, { instance, unplanned, fromMs, toMs }: Outage): number {
