@@ -20,6 +20,8 @@ import { shrink } from './shrink.ts';
 type Run = { scenario: Scenario; result: RunResult };
 type RunSummary = { invariants: InvariantResult[]; durationMs: number };
 
+const INTERRUPTED = 130;
+
 const print = (lines: string[]): void => void process.stdout.write(`${lines.join('\n')}\n`);
 
 async function shrinkRun(run: Run, invariant: string, runner: Runner): Promise<Run> {
@@ -55,11 +57,17 @@ async function report(run: Run, options: SimulateOptions, runner?: Runner): Prom
 
 async function runAll(options: SimulateOptions): Promise<RunSummary[]> {
   const { seeds, replay, jobs } = options;
-  const queue =
-    replay === undefined ? seeds.values().map((seed) => scenarioOf(seed)) : [loadScenario(replay)].values();
+  const scenarios = replay === undefined ? seeds.map((seed) => scenarioOf(seed)) : [loadScenario(replay)];
+  // The runners share one iterator, so each scenario runs once.
+  const queue = scenarios.values();
   const summaries: RunSummary[] = [];
-  const work = async (): Promise<void> => {
-    const runner = new Runner();
+  const runners = Array.from({ length: jobs }, () => new Runner());
+  const interrupt = async (): Promise<void> => {
+    await Promise.all(runners.map((runner) => runner.close()));
+    process.exitCode = INTERRUPTED;
+  };
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void interrupt());
+  const work = async (runner: Runner): Promise<void> => {
     try {
       for (const scenario of queue)
         summaries.push(await report({ scenario, result: await runner.run(scenario) }, options, runner));
@@ -67,7 +75,7 @@ async function runAll(options: SimulateOptions): Promise<RunSummary[]> {
       await runner.close();
     }
   };
-  await Promise.all(Array.from({ length: jobs }, work));
+  await Promise.all(runners.map(work));
   return summaries;
 }
 

@@ -14,7 +14,7 @@ export const USAGE = `Usage: npm run simulate -- (--seed N | --seeds FROM..TO | 
 `;
 
 const REAL_SERVERS = ['lxd', 'incus-6', 'incus-7'] as const;
-const MAX_SEEDS = 1_000_000;
+const MAX_SEEDS = 100_000;
 
 export type SimulateOptions = {
   seeds: number[];

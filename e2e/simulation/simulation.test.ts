@@ -1,0 +1,55 @@
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { ENFORCED, enforcedViolations } from './enforced.ts';
+import { scenarioOf } from './generate.ts';
+import { seedRange } from './options.ts';
+import { violationsOf } from './output.ts';
+import { RUN_COMPLETES, Runner } from './runner.ts';
+import { loadScenario } from './scenario-file.ts';
+import type { Violation } from './checker.ts';
+import type { Scenario } from './scenario.ts';
+
+const runner = new Runner();
+afterAll(() => runner.close());
+
+const filesIn = (directory: string): string[] =>
+  globSync(`${directory}/*.json`, { cwd: import.meta.dirname });
+
+async function replay(file: string): Promise<Violation[]> {
+  const saved = loadScenario(join(import.meta.dirname, file));
+  const result = await runner.run(saved);
+  expect(violationsOf(result, RUN_COMPLETES)).toEqual([]);
+  expect(result.invariants.map(({ invariant }) => invariant)).toContain(saved.invariant);
+  return violationsOf(result, saved.invariant);
+}
+
+test('gives the same result in a new thread and in a used one', async () => {
+  const scenario: Scenario = {
+    ...scenarioOf(1, { setup: { members: 3, access: 'admin', healing: false } }),
+    steps: [
+      { atS: 5, kind: 'crash', member: 'node-2', forS: 50 },
+      { atS: 30, kind: 'acknowledge' },
+      { atS: 35, kind: 'restart-rollcall', clean: false, forS: 5 },
+      { atS: 45, kind: 'receiver-down', forS: 10 },
+      { atS: 50, kind: 'silence', member: 'node-1', forS: 10 },
+      { atS: 90, kind: 'maintenance', members: ['node-3'], rebootS: 10 },
+    ],
+  };
+  const first = await runner.run(scenario);
+  expect(first.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(scenario.steps));
+  expect(first.invariants.map(({ invariant }) => invariant)).toEqual(expect.arrayContaining(ENFORCED));
+  expect(await runner.run(scenario)).toEqual(first);
+});
+
+test.each(seedRange(1, 12))('seed %i violates no enforced invariant', async (seed) => {
+  expect(enforcedViolations(seed, await runner.run(scenarioOf(seed)))).toEqual([]);
+});
+
+test.each(filesIn('regressions'))('%s no longer violates its invariant', async (file) => {
+  expect(await replay(file)).toEqual([]);
+});
+
+test.each(filesIn('known-faults'))('%s is still detected', async (file) => {
+  expect(await replay(file), 'if the fault is fixed, move the file to regressions/').not.toEqual([]);
+});
