@@ -54,11 +54,11 @@ function firstPart(frames: readonly Frame[], span: Span, test: (frame: Frame) =>
 }
 
 /** A probe finds a dead daemon. Only the server's status reveals a partition, or a failure without a route. */
-function memberDetectionMs(frame: Frame, name: string): number | null {
+function memberDetectionMs(frame: Frame, name: string, respondsAgain: boolean): number | null {
   const member = memberIn(frame, name);
   // Healing looks like maintenance unless the failure was seen first.
   if (frame.view === null || member?.evacuation !== 'none') return null;
-  if (!member.isDaemonUp && !member.isBlocked) return FRESH_MS;
+  if (!member.isDaemonUp && !member.isBlocked && !respondsAgain) return FRESH_MS;
   return canReadCluster(frame) ? SERVER_STATUS_MS : null;
 }
 
@@ -72,6 +72,12 @@ function memberOutages(frames: readonly Frame[], name: string): Outage[] {
       const member = memberIn(frame, name);
       return member !== undefined && !isInService(member) && ['none', 'healed'].includes(member.evacuation);
     });
+    // A daemon that restarts into a partition looks healthy until the server's status changes.
+    const respondsAgain = states
+      .slice(0, SERVER_STATUS_MS / TICK_MS)
+      .some(
+        (state, index) => state.isDaemonUp && state.isPartitioned && states[index - 1]?.isDaemonUp === false,
+      );
     return {
       ...span,
       kind: 'member',
@@ -79,7 +85,7 @@ function memberOutages(frames: readonly Frame[], name: string): Outage[] {
       names: [name],
       member: name,
       unplanned,
-      dueMs: endOfWait(during(frames, unplanned), (frame) => memberDetectionMs(frame, name)),
+      dueMs: endOfWait(during(frames, unplanned), (frame) => memberDetectionMs(frame, name, respondsAgain)),
       lagMs: states.some(({ isPartitioned }) => isPartitioned) ? SERVER_STATUS_MS : FRESH_MS,
       ...(states.some(({ evacuation }) => evacuation === 'healed') && { cause: 'healed' }),
     };
