@@ -262,11 +262,10 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     },
     dismissProblems(ids) {
       for (const id of ids) dismissed.add(id);
-      const snapshot = withoutDismissed(baseline(), dismissed);
-      if (snapshot === baseline()) return;
+      if (withoutDismissed(baseline(), dismissed) === baseline()) return;
       if (isFollower) show(view());
       // Otherwise the first snapshot after polling starts applies the dismissal.
-      else if (polling !== undefined) publish({ ...snapshot, observedAtMs: now() });
+      else polling?.publish();
     },
     requests: client.requests,
     config: () => config,

@@ -109,7 +109,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           detail: members.detail,
           hardware: members.hardware,
           allInstances: members.instances.list,
-          pendingStops: members.instances.pendingStops,
+          absences: members.instances.absences,
           placement() {
             const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing?.()];
             return settings && configuredHealing !== undefined

@@ -1,5 +1,6 @@
 /** Decides which instances affect the verdict. */
 import type { Instance } from '../wire/instance.ts';
+import type { MonitoredInstance } from '../wire/placement.ts';
 
 /** `PROJECT/NAME` patterns with the wildcards `*` and `?`. */
 export type WatchPatterns = { include: readonly string[]; exclude: readonly string[] };
@@ -22,3 +23,10 @@ export function isWatched({ project, name, autostart, watch }: Instance, pattern
   if (watch === false || patterns?.exclude.some(matches) === true) return false;
   return watch === true || autostart === true || patterns?.include.some(matches) === true;
 }
+
+/** After a host outage, an instance also counts if the server restarts it by default, unless it is excluded. */
+export const isWorkload = (instance: MonitoredInstance, patterns?: WatchPatterns): boolean =>
+  isWatched(
+    instance.ephemeral || instance.placement?.noAutostart ? instance : { ...instance, autostart: true },
+    patterns,
+  );

@@ -1,9 +1,10 @@
 import type { Change } from '../wire/change.ts';
 import type { Maintenance } from '../wire/maintenance.ts';
+import type { Operation } from '../wire/operation.ts';
 import type { Member } from '../wire/snapshot.ts';
 import { shapeOf } from './member-status.ts';
 import { type RunState, unplannedDowntime } from './maintenance-run.ts';
-import type { MaintenanceKind } from './operation.ts';
+import { type MaintenanceKind, isFinal, maintenanceOf } from './operation.ts';
 
 /**
  * The minimum time a member must be unreachable before the cluster evacuates it automatically. This is the
@@ -80,3 +81,15 @@ export const isMaintenanceFailure = ({ kind, after }: Change): boolean =>
 
 export const isEvacuatedByOperator = ({ status, evacuatedBy }: Member): boolean =>
   shapeOf(status) === 'evacuated' && evacuatedBy === undefined;
+
+/**
+ * Whether the cluster itself evacuated a member whose new status is `status`. The healing event arrives only after
+ * the last instance has started, and is not visible to every certificate.
+ */
+export function isHealed(before: Member, status: string, operations: readonly Operation[]): boolean {
+  if (before.evacuatedBy !== undefined) return status !== 'Online';
+  if (before.status !== 'Offline' || (status !== 'Evacuated' && status !== 'Evacuating')) return false;
+  const { probe, statusSince, server_name: name } = before;
+  const hasReturned = probe.state === 'answering' && probe.since.atMs > statusSince.atMs;
+  return !hasReturned && !operations.some((each) => !isFinal(each) && maintenanceOf(each)?.member === name);
+}

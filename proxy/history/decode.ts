@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { PendingStop } from '../domain/instance-stops.ts';
+import type { Absence } from '../domain/instance-expectation.ts';
 import type { InstanceProblem } from '../wire/instance-problem.ts';
 import type { Instance } from '../wire/instance.ts';
 import { ProblemRecord } from '../wire/problem.ts';
@@ -8,7 +8,7 @@ import { memberOfInstanceKind } from './facts.ts';
 import type { Fact } from './store.ts';
 import { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import { InstanceFact } from './stored/instance.ts';
-import { InstanceProblemFact, PendingStopFact } from './stored/instance-problem.ts';
+import { InstanceProblemFact, AbsenceFact } from './stored/instance-problem.ts';
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import { type UnreadableRow, readRow } from './stored/read.ts';
@@ -30,7 +30,7 @@ export type DecodedFacts = {
   instances: Instance[];
   instanceProblems: InstanceProblem[];
   problems: ProblemRecord[];
-  pendingStops: PendingStop[];
+  absences: Absence[];
   warnings: Warning[];
   /** The records that failed to parse. They are missing from the other fields. */
   unreadable: UnreadableRow[];
@@ -59,7 +59,7 @@ export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
     instances: read('instance', InstanceFact).map(([, value]) => value),
     instanceProblems: read('instance-problem', InstanceProblemFact).map(([, value]) => value),
     problems: read('problem', KnownProblem).map(([, value]) => value),
-    pendingStops: read('pending-stop', PendingStopFact).map(([, value]) => value),
+    absences: read('pending-stop', AbsenceFact).map(([, value]) => value),
     warnings: read('warning', WarningFact).map(([, value]) => value),
     unreadable,
   };

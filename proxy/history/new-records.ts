@@ -4,7 +4,7 @@
  */
 import * as z from 'zod/mini';
 import { verdictOf } from '../domain/diff.ts';
-import type { PendingStop } from '../domain/instance-stops.ts';
+import type { Absence } from '../domain/instance-expectation.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import { isFresh, isProbeFresh } from '../domain/freshness.ts';
@@ -30,7 +30,7 @@ import { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
-import { InstanceProblemFact, PendingStopFact } from './stored/instance-problem.ts';
+import { InstanceProblemFact, AbsenceFact } from './stored/instance-problem.ts';
 import { PlacementFact } from './stored/placement.ts';
 import { ProblemFact } from './stored/problem.ts';
 import { WarningFact } from './stored/warning.ts';
@@ -41,7 +41,7 @@ export type MemberDataSource = {
   hardware(member: string): HardwareResponse | undefined;
   /** Null if the instance list is unknown. */
   allInstances(): ListedInstances | null;
-  pendingStops?(): readonly PendingStop[];
+  absences?(): readonly Absence[];
   /** Null until the settings have been read. */
   placement?(): PlacementFact | null;
 };
@@ -116,20 +116,10 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const instances = createInstanceLedgers(emit);
   const problems = createLedger('instance-problem', InstanceProblemFact, emit);
   const intervals = createLedger('problem', ProblemFact, emit);
-  const pendingStops = createLedger('pending-stop', PendingStopFact, emit);
+  const absences = createLedger('pending-stop', AbsenceFact, emit);
   const placement = createLedger('placement', PlacementFact, emit);
   const memberLedgers = [members, hosts, pools, counts, servers, hardware];
-  const all = [
-    ...memberLedgers,
-    frames,
-    rings,
-    warnings,
-    lanes,
-    problems,
-    intervals,
-    pendingStops,
-    placement,
-  ];
+  const all = [...memberLedgers, frames, rings, warnings, lanes, problems, intervals, absences, placement];
   const operations = createOperationTracker();
   const recordedActions = new Set<string>();
   const endedActions = createActionTracker(recordedActions);
@@ -267,7 +257,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
         replaceEntries(problems, snapshot.instanceProblems ?? [], instanceName, snapshot.observedAtMs);
       if (delta.problems !== undefined || isFirst)
         replaceEntries(intervals, snapshot.problems ?? [], ({ key }) => key, snapshot.observedAtMs);
-      replaceEntries(pendingStops, memberData.pendingStops?.() ?? [], instanceName, snapshot.observedAtMs);
+      replaceEntries(absences, memberData.absences?.() ?? [], instanceName, snapshot.observedAtMs);
       isFirst = false;
       return { facts: drainFacts(), occurrences };
     },

@@ -23,7 +23,7 @@ import {
   deliveryKind,
   summaryKind,
 } from './stored/incident-records.ts';
-import { InstanceProblemFact, PendingStopFact, StoredDismissal } from './stored/instance-problem.ts';
+import { InstanceProblemFact, AbsenceFact, StoredDismissal } from './stored/instance-problem.ts';
 import { InstanceFact } from './stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
 import {
@@ -52,7 +52,7 @@ const FACTS = new Map<string, z.ZodMiniType>([
   ['hardware', HardwareFact],
   ['instance-problem', InstanceProblemFact],
   ['problem', ProblemFact],
-  ['pending-stop', PendingStopFact],
+  ['pending-stop', AbsenceFact],
   ['placement', PlacementFact],
   ['warning', WarningFact],
 ]);

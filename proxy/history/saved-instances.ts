@@ -1,4 +1,4 @@
-import type { PendingStop } from '../domain/instance-stops.ts';
+import type { Absence } from '../domain/instance-expectation.ts';
 import type { Instance } from '../wire/instance.ts';
 import { decodeFacts } from './decode.ts';
 import { memberOfInstanceKind } from './facts.ts';
@@ -8,14 +8,14 @@ import type { ResumeState } from './resume-state.ts';
 export type SavedInstances = {
   list: readonly Instance[];
   readAtMs: number;
-  pendingStops: readonly PendingStop[];
+  absences: readonly Absence[];
 };
 
 /** Returns null if history has no instances. */
 export function savedInstances(resumeState: ResumeState): SavedInstances | null {
   if (resumeState === null) return null;
   const { facts, last } = resumeState;
-  const { instances: list, pendingStops, rings } = decodeFacts(facts);
+  const { instances: list, absences, rings } = decodeFacts(facts);
   if (list.length === 0) return null;
   const writtenAtMs = facts
     .filter(({ kind }) => memberOfInstanceKind(kind) !== null)
@@ -24,5 +24,5 @@ export function savedInstances(resumeState: ResumeState): SavedInstances | null 
   // Without events, a fresh list can be one poll interval old.
   const freshAtMs =
     last.atMs - (rings?.events.status === 'ok' && rings.events.failure === null ? 0 : everyMs);
-  return { list, readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs), pendingStops };
+  return { list, readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs), absences };
 }

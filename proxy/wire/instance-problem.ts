@@ -6,7 +6,7 @@ export const InstanceRef = z.object({ project: z.string(), name: z.string() });
 export type InstanceRef = z.infer<typeof InstanceRef>;
 
 /**
- * - `stopped`: the instance stopped without a request.
+ * - `stopped`: the instance stopped without a request, or an evacuation or restore left it stopped.
  * - `not-restarted`: it was running before its member restarted, and did not come back.
  * - `error`: its status is Error although its member is healthy.
  * - `restart-loop`: it restarts repeatedly without a request.
@@ -21,11 +21,21 @@ export const InstanceProblem = z.extend(InstanceRef, {
   since: Since,
   /** Set if the start was not observed: the problem started between this time and `since.atMs`. */
   lastRunningAtMs: z.exactOptional(z.number()),
-  /** Only problems of watched instances affect the verdict. The others are notices. */
+  /** Whether the problem affects the verdict: the instance is watched, or should have restarted with its host. */
   watched: z.boolean(),
   /** The instance's OOM kill counter increased shortly before it stopped. */
   outOfMemory: z.exactOptional(z.literal(true)),
   /** The number of restarts since `since`. Set only for `restart-loop`. */
   restarts: z.exactOptional(z.number()),
+  /** What happened to `member` that left the instance down. `failed` applies to an evacuation or restore. */
+  cause: z.exactOptional(
+    z.object({
+      kind: z.enum(['outage', 'healing', 'evacuate', 'restore']),
+      member: z.string(),
+      failed: z.exactOptional(z.literal(true)),
+    }),
+  ),
+  /** An unavailable pool or network that the instance uses. */
+  needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),
 });
 export type InstanceProblem = z.infer<typeof InstanceProblem>;

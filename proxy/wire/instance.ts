@@ -40,6 +40,8 @@ export const Instance = z.object({
   stoppedWithMember: z.exactOptional(z.literal(true)),
   /** `boot.autostart` is true, directly or through a profile. */
   autostart: z.exactOptional(z.literal(true)),
+  /** `boot.autostart.delay`: how long a booting server waits after it has started this instance. */
+  autostartDelayS: z.exactOptional(z.number()),
   /** The value of `user.rollcall.watch`, if it is set. */
   watch: z.exactOptional(z.boolean()),
   /** `limits.cpu` and `limits.memory` as configured, such as `2` and `4GiB`. */

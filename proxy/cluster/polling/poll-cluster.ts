@@ -71,6 +71,7 @@ export type ClusterPollingDeps = {
 export type ClusterPolling = {
   /** Retries immediately. Call it after the client certificate or pin has changed. */
   reconnect(): void;
+  publish(): void;
   stop(): void;
 };
 
@@ -238,6 +239,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   scheduler.start();
 
   return {
+    publish: publisher.publish,
     reconnect() {
       trustWatch.reset();
       scheduler.retryNow();

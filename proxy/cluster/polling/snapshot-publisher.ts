@@ -78,7 +78,12 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       instances,
       instancesRequestedAtMs: deps.instancesRequestedAtMs(),
     });
-    const events = moves.pass(pendingEvents.map(maintenance.attribute), instances, now());
+    const events = moves.pass(
+      pendingEvents.map(maintenance.attribute),
+      instances,
+      now(),
+      details.instances.readAtMs,
+    );
     pendingEvents = [];
     deps.onPublish(snapshot, events);
     details.record(snapshot);

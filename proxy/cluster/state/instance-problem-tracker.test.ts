@@ -79,6 +79,8 @@ describe.each([
     s.operations = [operation('1', { description: 'Evacuating cluster member', location: 'node-2' })];
     exit(s, none);
     s.operations = [];
+    s.advance(5 * SECOND);
+    s.setStatus('node-2', 'Evacuated');
     settle(s);
     expect([...s.reported]).toEqual([]);
   });
@@ -273,17 +275,16 @@ describe('an unreachable member', () => {
   });
 });
 
-it('leaves an instance to the problem of its unavailable pool, and reports it if it stays down afterwards', () => {
+it('names the unavailable pool of an instance until the pool is back', () => {
   const s = begin();
   rebootHost(s);
   const since = { atMs: s.nowMs, witnessed: true };
   s.setMember('node-2', { unavailable: [{ kind: 'pool', name: 'tank', since, instances: null }] });
   settle(s);
+  expect(s.problems).toMatchObject([{ kind: 'not-restarted', needs: { kind: 'pool', name: 'tank' } }]);
   s.setMember('node-2', { unavailable: [] });
-  s.advance(20 * SECOND);
-  expect([...s.reported]).toEqual([]);
-  s.advance(11 * SECOND);
-  expect([...s.reported]).toEqual(['db not-restarted']);
+  s.advance(100);
+  expect(s.problems.map(({ needs }) => needs)).toEqual([undefined]);
 });
 
 it('ignores an ephemeral instance', () => {
@@ -347,6 +348,7 @@ describe('an open problem', () => {
     s.advance(2 * SECOND);
     s.server.delete('db');
     s.list();
+    s.advance(2 * SECOND);
     expect([s.problems, [...s.reported]]).toEqual([[], ['db stopped']]);
   });
 

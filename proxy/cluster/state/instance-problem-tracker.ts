@@ -1,26 +1,42 @@
 /**
- * Follows the instances of a cluster and adds their problems to the snapshot. History stores the problems, the
- * pending stops and the instances, so a new tracker continues where the last one ended.
+ * Compares the expected with the observed state of instances for every snapshot. History stores the problems, the
+ * absences and the instances, so a new tracker continues where the last one ended.
  */
-import { isMoveCopy } from '../../domain/instance-events.ts';
-import { limitProblems, problemId, withInstanceProblems } from '../../domain/instance-problems.ts';
+import { isFresh } from '../../domain/freshness.ts';
+import type { ObservedSnapshot, Workload } from '../../domain/instance-evidence.ts';
 import {
-  type PendingStop,
-  assessStop,
+  type Absence,
+  CONFIRM_STOP_MS,
+  type InstanceObservation,
+  bootedAtMs,
+  deadlineOf,
+  isExcused,
   isRunningStatus,
-  needsUnavailableResource,
-} from '../../domain/instance-stops.ts';
-import { type WatchPatterns, isWatched } from '../../domain/instance-watch.ts';
+  missingResource,
+  withCircumstances,
+} from '../../domain/instance-expectation.ts';
+import { limitProblems, problemId, withInstanceProblems } from '../../domain/instance-problems.ts';
+import { type WatchPatterns, isWatched, isWorkload } from '../../domain/instance-watch.ts';
 import { UNKNOWN, instanceId } from '../../domain/instance.ts';
+import { runningMaintenance } from '../../domain/maintenance.ts';
 import { jsonEqual } from '../../domain/same-listing.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import { type ProblemState, applyEvent } from './instance-problem-events.ts';
+import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
+import {
+  type ExpectedInstances,
+  type TrackedAbsence,
+  applyEvent,
+  applyList,
+  byId,
+  endProblem,
+  release,
+} from './expected-instances.ts';
 import type { Instances } from './instances.ts';
 import { createRestartCounter } from './restart-counter.ts';
+import { createWorkloads } from './workloads.ts';
 
 /** A reading this long after a request is certain to show its effect. */
 const REQUEST_EFFECT_MS = 10_000;
@@ -47,157 +63,226 @@ export type InstanceProblemTrackerDeps = {
 export type InstanceProblemTracker = {
   onEvent(event: LifecycleEvent, operations: () => readonly Operation[], nowMs: number): void;
   /** Returns the snapshot with `instanceProblems`. `isListed` is false until the first list has arrived. */
-  apply(snapshot: ClusterSnapshot, isListed: boolean): ClusterSnapshot;
+  apply(snapshot: ClusterSnapshot, isListed: boolean): ObservedSnapshot;
 };
 
-const byId = <T extends InstanceRef>(items: readonly T[]): Map<string, T> =>
-  new Map(items.map((item) => [instanceId(item), item]));
+type ClusterObservation = Pick<InstanceObservation, 'members' | 'snapshot'>;
+
+/** Store format 4 has no absence for an instance with a problem. */
+const absenceBehind = ({ project, name, member, kind, since }: InstanceProblem): Absence => ({
+  project,
+  name,
+  member,
+  cause: 'unobserved',
+  noticedAtMs: since.atMs,
+  lastRunningAtMs: kind === 'error' ? null : since.atMs,
+});
+
+/** The server's start time is used only if it fits the observations, because its clock can differ. */
+function startOf(tracked: TrackedAbsence, { instance, snapshot }: InstanceObservation): Since | undefined {
+  const atMs = tracked.startedAtMs ?? instance.lastUsedAtMs ?? 0;
+  const isPlausible =
+    atMs >= (tracked.seenDownAtMs ?? tracked.absence.noticedAtMs) && atMs <= snapshot.observedAtMs;
+  return isPlausible ? { atMs, witnessed: true } : undefined;
+}
+
+function bootDelaysOf(list: Iterable<Instance>): Map<string, number> {
+  const delays = new Map<string, number>();
+  for (const { location, status, autostartDelayS } of list)
+    if (autostartDelayS !== undefined && isRunningStatus(status))
+      delays.set(location, Math.max(delays.get(location) ?? 0, autostartDelayS * 1000));
+  return delays;
+}
 
 export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): InstanceProblemTracker {
   const { first, instances } = deps;
   const saved = instances.resume(first.rings.instances.observedAtMs);
   let published = first.instanceProblems ?? [];
-  const state: ProblemState = {
+  const stored = [
+    ...published.filter(({ kind }) => kind !== 'restart-loop').map(absenceBehind),
+    ...(saved?.absences ?? []),
+  ];
+  const state: ExpectedInstances = {
     instances: byId(saved?.list ?? []),
+    absent: new Map(stored.map((absence) => [instanceId(absence), { absence }])),
     problems: byId(published),
-    pending: byId(saved?.pendingStops ?? []),
+    ends: new Map(),
     requests: new Map(),
     restarts: createRestartCounter(),
-    busyAtMs: new Map(),
   };
-  const { problems, pending, requests, restarts, busyAtMs } = state;
+  const { absent, problems, requests, restarts } = state;
   for (const [id, { kind }] of problems)
     if (kind === 'restart-loop') restarts.resume(id, first.watchedSinceMs);
+  const workloads = createWorkloads(first.problems ?? []);
+  const busyAtMs = new Map<string, number>();
   let hasAccess = true;
   let comparedList: readonly Instance[] | null = null;
   let comparedAtMs = saved?.readAtMs ?? 0;
-  const blockedAtMs = new WeakMap<PendingStop, number>();
-  const readRequestedAtMs = new WeakMap<PendingStop, number>();
+  let bootDelays: Map<string, number> | undefined;
+  let toRead: InstanceRef[] = [];
 
-  /** Finds the instances that stopped or failed without an event. */
-  const compare = (list: readonly Instance[], nowMs: number): void => {
-    const previous = state.instances;
-    state.instances = byId(list);
-    for (const [id, instance] of state.instances) {
-      const { project, name, location: member, status } = instance;
-      const old = previous.get(id);
-      if (old === instance || (status !== 'Stopped' && status !== 'Error')) continue;
-      // An instance with another creation time was deleted and created again.
-      const isSame = old !== undefined && old.createdAtMs === instance.createdAtMs;
-      const before = isSame ? (old.lastKnown ?? { status: old.status, atMs: comparedAtMs }) : null;
-      if (before?.status === status || pending.has(id) || isMoveCopy(name)) continue;
-      const wasRunning = before !== null && (isRunningStatus(before.status) || before.status === 'Stopping');
-      const isUnexplained = wasRunning && old?.location === member && !requests.has(id);
-      if (!isUnexplained && status !== 'Error') continue;
-      const lastRunningAtMs = isUnexplained ? before.atMs : null;
-      pending.set(id, { project, name, member, cause: 'unobserved', noticedAtMs: nowMs, lastRunningAtMs });
-    }
+  const stopProblemOf = (id: string): InstanceProblem | undefined =>
+    problems.get(id)?.kind === 'restart-loop' ? undefined : problems.get(id);
+  /** Whether the instance holds up the end of its member's outage. */
+  const isAwaited = (id: string, { outage, work }: Absence): boolean => {
+    if (outage === undefined || work?.parked || stopProblemOf(id)) return false;
+    const instance = state.instances.get(id);
+    return instance === undefined || isWorkload(instance, deps.watch());
   };
 
   /** Retries become less frequent, because an instance can be unreadable or in transition for a long time. */
-  const needsRead = (stop: PendingStop, nowMs: number): boolean => {
-    const ageMs = nowMs - stop.noticedAtMs;
-    const intervalMs = Math.min(MAX_READ_INTERVAL_MS, Math.max(MIN_READ_INTERVAL_MS, ageMs / 4));
-    if (nowMs - (readRequestedAtMs.get(stop) ?? -Infinity) < intervalMs) return false;
-    readRequestedAtMs.set(stop, nowMs);
-    return true;
+  const read = (tracked: TrackedAbsence, dueAtMs: number, nowMs: number): void => {
+    if (nowMs < dueAtMs) return deps.publishWithin(Math.min(dueAtMs - nowMs, MAX_READ_INTERVAL_MS));
+    const intervalMs = Math.min(MAX_READ_INTERVAL_MS, Math.max(MIN_READ_INTERVAL_MS, (nowMs - dueAtMs) / 4));
+    if (nowMs - (tracked.readRequestedAtMs ?? -Infinity) < intervalMs) return;
+    tracked.readRequestedAtMs = nowMs;
+    toRead.push(tracked.absence);
   };
 
-  const assessPending = (snapshot: ClusterSnapshot, members: ReadonlyMap<string, Member>): void => {
-    const { observedAtMs: nowMs } = snapshot;
-    const toRead: Instance[] = [];
-    const unlisted: InstanceRef[] = [];
-    for (const [id, stop] of pending) {
-      const instance = state.instances.get(id);
-      const member = members.get(instance?.location ?? '');
-      if (instance === undefined || member === undefined) {
-        // During a burst of events, a new instance can stop before it is listed.
-        if (instances.readAtMs(stop) > stop.noticedAtMs) pending.delete(id);
-        else if (needsRead(stop, nowMs)) unlisted.push(stop);
-        continue;
-      }
-      const outcome = assessStop(stop, {
-        instance,
-        readAtMs: instances.readAtMs(stop),
-        member,
-        snapshot,
-        busyAtMs: Math.max(busyAtMs.get(stop.member) ?? 0, blockedAtMs.get(stop) ?? 0),
-        isLooping: problems.get(id)?.kind === 'restart-loop',
-      });
-      if (outcome.kind === 'blocked') blockedAtMs.set(stop, nowMs);
-      else if (outcome.kind === 'wait') deps.publishWithin(outcome.untilMs - nowMs);
-      else if (outcome.kind !== 'read') pending.delete(id);
-      else if (needsRead(stop, nowMs)) toRead.push(instance);
-      if (outcome.kind !== 'problem') continue;
-      const { project, name } = stop;
-      problems.set(id, { project, name, member: stop.member, watched: false, ...outcome.problem });
+  /** A list can omit an instance that is new, is being moved or is on a renamed member, so it is read once more. */
+  const onUnlisted = (
+    id: string,
+    tracked: TrackedAbsence,
+    { members, snapshot }: ClusterObservation,
+  ): void => {
+    const { absence } = tracked;
+    const atMs = (tracked.unlistedAtMs ??= snapshot.observedAtMs);
+    const owner = absence.work && members.get(absence.work.member);
+    if (snapshot.rings.instances.failure !== null || (owner && runningMaintenance(owner) !== null)) return;
+    const dueAtMs = atMs + (members.has(absence.member) || !absence.outage ? CONFIRM_STOP_MS : -Infinity);
+    if (instances.readAtMs(absence) < dueAtMs) return read(tracked, dueAtMs, snapshot.observedAtMs);
+    if (isAwaited(id, absence)) workloads.settle(absence, 'removed');
+    release(state, id, { outcome: 'removed', at: { atMs, witnessed: true } });
+  };
+
+  const onRunning = (id: string, tracked: TrackedAbsence, observed: InstanceObservation): void => {
+    const { absence, startedAtMs, seenDownAtMs } = tracked;
+    const {
+      instance: { location, lastUsedAtMs },
+      member,
+      members,
+      snapshot: { observedAtMs: nowMs },
+    } = observed;
+    // A reading from just after a stop event can still show the instance as running.
+    const dueAtMs =
+      absence.cause === 'unobserved' ? 0 : (startedAtMs ?? absence.noticedAtMs + CONFIRM_STOP_MS);
+    if (instances.readAtMs(absence) < dueAtMs) return read(tracked, dueAtMs, nowMs);
+    const at = startOf(tracked, observed);
+    const hasKeptRunning =
+      location === absence.member &&
+      lastUsedAtMs === absence.lastUsedAtMs &&
+      seenDownAtMs === undefined &&
+      (bootedAtMs(member) ?? 0) < (absence.lastRunningAtMs ?? 0);
+    const isHealed = location !== absence.member && members.get(absence.member)?.evacuatedBy !== undefined;
+    if (isAwaited(id, absence)) {
+      const result = hasKeptRunning ? 'keptRunning' : isHealed ? 'healed' : 'restarted';
+      workloads.settle(absence, result, { member: location, at: at ?? { atMs: nowMs, witnessed: false } });
     }
-    const watched = toRead.filter((instance) => isWatched(instance, deps.watch()));
-    if (toRead.length + unlisted.length > 0) deps.read([...watched, ...toRead, ...unlisted]);
+    if (absence.outage ?? absence.work ?? absence.noticedAtMs < member.probe.since.atMs)
+      busyAtMs.set(location, nowMs);
+    absent.delete(id);
+    if (stopProblemOf(id)) endProblem(state, id, { outcome: 'recovered', ...(at && { at }) });
   };
 
-  const hasEnded = ({ kind }: InstanceProblem, { status }: Instance, id: string): boolean => {
-    if (kind === 'restart-loop') return !restarts.has(id);
-    return kind === 'error' ? status !== 'Error' && status !== UNKNOWN : isRunningStatus(status);
-  };
-
-  /** Returns a problem to the pending stops if a cause has become known since it was reported. */
-  const withdraw = (problem: InstanceProblem, instance: Instance, member: Member, nowMs: number): boolean => {
-    const { project, name, kind, since } = problem;
-    const isExplained =
-      kind === 'stopped'
-        ? since.witnessed && instance.stoppedWithMember === true && nowMs - since.atMs < LATE_SHUTDOWN_MS
-        : kind !== 'restart-loop' && needsUnavailableResource(instance, member);
-    if (!isExplained) return false;
-    const cause = kind === 'stopped' ? 'exit' : 'unobserved';
-    const times = { noticedAtMs: since.atMs, lastRunningAtMs: kind === 'error' ? null : since.atMs - 1 };
-    pending.set(instanceId(problem), { project, name, member: instance.location, cause, ...times });
-    return true;
+  const onDown = (id: string, tracked: TrackedAbsence, observed: InstanceObservation): void => {
+    const { instance, snapshot } = observed;
+    const { project, name, location, status } = instance;
+    const { parts, observedAtMs: nowMs } = snapshot;
+    const open = stopProblemOf(id);
+    const readAtMs = instances.readAtMs(instance);
+    const isListFresh = isFresh(parts.members, snapshot, nowMs);
+    if (status === 'Stopped') tracked.seenDownAtMs = readAtMs;
+    if (open === undefined) {
+      const explained = withCircumstances(tracked.absence, observed);
+      if (!jsonEqual(explained, tracked.absence)) tracked.absence = explained;
+    } else if ((open.kind === 'error') === (status === 'Error')) return;
+    const { absence } = tracked;
+    if (!isListFresh || isExcused(absence, observed)) {
+      tracked.excusedAtMs = nowMs;
+      return;
+    }
+    const { dueAtMs, problem } = deadlineOf(absence, observed, {
+      excusedAtMs: (tracked.excusedAtMs ??= nowMs),
+      busyAtMs: busyAtMs.get(location) ?? 0,
+      bootDelayMs: () => (bootDelays ??= bootDelaysOf(state.instances.values())).get(location) ?? 0,
+      isLooping: problems.get(id)?.kind === 'restart-loop',
+    });
+    if (readAtMs < dueAtMs || (status !== 'Stopped' && status !== 'Error'))
+      return read(tracked, dueAtMs, nowMs);
+    if (problem === null) return release(state, id, { outcome: 'stopped' });
+    if (isAwaited(id, absence)) workloads.settle(absence, 'failed');
+    problems.set(id, { project, name, member: location, watched: false, ...problem });
   };
 
   const hadOomKill = (problem: InstanceProblem): boolean =>
     (problem.kind === 'stopped' || problem.kind === 'restart-loop') &&
+    problem.cause === undefined &&
     (deps.lastOomKillAtMs(problem) ?? -Infinity) >=
       (problem.lastRunningAtMs ?? problem.since.atMs) - OOM_WINDOW_MS;
 
-  const updateProblems = (snapshot: ClusterSnapshot, members: ReadonlyMap<string, Member>): void => {
-    for (const [id, problem] of problems) {
-      const instance = state.instances.get(id);
-      if (instance === undefined) {
-        // If some projects could not be read, a missing instance may still exist.
-        if (snapshot.rings.instances.failure === null) problems.delete(id);
-        continue;
-      }
-      const member = members.get(instance.location);
-      if (
-        hasEnded(problem, instance, id) ||
-        (member && withdraw(problem, instance, member, snapshot.observedAtMs))
-      ) {
-        problems.delete(id);
-        continue;
-      }
-      problems.set(id, {
-        ...problem,
-        member: instance.location,
-        watched: isWatched(instance, deps.watch()),
-        ...(hadOomKill(problem) && { outOfMemory: true }),
-      });
-    }
+  const refresh = (
+    id: string,
+    { needs: _needs, ...problem }: InstanceProblem,
+    observed: InstanceObservation,
+  ): void => {
+    const { instance, snapshot } = observed;
+    const { kind, since, cause } = problem;
+    const needs = missingResource(observed);
+    if (kind === 'restart-loop' && !restarts.has(id) && !absent.has(id))
+      return endProblem(state, id, { outcome: 'recovered' });
+    const isExplained =
+      kind === 'stopped'
+        ? !cause &&
+          since.witnessed &&
+          instance.stoppedWithMember &&
+          snapshot.observedAtMs - since.atMs < LATE_SHUTDOWN_MS
+        : needs !== undefined && absent.get(id)?.absence.lastRunningAtMs === null;
+    if (isExplained) return endProblem(state, id, { outcome: 'superseded' });
+    const counts = cause?.kind === 'outage' || cause?.kind === 'healing' ? isWorkload : isWatched;
+    problems.set(id, {
+      ...problem,
+      member: instance.location,
+      watched: counts(instance, deps.watch()),
+      ...(needs && { needs }),
+      ...(hadOomKill(problem) && { outOfMemory: true }),
+    });
   };
 
-  const update = (snapshot: ClusterSnapshot, list: readonly Instance[]): void => {
-    const { observedAtMs: nowMs } = snapshot;
-    if (comparedList !== list) compare(list, nowMs);
-    [comparedList, comparedAtMs] = [list, instances.readAtMs()];
-    for (const [id, { atMs }] of requests) {
+  const compare = (snapshot: ClusterSnapshot, list: readonly Instance[]): Map<string, Workload> => {
+    if (comparedList !== list) applyList(state, list, comparedAtMs, snapshot.observedAtMs);
+    [comparedList, comparedAtMs, bootDelays, toRead] = [list, instances.readAtMs(), undefined, []];
+    for (const [id, atMs] of requests) {
       const instance = state.instances.get(id);
       if (instance?.status !== UNKNOWN && instances.readAtMs(instance) > atMs + REQUEST_EFFECT_MS)
         requests.delete(id);
     }
-    if (pending.size + problems.size === 0) return;
     const members = new Map(snapshot.members.map((member) => [member.server_name, member]));
-    assessPending(snapshot, members);
-    updateProblems(snapshot, members);
+    const observe = (id: string): InstanceObservation | undefined => {
+      const instance = state.instances.get(id);
+      const member = instance && members.get(instance.location);
+      return instance && member && { instance, member, members, snapshot };
+    };
+    for (const [id, tracked] of absent) {
+      const observed = observe(id);
+      if (observed === undefined) onUnlisted(id, tracked, { members, snapshot });
+      else {
+        tracked.unlistedAtMs = undefined;
+        if (isRunningStatus(observed.instance.status)) onRunning(id, tracked, observed);
+        else onDown(id, tracked, observed);
+      }
+      if (absent.has(id) && isAwaited(id, tracked.absence))
+        workloads.awaits(tracked.absence, observed?.instance);
+    }
+    for (const [id, problem] of problems) {
+      const observed = observe(id);
+      if (observed !== undefined) refresh(id, problem, observed);
+      else if (!absent.has(id)) absent.set(id, { absence: absenceBehind(problem) });
+    }
+    const watched = toRead
+      .flatMap((ref) => state.instances.get(instanceId(ref)) ?? [])
+      .filter((instance) => isWatched(instance, deps.watch()));
+    if (toRead.length > 0) deps.read([...watched, ...toRead]);
+    return workloads.collect(members);
   };
 
   return {
@@ -207,23 +292,22 @@ export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): 
     },
     apply(snapshot, isListed) {
       hasAccess = snapshot.rings.instances.status !== 'refused';
-      const list = isListed ? instances.list() : null;
+      const hasMembers = snapshot.parts.members.status !== 'pending';
+      const list = isListed && hasMembers && hasAccess ? instances.list() : null;
       restarts.expire(snapshot.observedAtMs);
-      if (list !== null) update(snapshot, list);
+      const instanceEvidence = { ends: state.ends, workloads: list && compare(snapshot, list) };
       const dismissed = deps.dismissed();
-      for (const [id, problem] of problems) {
-        if (!dismissed.has(problemId(problem))) continue;
-        problems.delete(id);
-        restarts.delete(id);
-      }
+      for (const [id, problem] of problems)
+        if (dismissed.has(problemId(problem))) release(state, id, { outcome: 'dismissed' });
       const open = limitProblems([...problems.values()], snapshot.observedAtMs);
-      if (open.length < problems.size) {
-        problems.clear();
-        for (const problem of open) problems.set(instanceId(problem), problem);
-      }
+      const kept = new Set(open);
+      for (const [id, problem] of problems)
+        if (!kept.has(problem)) release(state, id, { outcome: 'unmonitored' });
       if (!jsonEqual(open, published)) published = open;
-      instances.setPendingStops([...pending.values()]);
-      return withInstanceProblems(snapshot, published);
+      instances.setAbsences(Array.from(absent.values(), ({ absence }) => absence));
+      // Problems are not tracked until the first member list arrives.
+      if (hasMembers) state.ends = new Map();
+      return { ...withInstanceProblems(snapshot, published), instanceEvidence };
     },
   };
 }

@@ -10,7 +10,7 @@ describe('instances', () => {
     instances.setMembers([offline('node-1')]);
     expect(instances.counts('node-1')?.lastKnown?.running).toBe(2);
     const stop = { project: 'default', member: 'node-1', noticedAtMs, lastRunningAtMs: noticedAtMs };
-    instances.setPendingStops([
+    instances.setAbsences([
       { ...stop, name: 'db', cause: 'server' },
       { ...stop, name: 'web', cause: 'unobserved' },
     ]);

@@ -1,5 +1,5 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
-import type { PendingStop } from '../../domain/instance-stops.ts';
+import type { Absence } from '../../domain/instance-expectation.ts';
 import { NO_INSTANCES, UNKNOWN, compareInstances, countByMember, instanceId } from '../../domain/instance.ts';
 import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/unknown-instances.ts';
 import type { SavedInstances } from '../../history/saved-instances.ts';
@@ -27,9 +27,9 @@ export type Instances = {
   size(): number;
   /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;
-  /** The stops that have not been assessed yet. History stores them with the instances. */
-  pendingStops(): readonly PendingStop[];
-  setPendingStops(stops: readonly PendingStop[]): void;
+  /** The instances that are not in their expected state. History stores them with the instances. */
+  absences(): readonly Absence[];
+  setAbsences(stops: readonly Absence[]): void;
   /** Loads the state from history. It is never shown, and serves only to interpret the next list. */
   restore(saved: SavedInstances | null): void;
   /** Call it when polling starts. Returns the last known state, with which the first list is compared. */
@@ -43,8 +43,8 @@ export function createInstances(): Instances {
   /** The read times of instances that were fetched, or found to be deleted, after the list was requested. */
   const singleReadAtMs = new Map<string, number>();
   let saved: SavedInstances | null = null;
-  let pendingStops: readonly PendingStop[] = [];
-  /** The times of the pending stops that an event reported, by instance. */
+  let absences: readonly Absence[] = [];
+  /** The times of the stops that an event reported, by instance. */
   let stopEvents = new Map<string, number>();
   /** When each unreachable member became unreachable. */
   let unreachable = new Map<string, number>();
@@ -70,7 +70,7 @@ export function createInstances(): Instances {
     const current = isCurrent ? instance : asUnknown(instance, readAtMsOf(id));
     const stoppedAtMs = current.status === UNKNOWN ? stopEvents.get(id) : undefined;
     // During a clean shutdown, the stop event is the last observation: the daemon exits before the next read.
-    return stoppedAtMs === undefined
+    return stoppedAtMs === undefined || current.lastKnown?.status === 'Stopped'
       ? current
       : { ...current, lastKnown: { status: 'Stopped', atMs: stoppedAtMs } };
   };
@@ -148,9 +148,9 @@ export function createInstances(): Instances {
     list: all,
     size: () => readings?.size ?? 0,
     counts: (member) => (readings === null ? null : (counts().get(member) ?? NO_INSTANCES)),
-    pendingStops: () => pendingStops,
-    setPendingStops(stops) {
-      pendingStops = stops;
+    absences: () => absences,
+    setAbsences(stops) {
+      absences = stops;
       const reported = stops.filter(({ cause }) => cause !== 'unobserved');
       const isSame = reported.every((stop) => stopEvents.get(instanceId(stop)) === stop.noticedAtMs);
       stopEvents = new Map(reported.map((stop) => [instanceId(stop), stop.noticedAtMs]));
@@ -158,14 +158,14 @@ export function createInstances(): Instances {
     },
     restore(state) {
       saved = state;
-      pendingStops = state?.pendingStops ?? [];
+      absences = state?.absences ?? [];
     },
     resume(lastReadAtMs) {
       // The earlier read times may come from a clock that has jumped since.
       singleReadAtMs.clear();
       listReadAtMs = saved?.readAtMs ?? lastReadAtMs ?? 0;
       const list = lastReadAtMs === null ? null : all();
-      return saved ?? (list && { list, readAtMs: listReadAtMs, pendingStops });
+      return saved ?? (list && { list, readAtMs: listReadAtMs, absences });
     },
     clear() {
       readings = null;

@@ -3,7 +3,9 @@
  * target.
  */
 import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instance-events.ts';
+import { isRunningStatus } from '../../domain/instance-expectation.ts';
 import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 
 const MAX_DELAY_MS = 3000;
@@ -14,6 +16,7 @@ export type MoveBuffer = {
     events: readonly LifecycleEvent[],
     instances: readonly Instance[] | null,
     nowMs: number,
+    readAtMs: (instance: InstanceRef) => number,
   ): LifecycleEvent[];
 };
 
@@ -29,25 +32,27 @@ export function createMoveBuffer(): MoveBuffer {
   };
 
   return {
-    pass(events, instances, nowMs) {
+    pass(events, instances, nowMs, readAtMs) {
       events.forEach(trackCopies);
       const queue = [...waiting, ...events.map((event) => ({ event, sinceMs: nowMs }))];
       const hasMoves = queue.some(({ event }) => event.action === MIGRATED);
-      const locations = new Map(
-        (hasMoves ? (instances ?? []) : []).map((each) => [instanceKey(each), each.location]),
-      );
+      const listed = new Map((hasMoves ? (instances ?? []) : []).map((each) => [instanceKey(each), each]));
       waiting = [];
       return queue.flatMap(({ event, sinceMs }) => {
         const instance = instanceOf(event);
         if (instance === null) return event;
         // A migration event names only the source member. The target member appears in the instance list
         // shortly afterwards.
-        const location = event.action === MIGRATED ? locations.get(instanceKey(instance)) : undefined;
+        const found = event.action === MIGRATED ? listed.get(instanceKey(instance)) : undefined;
+        const location = found?.location;
         if (location !== undefined && location !== event.location) return { ...event, movedTo: location };
         // A deleted instance may have been moved: LXD 5.0 deletes the original and then renames its temporary
         // copy.
         const mayBeMove = event.action === 'instance-deleted' && copies.size > 0;
         const canWait = nowMs - sinceMs < MAX_DELAY_MS && waiting.length < MAX_EVENTS;
+        // Incus also sends the event for the source of a copy, which keeps running where it is.
+        const hasStayed = found && isRunningStatus(found.status) && (found.lastUsedAtMs ?? 0) < event.atMs;
+        if (!canWait && hasStayed && readAtMs(instance) > sinceMs) return [];
         if (!canWait || (location === undefined && !mayBeMove)) return event;
         waiting.push({ event, sinceMs });
         return [];

@@ -2,6 +2,7 @@
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
+import { isHealed } from '../../domain/maintenance.ts';
 import { predecessorsOf } from '../../domain/predecessors.ts';
 import { isLeader } from '../../domain/roles.ts';
 import { NO_TRUST } from '../../wire/trust.ts';
@@ -136,7 +137,8 @@ export function withMembers(
       statusSince: known !== undefined && known.status === member.status ? known.statusSince : since,
       probe: known?.url === member.url ? known.probe : unprobed(nowMs),
       vitals: known?.vitals ?? NO_METRICS,
-      ...(known?.evacuatedBy === undefined || member.status === 'Online' ? {} : { evacuatedBy: 'cluster' }),
+      ...(known !== undefined &&
+        isHealed(known, member.status, snapshot.operations) && { evacuatedBy: 'cluster' }),
     };
   });
   const updated = withSuccess(snapshot, 'members', nowMs);

@@ -1,22 +1,42 @@
 import * as z from 'zod/mini';
 
+const since = z.object({ atMs: z.number(), witnessed: z.boolean() });
 const instance = { project: z.string(), name: z.string(), member: z.string() };
 
 export const InstanceProblemFact = z.object({
   ...instance,
   kind: z.enum(['stopped', 'not-restarted', 'error', 'restart-loop']),
-  since: z.object({ atMs: z.number(), witnessed: z.boolean() }),
+  since,
   lastRunningAtMs: z.exactOptional(z.number()),
   watched: z.boolean(),
   outOfMemory: z.exactOptional(z.literal(true)),
   restarts: z.exactOptional(z.number()),
+  cause: z.exactOptional(
+    z.object({
+      kind: z.enum(['outage', 'healing', 'evacuate', 'restore']),
+      member: z.string(),
+      failed: z.exactOptional(z.literal(true)),
+    }),
+  ),
+  needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),
 });
 
-export const PendingStopFact = z.object({
+/** Stored with kind `pending-stop`. */
+export const AbsenceFact = z.object({
   ...instance,
   cause: z.enum(['exit', 'server', 'unobserved']),
   noticedAtMs: z.number(),
   lastRunningAtMs: z.nullable(z.number()),
+  lastUsedAtMs: z.exactOptional(z.nullable(z.number())),
+  outage: z.exactOptional(z.object({ member: z.string(), since })),
+  work: z.exactOptional(
+    z.object({
+      member: z.string(),
+      kind: z.enum(['evacuate', 'restore']),
+      failed: z.exactOptional(z.boolean()),
+      parked: z.exactOptional(z.boolean()),
+    }),
+  ),
 });
 
 export const StoredDismissal = z.object({ cluster: z.string(), problem: z.string() });

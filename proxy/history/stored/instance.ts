@@ -39,6 +39,7 @@ export const InstanceFact = z.object({
   lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
   stoppedWithMember: z.exactOptional(z.literal(true)),
   autostart: z.exactOptional(z.literal(true)),
+  autostartDelayS: z.exactOptional(z.number()),
   watch: z.exactOptional(z.boolean()),
   limits: z.exactOptional(
     z.object({ cpu: z.exactOptional(z.string()), memory: z.exactOptional(z.string()) }),

@@ -71,6 +71,7 @@ const internPlacement = createInterner<InstancePlacement>();
 /** The options that are read from the expanded configuration, which includes the profiles. */
 const Options = z.object({
   'boot.autostart': option,
+  'boot.autostart.delay': option,
   'user.rollcall.watch': option,
   'limits.cpu': option,
   'limits.memory': option,
@@ -115,11 +116,15 @@ function placementOf(all: Device[], config: Options | null, clusterGroup: string
   });
 }
 
-function optionsOf(config: Options | null): Pick<Instance, 'autostart' | 'watch' | 'limits'> {
+function optionsOf(
+  config: Options | null,
+): Pick<Instance, 'autostart' | 'autostartDelayS' | 'watch' | 'limits'> {
   if (config === null) return {};
   const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
+  const delayS = Number(config['boot.autostart.delay']);
   return {
     ...(isTrue(config['boot.autostart']) && { autostart: true }),
+    ...(Number.isSafeInteger(delayS) && delayS > 0 && { autostartDelayS: delayS }),
     ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
     ...(cpu + memory !== '' && {
       limits: internLimits({ ...(cpu && { cpu }), ...(memory && { memory }) }),

@@ -27,6 +27,12 @@ export function OpenProblem({ cluster, problem, isOperator, nowMs }: OpenProblem
           <span className="font-medium">
             {describeProblem(problem, nowMs)}
             {problem.outOfMemory === true && ' It ran out of memory.'}
+            {problem.needs && (
+              <>
+                {' '}
+                It needs the unavailable {problem.needs.kind} <UntrustedText text={problem.needs.name} />.
+              </>
+            )}
           </span>
           <span className="block text-sm text-soft">
             {problem.watched
@@ -50,8 +56,10 @@ export function OpenProblem({ cluster, problem, isOperator, nowMs }: OpenProblem
   );
 }
 
+const CAUSES = { healing: 'automatic evacuation', evacuate: 'evacuation', restore: 'restore' } as const;
+
 function describeProblem(
-  { kind, member, since, lastRunningAtMs, restarts }: InstanceProblem,
+  { kind, member, since, lastRunningAtMs, restarts, cause }: InstanceProblem,
   nowMs: number,
 ): ReactNode {
   const time = (atMs: number): ReactNode => <Timestamp atMs={atMs} nowMs={nowMs} />;
@@ -61,6 +69,13 @@ function describeProblem(
       {time(since.atMs)}
     </>
   );
+  if (kind !== 'error' && cause !== undefined && cause.kind !== 'outage')
+    return (
+      <>
+        Still stopped after the {cause.failed && 'failed '}
+        {CAUSES[cause.kind]} of <UntrustedText text={cause.member} />.
+      </>
+    );
   switch (kind) {
     case 'stopped':
       return lastRunningAtMs === undefined ? (
@@ -76,7 +91,8 @@ function describeProblem(
     case 'not-restarted':
       return (
         <>
-          Did not come back after <UntrustedText text={member} /> restarted. Detected at {time(since.atMs)}.
+          Did not come back after <UntrustedText text={cause?.member ?? member} /> restarted. Down since{' '}
+          {start}.
         </>
       );
     case 'error':

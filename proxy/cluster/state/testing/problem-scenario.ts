@@ -14,6 +14,7 @@ import type { InstanceProblem } from '../../../wire/instance-problem.ts';
 import type { Instance } from '../../../wire/instance.ts';
 import type { Operation } from '../../../wire/operation.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
+import { trackProblems } from '../../problems/tracker.ts';
 import { createInstanceProblemTracker } from '../instance-problem-tracker.ts';
 import { createInstances } from '../instances.ts';
 
@@ -21,7 +22,7 @@ const STEP_MS = 100;
 
 export type Requestor = { username: string; protocol: string; address: string } | undefined;
 
-export function createScenario(initial: readonly Instance[], startMs = NOW_MS) {
+export function createScenario(initial: readonly Instance[], startMs = NOW_MS, isRecorded = false) {
   const server = new Map(initial.map((each) => [each.name, each]));
   const world = {
     nowMs: startMs,
@@ -37,6 +38,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS) {
   };
   let watchedSinceMs = startMs;
   let isListed = false;
+  let recorded: ClusterSnapshot | undefined;
 
   const isUp = ({ location }: Instance): boolean =>
     world.members.find(({ server_name }) => server_name === location)?.probe.state === 'answering';
@@ -44,7 +46,10 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS) {
     snapshotOf({
       observedAtMs: world.nowMs,
       watchedSinceMs,
-      members: world.members,
+      members: world.members.map((each) => ({
+        ...each,
+        probe: { ...each.probe, observedAtMs: world.nowMs },
+      })),
       operations: world.operations,
       parts: { members: { ...ok(), observedAtMs: world.nowMs } },
       ...(world.problems.length > 0 && { instanceProblems: world.problems }),
@@ -56,7 +61,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS) {
   };
   const startTracker = () =>
     createInstanceProblemTracker({
-      first: snapshot(),
+      first: { ...snapshot(), problems: recorded?.problems ?? [] },
       instances: world.instances,
       watch: () => world.watch,
       dismissed: () => world.dismissed,
@@ -70,7 +75,9 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS) {
     for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
       world.nowMs += STEP_MS;
       world.instances.setMembers(world.members);
-      world.problems = tracker.apply(snapshot(), isListed).instanceProblems ?? [];
+      const observed = tracker.apply(snapshot(), isListed);
+      world.problems = observed.instanceProblems ?? [];
+      if (isRecorded) recorded = trackProblems(recorded ?? observed, observed);
       for (const { name, kind } of world.problems) world.reported.add(`${name} ${kind}`);
     }
   };
@@ -97,6 +104,8 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS) {
 
   return Object.assign(world, {
     server,
+    /** The last snapshot with its problem records, if `isRecorded` is set. */
+    recorded: () => recorded ?? snapshot(),
     advance,
     list,
     receive,
@@ -118,7 +127,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS) {
       const saved = {
         list: world.instances.list() ?? [],
         readAtMs: world.nowMs,
-        pendingStops: world.instances.pendingStops(),
+        absences: world.instances.absences(),
       };
       world.nowMs += downMs;
       [watchedSinceMs, isListed, world.instances] = [world.nowMs, false, createInstances()];

@@ -1,7 +1,7 @@
 /** Reports the downtime of every instance that was running when its member's turn started. */
 import type { Cluster } from '../../../../cluster/cluster.ts';
 import { MIGRATED, instanceKey, instanceOf } from '../../../../domain/instance-events.ts';
-import { isRunningStatus } from '../../../../domain/instance-stops.ts';
+import { isRunningStatus } from '../../../../domain/instance-expectation.ts';
 import { UNKNOWN, compareInstances } from '../../../../domain/instance.ts';
 import type { LifecycleEvent } from '../../../../wire/event.ts';
 import type { InstanceDowntime } from '../../../../wire/maintenance-run.ts';

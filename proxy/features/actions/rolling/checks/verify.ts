@@ -2,7 +2,7 @@
 import type { Cluster } from '../../../../cluster/cluster.ts';
 import { instanceKey } from '../../../../domain/instance-events.ts';
 import { qualifiedName } from '../../../../domain/instance-name.ts';
-import { isRunningStatus } from '../../../../domain/instance-stops.ts';
+import { isRunningStatus } from '../../../../domain/instance-expectation.ts';
 import { listNames } from '../../preview/findings.ts';
 import { listInstances } from './instances.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';

@@ -1,0 +1,230 @@
+import { describe, expect, it } from 'vitest';
+import { problemId } from '../../domain/instance-problems.ts';
+import { openProblems, reasonsOf } from '../../domain/problems/reasons.ts';
+import { situationOf } from '../../domain/problems/situation.ts';
+import {
+  DAY,
+  MINUTE,
+  NOW_MS,
+  SECOND,
+  instance,
+  member,
+  silent,
+  snapshotOf,
+} from '../../domain/testing/snapshots.ts';
+import type { Maintenance } from '../../wire/maintenance.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import { withMembers } from './snapshot.ts';
+import { createScenario } from './testing/problem-scenario.ts';
+
+type Scenario = ReturnType<typeof createScenario>;
+
+const USER = { username: 'ana', protocol: 'tls', address: '192.0.2.7:50112' };
+
+const begin = (db: Partial<MonitoredInstance> = {}, web: Partial<MonitoredInstance> = {}): Scenario =>
+  createScenario(
+    [instance('db', 'node-2', { autostart: true, createdAtMs: 7, ...db }), instance('web', 'node-2', web)],
+    NOW_MS,
+    true,
+  );
+
+const recordOf = (s: Scenario, key: string) => s.recorded().problems?.find((each) => each.key === key);
+
+function sentences(s: Scenario): string[] {
+  const situation = situationOf(s.recorded(), s.nowMs);
+  return reasonsOf(openProblems(situation), situation).map(({ text }) => text);
+}
+
+function wait(s: Scenario, ms: number): void {
+  s.advance(200);
+  s.nowMs += ms - 400;
+  s.advance(200);
+}
+
+function start(s: Scenario, name: string, location = 'node-2'): void {
+  s.set(name, 'Running', { lastUsedAtMs: s.nowMs, location });
+  s.event('started', name);
+  s.advance(100);
+}
+
+function stop(s: Scenario): void {
+  s.set('db', 'Stopped');
+  s.event('shutdown', 'db');
+  wait(s, 2 * SECOND);
+}
+
+function powerOff(s: Scenario): void {
+  s.memberDown('node-2');
+  for (const name of ['db', 'web']) s.set(name, 'Stopped', { stoppedWithMember: true });
+  wait(s, 40 * SECOND);
+}
+
+function boot(s: Scenario): void {
+  s.memberUp('node-2');
+  s.list();
+}
+
+function work(s: Scenario, kind: Maintenance['kind'], state: Maintenance['state'], status: string): void {
+  const times = { startedAtMs: s.nowMs, endedAtMs: state === 'running' ? null : s.nowMs };
+  s.setStatus('node-2', status);
+  s.setMember('node-2', {
+    maintenance: { id: kind, operation: kind, kind, state, by: null, progress: null, error: null, ...times },
+  });
+  wait(s, 2 * SECOND);
+}
+
+describe('the workload of a member', () => {
+  it('is down until the last instance runs, also across a restart of Rollcall', () => {
+    const s = begin();
+    const downAtMs = s.nowMs;
+    powerOff(s);
+    boot(s);
+    start(s, 'db');
+    s.restart(SECOND);
+    expect(sentences(s)).toContain('node-2 is back. Still down: web.');
+    const upAtMs = s.nowMs;
+    start(s, 'web');
+    expect(recordOf(s, 'workload/node-2')).toMatchObject({
+      causedBy: 'member-down/node-2',
+      since: { atMs: downAtMs },
+      params: { pending: [], restarted: ['db', 'web'] },
+      end: { outcome: 'recovered', atMs: upAtMs },
+    });
+  });
+
+  it('keeps running if only the daemon was down', () => {
+    const s = begin();
+    s.memberDown('node-2');
+    wait(s, MINUTE);
+    boot(s);
+    expect(recordOf(s, 'workload/node-2')?.params).toMatchObject({
+      keptRunningCount: 2,
+      hostRebooted: false,
+    });
+  });
+
+  it.each<[Partial<MonitoredInstance>, string]>([
+    [{}, 'instance/web'],
+    [{ watch: false }, 'notice/instance/web'],
+    [{ placement: { rootPool: 'tank', noAutostart: true } }, 'notice/instance/web'],
+  ])('leaves an instance with %j that stays down to %s, from the start of the outage', (fields, key) => {
+    const s = begin({}, fields);
+    const atMs = s.nowMs;
+    powerOff(s);
+    boot(s);
+    start(s, 'db');
+    wait(s, 31 * SECOND);
+    expect(recordOf(s, key)).toMatchObject({ since: { atMs }, causedBy: 'member-down/node-2' });
+    expect(recordOf(s, 'workload/node-2')?.end).toBeDefined();
+  });
+
+  it('is given the boot delay of the instances that have started', () => {
+    const s = begin({ autostartDelayS: 120 });
+    powerOff(s);
+    boot(s);
+    start(s, 'db');
+    wait(s, 140 * SECOND);
+    expect([...s.reported]).toEqual([]);
+    wait(s, 11 * SECOND);
+    expect([...s.reported]).toEqual(['web not-restarted']);
+  });
+
+  it('is not excused by healing', () => {
+    const s = begin();
+    powerOff(s);
+    s.setMember('node-2', { status: 'Evacuated', evacuatedBy: 'cluster' });
+    start(s, 'db', 'node-1');
+    expect(sentences(s)).toContain('LXD restarted db on node-1 after 40 s. 1 instance is still down.');
+    boot(s);
+    wait(s, 31 * SECOND);
+    expect(s.problems).toMatchObject([{ name: 'web', watched: true, cause: { kind: 'healing' } }]);
+  });
+});
+
+it.each([
+  ['Offline', 'cluster'],
+  ['Online', undefined],
+])('a change from %s to Evacuated sets evacuatedBy to %s', (status, by) => {
+  const before = member('node-2', { status, probe: silent() });
+  const after = withMembers(
+    snapshotOf({ members: [before] }),
+    [{ ...before, status: 'Evacuated' }],
+    null,
+    NOW_MS,
+  );
+  expect(after.members[0]?.evacuatedBy).toBe(by);
+});
+
+describe('an instance that an evacuation stopped', () => {
+  const evacuating = (): Scenario => {
+    const s = begin();
+    work(s, 'evacuate', 'running', 'Evacuated');
+    stop(s);
+    return s;
+  };
+
+  it.each(['Online', 'Evacuated'])(
+    'has a problem if the evacuation fails and leaves the member %s',
+    (status) => {
+      const s = evacuating();
+      work(s, 'evacuate', 'failed', status);
+      expect(sentences(s)).toContain('db is still stopped after the failed evacuation of node-2.');
+    },
+  );
+
+  it('has a problem if the evacuation hangs', () => {
+    const s = evacuating();
+    wait(s, 62 * MINUTE);
+    expect([...s.reported]).toEqual(['db stopped']);
+  });
+
+  it.each([
+    ['failed', 'Evacuated'],
+    ['done', 'Online'],
+  ] as const)('is excused until the restore is %s', (state, status) => {
+    const s = evacuating();
+    work(s, 'evacuate', 'done', 'Evacuated');
+    s.restart(DAY);
+    wait(s, 10 * MINUTE);
+    work(s, 'restore', 'running', 'Online');
+    expect([...s.reported]).toEqual([]);
+    const atMs = s.nowMs;
+    work(s, 'restore', state, status);
+    wait(s, 30 * SECOND);
+    expect(s.problems).toMatchObject([{ since: { atMs }, cause: { kind: 'restore', member: 'node-2' } }]);
+  });
+});
+
+it('gives a virtual machine time to reboot from inside', () => {
+  const s = begin({ type: 'virtual-machine' });
+  stop(s);
+  wait(s, 10 * SECOND);
+  expect([...s.reported]).toEqual([]);
+  wait(s, 4 * SECOND);
+  expect([...s.reported]).toEqual(['db stopped']);
+});
+
+it.each<[string, (s: Scenario) => unknown]>([
+  ['recovered', (s) => start(s, 'db')],
+  ['removed', (s) => s.server.delete('db')],
+  ['stopped', (s) => s.event('stopped', 'db', USER)],
+  ['dismissed', (s) => (s.dismissed = new Set(s.problems.map(problemId)))],
+  ['unmonitored', (s) => s.set('db', 'Stopped', { watch: false })],
+])('ends a problem as %s', (outcome, act) => {
+  const s = begin();
+  stop(s);
+  act(s);
+  s.list();
+  wait(s, 2 * SECOND);
+  expect(recordOf(s, 'instance/db')?.end?.outcome).toBe(outcome);
+});
+
+it('keeps a problem when the instance is renamed and moved', () => {
+  const s = begin();
+  stop(s);
+  const [problem] = s.problems;
+  s.server.delete('db');
+  s.set('pg', 'Stopped', { createdAtMs: 7, autostart: true, location: 'node-3' });
+  s.list();
+  expect(s.problems).toEqual([{ ...problem, name: 'pg', member: 'node-3' }]);
+});
