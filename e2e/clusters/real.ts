@@ -12,6 +12,8 @@ import type { Software } from './software.ts';
 export type RealOptions = {
   /** Defaults to 3. Members are named `lxd-1`, `lxd-2` or `incus-1`, and so on. */
   members?: number;
+  /** Replaces the product's name in the names of the members. */
+  prefix?: string;
   /** `cluster.offline_threshold` in seconds. Must exceed 10, and defaults to 20. */
   offlineThresholdS?: number;
   /** Uses `::1` with one port per member instead of one host per member in 127.0.0.0/8. */
@@ -22,8 +24,8 @@ export type RealOptions = {
 
 /** Starts a cluster of real daemons on loopback addresses. */
 export async function startReal(software: Software, options: RealOptions = {}): Promise<TestCluster> {
-  const { members: count = 3, offlineThresholdS, ipv6 = false } = options;
-  const names = Array.from({ length: count }, (_, index) => `${software.product}-${index + 1}`);
+  const { members: count = 3, offlineThresholdS, ipv6 = false, prefix = software.product } = options;
+  const names = Array.from({ length: count }, (_, index) => `${prefix}-${index + 1}`);
   const dir = await makeGuardedDir(options.dir);
   const network = await freeNetwork(count, ipv6 ? randomNetwork6 : randomNetwork);
   let started = 0;

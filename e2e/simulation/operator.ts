@@ -9,6 +9,8 @@ import type { DashboardStep } from './scenario.ts';
 const MAINTENANCE = `/api/clusters/${CLUSTER}/maintenance`;
 const LOOK_INTERVAL_MS = 2000;
 const RESUME_AFTER_MS = 20_000;
+/** Another member can fail between "ready" and the reboot. */
+const PATCH_MS = 14_000;
 const MAX_RESUMES = 3;
 /** The operator aborts a run that makes no progress for this long, in addition to the reboot. */
 const PATIENCE_MS = 150_000;
@@ -65,7 +67,7 @@ export async function attendMaintenance(
       if (waitedMs >= RESUME_AFTER_MS) await send({ command: resumes++ < MAX_RESUMES ? 'resume' : 'abort' });
     } else if (member?.step === 'ready') {
       if (!rebooted.has(member.name)) {
-        if (await reboot(member.name)) rebooted.add(member.name);
+        if (waitedMs >= PATCH_MS && (await reboot(member.name))) rebooted.add(member.name);
       } else if (waitedMs >= RESUME_AFTER_MS) await send({ command: 'continue', member: member.name });
     }
   }

@@ -3,7 +3,7 @@ import type { TestCluster } from '../../clusters/cluster.ts';
 import { findLxd } from '../../clusters/lxd.ts';
 import type { Setup } from '../scenario.ts';
 import { prepareRealCluster } from './cluster.ts';
-import { startDaemons } from './daemons.ts';
+import { startReal } from '../../clusters/real.ts';
 
 const CONTAINER = { type: 'container', storage: 'local', watch: true } as const;
 const SETUP: Setup = {
@@ -26,7 +26,7 @@ describe('the truth of a real cluster', () => {
   const stops = (): (string | null)[] => cluster.truth().instances.map(({ stopped }) => stopped);
 
   beforeAll(async () => {
-    daemons = await startDaemons(software, SETUP.members);
+    daemons = await startReal(software, { members: SETUP.members, prefix: 'node' });
     cluster = await prepareRealCluster(daemons, SETUP, () => undefined);
   });
   afterEach(() => cluster.repair());

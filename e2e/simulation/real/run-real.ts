@@ -6,7 +6,7 @@ import type { MaybeAvailable, Software } from '../../clusters/software.ts';
 import { type RunResult, runScenario } from '../run.ts';
 import type { Access, Scenario, ServerVersion } from '../scenario.ts';
 import { prepareRealCluster } from './cluster.ts';
-import { startDaemons } from './daemons.ts';
+import { startReal } from '../../clusters/real.ts';
 import { realScenarioOf } from './limits.ts';
 
 export type RealServer = { software: Software; version: ServerVersion };
@@ -36,7 +36,7 @@ export async function runReal(
   const scenario = realScenarioOf(seed, version);
   const { setup } = scenario;
   note(`Running seed ${seed} on ${software.label}. This takes several minutes.`);
-  const daemons = await startDaemons(software, setup.members);
+  const daemons = await startReal(software, { members: setup.members, prefix: 'node' });
   try {
     const cluster = await prepareRealCluster(daemons, setup, (error) =>
       note(`An operator's request failed: ${String(error)}`),
