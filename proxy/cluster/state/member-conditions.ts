@@ -14,6 +14,8 @@ import type { MemberDetails } from './member-details.ts';
 
 /** A daemon that evacuates itself at shutdown exits right after the evacuation. */
 const SHUTDOWN_WINDOW_MS = 120_000;
+/** Healthy members are checked rarely, so the start of a failure is known only after a recent check. */
+const RECENT_CHECK_MS = 20_000;
 
 /** The result of checking one kind of resource on a member. `unchecked` lists those whose request failed. */
 export type AvailabilityResult = {
@@ -32,8 +34,8 @@ export type MemberConditions = {
 type Tracked = {
   trackHost: HostTracker;
   unavailable: UnavailableResource[] | undefined;
-  /** The kinds of resource that this process has checked in full at least once. */
-  checkedKinds: Set<ResourceRef['kind']>;
+  /** When this process last checked each kind of resource in full. */
+  checkedAtMs: Map<ResourceRef['kind'], number>;
   evacuatedAtShutdown: true | undefined;
   /** An evacuation without a requestor, with the daemon's process ID before it. */
   unrequested?: { atMs: number; pid: number | null | undefined } | undefined;
@@ -44,7 +46,7 @@ type Tracked = {
 const track = (stored?: Member): Tracked => ({
   trackHost: createHostTracker(stored),
   unavailable: stored?.unavailable?.map(markStale),
-  checkedKinds: new Set(),
+  checkedAtMs: new Map(),
   evacuatedAtShutdown: stored?.evacuatedAtShutdown,
 });
 
@@ -125,8 +127,11 @@ export function createMemberConditions(
       const entry = tracked.get(url);
       if (entry === undefined) return false;
       const before = new Map(entry.unavailable?.map((resource) => [resourceKey(resource), resource]));
-      const start = { atMs: nowMs, witnessed: entry.checkedKinds.has(kind) };
-      if (unchecked.length === 0) entry.checkedKinds.add(kind);
+      const start = {
+        atMs: nowMs,
+        witnessed: nowMs - (entry.checkedAtMs.get(kind) ?? -Infinity) <= RECENT_CHECK_MS,
+      };
+      if (unchecked.length === 0) entry.checkedAtMs.set(kind, nowMs);
       const list = [
         ...[...before.values()].filter((resource) => resource.kind !== kind),
         ...unchecked.flatMap((ref) => before.get(resourceKey(ref)) ?? []).map(markStale),
