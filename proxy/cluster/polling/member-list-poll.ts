@@ -293,15 +293,18 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
         withServer(before, { ...server.value.value, clustered: !isStandalone(before) }, now()),
       );
 
+      // A server that is slow even without its database is not waiting for an election.
+      const hedgeAfterMs = Math.max(LIST_HEDGE_OPTIONS.hedgeAfterMs, Math.round(2 * server.value.ms));
       let waited = false;
       const list = await hedge(candidates().slice(0, MAX_LIST_CANDIDATES), requestMembers, {
         ...LIST_HEDGE_OPTIONS,
+        hedgeAfterMs,
         clock,
         signal,
         onWaiting() {
           waited = true;
           lastFailureAtMs = now();
-          const message = `the member list request has been pending for ${LIST_HEDGE_OPTIONS.hedgeAfterMs} ms`;
+          const message = `the member list request has been pending for ${hedgeAfterMs} ms`;
           update((before) => withFailure(before, 'members', { kind: 'blocked', message }, now()));
           deps.onWaiting();
         },

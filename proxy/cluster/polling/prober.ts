@@ -40,6 +40,8 @@ type TargetState = {
   isPending: boolean;
   /** True if the last probe got a response. */
   isConnected: boolean;
+  /** True if the last probe was slow, or was answered only without the client certificate. */
+  mayBeSlow?: boolean;
   /** The probe in flight, if any. */
   sent: { origin: string; response: ReadResult<ServerInfo> } | null;
 };
@@ -92,6 +94,7 @@ export function createProber(deps: ProberDeps): Prober {
       deadlineMs: PROBE_DEADLINE_MS,
       clock,
       semaphore,
+      mayBeSlow: state.mayBeSlow ?? false,
       // Stagger the anonymous liveness requests, which would all start at once after a one-second stall.
       // Probes of unconnected members are already staggered.
       spacing: state.isConnected ? spacing : undefined,
@@ -105,6 +108,7 @@ export function createProber(deps: ProberDeps): Prober {
     state.sent = null;
     if (signal.aborted) return;
     state.isConnected = response.ok;
+    state.mayBeSlow = response.ok ? response.value.ms > PROBE_DEADLINE_MS / 4 : anonymousLatencyMs !== null;
     if (!response.ok) {
       onFinding(
         member,

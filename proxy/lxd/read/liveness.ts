@@ -18,6 +18,8 @@ const mayBeAlive = ({ kind }: Failure): boolean => kind === 'timeout' || kind ==
 
 export type LivenessOptions = GetOptions & {
   clock: Clock;
+  /** Gives the anonymous request the whole deadline instead of its remainder. */
+  mayBeSlow?: boolean;
   /**
    * Limits concurrent requests. If no slot is free, the anonymous request waits for the authenticated one to
    * end and uses its slot.
@@ -73,7 +75,7 @@ async function checkLiveness(
   const { signal } = settled;
   void pending.then((response) => isSettled(response, options) && settled.abort('settled'));
   const requestAnonymously = async (): Promise<void> => {
-    const deadlineMs = options.deadlineMs - BLOCKED_AFTER_MS;
+    const deadlineMs = options.deadlineMs - (options.mayBeSlow === true ? 0 : BLOCKED_AFTER_MS);
     const result = await read(client, origin, '/1.0', AnonymousServerSchema, {
       deadlineMs,
       signal,
