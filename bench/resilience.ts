@@ -35,7 +35,7 @@ function instanceAt(index: number): PlacementInstance {
 function largeCluster(): ResilienceInput {
   const members = Array.from({ length: MEMBERS }, (_, index) =>
     host(`node-${index}`, {
-      isVoter: index < 3,
+      vote: index < 3 ? 'present' : null,
       groups: index % 5 === 0 ? ['default', 'gpu'] : ['default'],
       memory: { totalBytes: 512 * GIB, usedBytes: (400 + 2 * index) * GIB },
     }),

@@ -132,7 +132,7 @@ test('what became of it is drawn, and read by keys', { tag: '@slow' }, async ({ 
   await page.goto(member('node-3'));
   await expect(board.verdict).toContainText('node-3 is online');
   await sim.control.freeze('node-3');
-  await expect(board.verdict).toContainText(/node-3 has been offline for \d+\ss, and is unreachable/);
+  await expect(board.verdict).toContainText(/node-3 has been offline for \d+\ss\. It is unreachable/);
   const ribbon = ribbonOf(page);
   await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD reported Offline; unreachable$/);
   await sim.control.thaw('node-3');

@@ -2,9 +2,18 @@
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { isDownForMaintenance } from './maintenance.ts';
 import { probeStatusOf, reportedStatusOf } from './member-status.ts';
-import { allReportedOffline } from './quorum.ts';
-import { anyServerResponds } from './reachability.ts';
+import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
+import { isVoter, quorumOf } from './roles.ts';
 import { isStandalone } from './standalone.ts';
+import { upgradeOf } from './upgrade.ts';
+
+/**
+ * Whether every member is listed as Offline, including the one that returned the list. The statuses are then
+ * meaningless because heartbeat data is missing. This lasts a few seconds after an election, or longer if the
+ * leader sends no heartbeats.
+ */
+export const allReportedOffline = (members: readonly Pick<Member, 'status'>[]): boolean =>
+  members.length > 0 && members.every((member) => member.status === 'Offline');
 
 /**
  * - `suspect`: the cluster and the probe disagree, or the member's response is unexpected.
@@ -34,3 +43,57 @@ export function memberCondition(member: Member, snapshot: ClusterSnapshot, nowMs
 
 export const isDown = (member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
   memberCondition(member, snapshot, nowMs) === 'down';
+
+/** Whether the member is down, including for maintenance. */
+export const isAbsent = (condition: MemberCondition): boolean =>
+  condition === 'down' || condition === 'planned';
+
+export type Vote = 'present' | 'doubtful' | 'gone';
+export type Voter = { name: string; vote: Vote };
+
+/** Evacuated voters and voters that are waiting for an upgrade still vote. */
+export function voteOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): Vote {
+  const hasStatuses =
+    isMemberListCurrent(snapshot, nowMs) &&
+    !isDatabaseFailing(snapshot, nowMs) &&
+    !allReportedOffline(snapshot.members);
+  const upgrade = upgradeOf(snapshot);
+  if (upgrade?.waiting.includes(member) === true) {
+    if (hasStatuses) return 'present';
+    // Member list requests fail briefly at the end of an upgrade, so a voter that is not responding yet does
+    // not mean that quorum is lost.
+    if (upgrade.left.length === 0 && member.probe.state === 'silent') return 'doubtful';
+  }
+  const condition = memberCondition(member, snapshot, nowMs);
+  if (hasStatuses) return isAbsent(condition) ? 'gone' : condition === 'suspect' ? 'doubtful' : 'present';
+  // The last statuses may predate the failure of the database, so the probe settles a disagreement.
+  const { state } = probeStatusOf(member.probe, snapshot, nowMs);
+  if (state === 'answering') return 'present';
+  return condition !== 'unknown' && (state === 'silent' || state === 'wrong') ? 'gone' : 'doubtful';
+}
+
+export const votersOf = (snapshot: ClusterSnapshot, nowMs: number): Voter[] =>
+  snapshot.members
+    .filter(({ roles }) => isVoter(roles))
+    .map((member) => ({ name: member.server_name, vote: voteOf(member, snapshot, nowMs) }));
+
+export type QuorumOutlook = {
+  /** `uncertain` means that quorum depends on the `doubtful` voters, or that no voter is known. */
+  state: 'holds' | 'uncertain' | 'lost';
+  voters: number;
+  present: number;
+  needed: number;
+  headroom: number;
+  doubtful: string[];
+};
+
+/** Predicts quorum immediately after the named members stop, before any stand-by is promoted. */
+export function quorumWithout(voters: readonly Voter[], stopped: readonly string[]): QuorumOutlook {
+  const left = voters.filter(({ name, vote }) => vote !== 'gone' && !stopped.includes(name));
+  const doubtful = left.flatMap(({ name, vote }) => (vote === 'doubtful' ? name : []));
+  const present = left.length - doubtful.length;
+  const needed = quorumOf(voters.length);
+  const isLost = voters.length > 0 && left.length < needed;
+  const state = isLost ? 'lost' : present >= needed ? 'holds' : 'uncertain';
+  return { state, voters: voters.length, present, needed, headroom: Math.max(0, present - needed), doubtful };
+}

@@ -52,15 +52,15 @@ describe('a member that is well', () => {
     [
       'with a pool that is nearly full',
       used({ fullestPool: { name: 'local', usedBytes: 92 * GIB, totalBytes: 100 * GIB } }),
-      'node-3 is online; storage pool local is 92% full.',
+      'node-3 is online. Storage pool local is 92% full on node-3.',
     ],
-    ['with little memory left', used(memory(60)), 'node-3 is online; memory is 94% used.'],
+    ['with little memory left', used(memory(60)), 'node-3 is online. Memory is 94% used on node-3.'],
     [
       'that was not probed yet',
       online('node-3', undefined, { probe: notProbed() }),
       'node-3 is online and has not been probed yet.',
     ],
-    ['in maintenance', evacuated('node-3'), 'node-3 has been evacuated for 4 min and responds in 2.4 ms.'],
+    ['in maintenance', evacuated('node-3'), 'node-3 has been evacuated for 4 min. It responds in 2.4 ms.'],
   ])('%s', (_what, member, sentence) => {
     expect(judge(member)).toMatchObject({ level: 'ok', sentence });
   });
@@ -77,16 +77,16 @@ describe('a member that is well', () => {
 
 describe('a member that is not well', () => {
   it.each([
-    ['offline', offline('node-3'), 'node-3 has been offline for 4 min, and is unreachable.'],
+    ['offline', offline('node-3'), 'node-3 has been offline for 4 min. It is unreachable (no response).'],
     [
       'offline and refusing',
       offline('node-3', 4 * MINUTE, { probe: silent({ forMs: 4 * MINUTE }, 'refused') }),
-      'node-3 has been offline for 4 min, and is unreachable (connection refused).',
+      'node-3 has been offline for 4 min. It is unreachable (connection refused).',
     ],
     [
       'offline and hanging',
       offline('node-3', 4 * MINUTE, { probe: silent({ forMs: 4 * MINUTE }, 'tls-timeout') }),
-      'node-3 has been offline for 4 min, and is unreachable (TLS handshake timed out).',
+      'node-3 has been offline for 4 min. It is unreachable (no response, TLS handshake timed out).',
     ],
     [
       'silent though listed',
@@ -114,7 +114,7 @@ describe('a member that is not well', () => {
     const [, second] = snapshot.members;
     if (second === undefined) throw new Error('no second member in the scene');
     expect(assessMember(second, snapshot, NOW_MS).sentence).toBe(
-      'node-2 has been offline for 4 min, and is unreachable.',
+      'node-2 has been offline for 4 min. It is unreachable (no response).',
     );
   });
 });

@@ -1,4 +1,5 @@
 /** Computes the verdict for a single member, using the same rules as for the cluster. */
+import { allReportedOffline } from './conditions.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import type { Level, Reason } from '../wire/verdict.ts';
 import { isMaintenanceNotice } from './assess.ts';
@@ -14,7 +15,6 @@ import {
 import { otherProblemsSuffix } from './problems/phrases.ts';
 import { openProblems, reasonsOf } from './problems/reasons.ts';
 import { situationOf } from './problems/situation.ts';
-import { allReportedOffline } from './quorum.ts';
 import { isStandalone } from './standalone.ts';
 import { loadPerThread, memoryShare } from './usage.ts';
 
@@ -43,10 +43,7 @@ export function assessMember(member: Member, snapshot: ClusterSnapshot, nowMs: n
  */
 function withProbeResult({ code, text }: Reason, probeStatus: ProbeStatus): string {
   if (code !== 'offline' || probeStatus.state !== 'silent') return text;
-  // Strip the "no response" prefix, because the sentence already contains "unreachable".
-  const detail = probeStatus.word.replace(/^no response(?:, )?/, '');
-  const why = detail === '' ? '' : ` (${detail})`;
-  return `${text.replace(/\.$/, '')}, and is unreachable${why}.`;
+  return `${text} It is unreachable (${probeStatus.word}).`;
 }
 
 /** Explains why the state of a member without problems is unknown. Returns null if the state is known. */
@@ -85,27 +82,17 @@ function healthySentence(
   const maintenance = reasons.find(isMaintenanceNotice);
   if (maintenance !== undefined) return maintenance.text;
   const evacuated = reasons.find(({ code }) => code === 'evacuated');
-  const state =
-    evacuated === undefined ? `${member.server_name} is online` : evacuated.text.replace(/\.$/, '');
-  const probeClause =
-    probeStatus.state !== 'pending'
-      ? ` and responds in ${probeStatus.word}`
-      : hasNoRoute(member.probe)
-        ? `; ${probeStatus.word}`
-        : ' and has not been probed yet';
+  const online = `${member.server_name} is online`;
   const capacity = reasons.find(({ code }) => code === 'pool-full' || code === 'memory-full');
-  if (capacity !== undefined) return `${state}; ${withoutName(capacity.text, member.server_name)}.`;
+  if (capacity !== undefined) return `${evacuated?.text ?? `${online}.`} ${capacity.text}`;
+  const response =
+    probeStatus.state === 'pending' ? 'has not been probed yet' : `responds in ${probeStatus.word}`;
+  const state = hasNoRoute(member.probe)
+    ? (evacuated?.text ?? `${online}; ${probeStatus.word}.`)
+    : `${evacuated === undefined ? `${online} and` : `${evacuated.text} It`} ${response}.`;
   const usage = describeUsage(member, snapshot, nowMs);
-  return usage === null ? `${state}${probeClause}.` : `${state}${probeClause}. ${usage}.`;
+  return usage === null ? state : `${state} ${usage}.`;
 }
-
-/** Removes the member name from `text`, for use in a sentence that already names the member. */
-const withoutName = (text: string, name: string): string => {
-  const phrase = text.replace(/\.$/, '');
-  const where = ` on ${name}`;
-  const rest = phrase.endsWith(where) ? phrase.slice(0, -where.length) : phrase;
-  return rest.charAt(0).toLowerCase() + rest.slice(1);
-};
 
 const percent = (share: number): string => `${Math.round(share * 100)}%`;
 

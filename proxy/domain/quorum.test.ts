@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { allReportedOffline } from './conditions.ts';
 import { isFresh } from './freshness.ts';
-import { assessQuorum, allReportedOffline } from './quorum.ts';
+import { assessQuorum } from './quorum.ts';
 import type { ClusterSnapshot, FailureKind, Member } from '../wire/snapshot.ts';
 import { VOTER_ROLES, snapshots } from './testing/arbitraries.ts';
 import {

@@ -1,10 +1,9 @@
 /** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
-import { isProbeFresh } from './freshness.ts';
+import { quorumWithout, votersOf } from './conditions.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member, Since } from '../wire/snapshot.ts';
 import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
 import { isStandalone } from './standalone.ts';
-import { upgradeOf } from './upgrade.ts';
 import type { Quorum } from '../wire/verdict.ts';
 
 /** An election takes seconds. A database outage that lasts longer than this has another cause. */
@@ -21,9 +20,10 @@ export function listFailingMs(snapshot: ClusterSnapshot, nowMs: number): number 
  * have failed while a majority of voters responded, so it restarts from 0 when quorum is regained.
  */
 export const electingMs = (snapshot: ClusterSnapshot, nowMs: number): number =>
-  Math.min(listFailingMs(snapshot, nowMs), nowMs - (majoritySince(votersOf(snapshot))?.atMs ?? 0));
+  Math.min(listFailingMs(snapshot, nowMs), nowMs - (majoritySince(votingMembers(snapshot))?.atMs ?? 0));
 
-const votersOf = ({ members }: ClusterSnapshot): Member[] => members.filter(({ roles }) => isVoter(roles));
+const votingMembers = ({ members }: ClusterSnapshot): Member[] =>
+  members.filter(({ roles }) => isVoter(roles));
 
 /** Returns when each of the members with this probe result got it, oldest first. */
 const probeStarts = (members: readonly Member[], isResponding: boolean): Since[] =>
@@ -43,7 +43,7 @@ const decisiveFailure = (voters: readonly Member[]): Since | undefined =>
 /** Whether the database is failing only because it has not yet recovered from the loss of its majority. */
 export function isRegainingQuorum(snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { failingSinceMs, failure } = snapshot.parts.members;
-  const voters = votersOf(snapshot);
+  const voters = votingMembers(snapshot);
   const regained = majoritySince(voters);
   // A stale list proves quorum, and can arrive before the probe of the voter that returned.
   if (regained === undefined) return failure?.kind === 'stale-view' && decisiveFailure(voters) !== undefined;
@@ -61,73 +61,14 @@ export function isRegainingQuorum(snapshot: ClusterSnapshot, nowMs: number): boo
  */
 export function quorumLostSince(snapshot: ClusterSnapshot): number | null {
   const { failingSinceMs, observedAtMs } = snapshot.parts.members;
-  const decisive = decisiveFailure(votersOf(snapshot));
+  const decisive = decisiveFailure(votingMembers(snapshot));
   if (failingSinceMs === null || decisive?.witnessed !== true) return failingSinceMs;
   return Math.min(failingSinceMs, Math.max(decisive.atMs, observedAtMs ?? 0));
 }
 
-type Presence = 'present' | 'doubtful' | 'gone';
-
-/**
- * Classifies a voter for the quorum calculation. If the cluster's status data is reliable, an Offline voter
- * counts as down, while a failed probe only makes it `doubtful` because Rollcall's own connection may be at
- * fault. Evacuated voters and voters that are waiting for an upgrade still vote. Without reliable status
- * data, the probe result is used.
- */
-function presenceOf(
-  member: Member,
-  snapshot: ClusterSnapshot,
-  nowMs: number,
-  statusIsReliable: boolean,
-): Presence {
-  const upgrade = upgradeOf(snapshot);
-  if (upgrade?.waiting.includes(member) === true) {
-    if (statusIsReliable) return 'present';
-    // Member list requests fail briefly at the end of an upgrade, so a voter that is not responding yet does
-    // not mean that quorum is lost.
-    if (upgrade.left.length === 0 && member.probe.state === 'silent') return 'doubtful';
-  }
-  const probeFresh = isProbeFresh(member.probe, snapshot, nowMs);
-  const missing = probeFresh && (member.probe.state === 'silent' || member.probe.state === 'wrong');
-  if (statusIsReliable) {
-    if (member.status === 'Offline') return 'gone';
-    return missing ? 'doubtful' : 'present';
-  }
-  if (missing) return 'gone';
-  return probeFresh && member.probe.state === 'answering' ? 'present' : 'doubtful';
-}
-
-/**
- * Whether every member is listed as Offline, including the one that returned the list. The statuses are then
- * meaningless because heartbeat data is missing. This lasts a few seconds after an election, or longer if the
- * leader sends no heartbeats.
- */
-export const allReportedOffline = (members: readonly Pick<Member, 'status'>[]): boolean =>
-  members.length > 0 && members.every((member) => member.status === 'Offline');
-
-function presencesOf(snapshot: ClusterSnapshot, nowMs: number): { member: Member; presence: Presence }[] {
-  const statusIsReliable =
-    isMemberListCurrent(snapshot, nowMs) &&
-    !isDatabaseFailing(snapshot, nowMs) &&
-    !allReportedOffline(snapshot.members);
-  return votersOf(snapshot).map((member) => ({
-    member,
-    presence: presenceOf(member, snapshot, nowMs, statusIsReliable),
-  }));
-}
-
-/** Returns the voters that are known to be up. */
-export const presentVoters = (snapshot: ClusterSnapshot, nowMs: number): Member[] =>
-  presencesOf(snapshot, nowMs).flatMap(({ member, presence }) => (presence === 'present' ? [member] : []));
-
 export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
-  const presences = presencesOf(snapshot, nowMs).map(({ presence }) => presence);
-  const voters = presences.length;
-  const present = presences.filter((presence) => presence === 'present').length;
-  const possible = presences.filter((presence) => presence !== 'gone').length;
-  const needed = quorumOf(voters);
-  const counts = { voters, present, needed, headroom: Math.max(0, present - needed) };
-  const state = stateOf(snapshot, nowMs, voters, possible < needed);
+  const { state: outlook, doubtful: _doubtful, ...counts } = quorumWithout(votersOf(snapshot, nowMs), []);
+  const state = stateOf(snapshot, nowMs, counts.voters, outlook === 'lost');
   const sentence = isStandalone(snapshot)
     ? 'Standalone server: quorum does not apply.'
     : quorumSentence(state, counts);

@@ -1,5 +1,5 @@
 /** Computes how voters are spread over failure domains, and the effect of losing each domain. */
-import { presentVoters } from './quorum.ts';
+import { type Voter, quorumWithout, votersOf } from './conditions.ts';
 import { nameList } from './problems/phrases.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
@@ -34,24 +34,25 @@ export type VoterSpread = { domains: DomainSpread[]; sentence: string; sound: bo
 
 /** `quorum` must have been computed for the same `nowMs`. */
 export function voterSpread(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): VoterSpread {
-  const present = presentVoters(snapshot, nowMs);
+  const voters = votersOf(snapshot, nowMs);
   const domains = failureDomains(snapshot.members).map((domain) => ({
     ...domain,
-    loss: lossOf(domain, present, quorum),
+    loss: lossOf(domain, voters, quorum),
   }));
   const sound = domains.length > 1 && domains.every(({ loss }) => loss === 'holds');
   return { domains, sentence: sentenceOf(domains, quorum), sound };
 }
 
-function lossOf(domain: FailureDomain, present: readonly Member[], quorum: Quorum): DomainLossEffect {
+function lossOf(domain: FailureDomain, voters: readonly Voter[], quorum: Quorum): DomainLossEffect {
   if (quorum.voters === 0) return 'unknown';
   if (domain.voters.length > 0 && isSinglePointOfFailure(domain, quorum.voters)) return 'stops';
   if (quorum.state !== 'holds') return 'unknown';
-  const elsewhere = present.filter((member) => !domain.members.includes(member)).length;
-  const lost = present.length - elsewhere;
-  if (elsewhere >= quorum.needed) return 'holds';
+  const { state, present } = quorumWithout(
+    voters,
+    domain.voters.map(({ server_name }) => server_name),
+  );
   // Losing a domain with no running voters has no effect.
-  return lost === 0 ? 'holds' : 'stops-now';
+  return state === 'holds' || present === quorum.present ? 'holds' : 'stops-now';
 }
 
 function sentenceOf(domains: readonly DomainSpread[], { voters, state }: Quorum): string {

@@ -2,7 +2,7 @@ import type { Result } from '../result.ts';
 import { assess } from '../domain/assess.ts';
 import { MAX_CHANGES } from '../wire/change.ts';
 import type { ClusterView } from '../wire/delta.ts';
-import { createFlapDetector } from '../domain/flapping.ts';
+import { flappingOf } from '../domain/flapping.ts';
 import { MAX_EVENTS, type RecordedEvent } from '../wire/event.ts';
 import type { DataGap, HistoryPoint } from '../wire/history-point.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
@@ -108,13 +108,13 @@ export function createHistoryReader({
   const listsAt = async (
     atMs: number,
     unreadable: UnreadableRow[],
-  ): Promise<Pick<ClusterView, 'changes' | 'events' | 'flapping'>> => {
+  ): Promise<Pick<ClusterView, 'changes' | 'events'>> => {
     const query = { cluster, fromMs: 0, toMs: atMs + 1 };
     const [changes, events] = await Promise.all([
       itemsOf(store.changes({ ...query, limit: MAX_CHANGES }), unreadable),
       itemsOf(store.occurrences({ ...query, kinds: ['lifecycle'], limit: MAX_EVENTS }), unreadable),
     ]);
-    return { changes, events: events.flatMap(eventOf), flapping: createFlapDetector(changes).flapping(atMs) };
+    return { changes, events: events.flatMap(eventOf) };
   };
   const operationsAt = async (atMs: number, unreadable: UnreadableRow[]): Promise<Operation[]> => {
     const ended = { cluster, kinds: ['operation'] as const, fromMs: atMs - ENDED_WITHIN_MS, toMs: atMs + 1 };
@@ -175,7 +175,7 @@ export function createHistoryReader({
           ? { ...empty(atMs), recording }
           : snapshotAt(decoded.frame, decoded, readings, operations, recording, when);
       return {
-        view: { seq: 0, snapshot, ...lists },
+        view: { seq: 0, snapshot, ...lists, flapping: flappingOf(snapshot, lists.changes, atMs) },
         moment: { ...moment, unreadable: unreadable.length },
       };
     });

@@ -28,7 +28,14 @@ export const MaintenancePlan = z.object({
   /** Why the run cannot start. Null if it can. */
   refusal: z.nullable(z.string()),
   members: z.array(
-    z.object({ name: z.string(), isLeader: z.boolean(), gates: z.array(Gate), evacuation: ActionPreview }),
+    z.object({
+      name: z.string(),
+      isLeader: z.boolean(),
+      gates: z.array(Gate),
+      /** True if the run would wait for the gates that did not pass, instead of pausing. */
+      wouldWait: z.exactOptional(z.boolean()),
+      evacuation: ActionPreview,
+    }),
   ),
 });
 export type MaintenancePlan = z.infer<typeof MaintenancePlan>;

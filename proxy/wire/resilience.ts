@@ -73,6 +73,8 @@ export const FailureScenario = z.object({
     voters: z.number(),
     remaining: z.number(),
     needed: z.number(),
+    /** Set if the state is `unknown` because it depends on these voters, which may be down. */
+    doubtful: z.exactOptional(z.array(z.string())),
   }),
   /** Two outcomes if healing is unknown and makes a difference, and none if instances cannot be read. */
   outcomes: z.array(FailureOutcome),

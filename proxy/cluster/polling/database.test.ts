@@ -1,6 +1,6 @@
 /** Polling during leader elections and quorum loss, with the timings of real clusters. */
 import { expect, it } from 'vitest';
-import { allReportedOffline } from '../../domain/quorum.ts';
+import { allReportedOffline } from '../../domain/conditions.ts';
 import type { ClusterSnapshot, PartState } from '../../wire/snapshot.ts';
 import { startCluster } from '../../testing/watch.ts';
 

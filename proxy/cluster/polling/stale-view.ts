@@ -2,7 +2,7 @@
  * Detects the stale member lists that servers return right after an election. They have HTTP status 200 but
  * list healthy members as Offline, because heartbeats stopped with the old leader.
  */
-import { allReportedOffline } from '../../domain/quorum.ts';
+import { allReportedOffline } from '../../domain/conditions.ts';
 import { isLeader } from '../../domain/roles.ts';
 import type { Failure, LxdMember, Member } from '../../wire/snapshot.ts';
 

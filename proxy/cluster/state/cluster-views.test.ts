@@ -124,10 +124,13 @@ describe('changes', () => {
 describe('who flaps', () => {
   const names = Array.from({ length: 60 }, (_, index) => `node-${index}`);
   const at = (beat: number, away: boolean): ClusterSnapshot =>
-    snapshotOf({
-      observedAtMs: NOW_MS + beat * POLL_INTERVAL_MS,
-      members: names.map((name) => (away ? offline(name, 0) : online(name))),
-    });
+    shiftTimestamps(
+      snapshotOf({
+        members: [online('steady'), ...names.map((name) => (away ? offline(name, 0) : online(name)))],
+      }),
+      beat * POLL_INTERVAL_MS,
+      Infinity,
+    );
   const flap = (on: ClusterViews, times: number, from = 0): void => {
     for (let beat = 1; beat <= 2 * times; beat++) on.publish(at(from + beat, beat % 2 === 1));
   };
@@ -139,24 +142,21 @@ describe('who flaps', () => {
     flap(one, 3, 4);
     expect(one.view('prod').changes).toHaveLength(MAX_CHANGES);
     const flapping = one.view('prod').flapping ?? [];
-    expect(flapping.map(({ member }) => member)).toEqual(names);
+    expect(flapping.map(({ member }) => member)).toEqual(names.toSorted());
     expect(flapping[0]).toMatchObject({ times: 5, atLeast: false });
   });
 
-  it('is known from what was remembered, as far as that goes', () => {
+  it('keeps the exact count across a restart', () => {
     const before = viewsFrom(at(0, false));
     flap(before, 5);
-    const { changes, events } = before.view('prod');
+    const { snapshot, changes, events } = before.view('prod');
     const after = createClusterViews(10_000);
-    after.add(at(10, false), { changes, events, judged: null });
+    after.add(snapshot, { changes, events, judged: null });
     expect(after.view('prod').flapping).toEqual([]);
     flap(after, 3, 10);
     const flapping = after.view('prod').flapping ?? [];
     expect(new Set(flapping.map(({ member }) => member))).toEqual(new Set(names));
-    for (const { times, atLeast } of flapping) {
-      expect(times).toBeGreaterThanOrEqual(3);
-      expect(atLeast).toBe(true);
-    }
+    for (const each of flapping) expect(each).toMatchObject({ times: 8, atLeast: false });
   });
 });
 

@@ -6,7 +6,7 @@ import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { deltaOf } from '../../domain/delta.ts';
 import { type LifecycleEvent, MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
 import { type TimedVerdict, diff, timedVerdictOf } from '../../domain/diff.ts';
-import { type FlapDetector, createFlapDetector } from '../../domain/flapping.ts';
+import { flappingOf } from '../../domain/flapping.ts';
 import { trackProblems } from '../problems/tracker.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
@@ -63,7 +63,6 @@ type ViewEntry = {
   shown?: ClusterView | undefined;
   /** The snapshot from which the problem tracker continues. It differs from the view's after a clock jump. */
   tracked: ClusterSnapshot;
-  flaps: FlapDetector;
   judged: TimedVerdict | null;
 };
 
@@ -89,7 +88,6 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
     return {
       view,
       tracked: snapshot,
-      flaps: createFlapDetector(changes),
       judged: judged ?? timedVerdictOf(snapshot),
     };
   };
@@ -130,26 +128,25 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
     },
     publish(incoming, events = []) {
       const { key } = incoming.cluster;
-      const { view: before, shown, flaps, judged: was, tracked } = entryOf(key);
+      const { view: before, shown, judged: was, tracked } = entryOf(key);
       sizes.set(key, incoming.members.length);
       const snapshot = trackProblems(tracked, incoming);
       const is = timedVerdictOf(snapshot);
       const found = diff(before.snapshot, snapshot, was, is).map((change) => ({ ...change, id: ++changeId }));
       const newEvents = events.map((event): RecordedEvent => ({ ...event, id: ++eventId }));
-      flaps.take(found);
+      const changes = newestFirst(found, before.changes, MAX_CHANGES);
       const view: ClusterView = {
         seq: before.seq + 1,
         snapshot,
-        changes: newestFirst(found, before.changes, MAX_CHANGES),
+        changes,
         events: newestFirst(newEvents, before.events, MAX_EVENTS),
-        flapping: flaps.flapping(snapshot.observedAtMs),
+        flapping: flappingOf(snapshot, changes, snapshot.observedAtMs),
       };
       const isWaiting = shown !== undefined && snapshot.parts.members.status === 'pending';
       clusters.set(key, {
         view,
         shown: isWaiting ? shown : undefined,
         tracked: snapshot,
-        flaps,
         judged: is ?? was,
       });
       const delta = deltaOf(before, view);

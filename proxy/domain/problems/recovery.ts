@@ -1,8 +1,8 @@
 /** The kinds of evidence that end a problem. */
+import { allReportedOffline } from '../conditions.ts';
 import type { Member, SlowPollState } from '../../wire/snapshot.ts';
 import { isReadingFresh } from '../freshness.ts';
 import { shapeOf } from '../member-status.ts';
-import { allReportedOffline } from '../quorum.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../reachability.ts';
 import type { Detected, ProblemKind, Recovery } from './kind.ts';
 import type { Situation } from './situation.ts';

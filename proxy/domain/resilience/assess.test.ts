@@ -99,10 +99,7 @@ describe('capacity', () => {
 describe('findings', () => {
   it('reports voters in one failure domain, with a quoted command for the product', () => {
     const rack = { failureDomain: 'a' };
-    const members = [
-      ...hosts({ ...rack, server_name: "it's" }, rack, rack),
-      host('node-4', { isVoter: false }),
-    ];
+    const members = [...hosts({ ...rack, server_name: "it's" }, rack, rack), host('node-4', { vote: null })];
     expect(findingsOf(inputOf([], { members }, 'Incus 7'))).toMatchObject([
       { code: 'voters-in-one-domain', command: String.raw`incus cluster edit 'it'\''s'` },
     ]);

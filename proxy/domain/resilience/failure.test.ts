@@ -32,7 +32,7 @@ describe('quorum', () => {
   });
 
   it('does not count on a stand-by being promoted', () => {
-    const members = [...hosts(), host('node-4', { isVoter: false })];
+    const members = [...hosts(), host('node-4', { vote: null })];
     expect(predictFailure(inputOf([], { members }), ['node-1', 'node-2', 'node-1'])).toMatchObject({
       kind: 'selection',
       members: ['node-1', 'node-2'],
@@ -41,7 +41,7 @@ describe('quorum', () => {
   });
 
   it('makes restarts unknown if no voter is known', () => {
-    const members = hosts({ isVoter: false }, { isVoter: false }, { isVoter: false });
+    const members = hosts({ vote: null }, { vote: null }, { vote: null });
     expect(resultsOf(inputOf([remote('web')], { members }))).toEqual({ web: 'unknown' });
   });
 });

@@ -1,6 +1,6 @@
 /** Predicts what happens if the hosts of some members fail, in addition to those that are already down. */
+import { quorumWithout } from '../conditions.ts';
 import type { FailureScenario } from '../../wire/resilience.ts';
-import { quorumOf } from '../roles.ts';
 import { type IndexedCluster, indexCluster } from './cluster.ts';
 import { type Effects, withHealing, withoutHealing } from './healing.ts';
 import { type LeaderCrash, predictLeaderCrash } from './leader-crash.ts';
@@ -36,13 +36,12 @@ export function predictScenario(cluster: IndexedCluster, subject: Subject): Pred
 }
 
 export function quorumAfter({ members, isStandalone }: IndexedCluster, failed: readonly string[]): Quorum {
-  const voters = isStandalone ? [] : members.filter(({ isVoter }) => isVoter);
-  if (voters.length === 0) return { state: 'unknown', voters: 0, remaining: 0, needed: 0 };
-  const remaining = voters.filter(
-    ({ server_name, isDown }) => !isDown && !failed.includes(server_name),
-  ).length;
-  const needed = quorumOf(voters.length);
-  return { state: remaining >= needed ? 'holds' : 'lost', voters: voters.length, remaining, needed };
+  const votes = members.flatMap(({ server_name: name, vote }) => (vote === null ? [] : { name, vote }));
+  if (isStandalone || votes.length === 0) return { state: 'unknown', voters: 0, remaining: 0, needed: 0 };
+  const { state, voters, present: remaining, needed, doubtful } = quorumWithout(votes, failed);
+  return state === 'uncertain'
+    ? { state: 'unknown', voters, remaining, needed, doubtful }
+    : { state, voters, remaining, needed };
 }
 
 function outcomesOf(
@@ -60,7 +59,7 @@ function outcomesOf(
       summarize(state === 'on', withoutHealing(moves, 'no-quorum', 'Nothing can move without quorum.')),
     ];
 
-  const doubt = quorum.state === 'unknown' ? 'Healing needs quorum, and the voters are unknown.' : null;
+  const doubt = quorum.state === 'unknown' ? 'Healing needs quorum, which may be lost.' : null;
   const healed = (): Outcome => summarize(true, withHealing(moves, cluster, crash?.reason ?? doubt), crash);
   if (state === 'on') return [healed()];
   const reason =

@@ -29,7 +29,7 @@ export const listFindings = (
 ];
 
 function voterFindings({ members, server }: IndexedCluster): ResilienceFinding[] {
-  const voters = members.filter(({ isVoter }) => isVoter);
+  const voters = members.filter(({ vote }) => vote !== null);
   const [first, second] = voters;
   if (first === undefined || second === undefined) return [];
   const domain = first.failureDomain;

@@ -22,7 +22,7 @@ it('predicts the loss of quorum and no restart, even for a stopped instance on l
 });
 
 it('keeps quorum if a stand-by replaces the failed voter before healing starts', () => {
-  const members = [...hosts(), host('node-4', { isVoter: false })];
+  const members = [...hosts(), host('node-4', { vote: null })];
   expect(predictFailure(affected({ members }), ['node-3'])).toMatchObject({
     quorum: { state: 'holds' },
     outcomes: [{ restarts: 0, leaderCrash: { losesQuorum: false } }],

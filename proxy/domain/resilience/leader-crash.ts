@@ -29,8 +29,8 @@ export function predictLeaderCrash(
   if (causes.length === 0) return null;
   // The leader replaces an offline voter at the offline threshold, and healing cannot start before that.
   const replacements = members.filter(
-    ({ server_name, isVoter, isDown, status }) =>
-      !isVoter && !isDown && status === 'Online' && !failed.includes(server_name),
+    ({ server_name, vote, isDown, status }) =>
+      vote === null && !isDown && status === 'Online' && !failed.includes(server_name),
   ).length;
   return {
     reason: `Healing can crash the leader at ${nameList(causes.map(qualifiedName))}, and does not resume afterward.`,

@@ -19,6 +19,11 @@ const QUORUM_LABELS = {
   unknown: 'quorum is unknown',
 } as const;
 
+const describeQuorum = ({ state, doubtful }: FailureScenario['quorum']): string =>
+  doubtful === undefined
+    ? QUORUM_LABELS[state]
+    : `quorum is at risk because ${nameList(doubtful)} may be down`;
+
 const conjugate = (count: number, verb: string): string => (count === 1 ? `${verb}s` : verb);
 
 /** Rounds up, so that an overload never reads as 100%. */
@@ -59,7 +64,7 @@ function conditionOf({ kind, name, members }: Scenario): string {
 }
 
 export function describeScenario(scenario: Scenario, isStandalone: boolean): string {
-  const quorum = isStandalone ? [] : [QUORUM_LABELS[scenario.quorum.state]];
+  const quorum = isStandalone ? [] : [describeQuorum(scenario.quorum)];
   const [first, second] = scenario.outcomes;
   if (first?.leaderCrash?.losesQuorum === true) {
     const alternative =
@@ -78,12 +83,14 @@ const downCount = ({ staysDown }: FailureOutcome): number =>
 /** Describes the worst failure of a single member: lost quorum, a crash of the leader, downtime, then an overload. */
 export function describeWorstFailure(scenarios: readonly FailureScenario[], isStandalone: boolean): string {
   if (scenarios.length === 0) return 'No member is known to be up.';
-  const critical = scenarios
-    .filter(({ quorum, outcomes }) => quorum.state === 'lost' && outcomes[0]?.leaderCrash === undefined)
-    .map(({ name }) => name);
-  if (critical.length > 0) {
-    const names = critical.length > 2 ? `any of ${nameList(critical)}` : critical.join(' or ');
-    return `If ${names} fails, quorum is lost.`;
+  const lost = scenarios.filter(
+    ({ quorum, outcomes }) => quorum.state === 'lost' && outcomes[0]?.leaderCrash === undefined,
+  );
+  const critical = lost.length > 0 ? lost : scenarios.filter(({ quorum }) => quorum.doubtful !== undefined);
+  if (critical[0] !== undefined) {
+    const names = critical.map(({ name }) => name);
+    const subject = names.length > 2 ? `any of ${nameList(names)}` : names.join(' or ');
+    return `If ${subject} fails, ${describeQuorum(critical[0].quorum)}.`;
   }
   const outcomes = scenarios.flatMap(({ name, outcomes: all }) =>
     all.map((outcome) => ({ name, outcome, isConditional: all.length > 1 })),

@@ -1,11 +1,13 @@
 /** Input and output types of the failure prediction. */
+import type { Vote } from '../conditions.ts';
 import type { Healing, Resilience, ScenarioDetail } from '../../wire/resilience.ts';
 import type { PlacementMember, PlacementState } from '../placement/types.ts';
 
 export type ResilienceMember = PlacementMember & {
   failureDomain: string;
-  isVoter: boolean;
-  /** The host is offline or unreachable. It casts no vote and receives no instances. */
+  /** Null if the member is not a voter. */
+  vote: Vote | null;
+  /** The host is down, so it receives no instances. */
   isDown: boolean;
   kernel: string | null;
   serverVersion: string | null;

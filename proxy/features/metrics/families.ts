@@ -2,11 +2,12 @@
  * Defines the Prometheus metrics of a cluster. Unknown and stale values are omitted, because a scraper would
  * treat them as current.
  */
+import { openProblems } from '../../domain/problems/reasons.ts';
+import { situationOf } from '../../domain/problems/situation.ts';
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf } from '../../domain/member-status.ts';
 import { poolSpacesOf } from '../../domain/pools.ts';
 import { isStandalone } from '../../domain/standalone.ts';
-import { currentUnavailable } from '../../domain/unavailable.ts';
 import { InstanceProblemKind } from '../../wire/instance-problem.ts';
 import { MaintenancePause } from '../../wire/maintenance-summary.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
@@ -85,14 +86,12 @@ const memberPools = (name: string, help: string, of: 'usedBytes' | 'totalBytes')
 
 /** Returns one sample for each pool or network that is currently unavailable on a member. */
 const unavailableSamples = ({ snapshot, nowMs }: MetricsContext, kind: 'pool' | 'network'): MetricSample[] =>
-  snapshot.members.flatMap((member) =>
-    currentUnavailable(member, snapshot, nowMs)
-      .filter((resource) => resource.kind === kind && !resource.stale)
-      .map(({ name, project = 'default' }) => ({
-        labels: { member: member.server_name, ...(kind === 'network' && { project }), [kind]: name },
-        value: 1,
-      })),
-  );
+  openProblems(situationOf(snapshot, nowMs))
+    .filter(({ code, state }) => code === `${kind}-unavailable` && state === 'present')
+    .map(({ subject: { member, name, project = 'default' } }) => ({
+      labels: { member: member ?? '', ...(kind === 'network' && { project }), [kind]: name ?? '' },
+      value: 1,
+    }));
 
 const hasInstances = ({ snapshot: { rings }, nowMs }: MetricsContext): boolean =>
   isReadingFresh(rings.instances.observedAtMs, rings.instances, nowMs);

@@ -65,9 +65,7 @@ export function resilienceGauges(
       ['kind', 'name'],
       ({ scenarios }) =>
         scenarios.flatMap(({ kind, name, quorum }) =>
-          quorum.state === 'unknown'
-            ? []
-            : { labels: { kind, name }, value: Number(quorum.state === 'holds') },
+          quorum.voters === 0 ? [] : { labels: { kind, name }, value: Number(quorum.state === 'holds') },
         ),
     ),
     outcomeGauge(

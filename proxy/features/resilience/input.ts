@@ -1,5 +1,6 @@
 /** Converts an observation to the input of the failure prediction. */
-import { isDown } from '../../domain/conditions.ts';
+import { anyServerResponds } from '../../domain/reachability.ts';
+import { type Vote, isAbsent, memberCondition, voteOf } from '../../domain/conditions.ts';
 import { isReadingFresh } from '../../domain/freshness.ts';
 import { instanceId } from '../../domain/instance.ts';
 import type { PlacementInstance, StringMap } from '../../domain/placement/types.ts';
@@ -20,12 +21,16 @@ export function healingOf({ settings, configuredHealing }: Observation): Healing
   return { state: configuredHealing ? 'on' : 'off', source: 'configuration', thresholdMs };
 }
 
-/** Unlike the verdict, this also counts a member in planned maintenance, and uses the last known status. */
+/** Without current data, the prediction describes the last known state. */
 export function isHostDown(member: Member, snapshot: ClusterSnapshot, atMs: number): boolean {
-  const { status, probe } = member;
-  if (probe.state === 'answering') return false;
-  if (status === 'Offline' || (status === 'Evacuated' && probe.state === 'silent')) return true;
-  return isDown(member, snapshot, atMs);
+  const condition = memberCondition(member, snapshot, atMs);
+  if (condition !== 'unknown') return isAbsent(condition);
+  return member.status === 'Offline' || (member.status === 'Evacuated' && member.probe.state === 'silent');
+}
+
+function lastKnownVote(member: Member, snapshot: ClusterSnapshot, atMs: number): Vote {
+  if (anyServerResponds(snapshot, atMs)) return voteOf(member, snapshot, atMs);
+  return isHostDown(member, snapshot, atMs) ? 'gone' : 'present';
 }
 
 /**
@@ -35,7 +40,7 @@ export function isHostDown(member: Member, snapshot: ClusterSnapshot, atMs: numb
 const hasReading = (atMs: number | null, ring: 'resources' | 'pools', snapshot: ClusterSnapshot): boolean =>
   isReadingFresh(atMs, snapshot.rings[ring], snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs);
 
-export function membersOf({ snapshot, atMs }: Observation): ResilienceMember[] {
+export function membersOf({ snapshot, atMs }: Pick<Observation, 'snapshot' | 'atMs'>): ResilienceMember[] {
   return snapshot.members.map((member) => {
     const { server_name, status, architecture, config, groups, vitals, unavailable = [] } = member;
     const { totalBytes = 0, usedBytes = null } = vitals.memory ?? {};
@@ -50,7 +55,7 @@ export function membersOf({ snapshot, atMs }: Observation): ResilienceMember[] {
       memory: isMeasured ? { totalBytes, usedBytes } : null,
       unavailablePools: unavailable.flatMap(({ kind, name }) => (kind === 'pool' ? name : [])),
       failureDomain: member.failure_domain,
-      isVoter: isVoter(member.roles),
+      vote: isVoter(member.roles) ? lastKnownVote(member, snapshot, atMs) : null,
       isDown: isHostDown(member, snapshot, atMs),
       kernel: member.host?.kernel || null,
       serverVersion: member.probe.version,

@@ -18,10 +18,8 @@ type RecoveryStepsProps = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: 
  */
 export function RecoverySteps({ snapshot, verdict: { quorum, reasons }, nowMs }: RecoveryStepsProps) {
   const [expanded, setExpanded] = useState(false);
-  const urgent = downSteps(snapshot, quorum, nowMs, MAX_LISTED);
-  const others = nextSteps(reasons, snapshot, MAX_LISTED);
-  const steps = [...urgent.steps, ...others.steps];
-  const more = urgent.more + others.more;
+  const { steps: others, more } = nextSteps(snapshot, nowMs, MAX_LISTED);
+  const steps = [...downSteps(snapshot, quorum, nowMs, MAX_LISTED), ...others];
   if (steps.length === 0) return null;
   // Notices do not cause the cluster's status, so their step only follows those that do.
   steps.push(...instanceNoticeSteps(reasons, snapshot, MAX_LISTED));

@@ -7,7 +7,7 @@ import { downSteps } from './down-steps.ts';
 
 function stepsFor(members: Member[], state: Quorum['state'] = 'holds') {
   const snapshot = snapshotOf({ members: [...threeHealthy(), ...members] });
-  return downSteps(snapshot, { ...assess(snapshot, NOW_MS).quorum, state }, NOW_MS, 3).steps;
+  return downSteps(snapshot, { ...assess(snapshot, NOW_MS).quorum, state }, NOW_MS, 3);
 }
 const down = (name: string, kind: 'refused' | 'timeout'): Member =>
   offline(name, MINUTE, { probe: silent({}, kind) });

@@ -1,10 +1,9 @@
-/** Chooses the next steps for lost quorum, members that are down and failed evacuations, in that order. */
+/** Chooses the next steps for lost quorum and members that are down. */
 import { isDown } from '~domain/conditions.ts';
-import { isEvacuationIncomplete } from '~domain/maintenance.ts';
-import { productName, reportedStatusOf } from '~domain/member-status.ts';
+import { productName } from '~domain/member-status.ts';
 import { namesOf } from '~domain/problems/phrases.ts';
 import { type Diagnosis, diagnoseUnreachable } from '~domain/unreachable.ts';
-import type { ClusterIdentity, ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
 import { daemonServices } from '../../lib/cli.ts';
 import type { NextStep } from './next-steps.ts';
@@ -53,44 +52,21 @@ function daemonStep(diagnosis: Diagnosis, cluster: ClusterIdentity, limit: numbe
   };
 }
 
-function evacuationStep({ server_name: name, maintenance }: Member): NextStep {
-  return {
-    key: `evacuation/${name}`,
-    text: `Retry the evacuation of ${name}, or restore the member to bring its instances back.`,
-    serverError: maintenance?.error ?? null,
-    members: [name],
-    subjects: [],
-    commands: [],
-  };
-}
-
-/** `limit` applies to the failed evacuations, and to the members whose instances a step lists. */
+/** `limit` applies to the members whose instances a step lists. */
 export function downSteps(
   snapshot: ClusterSnapshot,
   quorum: Quorum,
   nowMs: number,
   limit: number,
-): { steps: NextStep[]; more: number } {
+): NextStep[] {
   const { cluster, members } = snapshot;
   const down = members.filter((member) => isDown(member, snapshot, nowMs));
-  const incomplete = members.filter(
-    (member) =>
-      isEvacuationIncomplete(member) &&
-      !reportedStatusOf(member, snapshot, nowMs).stale &&
-      !down.includes(member),
-  );
   const daemonSteps = diagnoseUnreachable(down, snapshot, nowMs).map((each) =>
     daemonStep(each, cluster, limit),
   );
   // Starting the members is what restores quorum, so lost quorum gets no step of its own.
   const [first = START_MEMBERS, ...others] = daemonSteps;
-  return {
-    steps: [
-      ...(quorum.state === 'lost'
-        ? [{ ...first, recovery: recoveryOf(cluster, quorum) }, ...others]
-        : daemonSteps),
-      ...incomplete.slice(0, limit).map(evacuationStep),
-    ],
-    more: Math.max(0, incomplete.length - limit),
-  };
+  return quorum.state === 'lost'
+    ? [{ ...first, recovery: recoveryOf(cluster, quorum) }, ...others]
+    : daemonSteps;
 }

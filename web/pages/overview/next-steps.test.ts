@@ -1,5 +1,16 @@
 import { expect, it } from 'vitest';
-import { NOW_MS, online, snapshotOf } from '~domain/testing/snapshots.ts';
+import { CODES, KINDS } from '~domain/problems/registry.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import { problemOf } from '~domain/testing/problem-records.ts';
+import {
+  NOW_MS,
+  online,
+  snapshotOf,
+  MINUTE,
+  evacuated,
+  offline,
+  threeHealthy,
+} from '~domain/testing/snapshots.ts';
 import type { Reason } from '~wire/verdict.ts';
 import { instanceNoticeSteps, nextSteps } from './next-steps.ts';
 
@@ -9,20 +20,39 @@ const stopped = (...names: string[]): Reason => ({
   code: 'instance-stopped',
   subjects: names.map((name) => ({ kind: 'instance', project: 'my shop', name, member: 'node-2' })),
 });
-const commandsFor = (reason: Reason) =>
-  nextSteps([reason], snapshotOf(), 3).steps.flatMap(({ commands }) =>
-    commands.map(({ command }) => command),
+const stop = (name: string): ProblemRecord => problemOf('instance-stopped', 'instance', name, 'my shop');
+const stepsFor = (problems: ProblemRecord[], members = threeHealthy()) =>
+  nextSteps(snapshotOf({ problems, members }), NOW_MS, 3);
+const commandsFor = (problem: ProblemRecord, members = threeHealthy()) =>
+  stepsFor([problem], members).steps.flatMap(({ commands }) => commands.map(({ command }) => command));
+
+it('shows the next step of every kind', () => {
+  const missing = CODES.filter(
+    (code) => stepsFor([problemOf(code)]).steps[0]?.text !== KINDS[code].nextStep?.(problemOf(code)),
   );
+  // `downSteps` explains lost quorum.
+  expect(missing).toEqual(['quorum-lost']);
+});
+
+it('does not repeat the step for a member that is down', () => {
+  expect(nextSteps(snapshotOf({ members: [...threeHealthy(), offline('node-4')] }), NOW_MS, 3).steps).toEqual(
+    [],
+  );
+});
+
+it('offers no step when the browser has lost the proxy', () => {
+  expect(nextSteps(snapshotOf(), NOW_MS + MINUTE, 3).steps).toEqual([]);
+});
 
 it('offers the log and start commands for a stopped instance, with quoted arguments', () => {
-  expect(commandsFor(stopped('db-1'))).toEqual([
+  expect(commandsFor(stop('db-1'))).toEqual([
     "lxc info --show-log --project 'my shop' db-1",
     "lxc start --project 'my shop' db-1",
   ]);
 });
 
 it('offers no step for a notice', () => {
-  expect(commandsFor({ ...stopped('db-1'), level: 'notice' })).toEqual([]);
+  expect(commandsFor({ ...stop('db-1'), level: 'notice' })).toEqual([]);
 });
 
 it('combines the instance notices in one step', () => {
@@ -33,12 +63,12 @@ it('combines the instance notices in one step', () => {
   expect(instanceNoticeSteps([stopped('web-1')], snapshotOf(), 3)).toEqual([]);
 });
 
-it('offers to restore a member that was left evacuated', () => {
-  expect(commandsFor({ ...base, code: 'evacuated-too-long' })).toEqual(['lxc cluster restore node-2']);
+it.each(['evacuated-too-long', 'healed'] as const)('offers to restore the member for %s', (code) => {
+  expect(commandsFor(problemOf(code), [evacuated('node-2')])).toEqual(['lxc cluster restore node-2']);
 });
 
 it('counts the problems beyond the limit', () => {
-  expect(nextSteps([stopped('a', 'b', 'c', 'd', 'e')], snapshotOf(), 3)).toMatchObject({
+  expect(stepsFor(['a', 'b', 'c', 'd', 'e'].map(stop))).toMatchObject({
     steps: { length: 3 },
     more: 2,
   });
@@ -50,12 +80,7 @@ it('lists the instances that depend on an unavailable pool', () => {
     { kind: 'pool' as const, name: 'data', since: { atMs: NOW_MS, witnessed: true }, instances },
   ];
   const snapshot = snapshotOf({ members: [online('node-2', undefined, { unavailable })] });
-  const reason: Reason = {
-    ...base,
-    code: 'pool-unavailable',
-    subjects: [{ kind: 'pool', name: 'data', member: 'node-2' }],
-  };
-  const [step] = nextSteps([reason], snapshot, 3).steps;
+  const [step] = nextSteps(snapshot, NOW_MS, 3).steps;
   expect(step?.dependents).toEqual(instances);
   expect(step?.commands[0]?.command).toBe('lxc storage show --target node-2 data');
 });

@@ -1,10 +1,18 @@
-/** Chooses the next step for each problem with a pool, a network, an instance or a forgotten evacuation. */
+/** Builds each problem's next step from its kind, and adds the commands and evidence for its subject. */
+import { isDown } from '~domain/conditions.ts';
+import { isFresh } from '~domain/freshness.ts';
+import { isEvacuationIncomplete } from '~domain/maintenance.ts';
+import type { Detected } from '~domain/problems/kind.ts';
+import { openProblems } from '~domain/problems/reasons.ts';
+import { LEVEL_RANK, memberDownKey } from '~domain/problems/record.ts';
+import { CODES, KINDS } from '~domain/problems/registry.ts';
+import { type Situation, situationOf } from '~domain/problems/situation.ts';
 import { instanceLabel } from '~domain/instance.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import { isStandalone } from '~domain/standalone.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { Reason, ReasonCode, ReasonSubject } from '~wire/verdict.ts';
+import type { Reason, ReasonSubject } from '~wire/verdict.ts';
 import { commandsOf } from '../../lib/cli.ts';
 
 export type NextStep = {
@@ -28,87 +36,64 @@ export type NextStep = {
 
 type Commands = ReturnType<typeof commandsOf>;
 
-const INSTANCE_ADVICE: Partial<Record<ReasonCode, (name: string) => string>> = {
-  'instance-stopped': (name) =>
-    `Check the log of ${name} for the cause, then start it. If the stop was intended, dismiss the problem on its page.`,
-  'instance-not-restarted': (name) =>
-    `Start ${name}. If it should start with its member, check its boot.autostart option and its log.`,
-  'instance-error': (name) => `Check the log of ${name} for the cause of the error.`,
-  'instance-restart-loop': (name) => `Check the console log of ${name} to see why it keeps restarting.`,
-};
-
-function instanceStep(
-  { code }: Reason,
+function instanceDetails(
+  { code }: Detected,
   subject: ReasonSubject,
-  snapshot: ClusterSnapshot,
+  { instanceProblems = [] }: ClusterSnapshot,
   cli: Commands,
-): NextStep[] {
-  const advice = INSTANCE_ADVICE[code];
-  if (advice === undefined) return [];
+): Partial<NextStep> {
   const instance = { project: subject.project ?? 'default', name: subject.name };
-  const problems = snapshot.instanceProblems ?? [];
-  const isOutOfMemory = problems.some(
+  const isOutOfMemory = instanceProblems.some(
     ({ project, name, outOfMemory }) => outOfMemory && project === instance.project && name === instance.name,
   );
-  const label = instanceLabel(instance, problems);
   const log =
     code === 'instance-restart-loop'
       ? { description: 'Show the console log', command: cli.consoleLog(instance) }
       : { description: 'Show the log', command: cli.instanceLog(instance) };
   const isStopped = code === 'instance-stopped' || code === 'instance-not-restarted';
-  return [
-    {
-      key: `instance/${instance.project}/${instance.name}`,
-      text: isOutOfMemory
-        ? `Raise the memory limit of ${label} or reduce its memory use${isStopped ? ', then start it' : ''}.`
-        : advice(label),
-      members: [],
-      subjects: [subject],
-      commands: [log, ...(isStopped ? [{ description: 'Start it', command: cli.start(instance) }] : [])],
-    },
-  ];
+  return {
+    ...(isOutOfMemory && {
+      text: `Raise the memory limit of ${instanceLabel(instance, instanceProblems)} or reduce its memory use${isStopped ? ', then start it' : ''}.`,
+    }),
+    subjects: [subject],
+    commands: [log, ...(isStopped ? [{ description: 'Start it', command: cli.start(instance) }] : [])],
+  };
 }
 
-function resourceSteps(
-  { members }: Reason,
-  subject: ReasonSubject,
-  snapshot: ClusterSnapshot,
+function detailsOf(
+  problem: Detected,
+  { snapshot, memberNamed }: Situation,
   cli: Commands,
-): NextStep[] {
-  const { kind, name, project } = subject;
-  return (subject.member === null ? members : [subject.member]).map((member) => {
-    const dependents = snapshot.members
-      .find(({ server_name }) => server_name === member)
-      ?.unavailable?.find(
-        (each) => each.kind === kind && each.name === name && each.project === project,
-      )?.instances;
+): Partial<NextStep> {
+  const { kind, name, project } = problem.subject;
+  if (name === null) return {};
+  if (kind === 'instance') return instanceDetails(problem, { ...problem.subject, kind, name }, snapshot, cli);
+  const member = memberNamed(problem.subject.member);
+  if (member === undefined) return {};
+  const { server_name: host, status, maintenance, unavailable } = member;
+  if (kind === 'member') {
+    if (status !== 'Evacuated' || problem.planned) return {};
+    // A maintenance run restores its member itself.
+    const isInRun = snapshot.maintenanceRun?.member === host;
     return {
-      key: JSON.stringify([kind, project, name, member]),
-      text:
-        kind === 'pool'
-          ? `On ${member}, check that the disk, mount or storage service behind pool ${name} is available.`
-          : `On ${member}, check that the parent interface or uplink of network ${name} exists and that its ports are free.`,
-      members: [member],
-      subjects: [],
-      ...(dependents && dependents.count > 0 && { dependents }),
-      commands: [
-        {
-          description: `Show the ${kind}’s configuration`,
-          command: kind === 'pool' ? cli.poolConfig(name, member) : cli.networkConfig(name, member, project),
-        },
-        { description: 'List the server’s warnings', command: cli.warnings() },
-      ],
+      serverError: isEvacuationIncomplete(member) ? (maintenance?.error ?? null) : null,
+      commands: isInRun ? [] : [{ description: 'Restore the member', command: cli.restore(host) }],
     };
-  });
+  }
+  const dependents = unavailable?.find(
+    (each) => each.kind === kind && each.name === name && each.project === project,
+  )?.instances;
+  return {
+    ...(dependents && dependents.count > 0 && { dependents }),
+    commands: [
+      {
+        description: `Show the ${kind}’s configuration`,
+        command: kind === 'pool' ? cli.poolConfig(name, host) : cli.networkConfig(name, host, project),
+      },
+      { description: 'List the server’s warnings', command: cli.warnings() },
+    ],
+  };
 }
-
-const restoreStep = (member: string, cli: Commands): NextStep => ({
-  key: `restore/${member}`,
-  text: `Restore ${member} when it is ready to run instances. It stays evacuated until then.`,
-  members: [member],
-  subjects: [],
-  commands: [{ description: 'Restore the member', command: cli.restore(member) }],
-});
 
 /** Returns one step for all instance problems that are only notices, or none if there are no such problems. */
 export function instanceNoticeSteps(
@@ -118,8 +103,9 @@ export function instanceNoticeSteps(
 ): NextStep[] {
   const cli = commandsOf(snapshot.cluster.product, snapshot.cluster.serverVersion, isStandalone(snapshot));
   const subjects = reasons
-    .filter(({ level, code }) => level === 'notice' && code in INSTANCE_ADVICE)
-    .flatMap((reason) => reason.subjects ?? []);
+    .filter(({ level }) => level === 'notice')
+    .flatMap((reason) => reason.subjects ?? [])
+    .filter(({ kind }) => kind === 'instance');
   const instances = new Map(
     subjects.map(({ project = 'default', name }) => [
       instanceLabel({ project, name }, snapshot.instanceProblems ?? []),
@@ -141,29 +127,43 @@ export function instanceNoticeSteps(
   ];
 }
 
-/** Returns the steps in the order of `reasons`, at most `limit` of them. Notices get no step. */
+function needsStep(problem: Detected, { snapshot, nowMs, memberNamed }: Situation): boolean {
+  const { key, code, level, state, awaitsEvidence, subject } = problem;
+  if (level === 'notice' || state === 'recovering' || awaitsEvidence) return false;
+  // A browser that has lost the proxy must not blame the cluster.
+  if (level === 'unknown' && !isFresh(snapshot, snapshot, nowMs)) return false;
+  // `downSteps` covers lost quorum and members that are down. Only the restore after healing can follow it.
+  const member = subject.kind === 'member' ? memberNamed(subject.member) : undefined;
+  if (member === undefined || !isDown(member, snapshot, nowMs)) return code !== 'quorum-lost';
+  return member.evacuatedBy !== undefined && key !== memberDownKey(subject.member);
+}
+
+/** Returns at most `limit` steps, in the order of the verdict. Problems with the same advice share a step. */
 export function nextSteps(
-  reasons: readonly Reason[],
   snapshot: ClusterSnapshot,
+  nowMs: number,
   limit: number,
 ): { steps: NextStep[]; more: number } {
   const cli = commandsOf(snapshot.cluster.product, snapshot.cluster.serverVersion, isStandalone(snapshot));
-  const steps = new Map<string, NextStep>();
-  let more = 0;
-  const add = (create: () => NextStep[]): void => {
-    if (steps.size >= limit) more += 1;
-    else for (const step of create()) steps.set(step.key, step);
-  };
-  for (const reason of reasons) {
-    const { code, level, members, subjects = [] } = reason;
-    if (level === 'notice') continue;
-    if (code === 'evacuated-too-long' || code === 'evacuated-at-shutdown')
-      for (const member of members) add(() => [restoreStep(member, cli)]);
-    else if (code in INSTANCE_ADVICE)
-      for (const subject of subjects) add(() => instanceStep(reason, subject, snapshot, cli));
-    else if (code === 'pool-unavailable' || code === 'network-unavailable')
-      for (const subject of subjects.filter(({ kind }) => kind !== 'instance'))
-        add(() => resourceSteps(reason, subject, snapshot, cli));
-  }
-  return { steps: [...steps.values()], more };
+  const situation = situationOf(snapshot, nowMs);
+  const byAdvice = new Map(
+    openProblems(situation)
+      .filter((problem) => needsStep(problem, situation))
+      .toSorted(
+        (a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level] || CODES.indexOf(a.code) - CODES.indexOf(b.code),
+      )
+      .flatMap((problem): [string, Detected][] => {
+        const text = KINDS[problem.code].nextStep?.(problem);
+        return text === undefined ? [] : [[text, problem]];
+      }),
+  );
+  const steps = [...byAdvice].slice(0, limit).map(([text, problem]) => ({
+    key: problem.key,
+    text,
+    members: problem.members,
+    subjects: [],
+    commands: [],
+    ...detailsOf(problem, situation, cli),
+  }));
+  return { steps, more: byAdvice.size - steps.length };
 }

@@ -39,7 +39,6 @@ type HeadroomProps = { snapshot: ClusterSnapshot; verdict: Verdict; stale: boole
 
 /** With more voters, the icons would be too small to distinguish. */
 const MAX_VOTER_ICONS = 7;
-const NO_MEMBERS: ReadonlySet<string> = new Set();
 const NO_MARKS: ReadonlyMap<string, ChangeMark> = new Map();
 
 /**
@@ -50,7 +49,7 @@ function Headroom({ snapshot, verdict: { quorum }, stale, nowMs }: HeadroomProps
   const ordered = snapshot.members
     .filter(({ roles }) => ['leader', 'voter'].includes(databaseRole(roles)))
     .toSorted((a, b) => compareNatural(a.server_name, b.server_name));
-  const voters = toWallMembers(ordered, { snapshot, nowMs, stale, marks: NO_MARKS, full: NO_MEMBERS });
+  const voters = toWallMembers(ordered, { snapshot, nowMs, stale, marks: NO_MARKS });
   return (
     <section
       aria-label="Cluster database"

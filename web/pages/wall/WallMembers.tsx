@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { memberFaults } from '~domain/listed-members.ts';
 import { isMemberListCurrent } from '~domain/reachability.ts';
-import type { ReasonCode, Verdict } from '~wire/verdict.ts';
 import { productName } from '~domain/member-status.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { compareNatural } from '../../lib/natural.ts';
@@ -8,7 +8,6 @@ import { useHydrating } from '../../ui/Suspense.tsx';
 import { WallProblemList } from './WallProblemList.tsx';
 import { WallTile } from './WallTile.tsx';
 import { createTextMeasurer } from './fit.ts';
-import { hostedProblemLabels } from './hosted-problems.ts';
 import { marksOf } from './marks.ts';
 import { isPortrait, useWallDisplay } from './wall-display.ts';
 import { markGrid, memberGrid } from './wall-grid.ts';
@@ -20,7 +19,7 @@ import { WALL_METRIC_KINDS, type WallMetricKind } from './wall-metrics.ts';
 const AREA_STYLE = { flex: '1 0 max(6em, 20cqh + 1.5em)', padding: 'min(0.75em, 5cqw)' } as const;
 
 /** Shows all members, in the most detailed layout that fits. */
-export function WallMembers({ board: { view, verdict, stale, nowMs } }: { board: ClusterDashboard }) {
+export function WallMembers({ board: { view, stale, nowMs } }: { board: ClusterDashboard }) {
   const { snapshot } = view;
   const sorted = useMemo(
     () => snapshot.members.toSorted((a, b) => compareNatural(a.server_name, b.server_name)),
@@ -40,9 +39,7 @@ export function WallMembers({ board: { view, verdict, stale, nowMs } }: { board:
     nowMs,
     stale,
     marks,
-    full: membersWith(verdict, ['pool-full', 'memory-full']),
-    overdue: membersWith(verdict, ['evacuated-too-long', 'evacuated-at-shutdown']),
-    hosted: hostedProblemLabels(verdict.reasons),
+    faults: memberFaults(snapshot, nowMs),
   });
   return (
     <div style={AREA_STYLE} className="overflow-hidden">
@@ -50,13 +47,6 @@ export function WallMembers({ board: { view, verdict, stale, nowMs } }: { board:
     </div>
   );
 }
-
-const membersWith = ({ reasons }: Verdict, codes: readonly ReasonCode[]): ReadonlySet<string> =>
-  new Set(
-    reasons.flatMap(({ code, level, members }) =>
-      level !== 'notice' && codes.includes(code) ? members : [],
-    ),
-  );
 
 /** Returns the metrics that at least one member reports. */
 const kindsOf = (members: readonly WallMember[]): WallMetricKind[] =>

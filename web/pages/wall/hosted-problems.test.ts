@@ -1,51 +1,45 @@
 import { expect, it } from 'vitest';
-import { NOW_MS, snapshotOf } from '~domain/testing/snapshots.ts';
-import type { Reason, ReasonCode, ReasonSubject } from '~wire/verdict.ts';
+import { memberFaults } from '~domain/listed-members.ts';
+import { NOW_MS, evacuated, snapshotOf, threeHealthy } from '~domain/testing/snapshots.ts';
+import { problemOf } from '~domain/testing/problem-records.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import { hostedProblemLabels } from './hosted-problems.ts';
 import { membersWithProblems, problemLabels, toWallMembers } from './wall-members.ts';
 
-const reason = (
-  code: ReasonCode,
-  kind: ReasonSubject['kind'],
-  names: string[],
-  level: Reason['level'] = 'degraded',
-): Reason => ({
-  code,
-  level,
-  members: ['node-2'],
-  subjects: names.map((name) => ({ kind, name, member: 'node-2' })),
-  text: '',
-  sinceMs: null,
-});
+const stopped = problemOf('instance-stopped', 'instance', 'db-1');
+function listedWith(problem: ProblemRecord, members = threeHealthy()) {
+  const snapshot = snapshotOf({ members, problems: [problem] });
+  return membersWithProblems(
+    toWallMembers(members, {
+      snapshot,
+      nowMs: NOW_MS,
+      stale: false,
+      marks: new Map(),
+      faults: memberFaults(snapshot, NOW_MS),
+    }),
+  );
+}
 
 it('leads with an unavailable pool and counts the other problems', () => {
-  const reasons = [
-    reason('instance-stopped', 'instance', ['a', 'b']),
-    reason('pool-unavailable', 'pool', ['data']),
-  ];
-  expect(hostedProblemLabels(reasons).get('node-2')).toEqual([
-    'pool data unavailable, +2',
+  expect(hostedProblemLabels([stopped, problemOf('pool-unavailable', 'pool', 'data')])).toEqual([
+    'pool data unavailable, +1',
     'pool unavailable',
-    'no pool',
+    '1 pool',
   ]);
 });
 
 it('ignores notices', () => {
-  expect(hostedProblemLabels([reason('instance-stopped', 'instance', ['a'], 'notice')]).size).toBe(0);
+  expect(listedWith({ ...stopped, level: 'notice' })).toEqual([]);
 });
 
 it('lists the hosting member as needing attention, and keeps its status Online', () => {
-  const snapshot = snapshotOf();
-  const hosted = hostedProblemLabels([reason('instance-stopped', 'instance', ['db-1'])]);
-  const context = {
-    snapshot,
-    nowMs: NOW_MS,
-    stale: false,
-    marks: new Map(),
-    full: new Set<string>(),
-    hosted,
-  };
-  const listed = membersWithProblems(toWallMembers(snapshot.members, context));
+  const listed = listedWith(stopped);
   expect(listed).toMatchObject([{ name: 'node-2', status: 'Online', worse: { shape: 'attention' } }]);
   expect(listed.map((member) => problemLabels(member)[0])).toEqual(['db-1 stopped']);
+});
+
+it('labels a healed member as needing a restore', () => {
+  const listed = listedWith(problemOf('healed'), [evacuated('node-2')]);
+  expect(listed).toMatchObject([{ worse: { shape: 'attention' } }]);
+  expect(listed.flatMap(problemLabels)).toContain('Evacuated, needs restore');
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { memberFaults } from '~domain/listed-members.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -23,14 +24,17 @@ const down = offline('d', 4 * MINUTE);
 const away = evacuated('e', 2 * MINUTE);
 const all = [well, quiet, odd, down, away];
 
-type Differs = Parameters<typeof snapshotOf>[0] & { stale?: boolean; full?: ReadonlySet<string> };
+type Differs = Parameters<typeof snapshotOf>[0] & { stale?: boolean };
 
-const onWall = (
-  members: readonly Member[],
-  { stale = false, full = new Set(), ...differs }: Differs = {},
-) => {
+const onWall = (members: readonly Member[], { stale = false, ...differs }: Differs = {}) => {
   const snapshot = snapshotOf({ members: [...members], ...differs });
-  return toWallMembers(members, { snapshot, nowMs: NOW_MS, stale, marks: new Map(), full });
+  return toWallMembers(members, {
+    snapshot,
+    nowMs: NOW_MS,
+    stale,
+    marks: new Map(),
+    faults: memberFaults(snapshot, NOW_MS),
+  });
 };
 
 describe('a member on the wall', () => {
@@ -113,10 +117,10 @@ describe('a member on the wall', () => {
   it('stands out where the verdict calls its pool full, and says how full', () => {
     const fullestPool = { name: 'local', usedBytes: 97, totalBytes: 100 };
     const member = online('a', undefined, { vitals: vitals({ fullestPool }) });
-    const [full] = membersWithProblems(onWall([member, well], { full: new Set(['a']) }));
+    const [full] = membersWithProblems(onWall([member, well]));
     expect(full).toMatchObject({ name: 'a', worse: { shape: 'attention', past: false } });
     expect(full && problemLabels(full)).toEqual(['disk 97%']);
-    expect(membersWithProblems(onWall([member]))).toEqual([]);
+    expect(membersWithProblems(onWall([member], { problems: [] }))).toEqual([]);
   });
 
   it('is named among those in trouble, the worst first', () => {

@@ -1,7 +1,9 @@
 /** Builds the icons and short labels for members on the wall. */
+import { memberState } from '~domain/listed-members.ts';
+import type { Detected } from '~domain/problems/kind.ts';
 import { formatDuration } from '~domain/duration.ts';
 import { flapCount } from '~domain/flapping.ts';
-import { isDownForMaintenance, isEvacuationIncomplete } from '~domain/maintenance.ts';
+import { isEvacuationIncomplete } from '~domain/maintenance.ts';
 import { statusStart } from '~domain/outage-start.ts';
 import { isLeader } from '~domain/roles.ts';
 import { unreachableSinceMs } from '~domain/unknown-instances.ts';
@@ -17,6 +19,7 @@ import {
   memberSeverity,
   severityOf,
 } from '~domain/member-status.ts';
+import { hostedProblemLabels } from './hosted-problems.ts';
 import type { ChangeMark } from './marks.ts';
 import { type WallInstances, wallInstances } from './wall-instances.ts';
 import { type WallMetric, wallMetrics } from './wall-metrics.ts';
@@ -53,9 +56,9 @@ export type WallMember = {
   instances: WallInstances | null;
   /** Whether the verdict reports the member's memory or storage as full. */
   isFull: boolean;
-  /** Labels for the problems of the member's pools, networks and instances, longest first. */
+  /** Labels for the problems of the member and its pools, networks and instances, longest first. */
   hostedLabels: readonly string[];
-  /** Whether one of the member's pools or networks is unavailable. */
+  /** Whether a labeled problem concerns something other than an instance. */
   hasResourceProblem: boolean;
   /** Null if the member has not changed recently. */
   mark: ChangeMark | null;
@@ -98,27 +101,31 @@ type WallContext = {
   nowMs: number;
   stale: boolean;
   marks: ReadonlyMap<string, ChangeMark>;
-  /** Names of the members whose storage or memory the verdict reports as full. */
-  full: ReadonlySet<string>;
-  /** The result of `hostedProblemLabels`. */
-  hosted?: ReadonlyMap<string, readonly string[]>;
-  /** Names of the members that the verdict reports as left evacuated. */
-  overdue?: ReadonlySet<string>;
+  /** The result of `memberFaults`. */
+  faults?: readonly Detected[];
 };
 
 export function toWallMembers(members: readonly Member[], context: WallContext): WallMember[] {
   const lastProblemOf = lastProbeProblem(context.snapshot);
   const problems = Map.groupBy(context.snapshot.instanceProblems ?? [], ({ member }) => member);
+  const faults = Map.groupBy(context.faults ?? [], ({ subject }) => subject.member);
   return members.map((member) =>
-    toWallMember(member, context, lastProblemOf, problems.get(member.server_name) ?? []),
+    toWallMember(
+      member,
+      context,
+      lastProblemOf,
+      problems.get(member.server_name) ?? [],
+      faults.get(member.server_name) ?? [],
+    ),
   );
 }
 
 function toWallMember(
   member: Member,
-  { snapshot, nowMs, stale, marks, full, hosted, overdue }: WallContext,
+  { snapshot, nowMs, stale, marks }: WallContext,
   lastProblemOf: ReturnType<typeof lastProbeProblem>,
   problems: readonly InstanceProblem[],
+  faults: readonly Detected[],
 ): WallMember {
   const { probe } = member;
   const lxd = reportedStatusOf(member, snapshot, nowMs);
@@ -126,9 +133,10 @@ function toWallMember(
   const { state } = probeStatus;
   const mark = marks.get(member.server_name) ?? null;
   const flaps = (mark?.flapping ?? null) !== null;
-  const isFull = full.has(member.server_name);
-  const hostedLabels = (lxd.stale ? undefined : hosted?.get(member.server_name)) ?? [];
-  const isOverdue = !lxd.stale && overdue?.has(member.server_name) === true;
+  // The tile's metrics show the problems that have a percentage.
+  const labeled = faults.filter(({ params }) => !('percent' in params));
+  const isFull = labeled.length < faults.length;
+  const hostedLabels = lxd.stale ? [] : hostedProblemLabels(labeled);
   const probeProblem = lxd.stale ? lastProblemOf(probe) : probeProblemOf(state);
   const shape = lxd.stale ? shapeOf(member.status) : lxd.shape;
   // A probe failure can be current even when the member list is stale.
@@ -136,14 +144,9 @@ function toWallMember(
   const probeLabel = formatProbe(member, state, probeProblem);
   const isLive = !stale && unreachableSinceMs(member) === null;
   const isObserved = isLive && !lxd.stale;
-  const worse =
-    (isEvacuationIncomplete(member) || isOverdue) && probeProblem === null
-      ? 'attention'
-      : worseOf(
-          shape,
-          isDownForMaintenance(member, snapshot, nowMs) && !lxd.stale ? null : probeProblem,
-          flaps || isFull || hostedLabels.length > 0 || probeStatus.slow === true,
-        );
+  const worse = lxd.stale
+    ? lastKnownShape(shape, probeProblem, flaps || isFull || probeStatus.slow === true)
+    : memberState(member, snapshot, nowMs, flaps || faults.length > 0 || isEvacuationIncomplete(member));
   return {
     name: member.server_name,
     lxd: toMemberShape(shape, lxd.stale),
@@ -160,12 +163,12 @@ function toWallMember(
     instances: wallInstances(member.vitals.instances, { frame: snapshot, nowMs, isObserved, problems }),
     isFull,
     hostedLabels,
-    hasResourceProblem: member.unavailable !== undefined,
+    hasResourceProblem: labeled.some(({ subject }) => subject.kind !== 'instance'),
     mark,
     severity: Math.max(
       lxd.stale ? severityOf(shape, probeProblem ?? 'answering') : memberSeverity(member, snapshot, nowMs),
       flaps ? FLAPPING_SEVERITY : 0,
-      hostedLabels.length > 0 || isOverdue ? HOSTED_SEVERITY : 0,
+      hostedLabels.length > 0 ? HOSTED_SEVERITY : 0,
       isFull ? FULL_SEVERITY : 0,
     ),
   };
@@ -176,8 +179,12 @@ export const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShap
   past,
 });
 
-/** `hasWarning` is true if the member is flapping, full or slow, or hosts a resource with a problem. */
-function worseOf(shape: StatusShapeKind, probeProblem: ProbeProblem, hasWarning: boolean): StatusShapeKind {
+/** `hasWarning` is true if the member is flapping, full or slow. */
+function lastKnownShape(
+  shape: StatusShapeKind,
+  probeProblem: ProbeProblem,
+  hasWarning: boolean,
+): StatusShapeKind {
   if (probeProblem === 'silent') return 'offline';
   if (probeProblem === 'wrong' && shape !== 'offline') return 'attention';
   return shape === 'online' && hasWarning ? 'attention' : shape;
@@ -242,8 +249,10 @@ export function problemLabels({
       ? [probeLabel]
       : [...before, probeLabel, `${worse.past ? 'had ' : ''}${SHORT_PROBE_LABELS[probeProblem]}`];
   }
-  const probeNote = unexpectedProbeLabel(lxd.shape, probeState, probeProblem, probeLabel);
-  return probeNote === null
+  const probeNote =
+    unexpectedProbeLabel(lxd.shape, probeState, probeProblem, probeLabel) ??
+    (lxd.shape === 'evacuated' ? hostedLabels[0] : undefined);
+  return probeNote === undefined
     ? [status, shortStatus]
     : [`${status}, ${probeNote}`, `${shortStatus}, ${probeNote}`, shortStatus];
 }
@@ -286,7 +295,7 @@ function unexpectedProbeLabel(
 /** Counts the instances that the tiles show as in error, which excludes stale and unknown ones. */
 export function countInstancesInError(snapshot: ClusterSnapshot, nowMs: number, stale: boolean): number {
   const hosts = snapshot.members.filter(({ vitals }) => (vitals.instances?.error ?? 0) > 0);
-  return toWallMembers(hosts, { snapshot, nowMs, stale, marks: new Map(), full: new Set() })
+  return toWallMembers(hosts, { snapshot, nowMs, stale, marks: new Map() })
     .flatMap(({ instances }) => instances?.groups ?? [])
     .reduce((sum, { state, count }) => sum + (state === 'error' ? count : 0), 0);
 }

@@ -1,10 +1,10 @@
 /** Outages of the cluster database, during which servers respond but member list requests fail. */
+import { allReportedOffline } from '../../conditions.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { ReasonCode } from '../../../wire/verdict.ts';
 import { formatDuration } from '../../duration.ts';
 import {
   ELECTION_LIMIT_MS,
-  allReportedOffline,
   electingMs,
   isRegainingQuorum,
   listFailingMs,

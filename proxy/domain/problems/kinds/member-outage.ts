@@ -1,6 +1,6 @@
 /** The phases of a member's outage. They share one key, so the outage is one interval. */
 import type { Member } from '../../../wire/snapshot.ts';
-import { memberCondition } from '../../conditions.ts';
+import { memberCondition, allReportedOffline } from '../../conditions.ts';
 import { formatDuration } from '../../duration.ts';
 import {
   MAX_REBOOT_MS,
@@ -18,7 +18,6 @@ import {
   probeStatusOf,
 } from '../../member-status.ts';
 import { statusStart } from '../../outage-start.ts';
-import { allReportedOffline } from '../../quorum.ts';
 import { isMemberListCurrent } from '../../reachability.ts';
 import { isStandalone } from '../../standalone.ts';
 import { changedCertificate } from '../../trust.ts';

@@ -6,7 +6,7 @@ import type { ResilienceInput, ResilienceMember } from '../types.ts';
 export const host = (name: string, options: Partial<ResilienceMember> = {}): ResilienceMember => ({
   ...member(name),
   failureDomain: `rack-${name.at(-1)}`,
-  isVoter: true,
+  vote: options.isDown === true ? 'gone' : 'present',
   isDown: false,
   kernel: '6.8.0',
   serverVersion: '6.9',

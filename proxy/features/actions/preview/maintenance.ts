@@ -1,4 +1,5 @@
 /** Previews an evacuation, a restore or a move-back. */
+import { isAbsent, memberCondition } from '../../../domain/conditions.ts';
 import { instanceLabel } from '../../../domain/instance.ts';
 import { planEvacuation } from '../../../domain/placement/evacuation.ts';
 import { isRunning, planned } from '../../../domain/placement/instance.ts';
@@ -67,14 +68,14 @@ function findingsOf(action: MaintenanceAction, member: Member, context: Context)
 }
 
 function refusalOf(action: MaintenanceAction, member: Member, context: Context): string | null {
-  const { server_name: name, status, probe } = member;
+  const { server_name: name, status } = member;
   const isEvacuated = shapeOf(status) === 'evacuated';
   if (action.kind === 'evacuate' && isEvacuated && action.retry !== true)
     return `${name} is already evacuated.`;
   if (action.kind === 'restore' && !isEvacuated) return `${name} is not evacuated.`;
   if (action.kind === 'move-back' && isEvacuated) return `${name} is evacuated. Restore it instead.`;
-  // An evacuated member is reported as Evacuated even when it is offline, so check the probe too.
-  if (status === 'Offline' || (isEvacuated && probe.state === 'silent'))
+  // The server refuses requests for an Offline member even if it responds.
+  if (status === 'Offline' || isAbsent(memberCondition(member, context.snapshot, context.nowMs)))
     return `${name} is down. It must be running for this action.`;
   if (action.kind === 'move-back') return null;
 
@@ -162,8 +163,10 @@ function failureEffects(action: MaintenanceAction, { failure, instances }: Plan,
 
 function evacuationEffects(member: Member, plan: Plan, context: Context): Effect[] {
   const targets = new Set(plan.instances.flatMap(({ possibleTargets }) => possibleTargets));
-  const unreachable = context.snapshot.members.flatMap(({ server_name, probe }) =>
-    targets.has(server_name) && probe.state === 'silent' ? server_name : [],
+  const unreachable = context.snapshot.members.flatMap((each) =>
+    targets.has(each.server_name) && memberCondition(each, context.snapshot, context.nowMs) === 'suspect'
+      ? each.server_name
+      : [],
   );
   return [
     ...roundTripEffects(plan, context.state),

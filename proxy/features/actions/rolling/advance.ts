@@ -8,7 +8,7 @@ import type { Actions } from '../actions.ts';
 import { assessAction } from '../preview/preview.ts';
 import { RETENTION_MS } from '../stored-run.ts';
 import { takeBaseline } from './checks/baseline.ts';
-import { evaluateGates, isSettling } from './checks/gates.ts';
+import { evaluateGates, isSettling, clearsByItself } from './checks/gates.ts';
 import { sightInstances } from './checks/instances.ts';
 import { checkReadiness } from './checks/readiness.ts';
 import { detectReboot, readKernel } from './checks/reboot.ts';
@@ -129,13 +129,9 @@ async function passGates(context: StepContext): Observed {
       Math.max(lastTurnMs, context.tookOverAtMs) + SETTLE_MS,
       run.attemptSinceMs + MIN_SETTLE_MS,
     );
-    // Operations end and votes return by themselves, but an incident needs an operator.
     const isRecovering =
       now() - Math.max(run.attemptSinceMs, context.tookOverAtMs) < waitMsOf(cluster) &&
-      blocking.every(
-        ({ id, canRecover, isTransient }) =>
-          canRecover === true || (isTransient === true && id !== 'incident'),
-      );
+      blocking.every(clearsByItself);
     // A proxy that has just started has no current data yet.
     const isWarmingUp =
       now() - context.tookOverAtMs < SETTLE_MS && blocking.every(({ state }) => state === 'unknown');

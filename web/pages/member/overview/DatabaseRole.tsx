@@ -15,7 +15,7 @@ const ROLE_DESCRIPTIONS = {
 
 /** Shows the member's database role and the impact of losing the member. */
 export function DatabaseRole() {
-  const { member, verdict, view } = useMember();
+  const { member, view, nowMs } = useMember();
   if (isStandalone(view.snapshot)) return null;
   const role = databaseRole(member.roles);
   return (
@@ -23,7 +23,7 @@ export function DatabaseRole() {
       <div className="flex flex-col gap-2 px-5 py-3">
         <p className="font-medium text-pretty">
           <Sentence
-            text={describeLossImpact(member, verdict.quorum)}
+            text={describeLossImpact(member, view.snapshot, nowMs)}
             members={[member.server_name]}
             unlinked
           />

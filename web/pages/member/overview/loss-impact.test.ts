@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { assess } from '~domain/assess.ts';
 import { NOW_MS, failed, memberRow, offline, online, silent, snapshotOf } from '~domain/testing/snapshots.ts';
 import { describeLossImpact } from './loss-impact.ts';
 
@@ -10,7 +9,7 @@ const say = (members: typeof five, index: number, parts = {}): string => {
   const snapshot = snapshotOf({ members, parts });
   const member = members[index];
   if (member === undefined) throw new Error('member not found in the fixture');
-  return describeLossImpact(member, assess(snapshot, NOW_MS).quorum);
+  return describeLossImpact(member, snapshot, NOW_MS);
 };
 
 it('counts what is left', () => {

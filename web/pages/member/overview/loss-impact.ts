@@ -1,14 +1,14 @@
+import { quorumWithout, voteOf, votersOf } from '~domain/conditions.ts';
+import { assessQuorum } from '~domain/quorum.ts';
 import { isLeader, isVoter } from '~domain/roles.ts';
-import type { Member } from '~wire/snapshot.ts';
-import type { Quorum } from '~wire/verdict.ts';
+import type { Member, ClusterSnapshot } from '~wire/snapshot.ts';
 
 /** Describes how losing the member would affect the cluster database, with voter counts if they are known. */
-export function describeLossImpact(member: Member, quorum: Quorum): string {
-  const { state, voters, present, needed, headroom } = quorum;
+export function describeLossImpact(member: Member, snapshot: ClusterSnapshot, nowMs: number): string {
+  const { state, voters, present, needed } = assessQuorum(snapshot, nowMs);
   const ifItStops = `If ${member.server_name} stops`;
   const ofVoters = `of ${voters} ${voters === 1 ? 'voter' : 'voters'}`;
-  const missing =
-    member.status === 'Offline' || member.probe.state === 'silent' || member.probe.state === 'wrong';
+  const missing = voteOf(member, snapshot, nowMs) !== 'present';
   if (!isVoter(member.roles)) {
     const voterSuffix = state === 'holds' ? ` with ${present} ${ofVoters}` : '';
     return missing
@@ -21,10 +21,11 @@ export function describeLossImpact(member: Member, quorum: Quorum): string {
   if (missing) {
     return `The cluster database already runs without it: ${present} ${ofVoters} up, ${needed} needed.`;
   }
-  const remaining = `${present - 1} ${ofVoters}`;
-  if (headroom === 0) return `${ifItStops}, the cluster database stops: ${remaining}, ${needed} needed.`;
+  const after = quorumWithout(votersOf(snapshot, nowMs), [member.server_name]);
+  const remaining = `${after.present} ${ofVoters}`;
+  if (after.state !== 'holds')
+    return `${ifItStops}, the cluster database ${after.state === 'lost' ? 'stops' : 'may stop'}: ${remaining}, ${needed} needed.`;
   const election = isLeader(member.roles) ? 'another leader is elected and ' : '';
-  const more = headroom - 1;
-  const then = more === 0 ? 'cannot lose another' : `can lose ${more} more`;
+  const then = after.headroom === 0 ? 'cannot lose another' : `can lose ${after.headroom} more`;
   return `${ifItStops}, ${election}the database keeps quorum: ${remaining}, ${needed} needed. After that, it ${then}.`;
 }

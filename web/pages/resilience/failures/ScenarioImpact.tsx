@@ -74,9 +74,7 @@ function describeTargets(targets: readonly string[]): string | null {
 }
 
 const describeQuorum = ({ state, voters, remaining, needed }: FailureScenario['quorum']): string =>
-  state === 'unknown'
-    ? 'The effect on quorum is unknown.'
-    : `Voters left: ${remaining} of ${voters}. Quorum needs ${needed}.`;
+  `Voters left: ${state === 'unknown' ? 'at least ' : ''}${remaining} of ${voters}. Quorum needs ${needed}.`;
 
 const rankOf = ({ outcome }: InstanceImpact): number => Object.keys(OUTCOMES).indexOf(outcome);
 const keyOf = ({ project, name }: InstanceImpact): string => `${project}/${name}`;

@@ -9,6 +9,7 @@ export function shapeOfScenario({ quorum, outcomes }: FailureScenario): (typeof 
   if (quorum.state === 'lost' || outcomes.some(({ leaderCrash }) => leaderCrash?.losesQuorum))
     return 'offline';
   if (
+    quorum.doubtful !== undefined ||
     outcomes.some(
       ({ staysDown, overloads, leaderCrash }) =>
         staysDown.length + overloads.length > 0 || leaderCrash !== undefined,

@@ -62,7 +62,7 @@ export function Plan({ members }: { members: readonly string[] }) {
 type PlannedMemberProps = { member: MaintenancePlan['members'][number]; position: number; nowMs: number };
 
 function PlannedMember({
-  member: { name, isLeader, gates, evacuation },
+  member: { name, isLeader, gates, wouldWait, evacuation },
   position,
   nowMs,
 }: PlannedMemberProps) {
@@ -90,7 +90,7 @@ function PlannedMember({
               <UntrustedText
                 text={
                   blocking.length > 0
-                    ? `Would pause at ${blocking.length} of ${gates.length} gates`
+                    ? `Would ${wouldWait === true ? 'wait' : 'pause'} at ${blocking.length} of ${gates.length} gates`
                     : 'All gates pass'
                 }
                 className={blocking.length > 0 ? 'font-medium' : 'text-soft'}

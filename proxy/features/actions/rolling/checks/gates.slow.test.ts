@@ -30,6 +30,9 @@ describe('gates', () => {
     expect(incident).toMatchObject(failedWith('node-3 is not responding'));
     expect(quorum?.state).toBe('failed');
     expect(isSettling([incident, quorum].flatMap((gate) => gate ?? []))).toBe(false);
+    expect(await buildPlan(cluster, ['node-2'], Date.now)).toMatchObject({
+      value: { members: [{ wouldWait: false }] },
+    });
   });
 
   it('fails while an incident is open, even if it is acknowledged', async () => {
@@ -105,6 +108,9 @@ describe('gates', () => {
     expect((await gateOf(cluster, 'operations'))?.state).toBe('passed');
     await sim.control.startOperation({ member: 'node-3', description: 'Backing up instance', seconds: 9000 });
     expect(await gateOf(cluster, 'operations')).toMatchObject(failedWith('"Backing up instance" on node-3'));
+    expect(await buildPlan(cluster, ['node-2'], Date.now)).toMatchObject({
+      value: { members: [{ wouldWait: true }] },
+    });
   });
 
   it('passes no gate if the cluster is unreachable', async () => {

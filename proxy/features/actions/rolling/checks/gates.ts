@@ -33,6 +33,10 @@ export async function evaluateGates(
 export const isSettling = (gates: readonly GateResult[]): boolean =>
   gates.some(({ state, isTransient }) => isTransient === true && (state === 'failed' || state === 'unknown'));
 
+/** Operations end and votes return by themselves, but an incident needs an operator. */
+export const clearsByItself = ({ id, canRecover, isTransient }: GateResult): boolean =>
+  canRecover === true || (isTransient === true && id !== 'incident');
+
 const evacuationOf = (member: string): Extract<Action, { kind: 'evacuate' }> => ({
   kind: 'evacuate',
   member,

@@ -1,5 +1,6 @@
 /** The gate that requires a healthy cluster. */
-import { assess } from '../../../../domain/assess.ts';
+import { openProblems, reasonsOf } from '../../../../domain/problems/reasons.ts';
+import { situationOf } from '../../../../domain/problems/situation.ts';
 import { shapeOf } from '../../../../domain/member-status.ts';
 import type { ClusterSnapshot, Failure, Member } from '../../../../wire/snapshot.ts';
 import type { Reason, ReasonCode } from '../../../../wire/verdict.ts';
@@ -53,10 +54,11 @@ export function incidentGate(
       message: `${summarize(down)} Bring every member back before another one goes down.`,
     };
 
-  const reasons = assess(polled, nowMs).reasons.filter(
-    ({ code, members: affected }) =>
-      !(OWN_EVACUATION.has(code) && affected.length === 1 && affected[0] === member),
+  const situation = situationOf(polled, nowMs);
+  const open = openProblems(situation).filter(
+    ({ code, subject }) => !(OWN_EVACUATION.has(code) && subject.member === member),
   );
+  const reasons = reasonsOf(open, situation);
   const causes = [...absences, ...reasons.filter(({ level }) => level !== 'notice').flatMap(causesOf)];
   // Every member responds, so the remaining problems may be left over from the previous member's turn.
   const pending = { ...GATE, causes, isTransient: true } as const;

@@ -8,7 +8,7 @@ import { type Result, err, ok } from '../../../../result.ts';
 import type { MaintenancePlan } from '../../../../wire/maintenance-run.ts';
 import type { Failure, LxdMember, Member } from '../../../../wire/snapshot.ts';
 import { listNames } from '../../preview/findings.ts';
-import { surveyCluster } from './gates.ts';
+import { clearsByItself, surveyCluster } from './gates.ts';
 
 type Roles = Pick<LxdMember, 'server_name' | 'roles'>;
 
@@ -37,10 +37,12 @@ export async function buildPlan(
   if (refusal !== null) return refused(refusal);
   const members = leaderLast(names, survey.members).map((name) => {
     const { gates, evacuation } = survey.assessMember(name);
+    const blocking = gates.filter(({ state }) => state !== 'passed');
     return {
       name,
       isLeader: name === leaderOf(survey.members),
       gates: gates.map(({ isTransient: _isTransient, ...gate }) => gate),
+      wouldWait: blocking.length > 0 && blocking.every(clearsByItself),
       evacuation,
     };
   });

@@ -2,9 +2,10 @@
  * The gates that must hold while an evacuated member may be rebooted. They use polled data, because requests
  * that need the database hang in the very situations that they must detect.
  */
+import { allReportedOffline, quorumWithout, votersOf } from '../../../../domain/conditions.ts';
 import { hasNoRoute, shapeOf } from '../../../../domain/member-status.ts';
-import { ELECTION_LIMIT_MS, allReportedOffline, assessQuorum } from '../../../../domain/quorum.ts';
-import { isLeader, isVoter, quorumOf } from '../../../../domain/roles.ts';
+import { ELECTION_LIMIT_MS, assessQuorum } from '../../../../domain/quorum.ts';
+import { isLeader, isVoter } from '../../../../domain/roles.ts';
 import type { Gate } from '../../../../wire/maintenance-run.ts';
 import type { ClusterSnapshot, Member } from '../../../../wire/snapshot.ts';
 import { absenceOf, quorumCauses } from './causes.ts';
@@ -58,15 +59,18 @@ function checkQuorum(
   lacksHeartbeats: boolean,
 ): Finding {
   const { name, snapshot, nowMs } = situation;
-  const voters = snapshot.members.filter(({ roles }) => isVoter(roles));
-  const left = voters.filter((member) => member.server_name !== name && !absent.includes(member));
-  const needed = quorumOf(voters.length);
-  const message = `Without ${name}, ${left.length} of ${voters.length} voters ${left.length === 1 ? 'is' : 'are'} in service, and quorum needs ${needed}.`;
-  if (voters.length > 0 && left.length < needed)
-    return { state: 'failed', message, causes: quorumCauses(absent) };
+  const stopped = [name, ...absent.map(({ server_name }) => server_name)];
+  const outlook = quorumWithout(votersOf(snapshot, nowMs), stopped);
+  const left = snapshot.members.filter(
+    ({ server_name, roles }) => isVoter(roles) && !stopped.includes(server_name),
+  );
+  const count = outlook.present + outlook.doubtful.length;
+  const message = `Without ${name}, ${count} of ${outlook.voters} voters ${count === 1 ? 'is' : 'are'} in service, and quorum needs ${outlook.needed}.`;
+  if (outlook.state === 'lost') return { state: 'failed', message, causes: quorumCauses(absent) };
   const { state } = assessQuorum(snapshot, nowMs);
   const isConfirmed =
-    (state === 'holds' && !lacksHeartbeats) || isOwnElection(situation, state === 'electing');
+    (state === 'holds' && outlook.state === 'holds' && !lacksHeartbeats) ||
+    isOwnElection(situation, state === 'electing');
   return isConfirmed && left.every(({ probe }) => probe.state !== 'pending' || hasNoRoute(probe))
     ? { state: 'passed', message }
     : { state: 'unknown', message: 'Quorum cannot be confirmed, because the member list is not current.' };
