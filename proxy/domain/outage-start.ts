@@ -5,7 +5,7 @@ import { shapeOf } from './member-status.ts';
 import { downSince, earliest } from './problems/phrases.ts';
 
 /** Reason codes that replace each other during one outage of a member, and so share its start time. */
-export const MEMBER_DOWN_CODES: readonly ReasonCode[] = [
+const MEMBER_DOWN_CODES: readonly ReasonCode[] = [
   'silent',
   'evacuated-silent',
   'wrong-answer',
@@ -20,7 +20,7 @@ type StartTimes = Pick<SnapshotFrame, 'began'>;
  * Returns undefined if the member is not down. The tracked start is earlier than the member's own fields if
  * the member responded during the outage.
  */
-export function outageStart(member: Member, { began }: StartTimes): Since | undefined {
+function outageStart(member: Member, { began }: StartTimes): Since | undefined {
   const own = downSince(member);
   if (own === undefined) return undefined;
   return earliest([
