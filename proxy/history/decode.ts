@@ -37,7 +37,7 @@ export type DecodedFacts = {
 };
 
 /** A problem with a code that this version does not know counts as unreadable. */
-const KnownProblem = z.pipe(ProblemFact, ProblemRecord);
+export const KnownProblem = z.pipe(ProblemFact, ProblemRecord);
 
 export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
   const unreadable: UnreadableRow[] = [];

@@ -11,7 +11,7 @@ function defaultKey({ code, subject: { kind, name, project, member } }: Describe
   return `${code}/${qualifiedName({ name, project: project ?? 'default' })}/${member ?? ''}`;
 }
 
-function identify(code: ReasonCode, finding: Finding): Detected {
+export function identify(code: ReasonCode, finding: Finding): Detected {
   const { subject, level, since, params = {}, state = 'present', isPlanned } = finding;
   const { key: keyOf = defaultKey, notifies } = KINDS[code];
   // A notice is an interval of its own, so a pool that is merely filling up does not extend a fault.
