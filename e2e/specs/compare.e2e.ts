@@ -63,9 +63,7 @@ test('two moments are told apart field by field, and what lies between them is s
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Timeline');
   await expect(page.getByRole('region', { name: 'Summary' })).toContainText('of the visible range');
   const lines = page.getByRole('list', { name: 'Summary of events' });
-  await expect(lines).toContainText(/node-3 offline once, /);
-  await expect(lines).toContainText(/node-3 unreachable once, /);
-  await expect(lines).toContainText(/cluster degraded/);
+  await expect(lines).toContainText(/node-3 was offline for /);
   await expectAccessible(page, 'review');
   await lines.getByRole('link', { name: 'node-3' }).first().click();
   await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);

@@ -24,7 +24,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await sim.control.kill('node-3');
   await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
-  await expect(panel('Summary')).toContainText(/when node-3 stopped responding.*still open/);
+  await expect(panel('Summary')).toContainText(/when node-3 became unavailable.*still open/);
   await expect(panel('What to do')).toContainText('node-3');
   await expect(
     panel('Timeline')

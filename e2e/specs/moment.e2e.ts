@@ -106,7 +106,7 @@ test('a page is as it was, for everybody who has its link, while the present goe
     const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
     const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
     const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
-    expect(report).toMatch(/\n\n\*\*node-3 (?:was offline or )?did not respond for /);
+    expect(report).toMatch(/\n\n\*\*node-3 was (?:offline|unreachable) for /);
     const links = [...report.matchAll(/\]\(<([^>]+\?at=([^>]+))>\)/g)];
     expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([wellMs, lostMs]);
     const [, headline = ''] = /\| degraded \| (.+?\.) /.exec(report) ?? [];

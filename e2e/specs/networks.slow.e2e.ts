@@ -22,7 +22,7 @@ async function walk({ page, ...board }: Board, control: Sim['control']): Promise
   await expect(board.title).toHaveText(WELL);
 
   await page.goto('/clusters/prod/timeline?range=15m');
-  await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText(/node-3 offline once/);
+  await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText(/node-3 was offline for/);
   await expect(page.getByRole('list', { name: 'Summary of events' })).not.toContainText('node-1 offline');
 
   await page.goto('/wall/prod');

@@ -47,7 +47,7 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
     'pool local was unavailable on node-3',
   );
   const report = await (await page.request.get(EXPORT)).text();
-  expect(report).toMatch(/Storage pool local was unavailable on node-3\*\*, since .* depends? on it/);
+  expect(report).toMatch(/Storage pool local was unavailable on node-3 for .*\*\*, since .* depended on/);
 });
 
 test('reports a watched instance that stops without a request', async ({ board, page, sim, chat }) => {
@@ -66,7 +66,7 @@ test('reports a watched instance that stops without a request', async ({ board, 
   );
   await expect.poll(() => chat.messages.join()).toMatch(new RegExp(`${name} .*without a request`));
   const report = await (await page.request.get(EXPORT)).text();
-  expect(report).toMatch(new RegExp(`${name} on node-\\d stopped without a request`));
+  expect(report).toMatch(new RegExp(`${name} was stopped on node-\\d`));
   expect(report).not.toContain('No outage was recorded');
   await page.goto('/wall/prod');
   await expect(wallOf(page).members.getByRole('listitem', { name: `${name} stopped` })).toBeVisible();

@@ -6,6 +6,7 @@ import type { StatusHistory } from '../wire/series.ts';
 import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../wire/verdict.ts';
 import { shapeOf } from './member-status.ts';
+import { knownUntil, problemsWithin } from './problems/interval.ts';
 
 /**
  * `unknown` means that no probe result was recorded. `absent` means that the server was not a cluster member
@@ -81,6 +82,21 @@ type Lanes = {
   levels: Lane<Level>;
 };
 
+/** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
+function levelsOf(history: StatusHistory): StatusHistory['levels'] {
+  let { levels } = history;
+  for (const problem of problemsWithin(history, history.fromMs, history.toMs)) {
+    if (problem.level !== 'critical') continue;
+    const [startMs, endMs] = [problem.since.atMs, knownUntil(problem, history.toMs)];
+    if (endMs <= startMs) continue;
+    const before = levels.findLastIndex(({ fromMs }) => fromMs < startMs);
+    const last = levels.findLastIndex(({ fromMs }) => fromMs <= endMs);
+    const after = { fromMs: endMs, level: levels[last]?.level ?? 'unknown' };
+    levels = levels.toSpliced(before + 1, last - before, { fromMs: startMs, level: 'critical' }, after);
+  }
+  return levels;
+}
+
 function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
   return {
     nowMs: history.nowMs,
@@ -92,7 +108,7 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
         lxd: classify(intervals, ({ ours, status }) => (ours === 'absent' ? 'absent' : statusClass(status))),
       };
     }),
-    levels: classify(intervalsOf(history.levels, history, fromMs, toMs), ({ level }) => level),
+    levels: classify(intervalsOf(levelsOf(history), history, fromMs, toMs), ({ level }) => level),
   };
 }
 

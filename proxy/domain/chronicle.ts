@@ -9,7 +9,7 @@ import type { Note } from '../wire/history.ts';
 import { DATA_GAP_LABELS, type DataGap } from '../wire/history-point.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
 import type { RangeHistory } from './summary.ts';
-import { pairProblemChanges } from './problem-periods.ts';
+import { problemOfChange } from './problem-changes.ts';
 import { isUnrecordedGap } from './recording-gap.ts';
 
 export type ChronicleSource =
@@ -41,10 +41,10 @@ export function chronicle(
   toMs: number,
 ): ChronicleEntry[] {
   const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
-  const ends = new Map(pairProblemChanges(changes).map(({ start, end }) => [start, end?.atMs ?? null]));
+  const problemOf = problemOfChange(trails.problems ?? []);
   const entries = [
     ...trails.blind.map(gapEntry),
-    ...changes.map((item) => changeEntry(item, ends.get(item) ?? null)),
+    ...changes.map((item) => changeEntry(item, problemOf(item)?.end?.atMs ?? null)),
     ...foldMoveOccurrences(occurrences).map((item) => eventEntry(item, instances)),
     ...notes.filter((note) => !note.deleted).map(noteEntry),
   ];

@@ -1,6 +1,7 @@
 /** Detects the start and end of problems with pools, networks and instances between two snapshots. */
-import type { Change } from '../wire/change.ts';
+import type { Change, ChangeKind } from '../wire/change.ts';
 import type { InstanceProblem, InstanceProblemKind } from '../wire/instance-problem.ts';
+import type { ProblemRecord } from '../wire/problem.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import type { UnavailableResource } from '../wire/unavailable.ts';
 import { qualifiedName } from './instance-name.ts';
@@ -19,6 +20,31 @@ export const INSTANCE_PROBLEM_PHASES = {
 
 /** The values of `Change.after` for pools and networks, which history also stores. */
 export const RESOURCE_PHASES = { started: 'unavailable', ended: 'no longer unavailable' } as const;
+
+export const PROBLEM_CHANGES: readonly ChangeKind[] = ['pool', 'network', 'instance-problem'];
+
+/** Returns a function that finds the problem whose start a change has logged. */
+export function problemOfChange(
+  problems: readonly ProblemRecord[],
+): (change: Change) => ProblemRecord | undefined {
+  const byName = Map.groupBy(problems, ({ subject }) =>
+    qualifiedName({ ...subject, name: subject.name ?? '' }),
+  );
+  return ({ kind, before, after, member, atMs }) => {
+    const isEnd = after === INSTANCE_PROBLEM_PHASES.ended || after === RESOURCE_PHASES.ended;
+    if (isEnd || !PROBLEM_CHANGES.includes(kind)) return undefined;
+    return byName
+      .get(before ?? '')
+      ?.findLast(
+        ({ code, subject, since, end }) =>
+          since.atMs <= atMs &&
+          atMs <= (end?.atMs ?? atMs) &&
+          (kind === 'instance-problem'
+            ? subject.kind === 'instance'
+            : code === `${kind}-unavailable` && subject.member === member),
+      );
+  };
+}
 
 const missingFrom = <T>(items: readonly T[], others: readonly T[], keyOf: (item: T) => string): T[] => {
   const keys = new Set(others.map(keyOf));
@@ -79,4 +105,9 @@ export function instanceProblemChanges(before: ClusterSnapshot, after: ClusterSn
       sinceMs: problem.lastRunningAtMs ?? null,
     })),
   ];
+}
+
+export function parseQualifiedName(qualified: string): { project: string; name: string } {
+  const slash = qualified.lastIndexOf('/');
+  return { project: slash < 0 ? 'default' : qualified.slice(0, slash), name: qualified.slice(slash + 1) };
 }

@@ -1,11 +1,12 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { availability } from './availability.ts';
 import type { RecordedChange } from '../wire/change.ts';
 import type { StatusHistory } from '../wire/series.ts';
 import { type RangeHistory, summarize } from './summary.ts';
 import { change, happened, note, operationEnded, turned, warned } from './testing/history.ts';
-import { statusHistories, span, statusHistoryOf } from './testing/status-history.ts';
+import { span, statusHistoryOf } from './testing/status-history.ts';
+import { CLUSTER } from './problems/kind.ts';
+import { problemInterval } from './testing/problem-intervals.ts';
+import { availability } from './availability.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -40,141 +41,67 @@ it('is empty of an hour in which all was well', () => {
   expect(summary(well)).toEqual([]);
 });
 
-describe('members', () => {
-  const flapping = [
-    span(0),
-    span(MINUTE, 'Offline', 'silent'),
-    span(5 * MINUTE),
-    span(6 * MINUTE, 'Online', 'silent'),
-    span(7 * MINUTE, 'Offline', 'silent'),
-    span(8 * MINUTE, 'Offline', 'wrong'),
-    span(10 * MINUTE + 12 * SECOND),
+describe('problems', () => {
+  const twice = [
+    problemInterval('offline', 'a', MINUTE, 5 * MINUTE),
+    problemInterval('offline', 'a', 6 * MINUTE, 10 * MINUTE),
   ];
 
-  it('are told by each witness, how often and for how long', () => {
-    expect(summary({ members: { 'node-3': flapping } })).toMatchObject([
-      {
-        kind: 'offline',
-        text: 'node-3 offline 2x, 7 min 12 s',
-        members: ['node-3'],
-        count: 2,
-        ms: 7 * MINUTE + 12 * SECOND,
-      },
-      {
-        kind: 'wrong',
-        text: 'unexpected response from node-3 once, 2 min 12 s',
-        members: ['node-3'],
-        count: 1,
-        ms: 2 * MINUTE + 12 * SECOND,
-      },
-      {
-        kind: 'silent',
-        text: 'node-3 unreachable 2x, 6 min',
-        members: ['node-3'],
-        count: 2,
-        ms: 6 * MINUTE,
-      },
+  it('totals the occurrences in one line', () => {
+    expect(summary({ problems: twice })).toEqual([
+      { kind: 'offline', text: 'a was offline 2x, for 8 min', members: ['a'], count: 2, ms: 8 * MINUTE },
     ]);
   });
 
-  it('count within the range only', () => {
-    expect(texts({ members: { a: flapping } }, {}, [4 * MINUTE, 7 * MINUTE + 30 * SECOND])).toEqual([
-      'a offline 2x, 1 min 30 s, ongoing at the end',
-      'a unreachable 2x, 2 min 30 s, ongoing at the end',
+  it('counts only the time within the range', () => {
+    expect(texts({ problems: twice }, {}, [4 * MINUTE, 7 * MINUTE])).toEqual([
+      'a was offline 2x, for 2 min of this range, ongoing at the end',
     ]);
   });
 
-  it('are not told to have come back while nobody looked', () => {
-    const members = { a: [span(0, 'Offline', 'silent')] };
-    const blind: StatusHistory['blind'] = [{ fromMs: MINUTE, toMs: 3 * MINUTE, cause: 'not-running' }];
-    expect(texts({ members, blind }, {}, [0, 5 * MINUTE])).toEqual([
-      'a offline once, 3 min, ongoing at the end',
-      'a unreachable once, 3 min, ongoing at the end',
-      'no data for 2 min: Rollcall was stopped',
-    ]);
-    expect(texts({ members, blind }, {}, [0, 2 * MINUTE])).toEqual([
-      'a offline once, 1 min',
-      'a unreachable once, 1 min',
-      'no data for 1 min: Rollcall was stopped',
+  it('does not count the time before an unobserved end', () => {
+    const end = { afterMs: 2 * MINUTE, atMs: 50 * MINUTE, outcome: 'recovered' } as const;
+    expect(texts({ problems: [problemInterval('offline', 'a', MINUTE, null, { end })] })).toEqual([
+      'a was offline for at least 1 min',
     ]);
   });
 
-  it('are in LXD’s words, the longest away first', () => {
-    const members = {
-      a: [span(0, 'Evacuated'), span(MINUTE)],
-      b: [span(0, 'Blocked'), span(MINUTE, 'Sleeping'), span(2 * MINUTE)],
-      c: [span(0, 'Offline'), span(500)],
-      d: [span(0, 'Offline'), span(2 * MINUTE)],
-    };
-    expect(texts({ members })).toEqual([
-      'd offline once, 2 min',
-      'b blocked once, 1 min',
-      'b sleeping once, 1 min',
-      'c offline once, less than 1 s',
-      'a evacuated once, 1 min',
+  it('ranks critical problems, outages by duration, planned work and side effects', () => {
+    const problems = [
+      problemInterval('electing', CLUSTER, 0, HOUR),
+      problemInterval('evacuated', 'c', 0, HOUR, { level: 'notice', planned: true }),
+      ...twice,
+      problemInterval('memory-full', 'b', 0, HOUR),
+      problemInterval('quorum-lost', CLUSTER, 0, SECOND, { level: 'critical' }),
+    ];
+    expect(summary({ problems }).map(({ kind, minor }) => (minor ? 'minor' : kind))).toEqual([
+      'critical',
+      'status',
+      'offline',
+      'evacuated',
+      'minor',
     ]);
   });
-});
 
-it('says for how long the cluster was not well', () => {
-  const levels: StatusHistory['levels'] = [
-    { fromMs: 0, level: 'ok' },
-    { fromMs: MINUTE, level: 'degraded' },
-    { fromMs: 2 * MINUTE, level: 'critical' },
-    { fromMs: 3 * MINUTE, level: 'degraded' },
-    { fromMs: 5 * MINUTE, level: 'unknown' },
-    { fromMs: 6 * MINUTE, level: 'ok' },
-  ];
-  expect(texts({ levels })).toEqual([
-    'The cluster was critical for 1 min',
-    'cluster unknown once, 1 min',
-    'cluster degraded 2x, 3 min',
-  ]);
-});
-
-it('never loses an outage: that no member gave a list was seen, and so was who did not answer', () => {
-  const began = 10 * MINUTE;
-  const ended = began + 80 * SECOND;
-  const silent = [span(0), span(began, null, 'silent'), span(ended)];
-  const found = summary(
-    {
-      members: { 'node-1': silent, 'node-2': [span(0), span(began, null), span(ended)], 'node-3': silent },
+  it('gives a quorum loss the same duration as availability does', () => {
+    const worst = { code: 'quorum-lost', level: 'critical', params: {} } as const;
+    const trails = statusHistoryOf({
+      nowMs: HOUR,
+      toMs: HOUR,
+      problems: [problemInterval('quorum-recovering', CLUSTER, MINUTE, 4 * MINUTE, { worst })],
       levels: [
         { fromMs: 0, level: 'ok' },
-        { fromMs: began, level: 'critical' },
-        { fromMs: ended, level: 'ok' },
+        { fromMs: 2 * MINUTE, level: 'critical' },
+        { fromMs: 3 * MINUTE, level: 'degraded' },
+        { fromMs: 5 * MINUTE, level: 'ok' },
       ],
-      blind: [{ fromMs: began, toMs: ended, cause: 'unanswered' }],
-    },
-    {
-      changes: [
-        change(began, {
-          kind: 'verdict',
-          member: null,
-          before: 'ok',
-          after: 'critical',
-          note: 'Quorum is lost: 1 of 3 voters reachable, 2 needed.',
-        }),
-      ],
-    },
-  );
-  expect(found[0]).toMatchObject({
-    text: 'Quorum was lost for 1 min 20 s; node-1, node-3 unreachable',
-    ms: 80 * SECOND,
+    });
+    expect(texts(trails)).toEqual(['Quorum was lost for 3 min']);
+    expect(availability(trails, 0, HOUR).cluster.levels).toMatchObject({
+      critical: 3 * MINUTE,
+      degraded: MINUTE,
+    });
   });
-  expect(found.map(({ kind }) => kind)).toEqual(['critical', 'silent', 'silent']);
-});
-
-it('says why the cluster was critical where that began before the range, or before a gap', () => {
-  const sentence = 'Quorum is lost: 1 of 3 voters answers us, 2 needed.';
-  const levels: StatusHistory['levels'] = [
-    { fromMs: 0, level: 'critical', sentence },
-    { fromMs: 2 * MINUTE, level: 'unknown' },
-    { fromMs: 3 * MINUTE, level: 'critical' },
-    { fromMs: 4 * MINUTE, level: 'ok' },
-  ];
-  const blind: StatusHistory['blind'] = [{ fromMs: 2 * MINUTE, toMs: 3 * MINUTE, cause: 'not-running' }];
-  expect(texts({ levels, blind })[0]).toBe('Quorum was lost for 3 min');
 });
 
 describe('blind spots', () => {
@@ -316,18 +243,6 @@ it('tells of operations, warnings, events and notes', () => {
 });
 
 describe('ranking', () => {
-  it('puts the longest outage first and keeps the lines of a member together', () => {
-    const members = {
-      a: [span(0), span(MINUTE, 'Offline', 'silent'), span(2 * MINUTE)],
-      b: [span(0), span(MINUTE, 'Online', 'silent'), span(30 * MINUTE)],
-    };
-    expect(summary({ members }).map((line) => `${line.members.join()} ${line.kind}`)).toEqual([
-      'b silent',
-      'a offline',
-      'a silent',
-    ]);
-  });
-
   it('lists a high-severity warning before the minor lines, which include other warnings', () => {
     const severe = warned(2, 'began');
     if (severe.kind === 'warning') severe.warning = { ...severe.warning, severity: 'high', type: 'No pool' };
@@ -337,36 +252,4 @@ describe('ranking', () => {
       ['1 warning began: Offline cluster member', true],
     ]);
   });
-});
-
-it('agrees with availability on every time, and never counts without time', () => {
-  fc.assert(
-    fc.property(
-      statusHistories,
-      fc.integer({ min: -10, max: 90 }),
-      fc.integer({ min: 1, max: 60 }),
-      (trails, fromMs, ms) => {
-        const toMs = fromMs + ms;
-        const lines = summarize({ trails, changes: [], occurrences: [], notes: [] }, fromMs, toMs);
-        const measured = availability(trails, fromMs, toMs);
-        const total = (kind: string, about: string): number =>
-          lines
-            .filter((line) => line.kind === kind && line.members.includes(about))
-            .reduce((sum, line) => sum + (line.ms ?? 0), 0);
-        for (const { member, ours } of measured.members) {
-          expect(total('silent', member)).toBe(ours.silent);
-          expect(total('wrong', member)).toBe(ours.wrong);
-        }
-        const critical = lines.filter(({ kind }) => kind === 'critical');
-        expect(critical.reduce((sum, { ms: took }) => sum + (took ?? 0), 0)).toBe(
-          measured.cluster.levels.critical,
-        );
-        for (const line of lines) {
-          expect(line.count).toBeGreaterThan(0);
-          if (line.ms !== null) expect(line.ms).toBeGreaterThan(0);
-          expect(line.ms ?? 0).toBeLessThanOrEqual(measured.allMs);
-        }
-      },
-    ),
-  );
 });

@@ -1,17 +1,18 @@
 /** Summarizes a time range in a few lines: outages, leader changes and actions. */
-import type { Change, RecordedChange } from '../wire/change.ts';
+import type { RecordedChange } from '../wire/change.ts';
 import type { Note } from '../wire/history.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
 import type { ProblemPeriod } from '../wire/problem-period.ts';
 import type { SummaryEntry } from '../wire/review.ts';
 import type { StatusHistory } from '../wire/series.ts';
 import { foldMoveOccurrences } from './instance-events.ts';
-import { problemPeriods } from './problem-periods.ts';
+import { problemsWithin } from './problems/interval.ts';
 import { changeLines, evacuationLines, membershipLines, restartLines } from './summary/change-lines.ts';
 import type { EventCount } from './summary/event-counts.ts';
 import { actionLines, eventLines, noteLines } from './summary/event-lines.ts';
-import { asMinor, rankOutages } from './summary/rank.ts';
-import { dataGapLines, leaderLines, levelLines, memberLines, problemLines } from './summary/status-lines.ts';
+import { asMinor } from './summary/rank.ts';
+import { dataGapLines, leaderLines } from './summary/status-lines.ts';
+import { periodsOf, problemLines } from './summary/problem-lines.ts';
 
 /** The history to summarize. Items outside the range are ignored. */
 export type RangeHistory = {
@@ -19,18 +20,16 @@ export type RangeHistory = {
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   notes: readonly Note[];
-  /** The starts of problems that were already open before `changes` begins, if known. */
-  openProblems?: readonly Change[];
   /** Counts of the events in the range that `occurrences` omits because there are too many. */
   unlisted?: readonly EventCount[];
 };
 
 /** Returns the pool, network and instance problems that overlap the range, oldest first. */
 export const problemsIn = (
-  { changes, openProblems = [] }: Pick<RangeHistory, 'changes' | 'openProblems'>,
+  { trails, changes }: RangeHistory,
   fromMs: number,
   toMs: number,
-): ProblemPeriod[] => problemPeriods([...openProblems, ...changes], fromMs, toMs);
+): ProblemPeriod[] => [...periodsOf(problemsWithin(trails, fromMs, toMs), changes, toMs).values()];
 
 /**
  * Returns the summary lines, most important first. An empty list means that the time range has complete
@@ -42,31 +41,27 @@ export function summarize(history: RangeHistory, fromMs: number, toMs: number): 
     items.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
   const changed = within(changes).toSorted((a, b) => a.atMs - b.atMs || a.id - b.id);
   const occurred = within(foldMoveOccurrences(occurrences));
-  const members = memberLines(trails, fromMs, toMs);
-  const levels = levelLines(trails, changes, fromMs, toMs);
   const events = eventLines(occurred, unlisted);
-  const problems = problemLines(problemsIn(history, fromMs, toMs), fromMs, Math.min(toMs, trails.nowMs));
+  const problems = problemLines(
+    problemsWithin(trails, fromMs, toMs),
+    changes,
+    fromMs,
+    Math.min(toMs, trails.nowMs),
+  );
   return [
-    ...levels.critical,
-    ...rankOutages([
-      ...members.offline,
-      ...members.wrong,
-      ...members.silent,
-      ...members.other,
-      ...problems.filter(({ kind }) => kind === 'unavailable'),
-    ]),
-    ...problems.filter(({ kind }) => kind !== 'unavailable'),
+    ...problems('critical'),
+    ...problems('outages'),
+    ...problems('instances'),
     ...events.severeWarnings,
     ...events.failures,
     ...dataGapLines(trails, fromMs, toMs),
-    ...levels.unknown,
-    ...levels.degraded,
     ...leaderLines(trails, changed, fromMs, toMs),
-    ...members.evacuated,
+    ...problems('planned'),
     ...actionLines(occurred),
     ...restartLines(changed),
     ...membershipLines(changed),
     ...asMinor([
+      ...problems('minor'),
       ...evacuationLines(changed),
       ...events.moves,
       ...changeLines(changed),

@@ -25,6 +25,8 @@ import { PlacementFact } from './stored/placement.ts';
 import { type UnreadableRow, readRow } from './stored/read.ts';
 import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
 import { isUnrecordedGap } from '../domain/recording-gap.ts';
+import { asUnobserved } from '../domain/problems/record.ts';
+import { createProblemReader } from './problem-reader.ts';
 
 /**
  * Maximum age of a sample that is shown for a given time. It exceeds 15 min, the lowest stored resolution.
@@ -192,6 +194,36 @@ export function createHistoryReader({
     return levels.with(index, { ...first, sentence });
   };
 
+  const readLanes = async (
+    fromMs: number,
+    toMs: number,
+    nowMs: number,
+    unreadable: UnreadableRow[] = [],
+  ): Promise<StatusHistory> => {
+    const renamed = { cluster, fromMs, toMs, kinds: ['member-renamed'] as const, limit: MAX_RENAMES };
+    const [last, facts, changes] = await Promise.all([
+      unwrap(store.last(cluster)),
+      unwrap(store.over(cluster, ['lane', 'watch'], fromMs, toMs)),
+      itemsOf(store.changes(renamed), unreadable),
+    ]);
+    const renamings = changes
+      .toReversed()
+      .flatMap(({ atMs, before, after }): MemberRename[] =>
+        before === null || after === null ? [] : [{ atMs, before, after }],
+      );
+    const tail = last === null ? [] : trailingGap(last.atMs);
+    const blind = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
+    const firstMs = last?.firstMs ?? null;
+    const range = { fromMs, toMs };
+    return buildStatusHistory({ facts, renamings, blind, firstMs, range, nowMs, unreadable });
+  };
+  const readProblems = createProblemReader({
+    store,
+    cluster,
+    lanes: readLanes,
+    snapshotAt: async (atMs) => (await unwrap(view(atMs))).view.snapshot,
+  });
+
   const reportUnreadable = async <T>(
     stored: Promise<Result<T & ParsedRows<unknown>, StoreFailure>>,
   ): Promise<Result<T & ParsedRows<unknown>, StoreFailure>> => {
@@ -241,23 +273,14 @@ export function createHistoryReader({
       }),
     trails: (fromMs, toMs, nowMs, member) =>
       read(async (unreadable) => {
-        const renamed = { cluster, fromMs, toMs, kinds: ['member-renamed'] as const, limit: MAX_RENAMES };
-        const [last, facts, changes] = await Promise.all([
-          unwrap(store.last(cluster)),
-          unwrap(store.over(cluster, ['lane', 'watch'], fromMs, toMs)),
-          itemsOf(store.changes(renamed), unreadable),
-        ]);
-        const renamings = changes
-          .toReversed()
-          .flatMap(({ atMs, before, after }): MemberRename[] =>
-            before === null || after === null ? [] : [{ atMs, before, after }],
+        const trails = await readLanes(fromMs, toMs, nowMs, unreadable);
+        if (member === undefined) {
+          const stop = trails.blind.find((gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs);
+          const problems = (await readProblems(trails, unreadable)).map((each) =>
+            stop === undefined ? each : asUnobserved(each, stop.fromMs),
           );
-        const tail = last === null ? [] : trailingGap(last.atMs);
-        const blind = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
-        const firstMs = last?.firstMs ?? null;
-        const range = { fromMs, toMs };
-        const trails = buildStatusHistory({ facts, renamings, blind, firstMs, range, nowMs, unreadable });
-        if (member === undefined) return { ...trails, levels: await withSentence(trails.levels) };
+          return { ...trails, levels: await withSentence(trails.levels), problems };
+        }
         const spans = new Map(Object.entries(trails.members)).get(member);
         return spans === undefined ? undefined : { ...trails, members: { [member]: spans } };
       }),

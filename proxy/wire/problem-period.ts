@@ -16,5 +16,7 @@ export const ProblemPeriod = z.object({
   witnessed: z.boolean(),
   /** Null if the problem had not ended by the end of the range. */
   toMs: z.nullable(z.number()),
+  /** Set if Rollcall did not observe the end, which lies after this time. */
+  endedAfterMs: z.exactOptional(z.number()),
 });
 export type ProblemPeriod = z.infer<typeof ProblemPeriod>;

@@ -62,6 +62,8 @@ export const AffectedInstance = z.object({
   name: z.string(),
   member: z.nullable(z.string()),
   effect: z.enum(['unknown', 'probably-running', 'stopped', 'dependent', 'problem']),
+  /** What became of the instance in its member's outage. Omitted if that is unknown. */
+  outcome: z.exactOptional(z.enum(['keptRunning', 'restarted', 'healed', 'stayedDown', 'removed'])),
 });
 export type AffectedInstance = z.infer<typeof AffectedInstance>;
 

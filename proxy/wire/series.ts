@@ -1,6 +1,7 @@
 /** Time series of a member's metrics. Gaps are null and are never interpolated. */
 import * as z from 'zod/mini';
 import { DataGap } from './history-point.ts';
+import { ProblemRecord } from './problem.ts';
 
 /** The resolution is 10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month` (30 days). */
 export const SeriesRange = z.enum(['hour', 'day', 'week', 'month']);
@@ -61,6 +62,8 @@ export const StatusHistory = z.object({
   members: z.record(z.string(), z.array(StatusSpan)),
   /** The periods for which history is missing, oldest first. */
   blind: z.array(DataGap),
+  /** The problems that overlap the range, with their full duration. Omitted for a single member. */
+  problems: z.exactOptional(z.array(ProblemRecord)),
   /** `member` is null while the leader is unknown. */
   leaders: z.array(z.object({ fromMs: z.number(), member: z.nullable(z.string()) })),
   levels: z.array(

@@ -1,6 +1,5 @@
 import type { AffectedInstance } from '../../wire/review.ts';
 
-/** Describes how an instance was affected, for the report and the incident page. */
 export const EFFECT_LABELS: Readonly<Record<AffectedInstance['effect'], string>> = {
   unknown: 'Last seen running; state unknown while the member was down',
   'probably-running': 'Last seen running; probably kept running without the daemon',
@@ -8,3 +7,15 @@ export const EFFECT_LABELS: Readonly<Record<AffectedInstance['effect'], string>>
   dependent: 'Depended on an unavailable pool or network',
   problem: 'Stopped or failed',
 };
+
+const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, string>> = {
+  keptRunning: 'Kept running',
+  restarted: 'Went down with its member and restarted',
+  healed: 'Restarted on another member',
+  stayedDown: 'Went down with its member and did not restart by itself',
+  removed: 'Lost when its member was removed',
+};
+
+/** Describes how an instance was affected, for the report and the incident page. */
+export const effectLabel = ({ effect, outcome }: AffectedInstance): string =>
+  outcome === undefined ? EFFECT_LABELS[effect] : OUTCOME_LABELS[outcome];

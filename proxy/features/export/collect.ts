@@ -1,6 +1,5 @@
 /** Loads the history of a time range for all export formats. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { openProblemChanges } from '../../domain/problem-periods.ts';
 import { assessAtTime } from '../../domain/recording-gap.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { catchStoreErrors, unwrap } from '../../history/store-reads.ts';
@@ -8,17 +7,13 @@ import type { HistoryStore, StoreFailure } from '../../history/store.ts';
 import { type Result, err } from '../../result.ts';
 import { NO_HISTORY } from '../../http/request/at.ts';
 import type { Range } from '../../http/request/range.ts';
-import type { Change } from '../../wire/change.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { investigate } from './findings.ts';
 import { readLists } from './lists.ts';
 import type { Report } from './report.ts';
 
-export type ExportData = Pick<
-  Report,
-  'happenings' | 'cut' | 'start' | 'end' | 'outage' | 'findings' | 'incident'
->;
+export type ExportData = Pick<Report, 'happenings' | 'cut' | 'start' | 'end' | 'findings' | 'incident'>;
 
 export async function collectExportData(
   { key, history }: Pick<Cluster, 'key' | 'history'>,
@@ -35,25 +30,23 @@ export async function collectExportData(
   return catchStoreErrors(async () => {
     const { cut, ...lists } = await readLists({ key, history }, store, { fromMs, toMs });
     const notes = await unwrap(store.notes(key, fromMs, toMs, false));
-    const start = await stateAt(history, Math.min(fromMs, nowMs));
-    const end = await stateAt(history, Math.min(toMs, nowMs));
-    const happenings = { ...lists, trails, notes, openProblems: start?.openProblems ?? [] };
+    const start = await verdictAt(history, Math.min(fromMs, nowMs));
+    const end = await verdictAt(history, Math.min(toMs, nowMs));
+    const happenings = { ...lists, trails, notes };
     return {
       happenings,
       cut,
-      start: start?.verdict ?? null,
-      end: end?.verdict ?? null,
+      start,
+      end,
       incident,
-      ...(await investigate(history, happenings, range, nowMs, incident)),
+      findings: await investigate(history, trails, range, nowMs, incident),
     };
   });
 }
 
-type PastState = { verdict: Verdict; openProblems: Change[] };
-
 /** Returns null if recording had not started at that time. */
-async function stateAt(past: HistoryReader, atMs: number): Promise<PastState | null> {
+async function verdictAt(past: HistoryReader, atMs: number): Promise<Verdict | null> {
   const { view, moment } = await unwrap(past.view(atMs));
   if (moment.state === 'before') return null;
-  return { verdict: assessAtTime(view.snapshot, moment), openProblems: openProblemChanges(view.snapshot) };
+  return assessAtTime(view.snapshot, moment);
 }

@@ -1,25 +1,26 @@
 /** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
 import { isLimitedToProjects } from '../../domain/grant.ts';
 import { instanceKey } from '../../domain/instance-events.ts';
-import type { RangeHistory } from '../../domain/summary.ts';
-import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { unwrap } from '../../history/store-reads.ts';
 import type { Range } from '../../http/request/range.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Incident } from '../../wire/incident.ts';
 import type { AffectedInstance, ReviewResponse } from '../../wire/review.ts';
-import { type Downtime, type Downtimes, downtimesAround, downtimesOfIncident } from './downtime.ts';
 import { type MemberImpact, readMemberImpact, readProblemImpact } from './impact.ts';
-import { type Outage, findOutage } from './outage.ts';
-import { longestOf } from './periods.ts';
-import { type Onset, type Preceding, readPreceding } from './preceding.ts';
+import { type Preceding, readPreceding } from './preceding.ts';
+import { endOf, isMemberOutage, isReported, problemsWithin } from '../../domain/problems/interval.ts';
+import type { StatusHistory } from '../../wire/series.ts';
+import { type Episode, episodeOfIncident, episodesOf } from './episodes.ts';
 
 export type Findings = {
-  downtimes: Downtimes;
-  /** The impact of `downtimes.outage`. */
+  /** Worst first. */
+  episodes: Episode[];
+  /** The impact of the first episode. */
   impacts: MemberImpact[];
-  /** Every affected instance once, including those of separate downtimes. */
+  dependents: AffectedInstance[];
+  /** Every affected instance once, including those of the other episodes. */
   instances: AffectedInstance[];
   preceding: Preceding | null;
   /** The reboots and daemon restarts that were detected during the outage or right after it. */
@@ -28,65 +29,63 @@ export type Findings = {
   hasEvents: boolean;
 };
 
-type Past = Pick<HistoryReader, 'trails' | 'view' | 'instances' | 'changes' | 'occurrences'>;
+type Past = Pick<HistoryReader, 'view' | 'instances' | 'changes' | 'occurrences'>;
 
-/** How far outside the range to search for the start and end of an outage. */
-const SEARCH_MARGIN_MS = DAY_MS;
 /** A restart is detected within this time after the member's return. */
 export const RESTART_DETECTION_MS = MINUTE_MS;
 
-/** Call within `catchStoreErrors`. `happenings` must cover `range`. */
+/** Call within `catchStoreErrors`. `trails` must cover `range`. */
 export async function investigate(
   past: Past,
-  happenings: RangeHistory,
+  trails: StatusHistory,
   range: Range,
   nowMs: number,
   incident: Incident | null,
-): Promise<{ outage: Outage | null; findings: Findings }> {
-  const extended = past.trails(range.fromMs - SEARCH_MARGIN_MS, range.toMs + SEARCH_MARGIN_MS, nowMs);
-  const trails = (await unwrap(extended)) ?? happenings.trails;
-  const outage = incident === null ? findOutage(trails, happenings, range) : null;
-  const worst = outage === null ? null : longestOf(outage.periods);
-  const downtimes =
-    incident === null ? downtimesAround(trails, worst, range) : downtimesOfIncident(incident, trails, nowMs);
-  const impacts = await readMemberImpact(past, downtimes.outage);
+): Promise<Findings> {
+  const records = problemsWithin(trails, range.fromMs, range.toMs);
+  const episodes =
+    incident === null
+      ? episodesOf(records, range.fromMs, nowMs)
+      : episodeOfIncident(incident, records, nowMs);
+  const [worst, ...others] = episodes;
+  const impacts = await readMemberImpact(past, worst?.problems ?? [], records, nowMs);
+  const otherImpacts = await readMemberImpact(
+    past,
+    others.flatMap(({ problems }) => problems),
+    records,
+    nowMs,
+  );
+  const own = await readProblemImpact(past, worst?.problems ?? []);
   const affected = [
-    ...[...impacts, ...(await readMemberImpact(past, downtimes.separate))].flatMap((each) => each.instances),
-    ...(await readProblemImpact(past, incident?.problems ?? [])),
+    ...impacts.flatMap((each) => each.instances),
+    ...own,
+    ...otherImpacts.flatMap((each) => each.instances),
+    ...(await readProblemImpact(past, incident === null ? records.filter(isReported) : [])),
   ];
-  const onset = onsetOf(downtimes.outage, incident);
-  const accessAtMs = onset === null ? (worst?.fromMs ?? range.toMs) : onset.atMs;
+  const first = worst?.problems[0];
   return {
-    outage,
-    findings: {
-      downtimes,
-      impacts,
-      instances: [...Map.groupBy(affected, instanceKey).values()].flatMap((same) => same.slice(0, 1)),
-      preceding: onset === null ? null : await readPreceding(past, onset),
-      restarts: await readRestarts(past, downtimes.outage),
-      ...(await readAccess(past, Math.min(accessAtMs - 1, nowMs), Math.min(range.toMs, nowMs))),
-    },
+    episodes,
+    impacts,
+    dependents: own.filter(({ effect }) => effect === 'dependent'),
+    instances: [...Map.groupBy(affected, instanceKey).values()].flatMap((same) => same.slice(0, 1)),
+    preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
+    restarts: worst?.problems.some(isMemberOutage) === true ? await readRestarts(past, worst, nowMs) : [],
+    ...(await readAccess(
+      past,
+      Math.min((worst?.since.atMs ?? range.toMs) - 1, nowMs),
+      Math.min(range.toMs, nowMs),
+    )),
   };
 }
 
-/** Returns the first member failure, or else the incident's first problem. Null if it was not observed. */
-function onsetOf([first]: readonly Downtime[], incident: Incident | null): Onset | null {
-  if (first !== undefined) return first.began ? { atMs: first.fromMs, member: first.member } : null;
-  const [problem] = incident?.problems ?? [];
-  if (problem === undefined || !problem.witnessed) return null;
-  const { kind, name, member } = problem.subject;
-  return {
-    atMs: problem.startedAtMs,
-    member,
-    ...(kind === 'instance' && name !== null && { instance: name }),
-  };
-}
-
-async function readRestarts(past: Past, downtimes: readonly Downtime[]): Promise<RecordedChange[]> {
-  const [first] = downtimes;
-  if (first === undefined) return [];
-  const toMs = downtimes.reduce((last, each) => Math.max(last, each.toMs), 0) + RESTART_DETECTION_MS;
-  const query = { fromMs: first.fromMs, toMs, kinds: ['reboot', 'daemon-restart'], limit: 1000 } as const;
+async function readRestarts(past: Past, episode: Episode, nowMs: number): Promise<RecordedChange[]> {
+  const toMs = Math.min(endOf(episode), nowMs) + RESTART_DETECTION_MS;
+  const query = {
+    fromMs: episode.since.atMs,
+    toMs,
+    kinds: ['reboot', 'daemon-restart'],
+    limit: 1000,
+  } as const;
   return (await unwrap(past.changes(query))).items;
 }
 

@@ -4,19 +4,29 @@ import { MINUTE_MS } from '../../domain/time.ts';
 import { type UnreachableCause, diagnoseUnreachable } from '../../domain/unreachable.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { unwrap } from '../../history/store-reads.ts';
-import type { Problem } from '../../wire/incident.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { Downtime } from './downtime.ts';
-import { longestOf } from './periods.ts';
+import { parseQualifiedName } from '../../domain/problem-changes.ts';
+import {
+  endOf,
+  isMemberOutage,
+  knownDuration,
+  knownUntil,
+  overlaps,
+} from '../../domain/problems/interval.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 
 export type MemberImpact = {
   member: string;
   /** Whether the member refused connections, which means that its host was up. */
   isDaemonOnly: boolean;
+  /** Null if unknown. */
+  hostRebooted: boolean | null;
   instances: AffectedInstance[];
 };
+
+type Downtime = { member: string; fromMs: number; toMs: number };
 
 type Past = Pick<HistoryReader, 'view' | 'instances'>;
 
@@ -36,13 +46,31 @@ function sampleTimes({ fromMs, toMs }: Downtime): number[] {
 }
 
 /** Reads each member at the time of its own longest downtime, because members rarely fail at once. */
-export async function readMemberImpact(past: Past, downtimes: readonly Downtime[]): Promise<MemberImpact[]> {
+export async function readMemberImpact(
+  past: Past,
+  problems: readonly ProblemRecord[],
+  records: readonly ProblemRecord[],
+  nowMs: number,
+): Promise<MemberImpact[]> {
   const snapshots = new Map<number, ClusterSnapshot>();
   const impacts: MemberImpact[] = [];
-  for (const [member, own] of Map.groupBy(downtimes, (each) => each.member)) {
-    const downtime = longestOf(own);
+  for (const [member, own] of Map.groupBy(
+    problems.filter(isMemberOutage),
+    ({ subject }) => subject.member ?? '',
+  )) {
+    const outage =
+      own.find(({ end }) => end?.outcome === 'removed') ??
+      own.reduce((a, b) => (knownDuration(b, nowMs) > knownDuration(a, nowMs) ? b : a));
+    const downtime = { member, fromMs: outage.since.atMs, toMs: knownUntil(outage, nowMs) };
+    const effects = records.filter(
+      (each) => each.causedBy === outage.key && overlaps(each, downtime.fromMs, endOf(outage)),
+    );
+    const rebooted = effects
+      .map(({ params }) => params['hostRebooted'])
+      .filter((each) => typeof each === 'boolean');
+    const hostRebooted = rebooted.length === 0 ? null : rebooted.includes(true);
     const causes = new Set<UnreachableCause>();
-    for (const atMs of sampleTimes(downtime)) {
+    for (const atMs of hostRebooted === true ? [] : sampleTimes(downtime)) {
       const snapshot = snapshots.get(atMs) ?? (await unwrap(past.view(atMs))).view.snapshot;
       snapshots.set(atMs, snapshot);
       const members = snapshot.members.filter(({ server_name }) => server_name === member);
@@ -52,9 +80,41 @@ export async function readMemberImpact(past: Past, downtimes: readonly Downtime[
     // An undetermined sample is no contradiction: a killed daemon often resets the first probe.
     const isRefused = causes.has('daemon-down') || causes.has('daemon-down-idle');
     const isDaemonOnly = isRefused && !causes.has('no-response');
-    impacts.push({ member, isDaemonOnly, instances: await readInstances(past, downtime, isDaemonOnly) });
+    const instances = new Map(
+      (await readInstances(past, downtime, isDaemonOnly)).map((each) => [instanceKey(each), each]),
+    );
+    // Only a forced removal succeeds while a member is down, and it drops the stopped instances too.
+    const lost =
+      outage.end?.outcome === 'removed'
+        ? (await unwrap(past.instances(member, outage.end.atMs - 1)))?.value
+        : null;
+    const fates = [
+      ...(lost ?? []).map(({ project, name }): Fate => ({ project, name, outcome: 'removed' })),
+      ...effects.flatMap(fatesOf),
+    ];
+    for (const fate of fates.toSorted((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome)))
+      instances.set(instanceKey(fate), {
+        member,
+        effect: 'unknown',
+        ...instances.get(instanceKey(fate)),
+        ...fate,
+      });
+    impacts.push({ member, isDaemonOnly, hostRebooted, instances: [...instances.values()] });
   }
   return impacts;
+}
+
+/** Mildest first. The record of a member's workload lists its instances under these names. */
+export const OUTCOMES = ['keptRunning', 'restarted', 'stayedDown', 'healed', 'removed'] as const;
+
+type Fate = Required<Pick<AffectedInstance, 'project' | 'name' | 'outcome'>>;
+
+function fatesOf({ subject: { kind, name, project = 'default' }, params }: ProblemRecord): Fate[] {
+  if (kind === 'instance' && name !== null) return [{ project, name, outcome: 'stayedDown' }];
+  return OUTCOMES.flatMap((outcome) => {
+    const names = params[outcome];
+    return Array.isArray(names) ? names.map((each) => ({ ...parseQualifiedName(each), outcome })) : [];
+  });
 }
 
 const lastStatus = ({ status, lastKnown }: Instance): string => lastKnown?.status ?? status;
@@ -87,15 +147,15 @@ async function readInstances(
 /** Returns the instances that had a problem of their own, or that use an unavailable pool or network. */
 export async function readProblemImpact(
   past: Past,
-  problems: readonly Problem[],
+  problems: readonly ProblemRecord[],
 ): Promise<AffectedInstance[]> {
   const affected: AffectedInstance[] = [];
-  for (const { subject, cause, startedAtMs } of problems) {
+  for (const { subject, code, since } of new Map(problems.map((each) => [each.key, each])).values()) {
     const { kind, name, member, project = 'default' } = subject;
     if (name === null) continue;
     if (kind === 'instance') affected.push({ project, name, member, effect: 'problem' });
-    if (member === null || (cause !== 'pool-unavailable' && cause !== 'network-unavailable')) continue;
-    for (const each of (await unwrap(past.instances(member, startedAtMs)))?.value ?? []) {
+    if (member === null || code !== `${kind}-unavailable`) continue;
+    for (const each of (await unwrap(past.instances(member, since.atMs)))?.value ?? []) {
       const isInProject = project === 'default' || each.project === project;
       if (isInProject && (kind === 'pool' ? each.pools : each.networks)?.includes(name) === true)
         affected.push({ project: each.project, name: each.name, member, effect: 'dependent' });

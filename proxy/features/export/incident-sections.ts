@@ -1,31 +1,41 @@
 /** The sections of a report that list an incident's problems, history, notifications and instances. */
-import { formatPreciseDuration } from '../../domain/duration.ts';
 import { instanceLabel } from '../../domain/instance.ts';
-import { EFFECT_LABELS } from '../../domain/summary/effects.ts';
-import { inPastTense } from '../../domain/summary/past-tense.ts';
+import { effectLabel } from '../../domain/summary/effects.ts';
 import { counted } from '../../domain/summary/phrases.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { type Clock, section, table } from './layout.ts';
 import { markdownText } from './markdown-text.ts';
+import { formatLength, pastClause } from '../../domain/problems/interval.ts';
+import type { EpisodeProblem } from './episodes.ts';
 
 export const incidentSections = (incident: IncidentResponse, clock: Clock): string[] => [
-  section('Problems', problems(incident, clock)),
   section('Acknowledgment', acknowledgment(incident, clock)),
   section('Incident history', history(incident, clock)),
   section('Notifications', notifications(incident, clock)),
 ];
 
-function problems({ problems: all, omittedProblems = 0 }: IncidentResponse, clock: Clock): string {
-  const rows = all.map(({ text, severity, startedAtMs, witnessed, endedAtMs, flaps }) => [
-    markdownText(`${inPastTense(text)}${flaps === undefined ? '' : ' (flapping)'}`),
-    severity,
-    `${clock.both(startedAtMs)}${witnessed ? '' : ' or earlier'}`,
-    endedAtMs === null ? 'ongoing' : clock.both(endedAtMs),
-    endedAtMs === null ? '' : formatPreciseDuration(endedAtMs - startedAtMs),
-  ]);
+export function problemTable(
+  problems: readonly EpisodeProblem[],
+  clock: Clock,
+  nowMs: number,
+  omittedProblems = 0,
+): string {
+  if (problems.length === 0) return '';
+  const rows = problems.map((problem) => {
+    const { level, since, end, isRepeated } = problem;
+    return [
+      markdownText(`${pastClause(problem)}${isRepeated === true ? ' (flapping)' : ''}`),
+      level,
+      `${clock.both(since.atMs)}${since.witnessed ? '' : ' or earlier'}`,
+      end === undefined
+        ? 'ongoing'
+        : `${clock.both(end.atMs)}${end.afterMs === undefined ? '' : ' or earlier'}${end.outcome === 'recovered' ? '' : ` (${end.outcome})`}`,
+      formatLength(problem, nowMs),
+    ];
+  });
   const omitted = omittedProblems === 0 ? '' : `\n\nNot listed: ${counted(omittedProblems, 'more problem')}.`;
-  return table(['Problem', 'Severity', 'Start', 'End', 'Duration'], rows) + omitted;
+  return table(['Description', 'Severity', 'Start', 'End', 'Duration'], rows) + omitted;
 }
 
 function acknowledgment({ acknowledgment: given }: IncidentResponse, clock: Clock): string {
@@ -55,7 +65,7 @@ export function instanceTable(instances: readonly AffectedInstance[]): string {
   const rows = instances.map((each) => [
     markdownText(instanceLabel(each)),
     markdownText(each.member ?? ''),
-    EFFECT_LABELS[each.effect],
+    effectLabel(each),
   ]);
   return rows.length === 0 ? '' : table(['Instance', 'Member', 'Impact'], rows);
 }

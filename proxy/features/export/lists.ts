@@ -12,11 +12,16 @@ const MAX_ITEMS = 20_000;
 const PAGE_ITEMS = 1000;
 
 /** The summary takes these from the status history, or ignores them. */
-const UNCOUNTED_KINDS: ReadonlySet<ChangeKind> = new Set(['answering', 'message', 'part', 'leader']);
+const UNCOUNTED_KINDS: ReadonlySet<ChangeKind> = new Set([
+  'answering',
+  'message',
+  'part',
+  'leader',
+  'verdict',
+]);
 const COUNTED_KINDS = ChangeKind.options.filter((kind) => !UNCOUNTED_KINDS.has(kind));
 
 function isCounted({ kind, before, after }: RecordedChange): boolean {
-  if (kind === 'verdict') return after === 'critical';
   return (
     kind !== 'status' || [before, after].some((status) => status !== null && shapeOf(status) === 'evacuated')
   );

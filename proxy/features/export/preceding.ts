@@ -6,9 +6,9 @@ import type { HistoryReader } from '../../history/history.ts';
 import { unwrap } from '../../history/store-reads.ts';
 import type { ChangeKind } from '../../wire/change.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
-
-/** `member` is null for a failure of the whole cluster. */
-export type Onset = { atMs: number; member: string | null; instance?: string };
+import { qualifiedName } from '../../domain/instance-name.ts';
+import type { ProblemSubject } from '../../wire/incident.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 
 /** `text` is a clause such as `ana evacuated node-3`. */
 export type Preceding = { atMs: number; text: string };
@@ -16,6 +16,13 @@ export type Preceding = { atMs: number; text: string };
 const WINDOW_MS = 2 * MINUTE_MS;
 const LIMIT = 1000;
 const FAILED = 400;
+const COLLECTIONS: Readonly<Record<ProblemSubject['kind'], string>> = {
+  cluster: 'cluster',
+  member: 'cluster/members',
+  pool: 'storage-pools',
+  network: 'networks',
+  instance: 'instances',
+};
 const DELIBERATE_CHANGES: readonly ChangeKind[] = [
   'config',
   'version',
@@ -27,9 +34,9 @@ const DELIBERATE_CHANGES: readonly ChangeKind[] = [
 /** Prefers an operator's action, because it accounts for the operations and changes that it caused. */
 export async function readPreceding(
   past: Pick<HistoryReader, 'changes' | 'occurrences'>,
-  onset: Onset,
+  { since: { atMs }, subject }: ProblemRecord,
 ): Promise<Preceding | null> {
-  const { atMs, member, instance } = onset;
+  const { kind, member } = subject;
   const query = { fromMs: atMs - WINDOW_MS, limit: LIMIT };
   const isRelated = (each: { member: string | null }): boolean =>
     each.member === null || each.member === member;
@@ -48,38 +55,38 @@ export async function readPreceding(
   ]);
   const latest = (candidates: Preceding[]): Preceding | undefined =>
     candidates.filter((each) => each.atMs <= atMs).toSorted((a, b) => b.atMs - a.atMs)[0];
-  const changed = (instance === undefined ? changes.items : []).filter(isRelated).map((change) => ({
-    atMs: change.atMs,
-    text: `${change.member ?? 'the cluster'} changed (${describeChange(change)})`,
-  }));
+  const changed = (kind === 'member' || kind === 'cluster' ? changes.items : [])
+    .filter(isRelated)
+    .map((change) => ({
+      atMs: change.atMs,
+      text: `${change.member ?? 'the cluster'} changed (${describeChange(change)})`,
+    }));
   return (
-    latest(actions.items.filter(isRelated).flatMap(fromAction)) ??
+    latest(actions.items.filter(isRelated).flatMap((each) => fromAction(each, subject))) ??
     latest([
-      ...operations.items.filter(isRelated).flatMap((each) => fromOperation(each, onset)),
+      ...operations.items.filter(isRelated).flatMap((each) => fromOperation(each, subject, atMs)),
       ...changed,
     ]) ??
     null
   );
 }
 
-function fromAction(event: Occurrence): Preceding[] {
+function fromAction(event: Occurrence, subject: ProblemSubject): Preceding[] {
   if (event.kind !== 'action') return [];
   const { action } = event;
+  const { name, member } = subject;
+  if (name === null || ![member, name, qualifiedName({ ...subject, name })].includes(action.what)) return [];
   const text = describeAction({ ...action, by: action.by ?? 'an operator', instances: null });
   return [{ atMs: action.startedAtMs, text }];
 }
 
-function fromOperation(event: Occurrence, { atMs, instance }: Onset): Preceding[] {
+function fromOperation(event: Occurrence, subject: ProblemSubject, atMs: number): Preceding[] {
   if (event.kind !== 'operation') return [];
-  const { description, status_code, createdAtMs, subjects, requestor } = event.operation;
+  const { description, status_code, createdAtMs, subjects } = event.operation;
   const hasFailed = status_code === FAILED && event.atMs <= atMs;
-  // The server runs housekeeping tasks all the time. They have neither a subject nor a requestor.
-  if (!hasFailed && subjects.length === 0 && requestor === null) return [];
-  if (instance !== undefined && !subjects.includes(`/1.0/instances/${encodeURIComponent(instance)}`))
+  // A member runs operations all the time. Only one on the failed subject itself says anything about it.
+  if (!subjects.includes(`/1.0/${COLLECTIONS[subject.kind]}/${encodeURIComponent(subject.name ?? '')}`))
     return [];
-  // An operation on an instance that had succeeded says nothing about a later failure of its member.
-  const isRoutine = instance === undefined && subjects.some((path) => !path.startsWith('/1.0/cluster/'));
-  if (isRoutine && !hasFailed && event.atMs <= atMs) return [];
   const name = `the operation "${description}"`;
   const where = event.member === null ? '' : ` on ${event.member}`;
   if (event.atMs <= atMs)

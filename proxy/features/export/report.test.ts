@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assess } from '../../domain/assess.ts';
-import { openProblemChanges } from '../../domain/problem-periods.ts';
 import { ok } from '../../result.ts';
 import { type Findings, investigate } from './findings.ts';
 import { type Report, incidentReport } from './report.ts';
@@ -15,9 +14,11 @@ import {
   vitals,
 } from '../../domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
-import type { RangeHistory } from '../../domain/summary.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
-import type { StatusHistory } from '../../wire/series.ts';
+import { CLUSTER } from '../../domain/problems/kind.ts';
+import { problemInterval } from '../../domain/testing/problem-intervals.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import { episodesOf } from './episodes.ts';
 
 const MINUTE = 60_000;
 const FROM_MS = Date.UTC(2026, 10, 20, 3);
@@ -29,7 +30,8 @@ const troubled = snapshotOf({
 });
 
 const NO_FINDINGS: Findings = {
-  downtimes: { outage: [], alreadyDown: [], separate: [] },
+  episodes: [],
+  dependents: [],
   impacts: [],
   instances: [],
   preceding: null,
@@ -58,6 +60,7 @@ function incident(differs: Partial<Report> = {}): Report {
             span(FROM_MS + 19 * MINUTE),
           ],
         },
+        problems: [problemInterval('offline', 'node-3', FROM_MS + 12 * MINUTE, FROM_MS + 19 * MINUTE)],
         blind: [{ fromMs: FROM_MS + 25 * MINUTE, toMs: FROM_MS + 28 * MINUTE, cause: 'not-running' }],
         levels: [{ fromMs: FROM_MS, level: 'ok' }],
       }),
@@ -81,7 +84,6 @@ function incident(differs: Partial<Report> = {}): Report {
     cut: false,
     start: assess(well, well.observedAtMs),
     end: assess(troubled, troubled.observedAtMs),
-    outage: null,
     findings: NO_FINDINGS,
     incident: null,
     rollCallIntervalMs: 2000,
@@ -92,7 +94,6 @@ function incident(differs: Partial<Report> = {}): Report {
   };
 }
 
-/** Renders the report, deriving the outage from the incident's status history, changes and operations. */
 async function reportOf(differs: Partial<Report> = {}): Promise<string> {
   const whole = incident(differs);
   const { fromMs, toMs, happenings } = whole;
@@ -113,10 +114,6 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
     },
   });
   const past = {
-    trails: async (startMs: number, endMs: number) => ({
-      ok: true as const,
-      value: { ...happenings.trails, fromMs: startMs, toMs: endMs },
-    }),
     view: async (atMs: number) => {
       const members = ['node-1', 'node-3'].map((name) => online(name, undefined, { vitals: vitals() }));
       const moment = { atMs, state: 'recorded' as const, blind: null, firstMs: 0, unreadable: 0 };
@@ -128,14 +125,17 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
     changes: async (query: Parameters<typeof within>[1]) => within(happenings.changes, query),
     occurrences: async (query: Parameters<typeof within>[1]) => within(happenings.occurrences, query),
   };
-  return incidentReport({ ...whole, ...(await investigate(past, happenings, { fromMs, toMs }, toMs, null)) });
+  return incidentReport({
+    ...whole,
+    findings: await investigate(past, happenings.trails, { fromMs, toMs }, TO_MS, null),
+  });
 }
 
 it('is a document that says what happened, when, and how that is known', async () => {
   expect(await reportOf()).toBe(
     `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
 
-**node-3 did not respond for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. The outage began at 03:12:00 UTC, when node-3 stopped responding. 1 instance was last seen running on node-3 (web); its state during the outage is unknown. node-3 was back at 03:19:00 UTC, after 7 min. There is no data for 3 min (Rollcall was stopped).
+**node-3 was offline for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. The incident began at 03:12:00 UTC, when node-3 became unavailable. 1 instance was last seen running on node-3 (web); its state during the outage is unknown. node-3 was back at 03:19:00 UTC, after 7 min. There is no data for 3 min (Rollcall was stopped).
 
 - Cluster: prod, LXD 6.1
 - From: 2026-11-20 03:00:00.000 UTC (2026-11-20 04:00:00 +01:00)
@@ -144,8 +144,7 @@ it('is a document that says what happened, when, and how that is known', async (
 
 ## Summary
 
-- node-3 offline once, 7 min
-- node-3 unreachable once, 7 min
+- node-3 was offline for 7 min
 - 1 operation failed: Migrating instance
 - no data for 3 min: Rollcall was stopped
 
@@ -155,6 +154,12 @@ Minor items:
 - 1 warning began: Offline cluster member
 - 1 lifecycle event
 - 1 note
+
+## Problems
+
+| Description | Severity | Start | End | Duration |
+| --- | --- | --- | --- | --- |
+| node-3 was offline | degraded | 2026-11-20 03:12:00.000 UTC (2026-11-20 04:12:00 +01:00) | 2026-11-20 03:19:00.000 UTC (2026-11-20 04:19:00 +01:00) | 7 min |
 
 ## Affected instances
 
@@ -188,9 +193,9 @@ Minor items:
 
 The cluster was available for 100% of the recorded time: degraded for 0 s, critical for 0 s, unknown for 0 s. There is no data for 3 min (10.00%) of 30 min.
 
-| Member | Reachable | Unreachable for | No data for | Reported online |
-| --- | --- | --- | --- | --- |
-| node-3 | 74.07% | 7 min | 3 min (10.00%) | 74.07% |
+| Member | Reachable | No data for | Reported online |
+| --- | --- | --- | --- |
+| node-3 | 74.07% | 3 min (10.00%) | 74.07% |
 
 ## Data collection
 
@@ -298,159 +303,141 @@ describe('a report', () => {
 
 describe('the first paragraph', () => {
   const at = (minutes: number, seconds = 0): number => FROM_MS + minutes * MINUTE + seconds * 1000;
-  const first = async (trails: Partial<StatusHistory>, differs: Partial<RangeHistory> = {}, range = {}) => {
-    const all = statusHistoryOf({
-      nowMs: TO_MS + 60 * MINUTE,
-      toMs: TO_MS + 60 * MINUTE,
-      firstMs: 0,
-      ...trails,
-    });
-    const happenings = { trails: all, changes: [], occurrences: [], notes: [], ...differs };
-    return (await reportOf({ happenings, ...range })).split('\n\n')[1];
+  const reportWith = (problems: ProblemRecord[], differs: Partial<Report> = {}, changes = [change(0)]) => {
+    const trails = statusHistoryOf({ nowMs: TO_MS, toMs: TO_MS, firstMs: 0, problems });
+    return reportOf({ happenings: { trails, changes, occurrences: [], notes: [] }, ...differs });
   };
-  const away = (...periods: [fromMs: number, toMs: number][]) => [
-    span(0),
-    ...periods.flatMap(([fromMs, toMs]) => [span(fromMs, 'Online', 'silent'), span(toMs)]),
-  ];
-  const verdict = (atMs: number, before: string, after: string, sentence: string) =>
-    change(atMs, { kind: 'verdict', member: null, before, after, note: sentence });
+  const first = async (...args: Parameters<typeof reportWith>) =>
+    (await reportWith(...args)).split('\n\n')[1];
 
-  const lost: Partial<StatusHistory> = {
-    members: {
-      'node-1': away([at(12), at(13, 25)]),
-      'node-2': [span(0)],
-      'node-3': away([at(12, 2), at(13, 25)]),
-      // Lasts longer than the quorum loss, but is less severe.
-      'node-4': away([at(20), at(28)]),
-    },
-    levels: [
-      { fromMs: 0, level: 'ok' },
-      { fromMs: at(12, 5), level: 'critical' },
-      { fromMs: at(13, 25), level: 'ok' },
-    ],
-  };
+  const lost = [
+    problemInterval('offline', 'node-1', at(12), at(13, 25)),
+    problemInterval('offline', 'node-3', at(12, 2), at(13, 25)),
+    problemInterval('quorum-lost', CLUSTER, at(12, 5), at(13, 25), { level: 'critical' }),
+    problemInterval('offline', 'node-4', at(20), at(28)),
+  ];
   const signs = [
     change(at(11), { kind: 'config', member: 'node-1', before: '', after: 'a=1' }),
     change(at(11, 30), { kind: 'config', member: 'node-2', before: '', after: 'b=1' }),
-    change(at(12), { kind: 'answering', member: 'node-1', before: 'answering', after: 'silent' }),
-    change(at(12, 2), { kind: 'answering', member: 'node-3', before: 'answering', after: 'silent' }),
-    change(at(12, 2), { kind: 'part', member: null, before: 'member list', after: 'failed' }),
-    verdict(at(12, 2), 'ok', 'degraded', 'node-1 does not answer us.'),
-    verdict(at(12, 5), 'degraded', 'critical', 'Quorum is lost: 1 of 3 voters answers us, 2 needed.'),
   ];
-  const WEB = '1 instance was last seen running on node-3 (web); its state during the outage is unknown.';
   const QUORUM =
-    '**Quorum was lost for 1 min 20 s**, from 2026-11-20 03:12:05 to 03:13:25 UTC. ' +
-    'The outage began at 03:12:00 UTC, when node-1 stopped responding. ' +
-    'Before that, at 03:11:00 UTC, node-1 changed (config none → a=1). node-3 stopped responding at 03:12:02 UTC. ' +
+    '**Quorum was lost for 1 min 20 s**, from 2026-11-20 03:12:05 to 03:13:25 UTC, during an incident of 1 min 25 s. ' +
+    'The incident began at 03:12:00 UTC, when node-1 became unavailable. ' +
+    'Before the incident, at 03:11:00 UTC, node-1 changed (config none → a=1). node-3 became unavailable at 03:12:02 UTC. ' +
     '3 instances were last seen running on node-1 and node-3 (db, mail and web); their state during the outage is unknown. ' +
-    'node-1 was back at 03:13:25 UTC, after 1 min 25 s. node-3 was back at 03:13:25 UTC, after 1 min 23 s. ' +
-    'In total, the outage lasted 1 min 25 s.';
+    'node-1 was back at 03:13:25 UTC, after 1 min 25 s. node-3 was back at 03:13:25 UTC, after 1 min 23 s.';
 
-  it('is of the lost quorum, whoever was away for longer', async () => {
-    expect(await first(lost, { changes: signs })).toBe(
-      `${QUORUM} At other times in this range, node-4 was down, which affected 1 more instance (4 in total).`,
+  it('leads with the most severe incident, then names the others', async () => {
+    expect(await first(lost, {}, signs)).toBe(
+      `${QUORUM} This range has 1 more incident. **node-4 was offline for 8 min**, from 03:20:00 to 03:28:00 UTC.`,
     );
   });
 
-  it('is the same of a range that is the outage and no more', async () => {
-    const range = { fromMs: at(12), toMs: at(13, 25) };
-    expect(await first(lost, { changes: signs }, range)).toBe(QUORUM);
-  });
-
-  it('is the whole outage, of a range that begins and ends within it', async () => {
-    const range = { fromMs: at(12, 30), toMs: at(13) };
-    expect(await first(lost, { changes: signs }, range)).toBe(
-      `${QUORUM} This report covers only part of the outage.`,
+  it('describes the whole incident for any range within it', async () => {
+    expect(await first(lost, { fromMs: at(12), toMs: at(13, 25) }, signs)).toBe(QUORUM);
+    expect(await first(lost, { fromMs: at(12, 30), toMs: at(13) }, signs)).toBe(
+      `${QUORUM} This report covers only part of the incident.`,
     );
   });
 
-  it('starts an outage at the Offline status if that preceded the failed probe', async () => {
-    const spans = [
-      span(0),
-      span(at(1), 'Offline'),
-      span(at(2), 'Offline', 'silent'),
-      span(at(4), 'Offline'),
-      span(at(5)),
+  it('leads with a total outage rather than the short quorum loss at its end', async () => {
+    const problems = [
+      problemInterval('unreachable', CLUSTER, at(1), at(1, 18), { level: 'unknown' }),
+      problemInterval('quorum-lost', CLUSTER, at(1, 18), at(1, 20), { level: 'critical' }),
     ];
-    expect(await first({ members: { 'node-3': spans } })).toMatch(
-      /for 3 min\*\*.+ began at 03:01:00 UTC, when node-3 was reported offline\..+ back at 03:04:00 UTC, after 3 min\.$/,
+    expect(await first(problems)).toMatch(
+      /^\*\*The cluster was unreachable for 18 s[^.]+ incident of 20 s\./,
     );
   });
 
-  it('tells two outages apart', async () => {
-    const members = { 'node-3': away([at(1), at(2)], [at(25), at(26)]) };
-    expect(await first({ members })).toBe(
-      '**node-3 did not respond 2 times, for 2 min**, from 2026-11-20 03:01:00 to 03:02:00, ' +
-        'from 03:25:00 to 03:26:00 UTC. The longest outage began at 03:01:00 UTC, when node-3 stopped responding. ' +
-        WEB +
-        ' node-3 was back at 03:02:00 UTC, after 1 min.',
-    );
-    const often = { 'node-3': away(...[1, 5, 9, 13].map((min): [number, number] => [at(min), at(min + 1)])) };
-    expect(await first({ members: often })).toBe(
-      '**node-3 did not respond 4 times, for 4 min**, first from 2026-11-20 03:01:00 to 03:02:00, ' +
-        'last from 03:13:00 to 03:14:00 UTC. The longest outage began at 03:01:00 UTC, when node-3 stopped responding. ' +
-        WEB +
-        ' node-3 was back at 03:02:00 UTC, after 1 min.',
-    );
-  });
-
-  it('is of what happened, not of who had been away for long', async () => {
-    const members = {
-      'node-9': [span(0, 'Offline', 'silent')],
-      'node-3': away([at(3), at(4)]),
-      b: [span(0)],
-    };
-    expect(await first({ members })).toBe(
-      '**node-3 did not respond for 1 min**, from 2026-11-20 03:03:00 to 03:04:00 UTC. ' +
-        'The outage began at 03:03:00 UTC, when node-3 stopped responding. node-9 was already down. ' +
-        `${WEB} node-3 was back at 03:04:00 UTC, after 1 min.`,
-    );
-  });
-
-  it('does not take two that were away one after the other for everybody', async () => {
-    const members = {
-      a: away([at(1), at(5)], [at(20), at(21)]),
-      b: away([at(2), at(3)]),
-      c: away([at(4), at(6)], [at(20), at(21)]),
-    };
-    expect(await first({ members })).toMatch(
-      /^\*\*a did not respond 2 times, for 5 min\*\*.+ b stopped responding at 03:02:00 UTC\. c stopped responding at 03:04:00 UTC\..+ lasted 5 min\.$/,
-    );
-  });
-
-  it('says where an end was not seen, and that nobody answered', async () => {
-    const silent = [span(0), span(at(10), null, 'silent')];
-    const blind: StatusHistory['blind'] = [{ fromMs: at(15), toMs: null, cause: 'not-running' }];
-    expect(await first({ members: { a: silent, b: silent }, blind })).toBe(
-      '**No member of the cluster responded for 5 min**, from 2026-11-20 03:10:00 to 03:15:00 (or later) UTC. ' +
-        'The outage began at 03:10:00 UTC, when a stopped responding. b stopped responding at 03:10:00 UTC. ' +
-        'No instance was seen running on a and b. a and b were still down at 03:15:00 UTC. ' +
-        'In total, the outage lasted at least 5 min. There is no data for 15 min (Rollcall was stopped).',
-    );
-  });
-
-  it('is of what else was wrong where everybody was there', async () => {
-    const levels: StatusHistory['levels'] = [
-      { fromMs: 0, level: 'ok' },
-      { fromMs: at(5), level: 'degraded' },
-      { fromMs: at(9), level: 'ok' },
+  it('leads with a new outage rather than an old one', async () => {
+    const problems = [
+      problemInterval('offline', 'node-9', 0, null),
+      problemInterval('silent', 'node-3', at(3), at(4)),
     ];
-    const changes = [verdict(at(5), 'ok', 'degraded', 'Storage pool local is 96% full on node-3.')];
-    expect(await first({ levels }, { changes })).toBe(
-      '**The cluster was degraded for 4 min**, from 2026-11-20 03:05:00 to 03:09:00 UTC. ' +
-        'Rollcall reported: Storage pool local is 96% full on node-3.',
+    expect(await first(problems)).toMatch(
+      /^\*\*node-3 was unreachable for 1 min.+node-9 was offline for at least/,
     );
-    const quiet = { levels: levels.slice(0, 1) };
-    expect(await first(quiet)).toBe('No outage was recorded.');
-    const spot = (fromMs: number, toMs: number) => ({
-      ...quiet,
-      blind: [{ fromMs, toMs, cause: 'asleep' as const }],
+  });
+
+  it('lists planned work separately, however long it took', async () => {
+    const work = problemInterval('down-for-maintenance', 'node-1', at(1), at(20), {
+      level: 'notice',
+      planned: true,
     });
-    expect(await first(spot(at(2), at(5)))).toBe(
-      "No outage was recorded. There is no data for 3 min (Rollcall's machine was asleep).",
+    expect(await first([work])).toBe('No outage was recorded. There was planned work on node-1.');
+    expect(await reportWith([work, problemInterval('silent', 'node-3', at(3), at(4))])).toMatch(
+      /\n\*\*node-3 was unreachable for 1 min.+## Planned work[^#]+node-1 was down for maintenance/s,
     );
-    expect(await first(spot(0, TO_MS))).toBe('No data for this time range.');
+  });
+
+  it('gives an unobserved end as a bound', async () => {
+    const end = { afterMs: at(2), atMs: at(21), outcome: 'recovered' } as const;
+    expect(await first([problemInterval('offline', 'node-3', at(1), null, { end })])).toMatch(
+      /for at least 1 min and at most 20 min\*\*.+ back between 03:02:00 and 03:21:00 UTC/,
+    );
+    expect(
+      await first([problemInterval('offline', 'node-3', at(1), null, { lastPresentAtMs: at(2) })]),
+    ).toMatch(/for at least 1 min\*\*.+ still down at 03:02:00 UTC/);
+  });
+
+  it('names the instances that a forced removal lost', async () => {
+    const text = await first([
+      problemInterval('offline', 'node-1', at(1), null, { end: { atMs: at(2), outcome: 'removed' } }),
+    ]);
+    expect(text).toContain(
+      '2 instances were lost with the removal of node-1 (db and mail). node-1 was removed',
+    );
+    expect(text).not.toContain('back');
+  });
+
+  it.each([
+    [
+      { hostRebooted: false, keptRunning: ['web'] },
+      'did not reboot. 1 instance kept running on node-3 (web).',
+    ],
+    [
+      { hostRebooted: true, restarted: ['web'] },
+      'rebooted. 1 instance went down and restarted on node-3 (web).',
+    ],
+  ])('states the recorded impact %j', async (params, impact) => {
+    const outage = problemInterval('offline', 'node-3', at(1), at(2));
+    const text = await first([
+      outage,
+      problemInterval('few-voters', 'node-3', at(1), at(3), { causedBy: outage.key, params }),
+    ]);
+    expect(text).toContain(`The host of node-3 ${impact}`);
+    expect(text).not.toContain('unknown');
+  });
+
+  it('reports a pool outage with its dependent instances', async () => {
+    const pool = problemInterval(
+      'pool-unavailable',
+      { kind: 'pool', name: 'data', member: 'node-2' },
+      at(5),
+      at(9),
+    );
+    const start = change(at(5, 2), {
+      kind: 'pool',
+      member: 'node-2',
+      before: 'data',
+      after: 'unavailable',
+      note: 'db-1 depends on it.',
+    });
+    const report = await reportWith([pool], {}, [start]);
+    expect(report).toContain('**Storage pool data was unavailable on node-2 for 4 min**');
+    expect(report).toContain('for 4 min (db-1 depends on it)');
+  });
+
+  it('reports an unwatched instance that stopped before the range', async () => {
+    const subject = { kind: 'instance', project: 'shop', name: 'db-1', member: 'node-2' } as const;
+    expect(
+      await first([problemInterval('instance-stopped', subject, at(-1), null, { level: 'notice' })]),
+    ).toMatch(/^Instance shop\/db-1 .+ for at least 31 min, since 2026-11-20 02:59:00 UTC\.$/);
+  });
+
+  it('claims nothing about a range without data', async () => {
+    expect(await reportOf({ fromMs: at(26), toMs: at(27) })).toContain('UTC\n\nNo data for this time range.');
   });
 });
 
@@ -490,39 +477,21 @@ it('keeps its form whatever a cluster says', () => {
   const of = (text: string): string => {
     const { happenings } = incident();
     const { trails } = happenings;
+    const problems = [problemInterval('offline', text, FROM_MS, TO_MS)];
     return incidentReport(
       incident({
         cluster: { ...well.cluster, name: text, serverVersion: text },
         start: { ...assess(well, well.observedAtMs), sentence: text },
-        outage: {
-          headline: `${text} did not respond`,
-          statusSentence: text,
-          periods: [{ fromMs: FROM_MS, toMs: TO_MS, ms: MINUTE, began: true, ended: true }],
-        },
         findings: {
           ...NO_FINDINGS,
-          downtimes: {
-            outage: [
-              {
-                member: text,
-                firstSign: 'silent',
-                fromMs: FROM_MS,
-                toMs: TO_MS,
-                ms: MINUTE,
-                began: true,
-                ended: true,
-              },
-            ],
-            alreadyDown: [text],
-            separate: [],
-          },
+          episodes: episodesOf(problems, FROM_MS, TO_MS),
           instances: [{ project: text, name: text, member: text, effect: 'dependent' }],
           preceding: { atMs: FROM_MS, text },
         },
         links: [{ label: text, url: `https://board.example/clusters/${text}` }],
         happenings: {
           ...happenings,
-          trails: { ...trails, members: { [`m${text}`]: trails.members['node-3'] ?? [] } },
+          trails: { ...trails, problems, members: { [`m${text}`]: trails.members['node-3'] ?? [] } },
           changes: happenings.changes.map((one) => ({
             ...one,
             member: text,
@@ -547,64 +516,4 @@ it('keeps its form whatever a cluster says', () => {
       expect(report).not.toMatch(/<(?!https:)|[\u202a-\u202e]|```/);
     }),
   );
-});
-
-describe('pool and instance problems', () => {
-  const pool = (atMinute: number, after: string) =>
-    change(FROM_MS + atMinute * MINUTE, {
-      kind: 'pool',
-      member: 'node-2',
-      before: 'data',
-      after,
-      note: 'db-1 depends on it.',
-    });
-  const reportWith = (
-    differs: Partial<Report['happenings']>,
-    levels: Report['happenings']['trails']['levels'],
-  ) =>
-    reportOf({
-      happenings: {
-        trails: statusHistoryOf({
-          fromMs: FROM_MS,
-          toMs: TO_MS,
-          nowMs: TO_MS,
-          firstMs: FROM_MS - MINUTE,
-          members: {},
-          levels,
-        }),
-        changes: [],
-        occurrences: [],
-        notes: [],
-        ...differs,
-      },
-    });
-
-  it('opens with a pool outage, its times and its dependent instances', async () => {
-    const report = await reportWith({ changes: [pool(5, 'unavailable'), pool(9, 'no longer unavailable')] }, [
-      { fromMs: FROM_MS, level: 'ok' },
-      { fromMs: FROM_MS + 5 * MINUTE, level: 'degraded' },
-      { fromMs: FROM_MS + 9 * MINUTE, level: 'ok' },
-    ]);
-    expect(report.split('\n')[2]).toBe(
-      '**Storage pool data was unavailable on node-2**, from 2026-11-20 03:05:00 UTC to 2026-11-20 03:09:00 UTC (4 min). db-1 depends on it.',
-    );
-    expect(report).toContain('- storage pool data was unavailable on node-2 once, 4 min');
-  });
-
-  it('reports an unwatched instance that stopped before the range', async () => {
-    const problem = {
-      project: 'shop',
-      name: 'db-1',
-      kind: 'stopped',
-      member: 'node-2',
-      watched: false,
-    } as const;
-    const instanceProblems = [{ ...problem, since: { atMs: FROM_MS - MINUTE, witnessed: true } }];
-    const openProblems = openProblemChanges(snapshotOf({ instanceProblems }));
-    const report = await reportWith({ openProblems }, [{ fromMs: FROM_MS, level: 'ok' }]);
-    expect(report).toMatch(
-      /shop\/db-1 on node-2 stopped without a request.*since 2026-11-20 02:59:00 UTC, ongoing/,
-    );
-    expect(report).not.toContain('No outage');
-  });
 });

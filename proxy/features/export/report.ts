@@ -9,20 +9,20 @@ import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
 import { formatPreciseDuration } from '../../domain/duration.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import type { ClusterIdentity } from '../../wire/snapshot.ts';
-import { type RangeHistory, problemsIn, summarize } from '../../domain/summary.ts';
+import { type RangeHistory, summarize } from '../../domain/summary.ts';
 import { summaryList } from '../../domain/summary/rank.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { productName } from '../../domain/member-status.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
 import { MIGRATED } from '../../domain/instance-events.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
-import type { Passage, SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
+import type { Passage, SummaryEntry } from '../../wire/review.ts';
 import type { Findings } from './findings.ts';
 import { formatUtc } from './format-time.ts';
-import { incidentSections, instanceTable } from './incident-sections.ts';
+import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
 import { openingParagraph } from './opening/paragraph.ts';
-import type { Outage } from './outage.ts';
+import { isReported, problemsWithin } from '../../domain/problems/interval.ts';
 
 export type Report = {
   cluster: ClusterIdentity;
@@ -36,8 +36,6 @@ export type Report = {
   /** The verdicts at the start and end of the range. Null if recording had not started. */
   start: Verdict | null;
   end: Verdict | null;
-  /** The worst outage, or null if there was none. */
-  outage: Outage | null;
   findings: Findings;
   /** The incident that the range belongs to, or null for a report of a time range. */
   incident: IncidentResponse | null;
@@ -56,25 +54,17 @@ export function incidentReport(report: Report): string {
     openingParagraph(report).map(formatPassage).join(' '),
     head(report, clock),
     section('Summary', summary(report)),
-    ...(incident === null
-      ? [section('Pool, network and instance problems', problems(report, clock))]
-      : incidentSections(incident, clock)),
+    ...problemSections(report, clock),
+    ...(incident === null ? [] : incidentSections(incident, clock)),
     section('Affected instances', instanceTable(report.findings.instances)),
     section('Changes', changes(report, clock)),
     section('Notes', notes(happenings, clock)),
     section('Status at start and end', verdicts(report, clock)),
-    section(
-      'Availability',
-      availabilitySection(availability(happenings.trails, fromMs, toMs)) +
-        (incident === null ? '' : `\n\n${STATUS_NOTE}`),
-    ),
+    section('Availability', availabilitySection(availability(happenings.trails, fromMs, toMs))),
     section('Data collection', dataCollection(report, clock)),
   ];
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
 }
-
-const STATUS_NOTE =
-  'These figures measure the recorded status. A problem can last longer, because it starts at its first evidence and a quorum loss includes the election that follows.';
 
 const formatPassage = ({ lead, text }: Passage): string =>
   `${lead === undefined ? '' : `**${markdownText(lead)}**`}${markdownText(text)}`;
@@ -97,18 +87,17 @@ function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): 
   return lines.join('\n\n');
 }
 
-/** An incident's problems state these with their own times, which start at the first evidence. */
-const STATUS_KINDS: ReadonlySet<SummaryLineKind> = new Set([
-  'critical',
-  'degraded',
-  'unknown',
-  'offline',
-  'silent',
-  'wrong',
-]);
-
-export const summaryOf = ({ happenings, fromMs, toMs, incident }: Report): SummaryEntry[] =>
-  summarize(happenings, fromMs, toMs).filter(({ kind }) => incident === null || !STATUS_KINDS.has(kind));
+/** An incident lists its problems in a section of their own, with the recurrences joined. */
+export function summaryOf({ happenings, fromMs, toMs, incident }: Report): SummaryEntry[] {
+  const { trails } = happenings;
+  const listed = new Set(
+    incident?.problems
+      .filter(({ subject }) => ['member', 'cluster'].includes(subject.kind))
+      .map(({ key }) => key),
+  );
+  const problems = trails.problems?.filter(({ key }) => !listed.has(key)) ?? [];
+  return summarize({ ...happenings, trails: { ...trails, problems } }, fromMs, toMs);
+}
 
 function summary(report: Report): string {
   const lines = summaryOf(report);
@@ -116,16 +105,17 @@ function summary(report: Report): string {
   return summaryList(lines, ({ text }) => markdownText(text));
 }
 
-function problems({ happenings, fromMs, toMs }: Report, clock: Clock): string {
-  const rows = problemsIn(happenings, fromMs, toMs).map((period) => [
-    markdownText(period.text),
-    period.fromMs === null
-      ? 'before this time range'
-      : `${clock.both(period.fromMs)}${period.witnessed ? '' : ' or earlier'}`,
-    period.toMs === null ? 'ongoing at the end' : clock.both(period.toMs),
-    markdownText(period.detail ?? ''),
-  ]);
-  return rows.length === 0 ? '' : table(['Problem', 'Start', 'End', 'Details'], rows);
+function problemSections(
+  { happenings, fromMs, toMs, madeAtMs, incident, findings }: Report,
+  clock: Clock,
+): string[] {
+  const all = problemsWithin(happenings.trails, fromMs, toMs);
+  const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
+  const work = all.filter(({ planned }) => planned);
+  return [
+    section('Problems', problemTable(problems, clock, madeAtMs, incident?.omittedProblems)),
+    section('Planned work', problemTable(work, clock, madeAtMs)),
+  ];
 }
 
 function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
@@ -196,11 +186,10 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
   const rows = members.map(({ member, presentMs, ours, upShare, onlineShare }) => [
     markdownText(member),
     formatShare(upShare),
-    formatPreciseDuration(ours.silent + ours.wrong),
     formatDurationShare(ours.unknown, presentMs),
     formatShare(onlineShare),
   ]);
-  const titles = ['Member', 'Reachable', 'Unreachable for', 'No data for', 'Reported online'];
+  const titles = ['Member', 'Reachable', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, availableShare } = cluster;
   const whole =
     `The cluster was available for ${formatShare(availableShare)} of the recorded time: degraded for ` +

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { OPEN_VIEWER } from '../../auth/viewer.ts';
 import { change, happened, operationEnded, warned } from '../../domain/testing/history.ts';
 import { MINUTE, NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
+import { statusHistoryOf } from '../../domain/testing/status-history.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import type { Batch } from '../../history/store.ts';
 import { incidentRecords } from '../../history/incidents.ts';
@@ -18,6 +18,7 @@ import type { Instance } from '../../wire/instance.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import { ReviewResponse } from '../../wire/review.ts';
 import { readClusterIncident } from './read-incident.ts';
+import { problemInterval } from '../../domain/testing/problem-intervals.ts';
 
 /** Returns the time at which the clock shows 02:42:07 plus `seconds`. */
 const at = (seconds: number): number => NOW_MS - 30 * MINUTE + seconds * 1000;
@@ -95,15 +96,13 @@ async function start({
   changes = [],
   occurrences = [],
 }: Setup = {}): Promise<void> {
-  const away = (fromS: number, toS: number) => [
-    span(FIRST_MS),
-    span(at(fromS), 'Online', 'silent'),
-    span(at(toS)),
+  const problems = [
+    problemInterval('offline', 'node-2', at(0), at(150)),
+    problemInterval('offline', 'node-3', at(30), at(80)),
   ];
-  const members = { 'node-1': [span(FIRST_MS)], 'node-2': away(0, 150), 'node-3': away(30, 80) };
   history = await makeHistory({
     trails: async (fromMs, toMs, nowMs) =>
-      ok(statusHistoryOf({ fromMs, toMs, nowMs, firstMs: FIRST_MS, members })),
+      ok(statusHistoryOf({ fromMs, toMs, nowMs, firstMs: FIRST_MS, problems })),
     instances: listing(running),
     ...reader,
   });
@@ -133,16 +132,15 @@ const failure = (seconds: number, member: string, description: string): Occurren
 });
 
 describe('the review of an incident', () => {
-  it('opens with the trigger, impact, duration and resolution', async () => {
+  it('opens with the start, impact and resolution, and omits unrelated operations', async () => {
     await start({
       occurrences: [failure(-20, 'node-2', 'Migrating instance'), failure(-5, 'node-1', 'Creating snapshot')],
       changes: [change(at(152), { kind: 'reboot', member: 'node-2' })],
     });
     expect(await opening()).toBe(
-      'Quorum was lost for 46 s, from 2026-11-23 02:42:41 to 02:43:27 UTC. ' +
-        'The incident began at 02:42:07 UTC, when node-2 stopped responding. ' +
-        'Before that, at 02:41:47 UTC, the operation "Migrating instance" failed on node-2. ' +
-        'node-3 stopped responding at 02:42:37 UTC. ' +
+      'Quorum was lost for 46 s, from 2026-11-23 02:42:41 to 02:43:27 UTC, during an incident of 2 min 30 s. ' +
+        'The incident began at 02:42:07 UTC, when node-2 became unavailable. ' +
+        'node-3 became unavailable at 02:42:37 UTC. ' +
         '5 instances were last seen running on node-2 and node-3 (db, mail, web-1, web-2 and web-3); their state during the outage is unknown. ' +
         'ana acknowledged the incident at 02:42:47 UTC. ' +
         'node-3 was back at 02:43:27 UTC, after 50 s. node-2 was back at 02:44:37 UTC, after 2 min 30 s and a reboot. ' +
@@ -157,6 +155,14 @@ describe('the review of an incident', () => {
     const text = await opening();
     expect(text).toMatch(/node-3 was back.* ana acknowledged .* node-2 was back/);
     expect(text).not.toContain('Starting instance');
+  });
+
+  it('mentions an operation on the failed member itself', async () => {
+    const event = failure(-20, 'node-2', 'Evacuating cluster member');
+    if (event.kind === 'operation')
+      event.operation = { ...event.operation, subjects: ['/1.0/cluster/members/node-2'] };
+    await start({ occurrences: [event] });
+    expect(await opening()).toContain('at 02:41:47 UTC, the operation "Evacuating cluster member" failed');
   });
 
   it('finds the same instances for a time range', async () => {
@@ -179,6 +185,7 @@ describe('the review of an incident', () => {
   it('names the instances that depend on an unavailable pool', async () => {
     const pool: Problem = {
       ...down('node-2', 0, 150),
+      key: 'pool-unavailable/data/node-2',
       subject: { kind: 'pool', name: 'data', member: 'node-2' },
       cause: 'pool-unavailable',
       text: 'data on node-2 is unavailable',
@@ -244,7 +251,7 @@ it('reports only the changes of the incident, with its problems, acknowledgment 
   const { body } = await app.inject('/api/clusters/prod/export?incident=abc');
   expect(body.match(/note -?\d+/g)).toEqual(['note 150']);
   expect(body).toMatch(/\| Quorum was lost \| critical \|.*\| 46 s \|/);
-  expect(body).not.toContain('unreachable once');
+  expect(body).not.toContain('- node-2 was offline');
   expect(body).toContain(String.raw`by ana: On \*it\*`);
   expect(body).toContain('| pager | prod: node-2 is offline | failed: connection refused |');
 });

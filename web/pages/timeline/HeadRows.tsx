@@ -40,7 +40,16 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
       case 'verdict':
         return <VerdictRow {...line} levels={timeline.levels} gaps={timeline.gaps} />;
       case 'events':
-        return <TicksRow {...line} events={timeline.eventsIn(row)} />;
+        return (
+          <>
+            <BarsRow
+              {...line}
+              events={timeline.eventsIn(row).filter(({ atMs, endMs }) => endMs !== atMs)}
+              endMs={timeline.endMs}
+            />
+            <TicksRow {...line} events={timeline.eventsIn(row)} />
+          </>
+        );
       case 'warnings':
         return <WarningsRow {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
       case 'operations':

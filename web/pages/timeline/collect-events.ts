@@ -8,6 +8,11 @@ import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { foldMoves, instancesIn } from '~domain/instance-events.ts';
+import { PROBLEM_CHANGES } from '~domain/problem-changes.ts';
+import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
+import { isMemberOutage, isReported, occurrenceId } from '~domain/problems/interval.ts';
+import { atWorst } from '~domain/problems/record.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import { type NearbyInstances, actorOf, describeEvents } from '../../lib/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
@@ -20,6 +25,8 @@ export type EventSources = {
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   alerts: readonly Alert[];
+  /** A later version of an occurrence replaces an earlier one. */
+  problems?: readonly ProblemRecord[];
   runs?: readonly MaintenanceRun[] | undefined;
   live:
     | (Pick<ClusterView, 'changes' | 'events'> &
@@ -58,7 +65,13 @@ const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
 };
 
 /** The timeline draws these kinds of change as intervals, so they are not also listed as events. */
-const INTERVAL_KINDS: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'leader', 'verdict']);
+const INTERVAL_KINDS: ReadonlySet<ChangeKind> = new Set([
+  'status',
+  'answering',
+  'leader',
+  'verdict',
+  ...PROBLEM_CHANGES,
+]);
 
 /**
  * An event about a member is drawn in that member's row. Other events are drawn in the row of the member that
@@ -106,6 +119,24 @@ function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): T
   });
 }
 
+/** A member's outage gets no bar, because its lane shows it. */
+function fromProblem(problem: ProblemRecord): TimelineEvent[] {
+  if (!isReported(problem) || isMemberOutage(problem)) return [];
+  const { subject, since, end, level } = problem;
+  const clause = clauseOf([problem], predicateOf(problem, end === undefined ? 'present' : 'past'));
+  return [
+    createTimelineEvent({
+      key: `problem-${occurrenceId(problem)}`,
+      kind: subject.kind === 'instance' ? 'events' : 'status',
+      atMs: since.atMs,
+      endMs: end?.afterMs ?? end?.atMs ?? null,
+      member: subject.member,
+      text: end?.afterMs === undefined ? clause : `${clause} (end not observed)`,
+      shape: level === 'critical' ? 'offline' : 'attention',
+    }),
+  ];
+}
+
 /** Returns the deduplicated events, sorted by start time, oldest first. */
 export function collectEvents(sources: EventSources): TimelineEvent[] {
   const { spans, rest } = foldRuns(sources);
@@ -120,6 +151,7 @@ export function collectEvents(sources: EventSources): TimelineEvent[] {
     ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
     ...events.map((event) => fromEvent(event, nearby)),
     ...spans,
+    ...(sources.problems ?? []).map(atWorst).flatMap(fromProblem),
     ...operationSpans(occurrences, live?.operations ?? []),
     ...actionSpans(occurrences, live?.actions ?? []),
     ...warningSpans(occurrences, live?.warnings ?? [], live?.members ?? []),

@@ -25,6 +25,10 @@ const OPERATION_BARS = [
   { shape: 'offline', label: 'Failed' },
   { shape: 'attention', label: 'Canceled' },
 ] as const;
+const PROBLEM_BARS = [
+  { shape: 'attention', label: 'Problem' },
+  { shape: 'offline', label: 'Critical problem' },
+] as const;
 const ALERT_BARS = [
   { shape: 'offline', label: 'Critical' },
   { shape: 'attention', label: 'Degraded or unknown' },
@@ -90,6 +94,7 @@ export function legendGroups(timeline: TimelineData, bounds: Bounds, filter: Tim
   return [
     { title: 'Cluster', entries: cluster },
     { title: 'Members', entries: members },
+    { title: 'Events', entries: barsOf('events', 'bar', PROBLEM_BARS) },
     { title: 'Operations', entries: barsOf('operations', 'bar', OPERATION_BARS) },
     { title: 'Warnings', entries: barsOf('warnings', 'warning', WARNING_SEVERITIES) },
     { title: 'Alerts', entries: barsOf('alerts', 'bar', ALERT_BARS) },

@@ -53,7 +53,7 @@ export function useTimelineHistory(
     [older.trails, newer.trails],
   );
   const { changes, events } = view;
-  const { operations, warnings, actions } = view.snapshot;
+  const { operations, warnings, actions, problems } = view.snapshot;
   // Only warnings need the member list. It changes on every poll, so omit it when possible to keep the
   // `useMemo` below valid.
   const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
@@ -66,6 +66,7 @@ export function useTimelineHistory(
       occurrences: [...(newer.events?.items ?? []), ...(older.events?.items ?? [])],
       alerts,
       runs,
+      problems: [...(trails?.problems ?? []), ...(reachesNow ? (problems ?? []) : [])],
       live: reachesNow
         ? { changes, events, operations, warnings, members, ...(actions && { actions }) }
         : null,
@@ -77,6 +78,8 @@ export function useTimelineHistory(
       newer.events,
       alerts,
       runs,
+      trails,
+      problems,
       reachesNow,
       changes,
       events,
@@ -160,6 +163,7 @@ function tailKeyOf({ changes, events, snapshot }: ClusterView): string {
     operations,
     warnings,
     actions,
+    snapshot.problems?.map(({ key, code, end }) => [key, code, end?.atMs]),
     snapshot.endedMaintenanceRun?.id,
   ]);
 }

@@ -1,71 +1,84 @@
 /** Describes how members failed, which instances that affected, and how the members recovered. */
-import { formatPreciseDuration } from '../../../domain/duration.ts';
 import { instanceLabel } from '../../../domain/instance.ts';
 import { counted } from '../../../domain/summary/phrases.ts';
 import type { AffectedInstance } from '../../../wire/review.ts';
-import type { Downtime } from '../downtime.ts';
 import { type Findings, RESTART_DETECTION_MS } from '../findings.ts';
-import { type TimeFormat, listOf, wasOrWere } from './wording.ts';
-
-/** More failures or recoveries than this are described together. */
-const MAX_DESCRIBED = 3;
+import { MAX_DESCRIBED, type TimeFormat, formatEnd, listOf, wasOrWere } from './wording.ts';
+import { endOf, formatLength, isMemberOutage, knownUntil } from '../../../domain/problems/interval.ts';
+import type { ProblemEnd } from '../../../wire/problem.ts';
+import type { Episode, EpisodeProblem } from '../episodes.ts';
+import { OUTCOMES } from '../impact.ts';
 
 const NATURAL = new Intl.Collator('en', { numeric: true });
 
 const namesOf = (items: readonly { member: string | null }[]): string =>
   listOf(items.flatMap(({ member }) => member ?? []).toSorted(NATURAL.compare));
 
-const FAILURES = {
-  silent: 'stopped responding',
-  offline: 'was reported offline',
-  other: 'became unavailable',
-};
-const failureOf = ({ member, firstSign }: Downtime): string => `${member} ${FAILURES[firstSign]}`;
+const membersOf = (outages: readonly EpisodeProblem[]): string =>
+  namesOf(outages.map(({ subject }) => subject));
 
-/** `subject` names the thing that began, such as `The outage`. */
-export function describeTrigger(findings: Findings, subject: string, time: TimeFormat): string[] {
-  const { outage, alreadyDown } = findings.downtimes;
-  const [first, ...later] = outage;
-  if (first === undefined) return [];
+export function describeStart(
+  { problems, since }: Episode,
+  { preceding }: Findings,
+  time: TimeFormat,
+): string[] {
+  const outages = problems.filter(isMemberOutage);
+  const first = outages.find((each) => each.since.atMs <= since.atMs);
+  const later = outages.filter((each) => each !== first);
   const last = later.at(-1);
+  const describe = (outage: EpisodeProblem): string => {
+    const [member, at] = [outage.subject.member, `at ${time(outage.since.atMs)} UTC`];
+    if (!outage.since.witnessed) return `${member} was already down ${at}; Rollcall did not see it fail.`;
+    return outage === first
+      ? `The incident began ${at}, when ${member} became unavailable.`
+      : `${member} became unavailable ${at}.`;
+  };
   return [
-    first.began
-      ? `${subject} began at ${time(first.fromMs)} UTC, when ${failureOf(first)}.`
-      : `${first.member} was already down at ${time(first.fromMs)} UTC; Rollcall did not see it fail.`,
-    ...describePreceding(findings, time),
-    ...(alreadyDown.length === 0
+    ...(first === undefined ? [] : [describe(first)]),
+    ...(preceding === null
       ? []
-      : [`${listOf(alreadyDown)} ${wasOrWere(alreadyDown.length)} already down.`]),
+      : [`Before the incident, at ${time(preceding.atMs)} UTC, ${preceding.text}.`]),
     ...(last !== undefined && later.length > MAX_DESCRIBED
-      ? [`By ${time(last.fromMs)} UTC, ${namesOf(later)} had gone down too.`]
-      : later.map((each) =>
-          each.began
-            ? `${failureOf(each)} at ${time(each.fromMs)} UTC.`
-            : `${each.member} was already down at ${time(each.fromMs)} UTC.`,
-        )),
+      ? [`By ${time(last.since.atMs)} UTC, ${membersOf(later)} had gone down too.`]
+      : later.map(describe)),
   ];
 }
 
-export const describePreceding = ({ preceding }: Findings, time: TimeFormat): string[] =>
-  preceding === null ? [] : [`Before that, at ${time(preceding.atMs)} UTC, ${preceding.text}.`];
+const FATES: Readonly<Record<(typeof OUTCOMES)[number], (count: number) => string>> = {
+  keptRunning: () => 'kept running on',
+  restarted: () => 'went down and restarted on',
+  stayedDown: () => 'went down and did not come back with',
+  healed: () => 'restarted elsewhere after the failure of',
+  removed: (count) => `${wasOrWere(count)} lost with the removal of`,
+};
 
-export function describeImpact({ impacts, instances, instanceAccess }: Findings): string[] {
+export function describeImpact({ impacts, dependents, instanceAccess }: Findings): string[] {
   const labels = (some: readonly AffectedInstance[]): string =>
     listOf(some.map((each) => instanceLabel(each, some)));
   const count = (some: readonly AffectedInstance[]): string => counted(some.length, 'instance');
   const all = impacts.flatMap((each) => each.instances);
-  const running = all.filter(({ effect }) => effect !== 'stopped');
-  const stopped = all.filter(({ effect }) => effect === 'stopped');
-  const dependent = instances.filter(({ effect }) => effect === 'dependent');
+  const byOutcome = Map.groupBy(all, ({ outcome }) => outcome);
+  const undecided = byOutcome.get(undefined) ?? [];
+  const running = undecided.filter(({ effect }) => effect !== 'stopped');
+  const stopped = undecided.filter(({ effect }) => effect === 'stopped');
   const refusing = impacts.filter(({ isDaemonOnly }) => isDaemonOnly);
   const unknown = running.filter(({ effect }) => effect === 'unknown');
   const their = running.length === 1 ? 'its' : 'their';
   const sentences: string[] = [];
+  for (const [rebooted, hosts] of Map.groupBy(impacts, ({ hostRebooted }) => hostRebooted)) {
+    const subject = `The ${hosts.length === 1 ? 'host' : 'hosts'} of ${namesOf(hosts)}`;
+    if (rebooted !== null) sentences.push(`${subject} ${rebooted ? 'rebooted' : 'did not reboot'}.`);
+  }
+  for (const outcome of OUTCOMES.toReversed()) {
+    const some = byOutcome.get(outcome);
+    if (some)
+      sentences.push(`${count(some)} ${FATES[outcome](some.length)} ${namesOf(some)} (${labels(some)}).`);
+  }
   if (running.length > 0) {
     const where = `last seen running on ${namesOf(running)} (${labels(running)})`;
     const state = unknown.length === 0 ? '' : `; ${their} state during the outage is unknown`;
     sentences.push(`${count(running)} ${wasOrWere(running.length)} ${where}${state}.`);
-  } else if (impacts.length > 0 && stopped.length === 0 && instanceAccess === 'all') {
+  } else if (impacts.length > 0 && all.length === 0 && instanceAccess === 'all') {
     sentences.push(`No instance was seen running on ${namesOf(impacts)}.`);
   }
   if (refusing.length > 0) {
@@ -82,69 +95,74 @@ export function describeImpact({ impacts, instances, instanceAccess }: Findings)
     sentences.push(
       `${count(stopped)} stopped shortly before ${namesOf(stopped)} went down (${labels(stopped)}).`,
     );
-  if (dependent.length > 0)
-    sentences.push(`${count(dependent)} depended on an unavailable pool or network (${labels(dependent)}).`);
+  if (dependents.length > 0)
+    sentences.push(
+      `${count(dependents)} depended on an unavailable pool or network (${labels(dependents)}).`,
+    );
   return sentences;
 }
 
 /** `describe` runs when the sentence's position is known, because the time format depends on the order. */
-export type TimedSentence = { atMs: number; describe(): string };
+type TimedSentence = { atMs: number; describe(): string };
 
-/** Merges `others` with the recoveries in chronological order. */
+const ENDINGS: Readonly<Record<ProblemEnd['outcome'], string>> = {
+  recovered: 'was back',
+  removed: 'was removed from the cluster',
+  maintenance: 'went into maintenance',
+  unmonitored: 'was no longer monitored',
+  dismissed: 'had its problem dismissed',
+  stopped: 'was stopped',
+  superseded: 'had another problem',
+};
+
+/** Merges `others` with the ends of the outages in chronological order. */
 export function describeRecovery(
-  { downtimes: { outage }, restarts }: Findings,
+  outages: readonly EpisodeProblem[],
+  { restarts, impacts }: Findings,
   time: TimeFormat,
-  others: readonly TimedSentence[] = [],
+  nowMs: number,
+  others: readonly TimedSentence[],
 ): string[] {
-  const ended = outage.filter((each) => each.ended).toSorted((a, b) => a.toMs - b.toMs);
-  const open = outage.filter((each) => !each.ended);
-  const restartOf = ({ member, fromMs, toMs }: Downtime): string => {
+  const detailOf = ({ subject: { member }, since, isRepeated }: EpisodeProblem, endMs: number): string => {
+    if (isRepeated === true) return ' of repeated failures';
     const kinds = restarts
       .filter(
-        (each) => each.member === member && each.atMs >= fromMs && each.atMs <= toMs + RESTART_DETECTION_MS,
+        (each) =>
+          each.member === member && each.atMs >= since.atMs && each.atMs <= endMs + RESTART_DETECTION_MS,
       )
       .map(({ kind }) => kind);
-    if (kinds.length === 0) return '';
+    if (kinds.length === 0 || impacts.some((each) => each.member === member && each.hostRebooted === true))
+      return '';
     return kinds.includes('reboot') ? ' and a reboot' : ' and a daemon restart';
   };
-  const describe = (downtime: Downtime): string => {
-    const { member, fromMs, toMs, began, isFlapping } = downtime;
-    const duration = `${began ? '' : 'at least '}${formatPreciseDuration(toMs - fromMs)}`;
-    const detail = isFlapping === true ? ' of repeated failures' : restartOf(downtime);
-    return `${member} was back at ${time(toMs)} UTC, after ${duration}${detail}.`;
-  };
-  const [first, last] = [ended[0], ended.at(-1)];
-  const seenMs = open.reduce((earliest, { toMs }) => Math.min(earliest, toMs), Infinity);
-  const state = open.some(({ isFlapping }) => isFlapping === true) ? 'down or flapping' : 'down';
-  const recoveries: TimedSentence[] =
-    first !== undefined && last !== undefined && ended.length > MAX_DESCRIBED
-      ? [
-          {
-            atMs: first.toMs,
-            describe: () =>
-              `${namesOf(ended)} came back between ${time(first.toMs)} and ${time(last.toMs)} UTC.`,
-          },
-        ]
-      : ended.map((each) => ({ atMs: each.toMs, describe: () => describe(each) }));
+  const back = outages.filter(({ end }) => end?.outcome === 'recovered');
+  const together = new Set(back.length > MAX_DESCRIBED ? back : []);
+  const ends = outages.flatMap((outage): TimedSentence[] => {
+    const { subject, end } = outage;
+    if (end === undefined || together.has(outage)) return [];
+    const length = formatLength(outage, nowMs) + detailOf(outage, end.atMs);
+    return [
+      {
+        atMs: end.atMs,
+        describe: () => `${subject.member} ${ENDINGS[end.outcome]} ${formatEnd(end, time)}, after ${length}.`,
+      },
+    ];
+  });
+  const earliest = (some: readonly EpisodeProblem[]): number =>
+    some.reduce((ms, each) => knownUntil(each, ms), nowMs);
+  if (together.size > 0) {
+    const atMs = back.reduce((last, each) => Math.max(last, endOf(each)), 0);
+    ends.push({
+      atMs,
+      describe: () => `${membersOf(back)} came back between ${time(earliest(back))} and ${time(atMs)} UTC.`,
+    });
+  }
+  const open = outages.filter(({ end }) => end === undefined);
+  const state = open.some(({ isRepeated }) => isRepeated === true) ? 'down or flapping' : 'down';
   return [
-    ...[...recoveries, ...others].toSorted((a, b) => a.atMs - b.atMs).map((each) => each.describe()),
+    ...[...ends, ...others].toSorted((a, b) => a.atMs - b.atMs).map((each) => each.describe()),
     ...(open.length === 0
       ? []
-      : [`${namesOf(open)} ${wasOrWere(open.length)} still ${state} at ${time(seenMs)} UTC.`]),
+      : [`${membersOf(open)} ${wasOrWere(open.length)} still ${state} at ${time(earliest(open))} UTC.`]),
   ];
-}
-
-/** Describes the downtimes in the range that are not part of the worst outage. */
-export function describeSeparate({
-  downtimes: { outage, separate },
-  impacts,
-  instances,
-}: Findings): string[] {
-  const members = new Set(outage.map(({ member }) => member));
-  const others = [...new Set(separate.map(({ member }) => member))].filter((member) => !members.has(member));
-  if (others.length === 0) return [];
-  const more = instances.length - impacts.reduce((sum, each) => sum + each.instances.length, 0);
-  const impact =
-    more <= 0 ? '' : `, which affected ${counted(more, 'more instance')} (${instances.length} in total)`;
-  return [`At other times in this range, ${listOf(others)} ${wasOrWere(others.length)} down${impact}.`];
 }

@@ -4,22 +4,28 @@ import { unrecordedIn } from '../../../domain/intervals.ts';
 import { isUnrecordedGap } from '../../../domain/recording-gap.ts';
 import { DATA_GAP_LABELS } from '../../../wire/history-point.ts';
 import type { Passage } from '../../../wire/review.ts';
-import { overlap } from '../periods.ts';
 import type { Report } from '../report.ts';
 import { describeActions } from './actions.ts';
-import { describeIncident } from './incident.ts';
+import { describeEpisode } from './episode.ts';
 import { describeRange } from './range.ts';
+import { createTimeFormat } from './wording.ts';
 
 export function openingParagraph(report: Report): Passage[] {
-  const { incident, findings, happenings, fromMs, toMs, madeAtMs } = report;
+  const { incident, findings, happenings, fromMs, toMs } = report;
   const unrecordedMs = unrecordedIn(happenings.trails, fromMs, toMs).reduce(
     (sum, gap) => sum + gap.toMs - gap.fromMs,
     0,
   );
   if (incident === null && unrecordedMs >= Math.min(toMs, happenings.trails.nowMs) - fromMs)
     return [{ text: 'No data for this time range.' }];
+  const [episode] = findings.episodes;
+  const time = createTimeFormat();
   return [
-    ...(incident === null ? describeRange(report) : describeIncident(incident, findings, madeAtMs)),
+    ...(incident === null
+      ? describeRange(report, time)
+      : episode === undefined
+        ? [{ lead: incident.title, text: '.' }]
+        : describeEpisode(episode, report, time)),
     ...[...describeActions(report), ...describeUnseen(report, unrecordedMs)].map((text) => ({ text })),
   ];
 }
@@ -29,9 +35,9 @@ function describeUnseen(
   { happenings: { trails }, findings, fromMs, toMs }: Report,
   unrecordedMs: number,
 ): string[] {
-  const range = { fromMs, toMs: Math.min(toMs, trails.nowMs) };
+  const endMs = Math.min(toMs, trails.nowMs);
   const gaps = trails.blind
-    .map((gap) => ({ ...gap, ms: overlap({ fromMs: gap.fromMs, toMs: gap.toMs ?? Infinity }, range) }))
+    .map((gap) => ({ ...gap, ms: Math.min(gap.toMs ?? endMs, endMs) - Math.max(gap.fromMs, fromMs) }))
     .filter(({ ms }) => ms > 0);
   const causes = new Set([
     ...((trails.firstMs ?? Infinity) > fromMs ? ['recording had not started'] : []),

@@ -1,81 +1,29 @@
-/** Describes the worst outage of a time range, and its pool, network and instance problems. */
-import { formatPreciseDuration } from '../../../domain/duration.ts';
-import { problemsIn } from '../../../domain/summary.ts';
-import type { ProblemPeriod } from '../../../wire/problem-period.ts';
+/** Describes the incidents of a time range, worst first, and then its planned work. */
+import { endOf, isFault, isReported, problemsWithin } from '../../../domain/problems/interval.ts';
+import { counted } from '../../../domain/summary/phrases.ts';
 import type { Passage } from '../../../wire/review.ts';
-import { DEGRADED_HEADLINE, type Outage } from '../outage.ts';
-import type { Period } from '../periods.ts';
 import type { Report } from '../report.ts';
-import { describeImpact, describeRecovery, describeSeparate, describeTrigger } from './members.ts';
-import { describeProblems } from './problems.ts';
-import { type TimeFormat, createTimeFormat } from './wording.ts';
+import { describeEpisode, headlineOf, listProblems } from './episode.ts';
+import { MAX_DESCRIBED, type TimeFormat, listOf } from './wording.ts';
 
-export function describeRange(report: Report): Passage[] {
-  const { happenings, fromMs, toMs, outage } = report;
-  const problems = problemsIn(happenings, fromMs, toMs);
-  if (outage !== null && !isExplainedBy(outage, problems, toMs))
-    return [...describeOutage(outage, report), ...describeProblems(problems)];
-  return problems.length === 0 ? [{ text: 'No outage was recorded.' }] : describeProblems(problems);
-}
-
-/** A problem and the status change that it causes can be recorded a few polls apart. */
-const TOLERANCE_MS = 10_000;
-
-/** Whether the cluster was merely degraded, and only while one of the problems lasted. */
-const isExplainedBy = (
-  { headline, periods }: Outage,
-  problems: readonly ProblemPeriod[],
-  endMs: number,
-): boolean =>
-  headline === DEGRADED_HEADLINE &&
-  periods.every((period) =>
-    problems.some(
-      ({ fromMs, toMs }) =>
-        (fromMs ?? -Infinity) - TOLERANCE_MS <= period.fromMs &&
-        (toMs ?? Infinity) + TOLERANCE_MS >= Math.min(period.toMs, endMs),
-    ),
-  );
-
-function describeOutage(
-  { headline, statusSentence, periods }: Outage,
-  { fromMs, toMs, findings }: Report,
-): Passage[] {
-  const time = createTimeFormat();
-  const ms = periods.reduce((sum, period) => sum + period.ms, 0);
-  const often = periods.length === 1 ? '' : ` ${periods.length} times,`;
-  const lead = `${headline}${often} for ${formatPreciseDuration(ms)}`;
-  const text = `, ${formatPeriods(periods, time)} UTC.`;
-  const { outage } = findings.downtimes;
-  const isLonger = [...periods, ...outage].some((period) => period.fromMs < fromMs || period.toMs > toMs);
-  const sentences = [
-    ...(statusSentence === null ? [] : [`Rollcall reported: ${statusSentence}`]),
-    ...describeTrigger(findings, periods.length === 1 ? 'The outage' : 'The longest outage', time),
-    ...describeImpact(findings),
-    ...describeRecovery(findings, time),
-    ...describeTotal(outage),
-    ...describeSeparate(findings),
-    ...(isLonger ? ['This report covers only part of the outage.'] : []),
-  ];
-  return [{ lead, text }, ...sentences.map((sentence) => ({ text: sentence }))];
-}
-
-/** The duration of a single downtime is already part of its recovery. */
-function describeTotal(downtimes: readonly Period[]): string[] {
-  const [first, second] = downtimes;
-  if (first === undefined || second === undefined) return [];
-  const endMs = downtimes.reduce((last, { toMs }) => Math.max(last, toMs), 0);
-  const bound = first.began && downtimes.every(({ ended }) => ended) ? '' : 'at least ';
-  return [`In total, the outage lasted ${bound}${formatPreciseDuration(endMs - first.fromMs)}.`];
-}
-
-const MAX_PERIODS = 3;
-
-/** Formats periods as `from 2026-11-20 03:01:00 to 03:02:00`. A long list is reduced to its first and last. */
-function formatPeriods(periods: readonly Period[], time: TimeFormat): string {
-  const isLong = periods.length > MAX_PERIODS;
-  const [first, ...others] = (isLong ? [...periods.slice(0, 1), ...periods.slice(-1)] : periods).map(
-    ({ fromMs, toMs, began, ended }) =>
-      `from ${time(fromMs)}${began ? '' : ' (or earlier)'} to ${time(toMs)}${ended ? '' : ' (or later)'}`,
-  );
-  return isLong ? `first ${first}, last ${others.join()}` : [first, ...others].join(', ');
+export function describeRange(report: Report, time: TimeFormat): Passage[] {
+  const { happenings, fromMs, toMs, madeAtMs, findings } = report;
+  const [worst, ...others] = findings.episodes;
+  const problems = problemsWithin(happenings.trails, fromMs, toMs);
+  const unwatched = problems.filter((each) => isReported(each) && !isFault(each));
+  const maintained = problems.flatMap(({ planned, subject }) => (planned ? (subject.member ?? []) : []));
+  const passages = worst === undefined ? [] : describeEpisode(worst, report, time);
+  if (worst !== undefined && (worst.since.atMs < fromMs || Math.min(endOf(worst), madeAtMs) > toMs))
+    passages.push({ text: 'This report covers only part of the incident.' });
+  if (others.length > 0) {
+    const which = others.length > MAX_DESCRIBED ? `, of which these ${MAX_DESCRIBED} were the worst` : '';
+    passages.push(
+      { text: `This range has ${counted(others.length, 'more incident')}${which}.` },
+      ...others.slice(0, MAX_DESCRIBED).map((each) => headlineOf(each, time, madeAtMs)),
+    );
+  }
+  passages.push(...listProblems(unwatched, time, madeAtMs).map((text) => ({ text })));
+  if (passages.length === 0) passages.push({ text: 'No outage was recorded.' });
+  if (maintained.length > 0) passages.push({ text: `There was planned work on ${listOf(maintained)}.` });
+  return passages;
 }

@@ -1,5 +1,6 @@
 /** Formats times and lists for the opening paragraph. */
 import { formatUtc } from '../format-time.ts';
+import type { ProblemEnd } from '../../../wire/problem.ts';
 
 export type TimeFormat = (atMs: number) => string;
 
@@ -26,8 +27,8 @@ export function listOf(names: readonly string[]): string {
 
 export const wasOrWere = (count: number): string => (count === 1 ? 'was' : 'were');
 
-/** Lowercases the first word for use inside a sentence, unless it can be a name. */
-export const asClause = (text: string): string =>
-  text.replace(/^(?:The|A|An|No|Only|Quorum|Storage|Pool|Network|Instance|Memory|History)(?= )/, (word) =>
-    word.toLowerCase(),
-  );
+/** More problems than this are counted or described together. */
+export const MAX_DESCRIBED = 3;
+
+export const formatEnd = ({ atMs, afterMs }: ProblemEnd, time: TimeFormat): string =>
+  afterMs === undefined ? `at ${time(atMs)} UTC` : `between ${time(afterMs)} and ${time(atMs)} UTC`;

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { formatPeriod } from '~domain/problem-periods.ts';
+import { parseQualifiedName } from '~domain/problem-changes.ts';
+import { formatPeriod } from '~domain/summary/problem-lines.ts';
 import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
 import type { StatusShapeKind } from '~domain/member-status.ts';
 import type { ProblemPeriod } from '~wire/problem-period.ts';
@@ -129,10 +130,7 @@ function SummaryLine({ line: { kind, text, members, period, minor = false } }: {
 }
 
 function subjectsOf({ kind, name, member }: ProblemPeriod): ReasonSubject[] {
-  const slash = name.lastIndexOf('/');
-  return [
-    { kind, member, name: name.slice(slash + 1), project: slash < 0 ? 'default' : name.slice(0, slash) },
-  ];
+  return [{ kind, member, ...parseQualifiedName(name) }];
 }
 
 function PeriodTimes({ period }: { period: ProblemPeriod }) {

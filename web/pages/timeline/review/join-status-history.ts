@@ -1,3 +1,4 @@
+import { byStart, occurrenceId } from '~domain/problems/interval.ts';
 import type { DataGap } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 
@@ -16,6 +17,9 @@ export function joinStatusHistory(
   if (first === undefined || last === undefined) return null;
   const names = new Set(loaded.flatMap((part) => Object.keys(part.members)));
   const endMs = last.toMs >= last.nowMs ? Math.max(last.toMs, untilMs) : last.toMs;
+  const problems = new Map(
+    loaded.flatMap((part) => part.problems ?? []).map((each) => [occurrenceId(each), each]),
+  );
   return {
     nowMs: Math.max(last.nowMs, untilMs),
     fromMs: first.fromMs,
@@ -27,6 +31,7 @@ export function joinStatusHistory(
         concatIntervals(loaded, ({ members }) => (Object.hasOwn(members, name) ? (members[name] ?? []) : [])),
       ]),
     ),
+    ...(last.problems && { problems: [...problems.values()].toSorted(byStart) }),
     blind: joinGaps(loaded),
     leaders: concatIntervals(loaded, ({ leaders }) => leaders),
     levels: concatIntervals(loaded, ({ levels }) => levels),

@@ -15,13 +15,13 @@ import { formatPreciseDuration } from '~domain/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
 import { assessAtTime, isInDataGap } from '~domain/recording-gap.ts';
 import { type RangeHistory, summarize } from '~domain/summary.ts';
-import type { SummaryLineKind } from '~wire/review.ts';
 import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
 import type { HistoryPoint } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { compare } from '../../compare/compare.ts';
+import { problemsWithin } from '~domain/problems/interval.ts';
 
 type Words = { status: string | null; ours: string };
 /**
@@ -131,12 +131,11 @@ function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: n
     unrecordedMs: msAt(null),
   });
 
-  const lines = summarize(happenings, fromMs, toMs);
-  const told = (kind: SummaryLineKind, member?: string): number =>
-    lines
-      .filter((line) => line.kind === kind && (member === undefined || line.members.includes(member)))
-      .reduce((sum, { ms }) => sum + (ms ?? 0), 0);
-  expect([told('critical'), told('degraded')]).toEqual([msAt('critical'), msAt('degraded')]);
+  const critical = summarize(happenings, fromMs, toMs).filter(({ kind }) => kind === 'critical');
+  // A problem continues through a data gap if it is present on both sides.
+  const unseenMs = critical.reduce((sum, { ms }) => sum + (ms ?? 0), 0) - msAt('critical');
+  expect(unseenMs).toBeGreaterThanOrEqual(0);
+  expect(unseenMs).toBeLessThanOrEqual(msAt(null));
 
   for (const { member, ours, lxd } of members) {
     const [silent, wrong, answering] = ['silent', 'wrong', 'answering'].map((word) =>
@@ -144,7 +143,6 @@ function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: n
     );
     const offline = msOf(pieces, (piece) => piece.members[member]?.status === 'Offline');
     expect({ ...ours, offline: lxd.offline }).toMatchObject({ silent, wrong, answering, offline });
-    expect([told('silent', member), told('offline', member)]).toEqual([silent, offline]);
   }
 }
 
@@ -182,23 +180,14 @@ function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: 
   checkOutage(found, pieces);
 }
 
-/** The export's outage summary must match the worst state that `?at=` returns. */
-function checkOutage({ outage }: ExportData, pieces: readonly Piece[]): void {
-  const during = pieces.filter((piece) =>
-    outage?.periods.some(({ fromMs, toMs }) => fromMs < piece.toMs && toMs > piece.fromMs),
-  );
-  const seen = during.filter(({ level }) => level !== null);
-  const isAway = ({ ours, status }: Words): boolean =>
-    ours === 'silent' || (status === 'Offline' && /pending|unknown/u.test(ours));
-  const away = ({ members }: StateAtTime): boolean => Object.values(members).some(isAway);
-  if (pieces.some(({ level }) => level === 'critical')) {
-    expect(new Set(seen.map(({ level }) => level))).toEqual(new Set(['critical']));
-    expect(outage?.headline).not.toBe('The cluster was critical');
-  } else if (pieces.some(away)) {
-    expect(outage?.headline).toMatch(/ (?:did not respond|was offline|responded)$/u);
-    expect(seen.some(away)).toBe(true);
-    if (outage?.headline.startsWith('No member') === true)
-      expect(seen.flatMap(({ members }) => Object.values(members)).every(isAway)).toBe(true);
+/** The export has a problem for every time at which `?at=` shows a critical cluster or an unreachable member. */
+function checkOutage({ happenings }: ExportData, pieces: readonly Piece[]): void {
+  for (const { fromMs, toMs, level, members } of pieces) {
+    const problems = problemsWithin(happenings.trails, fromMs, toMs);
+    if (level !== null) expect(problems.some((each) => each.level === 'critical')).toBe(level === 'critical');
+    for (const [name, { ours }] of Object.entries(members))
+      if (ours === 'silent')
+        expect(problems.some(({ subject }) => (subject.member ?? name) === name)).toBe(true);
   }
 }
 

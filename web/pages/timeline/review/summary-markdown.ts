@@ -1,5 +1,5 @@
 /** Formats a summary for pasting into a chat or an incident document. */
-import { formatPeriod } from '~domain/problem-periods.ts';
+import { formatPeriod } from '~domain/summary/problem-lines.ts';
 import { summaryList } from '~domain/summary/rank.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 

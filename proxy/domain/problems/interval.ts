@@ -1,0 +1,60 @@
+/** Reads recorded problems as intervals of time, for summaries, reports and the timeline. */
+import type { ProblemRecord } from '../../wire/problem.ts';
+import { formatPreciseDuration } from '../duration.ts';
+import { clauseOf, predicateOf } from './describe.ts';
+import { atWorst, memberDownKey } from './record.ts';
+import { KINDS } from './registry.ts';
+
+export type Timed = Pick<ProblemRecord, 'since' | 'end' | 'lastPresentAtMs'>;
+
+export const endOf = ({ end }: Timed): number => end?.atMs ?? Infinity;
+export const byStart = (a: Timed, b: Timed): number => a.since.atMs - b.since.atMs;
+export const occurrenceId = ({ key, seenAtMs }: ProblemRecord): string => `${key} ${seenAtMs}`;
+
+export const overlaps = (problem: Timed, fromMs: number, toMs: number): boolean =>
+  problem.since.atMs < toMs && endOf(problem) > fromMs;
+
+/** Returns the problems that overlap the range, each in its most serious phase. */
+export const problemsWithin = (
+  { problems = [] }: { problems?: readonly ProblemRecord[] },
+  fromMs: number,
+  toMs: number,
+): ProblemRecord[] => problems.filter((each) => overlaps(each, fromMs, toMs)).map(atWorst);
+
+export const isMemberOutage = ({ key, subject }: ProblemRecord): boolean =>
+  key === memberDownKey(subject.member);
+
+/** Whether the problem can open an incident, as opposed to planned work, a notice or a side effect. */
+export function isFault({ code, level, planned, causedBy }: ProblemRecord): boolean {
+  const { notifies } = KINDS[code];
+  if (planned || level === 'notice') return false;
+  return notifies === 'uncaused' ? causedBy === undefined : notifies !== 'none';
+}
+
+/** Reports also cover the instances that are not watched, whose problems are notices. */
+export const isReported = (problem: ProblemRecord): boolean =>
+  isFault(problem) || (problem.subject.kind === 'instance' && !problem.planned);
+
+/** Returns a clause such as `node-2 was offline` or `Instance db was stopped on node-2`. */
+export function pastClause(problem: ProblemRecord): string {
+  const { subject } = problem;
+  const predicate = predicateOf(problem, 'past');
+  if (subject.kind === 'member' || subject.member === null) return clauseOf([problem], predicate);
+  return `${clauseOf([{ ...problem, subject: { ...subject, member: null } }], predicate)} on ${subject.member}`;
+}
+
+/** Returns the time up to which the problem is known to have lasted. */
+export const knownUntil = ({ end, lastPresentAtMs = Infinity }: Timed, nowMs: number): number =>
+  Math.min(nowMs, end === undefined ? lastPresentAtMs : (end.afterMs ?? end.atMs));
+
+export const knownDuration = (problem: Timed, nowMs: number): number =>
+  Math.max(0, knownUntil(problem, nowMs) - problem.since.atMs);
+
+/** Formats the duration, as a bound unless both the start and the end were observed. */
+export function formatLength(problem: Timed, nowMs: number): string {
+  const { since, end } = problem;
+  const known = formatPreciseDuration(knownDuration(problem, nowMs));
+  if (!since.witnessed || end === undefined) return `at least ${known}`;
+  if (end.afterMs === undefined) return known;
+  return `at least ${known} and at most ${formatPreciseDuration(end.atMs - since.atMs)}`;
+}

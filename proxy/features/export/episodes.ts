@@ -1,0 +1,115 @@
+/** Selects the recorded problems that a report describes together. */
+import { causeOf } from '../../domain/problems/describe.ts';
+import {
+  type Timed,
+  byStart,
+  endOf,
+  isFault,
+  isMemberOutage,
+  knownDuration,
+  knownUntil,
+  overlaps,
+} from '../../domain/problems/interval.ts';
+import { LEVEL_RANK, UNREACHABLE_KEY } from '../../domain/problems/record.ts';
+import { CODES } from '../../domain/problems/registry.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import type { Incident, Problem } from '../../wire/incident.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+
+/** If `isRepeated` is set, the subject was healthy for parts of the interval. */
+export type EpisodeProblem = ProblemRecord & { isRepeated?: boolean };
+
+/** Problems that overlap, oldest first: an incident, or an outage that was too short to open one. */
+export type Episode = Timed & { problems: EpisodeProblem[]; worst: EpisodeProblem };
+
+/** Losing the whole cluster ranks with a quorum loss, so that the longer of the two names a power failure. */
+const rankOf = (problem: ProblemRecord): number =>
+  problem.level === 'critical' || problem.key === UNREACHABLE_KEY
+    ? LEVEL_RANK.critical + 1
+    : LEVEL_RANK[isMemberOutage(problem) ? 'critical' : problem.level];
+
+export const worstFirst =
+  (nowMs: number) =>
+  (a: ProblemRecord, b: ProblemRecord): number =>
+    rankOf(b) - rankOf(a) || knownDuration(b, nowMs) - knownDuration(a, nowMs);
+
+function episodeOf(problems: EpisodeProblem[], all: readonly Timed[], nowMs: number): Episode[] {
+  const [worst] = problems.toSorted(worstFirst(nowMs));
+  const [first] = all;
+  if (worst === undefined || first === undefined) return [];
+  const atMs = all.reduce((last, each) => Math.max(last, endOf(each)), 0);
+  const afterMs = all.reduce((last, each) => Math.max(last, knownUntil(each, Infinity)), 0);
+  const end = { atMs, ...(afterMs < atMs && { afterMs }), outcome: 'recovered' } as const;
+  return [
+    { problems, worst, since: first.since, ...(atMs === Infinity ? { lastPresentAtMs: afterMs } : { end }) },
+  ];
+}
+
+/** A problem that began this long before the range is the background of what happened in it. */
+const BACKGROUND_MS = 10 * MINUTE_MS;
+
+/** Returns the episodes of a range, worst first. As in an incident, a consequence prolongs its cause. */
+export function episodesOf(problems: readonly ProblemRecord[], fromMs: number, nowMs: number): Episode[] {
+  const isOld = ({ since }: Timed): boolean => since.atMs < fromMs - BACKGROUND_MS;
+  const groups: { isOld: boolean; toMs: number; all: ProblemRecord[] }[] = [];
+  for (const problem of problems) {
+    const isConsequence = problem.causedBy !== undefined && !problem.planned && problem.level !== 'notice';
+    if (!isFault(problem) && !isConsequence) continue;
+    const last = groups.at(-1);
+    if (last?.isOld === isOld(problem) && problem.since.atMs <= last.toMs) {
+      last.all.push(problem);
+      last.toMs = Math.max(last.toMs, endOf(problem));
+    } else groups.push({ isOld: isOld(problem), toMs: endOf(problem), all: [problem] });
+  }
+  return groups
+    .flatMap(({ all }) => episodeOf(all.filter(isFault), all, nowMs))
+    .toSorted(
+      (a, b) =>
+        rankOf(b.worst) - rankOf(a.worst) ||
+        Number(isOld(a)) - Number(isOld(b)) ||
+        worstFirst(nowMs)(a.worst, b.worst),
+    );
+}
+
+const timesOf = (
+  { startedAtMs, endedAtMs, endedAfterMs: afterMs }: Incident | Problem,
+  witnessed: boolean,
+  record?: ProblemRecord,
+): Timed => ({
+  since: { atMs: startedAtMs, witnessed },
+  ...(endedAtMs !== null && {
+    end: {
+      atMs: endedAtMs,
+      ...(afterMs !== undefined && { afterMs }),
+      outcome: record?.end?.outcome ?? 'recovered',
+    },
+  }),
+});
+
+/** Keeps the incident's own times, because it joins the occurrences of a problem and can outlive the history. */
+export function episodeOfIncident(
+  incident: Incident,
+  records: readonly ProblemRecord[],
+  nowMs: number,
+): Episode[] {
+  const byKey = Map.groupBy(records, ({ key }) => key);
+  const problems = incident.problems
+    .flatMap((problem): EpisodeProblem[] => {
+      const { key, subject, cause, severity: level, startedAtMs, endedAtMs, witnessed, flaps } = problem;
+      const record = byKey.get(key)?.findLast((each) => overlaps(each, startedAtMs, endedAtMs ?? Infinity));
+      const params = record?.params ?? {};
+      const code =
+        [...(record ? [record.code] : []), ...CODES].find(
+          (each) => causeOf({ code: each, subject, params }) === cause,
+        ) ?? record?.code;
+      if (code === undefined) return [];
+      const times = {
+        ...timesOf(problem, witnessed, record),
+        seenAtMs: startedAtMs,
+        isRepeated: flaps !== undefined,
+      };
+      return [{ key, subject, code, level, params, members: [], state: 'present', ...times }];
+    })
+    .toSorted(byStart);
+  return episodeOf(problems, [timesOf(incident, problems[0]?.since.witnessed ?? true)], nowMs);
+}
