@@ -63,7 +63,7 @@ export const AffectedInstance = z.object({
   member: z.nullable(z.string()),
   effect: z.enum(['unknown', 'probably-running', 'stopped', 'dependent', 'problem']),
   /** What became of the instance in its member's outage. Omitted if that is unknown. */
-  outcome: z.exactOptional(z.enum(['keptRunning', 'restarted', 'healed', 'stayedDown', 'removed'])),
+  outcome: z.exactOptional(z.enum(['keptRunning', 'restarted', 'healed', 'failed', 'removed'])),
 });
 export type AffectedInstance = z.infer<typeof AffectedInstance>;
 

@@ -12,7 +12,7 @@ const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, 
   keptRunning: 'Kept running',
   restarted: 'Went down with its member and restarted',
   healed: 'Restarted on another member',
-  stayedDown: 'Went down with its member and did not restart by itself',
+  failed: 'Went down with its member and did not restart by itself',
   removed: 'Lost when its member was removed',
 };
 

@@ -54,21 +54,25 @@ export async function readMemberImpact(
 ): Promise<MemberImpact[]> {
   const snapshots = new Map<number, ClusterSnapshot>();
   const impacts: MemberImpact[] = [];
-  for (const [member, own] of Map.groupBy(
-    problems.filter(isMemberOutage),
-    ({ subject }) => subject.member ?? '',
-  )) {
+  const byKey = Map.groupBy(problems, ({ key }) => key);
+  const workloads = records.filter(({ code }) => code === 'workload-down');
+  // If all members fail together, only their workloads are recorded by member.
+  const ofCluster = workloads.filter((each) =>
+    byKey
+      .get(each.causedBy ?? '')
+      ?.some((cause) => !isMemberOutage(cause) && overlaps(each, cause.since.atMs, endOf(cause))),
+  );
+  const outages = [...problems.filter(isMemberOutage), ...ofCluster];
+  for (const [member, own] of Map.groupBy(outages, ({ subject }) => subject.member ?? '')) {
     const outage =
       own.find(({ end }) => end?.outcome === 'removed') ??
       own.reduce((a, b) => (knownDuration(b, nowMs) > knownDuration(a, nowMs) ? b : a));
     const downtime = { member, fromMs: outage.since.atMs, toMs: knownUntil(outage, nowMs) };
-    const effects = records.filter(
-      (each) => each.causedBy === outage.key && overlaps(each, downtime.fromMs, endOf(outage)),
-    );
-    const rebooted = effects
-      .map(({ params }) => params['hostRebooted'])
-      .filter((each) => typeof each === 'boolean');
-    const hostRebooted = rebooted.length === 0 ? null : rebooted.includes(true);
+    const { params = {} } =
+      workloads.findLast(
+        (each) => each.subject.member === member && overlaps(each, downtime.fromMs, endOf(outage)),
+      ) ?? {};
+    const hostRebooted = typeof params['hostRebooted'] === 'boolean' ? params['hostRebooted'] : null;
     const causes = new Set<UnreachableCause>();
     for (const atMs of hostRebooted === true ? [] : sampleTimes(downtime)) {
       const snapshot = snapshots.get(atMs) ?? (await unwrap(past.view(atMs))).view.snapshot;
@@ -88,11 +92,8 @@ export async function readMemberImpact(
       outage.end?.outcome === 'removed'
         ? (await unwrap(past.instances(member, outage.end.atMs - 1)))?.value
         : null;
-    const fates = [
-      ...(lost ?? []).map(({ project, name }): Fate => ({ project, name, outcome: 'removed' })),
-      ...effects.flatMap(fatesOf),
-    ];
-    for (const fate of fates.toSorted((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome)))
+    const removed = (lost ?? []).map(({ project, name }): Fate => ({ project, name, outcome: 'removed' }));
+    for (const fate of [...fatesOf(params, [...instances.values()]), ...removed])
       instances.set(instanceKey(fate), {
         member,
         effect: 'unknown',
@@ -105,16 +106,20 @@ export async function readMemberImpact(
 }
 
 /** Mildest first. The record of a member's workload lists its instances under these names. */
-export const OUTCOMES = ['keptRunning', 'restarted', 'stayedDown', 'healed', 'removed'] as const;
+export const OUTCOMES = ['keptRunning', 'restarted', 'failed', 'healed', 'removed'] as const;
 
 type Fate = Required<Pick<AffectedInstance, 'project' | 'name' | 'outcome'>>;
 
-function fatesOf({ subject: { kind, name, project = 'default' }, params }: ProblemRecord): Fate[] {
-  if (kind === 'instance' && name !== null) return [{ project, name, outcome: 'stayedDown' }];
-  return OUTCOMES.flatMap((outcome) => {
-    const names = params[outcome];
-    return Array.isArray(names) ? names.map((each) => ({ ...parseQualifiedName(each), outcome })) : [];
-  });
+function fatesOf(params: ProblemRecord['params'], instances: readonly AffectedInstance[]): Fate[] {
+  const namesIn = (list: string): string[] => (Array.isArray(params[list]) ? params[list] : []);
+  const fates = OUTCOMES.flatMap((outcome) =>
+    namesIn(outcome).map((each) => ({ ...parseQualifiedName(each), outcome })),
+  );
+  const named = new Set(fates.map(instanceKey));
+  const rest = instances.filter((each) => !named.has(instanceKey(each)));
+  // The lists are capped. The counts show whether all instances that they omit had the same outcome.
+  const outcome = OUTCOMES.find((list) => params[`${list}Count`] === namesIn(list).length + rest.length);
+  return outcome === undefined ? fates : [...fates, ...rest.map((each) => ({ ...each, outcome }))];
 }
 
 const lastStatus = ({ status, lastKnown }: Instance): string => lastKnown?.status ?? status;

@@ -404,10 +404,22 @@ describe('the first paragraph', () => {
     const outage = problemInterval('offline', 'node-3', at(1), at(2));
     const text = await first([
       outage,
-      problemInterval('few-voters', 'node-3', at(1), at(3), { causedBy: outage.key, params }),
+      problemInterval('workload-down', 'node-3', at(1), at(3), { causedBy: outage.key, params }),
     ]);
     expect(text).toContain(`The host of node-3 ${impact}`);
     expect(text).not.toContain('unknown');
+  });
+
+  it('states the impact of a total outage, also beyond the capped names', async () => {
+    const outage = problemInterval('unreachable', CLUSTER, at(1), at(2), { level: 'unknown' });
+    const params = { restarted: ['db'], restartedCount: 2 };
+    const workload = problemInterval('workload-down', 'node-1', at(1), at(3), {
+      causedBy: outage.key,
+      params,
+    });
+    expect(await first([outage, workload])).toMatch(
+      /incident of 2 min.+ restarted on node-1 \(db and mail\)/,
+    );
   });
 
   it('reports a pool outage with its dependent instances', async () => {

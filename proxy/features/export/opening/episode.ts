@@ -47,7 +47,7 @@ export function describeEpisode(
   const { problems, worst, end } = episode;
   const headline = headlineOf(episode, time, nowMs);
   const others = problems
-    .filter((each) => each !== worst && !isMemberOutage(each))
+    .filter((each) => each !== worst && !isMemberOutage(each) && each.code !== 'workload-down')
     .toSorted(worstFirst(nowMs));
   const acknowledged = (incident?.acknowledgment ? [incident.acknowledgment] : []).map(({ atMs, by }) => ({
     atMs,

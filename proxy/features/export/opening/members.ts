@@ -47,7 +47,7 @@ export function describeStart(
 const FATES: Readonly<Record<(typeof OUTCOMES)[number], (count: number) => string>> = {
   keptRunning: () => 'kept running on',
   restarted: () => 'went down and restarted on',
-  stayedDown: () => 'went down and did not come back with',
+  failed: () => 'went down and did not come back with',
   healed: () => 'restarted elsewhere after the failure of',
   removed: (count) => `${wasOrWere(count)} lost with the removal of`,
 };

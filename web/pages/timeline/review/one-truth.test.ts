@@ -21,7 +21,7 @@ import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { compare } from '../../compare/compare.ts';
-import { problemsWithin } from '~domain/problems/interval.ts';
+import { knownUntil, problemsWithin } from '~domain/problems/interval.ts';
 
 type Words = { status: string | null; ours: string };
 /**
@@ -118,6 +118,30 @@ function checkLanes(trails: StatusHistory, pieces: readonly Piece[]): void {
   }
 }
 
+/** A critical problem counts from its first evidence to its recovery, whatever the verdict showed then. */
+function withCriticalProblems(pieces: readonly Piece[], trails: StatusHistory): Piece[] {
+  const critical = criticalPeriods(trails);
+  return pieces.flatMap((piece) => {
+    const cuts = critical.flat().filter((ms) => ms > piece.fromMs && ms < piece.toMs);
+    const edges = [piece.fromMs, ...cuts.toSorted((a, b) => a - b)];
+    return edges.map((fromMs, index) => {
+      const isCritical =
+        piece.level !== null && critical.some(([start, end]) => start <= fromMs && fromMs < end);
+      return {
+        ...piece,
+        fromMs,
+        toMs: edges[index + 1] ?? piece.toMs,
+        level: isCritical ? 'critical' : piece.level,
+      };
+    });
+  });
+}
+
+const criticalPeriods = (trails: StatusHistory): [fromMs: number, toMs: number][] =>
+  problemsWithin(trails, trails.fromMs, trails.toMs)
+    .filter(({ level }) => level === 'critical')
+    .map((each) => [Math.max(each.since.atMs, trails.fromMs), knownUntil(each, trails.toMs)]);
+
 function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: number, toMs: number): void {
   const msAt = (level: string | null): number => msOf(pieces, (piece) => piece.level === level);
   const { cluster, members } = availability(happenings.trails, fromMs, toMs);
@@ -132,10 +156,9 @@ function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: n
   });
 
   const critical = summarize(happenings, fromMs, toMs).filter(({ kind }) => kind === 'critical');
-  // A problem continues through a data gap if it is present on both sides.
-  const unseenMs = critical.reduce((sum, { ms }) => sum + (ms ?? 0), 0) - msAt('critical');
-  expect(unseenMs).toBeGreaterThanOrEqual(0);
-  expect(unseenMs).toBeLessThanOrEqual(msAt(null));
+  expect(critical.reduce((sum, { ms }) => sum + (ms ?? 0), 0)).toBe(
+    criticalPeriods(happenings.trails).reduce((sum, [start, end]) => sum + Math.max(0, end - start), 0),
+  );
 
   for (const { member, ours, lxd } of members) {
     const [silent, wrong, answering] = ['silent', 'wrong', 'answering'].map((word) =>
@@ -177,14 +200,13 @@ function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: 
       : `${level} | ${markdownText(`${sentence} ${quorum.sentence}`)} |`,
   );
   expect(file.split('\n').filter((line) => rows.some((row) => line.endsWith(row)))).toHaveLength(2);
-  checkOutage(found, pieces);
 }
 
 /** The export has a problem for every time at which `?at=` shows a critical cluster or an unreachable member. */
 function checkOutage({ happenings }: ExportData, pieces: readonly Piece[]): void {
   for (const { fromMs, toMs, level, members } of pieces) {
     const problems = problemsWithin(happenings.trails, fromMs, toMs);
-    if (level !== null) expect(problems.some((each) => each.level === 'critical')).toBe(level === 'critical');
+    if (level === 'critical') expect(problems.map((each) => each.level)).toContain(level);
     for (const [name, { ours }] of Object.entries(members))
       if (ours === 'silent')
         expect(problems.some(({ subject }) => (subject.member ?? name) === name)).toBe(true);
@@ -236,8 +258,10 @@ it('is the same in every way that a range is shown', async () => {
       if (!found.ok) throw new Error(found.error.message);
       const { happenings } = found.value;
       checkLanes(happenings.trails, pieces);
-      checkSums(happenings, pieces, fromMs, toMs);
-      checkFile(found.value, pieces, { start: await saidAt(past, fromMs), end: await saidAt(past, toMs) });
+      checkOutage(found.value, pieces);
+      const counted = withCriticalProblems(pieces, happenings.trails);
+      checkSums(happenings, counted, fromMs, toMs);
+      checkFile(found.value, counted, { start: await saidAt(past, fromMs), end: await saidAt(past, toMs) });
       checkComparison(pieces);
     }),
     { numRuns: 300 },
