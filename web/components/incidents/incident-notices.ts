@@ -1,5 +1,6 @@
 /** Decides which browser notifications to show, and what they say. */
 import { formatDuration } from '~domain/duration.ts';
+import { formatSpan } from '~domain/incident-span.ts';
 import type { Incident, IncidentSummary } from '~wire/incident.ts';
 import { type Zone, formatInstant } from '../../lib/instant.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
@@ -37,10 +38,10 @@ export function describeIncident(
   zone: Zone,
   nowMs: number,
 ): { title: string; body: string } {
-  const { title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
+  const { title, severity, currentSeverity, endedAtMs, acknowledgment } = incident;
   if (endedAtMs !== null) {
     return {
-      title: `${clusterName}: Resolved after ${formatDuration(endedAtMs - startedAtMs)}`,
+      title: `${clusterName}: Resolved after ${formatSpan(incident, nowMs, formatDuration)}`,
       body: `All problems have ended. The incident was: ${title}.`,
     };
   }
