@@ -86,7 +86,7 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
               {incident.endedAfterMs !== undefined && ' or earlier'}
             </>
           )}
-          , <span className="font-medium text-ink">{formatSpan(incident, nowMs)}</span>
+          , <span className="font-medium whitespace-nowrap text-ink">{formatSpan(incident, nowMs)}</span>
         </p>
         <p className="min-w-0">
           {acknowledgment === null ? (

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { ObservedSnapshot, Workload } from '../../../domain/instance-evidence.ts';
 import { DAY, NOW_MS, pendingPart } from '../../../domain/testing/snapshots.ts';
 import { IncidentState } from '../../../history/stored/incident-state.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
@@ -20,10 +21,58 @@ it('notifies a consequence that has become a problem of its own', () => {
   expect(withoutLeader(new Scenario()).run(70)[1]?.title).toContain('without a leader');
 });
 
+function showWorkload(cluster: Scenario, lists: Record<string, string[]>, end?: Workload['end']): Scenario {
+  const counts = Object.fromEntries(
+    Object.entries(lists).map(([name, list]) => [`${name}Count`, list.length]),
+  );
+  const params = { ...lists, ...counts, healedAfterMs: 47_000 };
+  const workload = { since: { atMs: NOW_MS, witnessed: true }, params, ...(end && { end }) };
+  const overrides: Partial<ObservedSnapshot> = {
+    instanceEvidence: { ends: new Map(), workloads: new Map([['node-4', workload]]) },
+  };
+  cluster.overrides = overrides;
+  return cluster;
+}
+
+it('keeps one incident open until the workload is back', () => {
+  const cluster = new Scenario({ channels: [channel('slack'), channel('webhook')] });
+  expect(
+    showWorkload(cluster, { pending: ['db-1'] })
+      .stop('node-4')
+      .run(40),
+  ).toHaveLength(2);
+  expect(cluster.start('node-4').run(20)).toMatchObject([
+    { kind: 'updated', text: 'node-4 was offline for 40 s. node-4 is back. Still down: db-1.' },
+  ]);
+  const resolved = { kind: 'ended', incident: { startedAtMs: NOW_MS, endedAtMs: NOW_MS + 60_000 } };
+  expect(showWorkload(cluster, { restarted: ['db-1'] }, { outcome: 'recovered' }).run(20)).toMatchObject([
+    resolved,
+    resolved,
+  ]);
+  expect(cluster.incidents.size).toBe(1);
+});
+
+it('reports healing as it happens', () => {
+  const cluster = showWorkload(new Scenario(), { pending: ['db-1', 'ha-1'] });
+  cluster.stop('node-4').run(30);
+  const statusSince = { atMs: cluster.nowMs, witnessed: true };
+  cluster.memberOverrides['node-4'] = { status: 'Evacuated', statusSince, evacuatedBy: 'cluster' };
+  expect(cluster.run(17)).toMatchObject([{ text: expect.stringContaining('Restore node-4') }]);
+  expect(
+    showWorkload(cluster, { pending: ['db-1'], healed: ['ha-1'], healedTo: ['node-1'] }).run(60),
+  ).toMatchObject([
+    {
+      text: expect.stringMatching(
+        /^LXD restarted ha-1 on node-1 after 47 s\. 1 instance is still down\..*Restore node-4/,
+      ),
+    },
+  ]);
+});
+
 it('silences what a member causes, except a quorum loss', () => {
   const cluster = withoutLeader(new Scenario().silence(600, { member: 'node-1' }));
   expect(cluster.run(30)).toEqual([]);
-  expect(cluster.state.incident?.problems).toMatchObject([{ silenced: true }, { silenced: true }]);
+  expect(cluster.state.incident?.problems).toMatchObject([{ silenced: true }]);
   expect(cluster.state.incident?.history.at(-1)?.text).toBe('Silenced: node-1 is unreachable.');
   cluster.silence(600, { member: 'node-2' });
   expect(cluster.stop('node-2').run(20)).toMatchObject([{ alert: { level: 'critical' } }]);

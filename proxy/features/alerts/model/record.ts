@@ -106,14 +106,20 @@ export function updateRecord(
 ): { incident: Incident; droppedProblems: number } | null {
   const { cluster, incident: before } = state;
   if (open.length === 0 && changes.ended.length === 0) return null;
-  const allEnded = [
-    ...(before?.problems.filter(({ endedAtMs }) => endedAtMs !== null) ?? []),
-    ...changes.ended.map((problem) => toProblem(problem, problem.endedAtMs)),
-  ];
+  const earlier = before?.problems.filter(({ endedAtMs }) => endedAtMs !== null) ?? [];
+  const ends = new Map([...earlier, ...changes.ended].map(({ key, endedAtMs }) => [key, endedAtMs]));
+  for (const { key } of open) ends.set(key, Infinity);
+  // A consequence is listed only if it outlasts its cause, which otherwise stands for it.
+  const listed = (problem: TrackedProblem, endedAtMs: number | null): Problem[] =>
+    (endedAtMs ?? Infinity) > (ends.get(problem.follows ?? '') ?? -Infinity)
+      ? [toProblem(problem, endedAtMs)]
+      : [];
+  const allOpen = open.flatMap((problem) => listed(problem, null));
+  const allEnded = [...earlier, ...changes.ended.flatMap((problem) => listed(problem, problem.endedAtMs))];
   const ended = limit(allEnded);
   const droppedProblems = state.droppedProblems + allEnded.length - ended.length;
-  const omittedProblems = droppedProblems + Math.max(0, open.length - MAX_PROBLEMS);
-  const problems = [...ended, ...limit(open.map((problem) => toProblem(problem, null)))].toSorted(byStart);
+  const omittedProblems = droppedProblems + Math.max(0, allOpen.length - MAX_PROBLEMS);
+  const problems = [...ended, ...limit(allOpen)].toSorted(byStart);
   const isResolved = open.length === 0;
   const incident: Incident = {
     id: before?.id ?? idOf(cluster, revisionsOf(open.filter(({ follows }) => follows === null))[0]),

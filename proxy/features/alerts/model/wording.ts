@@ -195,7 +195,7 @@ export function wordChanges({ changed, ended }: Changes, report: Report): Wordin
   const { name, incident, open, situation } = report;
   const started = changed.filter((each) => !isConsequence(each));
   if (started.length > 0) return wordStarts({ changed: started, ended }, report);
-  const news = preferring(ended, isEndNews);
+  const news = open.length === 0 ? preferring(ended, isEndNews) : ended.filter(isEndNews);
   if (open.length === 0) {
     const title = isClosed(ended, situation)
       ? sentences(`${name}: no longer monitored`)
@@ -217,7 +217,7 @@ export function wordChanges({ changed, ended }: Changes, report: Report): Wordin
   return {
     title:
       news.length === 0
-        ? titleOf(changed, asTitle, `${name}:`)
+        ? titleOf(changed, asTitle, `${name}:`) || sentences(`${name}:`, still)
         : `${titleOf(news, asEnded, `${name}:`)}; ${still}`,
     text: sentences(
       back === undefined
