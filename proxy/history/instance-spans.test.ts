@@ -29,11 +29,11 @@ const INSTANCE = {
   createdAtMs: null,
   lastUsedAtMs: null,
 };
-const on = (location: string, fromMs: number, status: string | null): Fact => ({
+const on = (location: string, fromMs: number, status: string | null, fields = {}): Fact => ({
   kind: `instance@${location}`,
   name: 'default/db-1',
   fromMs,
-  value: status === null ? null : { ...INSTANCE, location, status },
+  value: status === null ? null : { ...INSTANCE, location, status, ...fields },
 });
 
 const spansOf = (facts: Fact[], gaps: DataGap[] = []) =>
@@ -74,4 +74,18 @@ test('does not take the Error status on an offline member as observed', () => {
     '10-30 Running a',
     '30-100 unknown a',
   ]);
+});
+
+test.each([
+  ['restarted', on('a', 60, 'Running', { lastUsedAtMs: 55 }), [[30, 55]]],
+  ['was healed', on('b', 60, 'Running', { lastUsedAtMs: 55 }), [[30, 55]]],
+  ['stayed stopped', on('a', 60, 'Stopped', { stoppedWithMember: true }), [[30, 60]]],
+  ['kept running', on('a', 60, 'Running'), []],
+])('finds the downtime with its host of an instance that %s', (_, next, expected) => {
+  const lost = on('a', 30, 'Unknown', { lastKnown: { status: 'Running', atMs: 29 } });
+  const facts = [list(0), on('a', 0, 'Running'), lost, next];
+  const spans = instanceSpans({ facts, gaps: [], fromMs: 10, toMs: 100, unreadable: [] });
+  expect(spans.filter((span) => span.downWithHost).map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual(
+    expected,
+  );
 });

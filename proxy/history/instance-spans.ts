@@ -19,11 +19,32 @@ export type SpanInputs = {
 
 const UNKNOWN = 'Unknown';
 
+/** Returns the outages of its host that the instance did not survive, as its next reading shows. */
+function hostDowntimes(facts: readonly Fact[]): { fromMs: number; toMs: number }[] {
+  const own = facts.filter(({ kind, value }) => memberOfInstanceKind(kind) !== null && value !== null);
+  let lost: { fromMs: number; lastUsedAtMs: number | null } | undefined;
+  return own
+    .toSorted((a, b) => a.fromMs - b.fromMs)
+    .flatMap((fact) => {
+      const instance = readRow(InstanceFact, fact, []);
+      if (instance === undefined) return [];
+      const { status, lastKnown, lastUsedAtMs, stoppedWithMember } = instance;
+      if (status === UNKNOWN && lastKnown !== undefined) lost ??= { fromMs: fact.fromMs, lastUsedAtMs };
+      if (status === UNKNOWN || lost === undefined) return [];
+      const { fromMs } = lost;
+      const startedAtMs = lastUsedAtMs === lost.lastUsedAtMs ? 0 : (lastUsedAtMs ?? 0);
+      const toMs = stoppedWithMember ? fact.fromMs : Math.min(fact.fromMs, startedAtMs);
+      lost = undefined;
+      return toMs > fromMs ? { fromMs, toMs } : [];
+    });
+}
+
 export function instanceSpans({ facts, gaps, fromMs, toMs, unreadable }: SpanInputs): InstanceSpan[] {
   const statusByMember = new Map<string, string>();
   const unreachable = new Set<string>();
   let isListFresh = false;
   let openGaps = 0;
+  let isHostDown = false;
 
   const apply = (fact: Fact): void => {
     const host = memberOfInstanceKind(fact.kind);
@@ -43,13 +64,22 @@ export function instanceSpans({ facts, gaps, fromMs, toMs, unreadable }: SpanInp
   const current = (): Omit<InstanceSpan, 'fromMs' | 'toMs'> => {
     const [member = null, status = null] = [...statusByMember].at(-1) ?? [];
     if (openGaps > 0 || !isListFresh || status === UNKNOWN || (member !== null && unreachable.has(member)))
-      return { state: 'unknown', status: null, member };
+      return {
+        state: 'unknown',
+        status: null,
+        member,
+        ...(isHostDown && openGaps === 0 && { downWithHost: true }),
+      };
     return { state: member === null ? 'absent' : 'observed', status, member };
   };
 
   const steps = [
     { atMs: fromMs, run: () => {} },
     ...facts.map((fact) => ({ atMs: fact.fromMs, run: () => apply(fact) })),
+    ...hostDowntimes(facts).flatMap((down) => [
+      { atMs: down.fromMs, run: () => void (isHostDown = true) },
+      { atMs: down.toMs, run: () => void (isHostDown = false) },
+    ]),
     ...gaps.flatMap((gap) => [
       { atMs: gap.fromMs, run: () => void (openGaps += 1) },
       { atMs: gap.toMs ?? toMs, run: () => void (openGaps -= 1) },
@@ -62,7 +92,12 @@ export function instanceSpans({ facts, gaps, fromMs, toMs, unreadable }: SpanInp
     const endMs = Math.min(steps[index + 1]?.atMs ?? toMs, toMs);
     if (atMs < fromMs || endMs <= atMs) continue;
     const [last, next] = [spans.at(-1), current()];
-    if (last?.state === next.state && last.status === next.status && last.member === next.member)
+    if (
+      last?.state === next.state &&
+      last.status === next.status &&
+      last.member === next.member &&
+      last.downWithHost === next.downWithHost
+    )
       last.toMs = endMs;
     else spans.push({ fromMs: atMs, toMs: endMs, ...next });
   }

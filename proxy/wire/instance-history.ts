@@ -20,6 +20,11 @@ export const InstanceSpan = z.object({
   state: z.enum(['observed', 'unknown', 'absent']),
   status: z.nullable(z.string()),
   member: z.nullable(z.string()),
+  /**
+   * Set on an `unknown` span of an unreachable member if the instance was afterwards found stopped with its host,
+   * or started again. The span then counts as downtime.
+   */
+  downWithHost: z.exactOptional(z.literal(true)),
 });
 export type InstanceSpan = z.infer<typeof InstanceSpan>;
 

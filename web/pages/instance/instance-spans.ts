@@ -7,6 +7,7 @@ const isRunning = ({ state, status }: InstanceSpan): boolean =>
 
 /** Returns null for the time in which the instance did not exist, which is not drawn. */
 export function spanShape(span: InstanceSpan): StatusShapeKind | null {
+  if (span.downWithHost) return 'offline';
   if (span.state !== 'observed') return span.state === 'unknown' ? 'unknown' : null;
   if (isRunning(span)) return 'online';
   if (span.status === 'Error') return 'offline';
@@ -14,7 +15,8 @@ export function spanShape(span: InstanceSpan): StatusShapeKind | null {
   return span.status === 'Stopped' || span.status === 'Frozen' ? 'evacuated' : 'attention';
 }
 
-export function describeSpan({ state, status, member }: InstanceSpan): string {
+export function describeSpan({ state, status, member, downWithHost }: InstanceSpan): string {
+  if (downWithHost) return `Down with ${member}`;
   if (state === 'absent') return 'Did not exist';
   if (state === 'unknown' || status === null) return 'Unknown';
   return member === null || member === '' ? status : `${status} on ${member}`;
@@ -23,13 +25,13 @@ export function describeSpan({ state, status, member }: InstanceSpan): string {
 const totalMs = (spans: readonly InstanceSpan[]): number =>
   spans.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
 
-/** Unknown time counts as neither uptime nor downtime. */
+/** Unknown time counts as neither uptime nor downtime, unless the instance went down with its host. */
 export const uptimeOf = (
   spans: readonly InstanceSpan[],
 ): { runningMs: number; observedMs: number; unknownMs: number } => ({
   runningMs: totalMs(spans.filter(isRunning)),
-  observedMs: totalMs(spans.filter(({ state }) => state === 'observed')),
-  unknownMs: totalMs(spans.filter(({ state }) => state === 'unknown')),
+  observedMs: totalMs(spans.filter(({ state, downWithHost }) => state === 'observed' || downWithHost)),
+  unknownMs: totalMs(spans.filter(({ state, downWithHost }) => state === 'unknown' && !downWithHost)),
 });
 
 export type Placement = { member: string; fromMs: number; toMs: number; runningMs: number };
