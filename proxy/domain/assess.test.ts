@@ -183,6 +183,21 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverri
   'instance-not-restarted': withProblem('not-restarted'),
   'instance-error': withProblem('error'),
   'instance-restart-loop': withProblem('restart-loop'),
+  'workload-down': {
+    problems: [
+      {
+        key: 'workload/node-3',
+        code: 'workload-down',
+        level: 'degraded',
+        state: 'present',
+        subject: { kind: 'member', name: 'node-3', member: 'node-3' },
+        members: ['node-3'],
+        params: { pending: ['db'], pendingCount: 1 },
+        since: { atMs: NOW_MS - FOR_MS, witnessed: true },
+        seenAtMs: NOW_MS - FOR_MS,
+      },
+    ],
+  },
   'pool-unavailable': withUnavailable('pool'),
   'network-unavailable': withUnavailable('network'),
   'probe-stale': { members: [one, two, { ...three, probe: answering({ ageMs: FOR_MS }) }] },
