@@ -23,6 +23,10 @@ export function RecoverySteps({ snapshot, verdict: { quorum, reasons }, nowMs }:
   if (steps.length === 0) return null;
   // Notices do not cause the cluster's status, so their step only follows those that do.
   steps.push(...instanceNoticeSteps(reasons, snapshot, MAX_LISTED));
+  const hasDetails = steps.some(
+    ({ commands, recovery, serverError }) =>
+      commands.length > 0 || recovery !== undefined || Boolean(serverError),
+  );
   return (
     <section
       aria-label="What to do"
@@ -30,14 +34,16 @@ export function RecoverySteps({ snapshot, verdict: { quorum, reasons }, nowMs }:
     >
       <header className="flex items-center justify-between gap-4">
         <h2 className="font-semibold">What to do</h2>
-        <Button
-          look="link"
-          aria-expanded={expanded}
-          onClick={() => setExpanded(!expanded)}
-          className={`-my-0.5 min-h-6 text-sm ${steps.length > 1 || quorum.state === 'lost' ? '' : 'md:hidden'}`}
-        >
-          {expanded ? 'Hide details' : 'Show details'}
-        </Button>
+        {hasDetails && (
+          <Button
+            look="link"
+            aria-expanded={expanded}
+            onClick={() => setExpanded(!expanded)}
+            className={`-my-0.5 min-h-6 text-sm ${steps.length > 1 || quorum.state === 'lost' ? '' : 'md:hidden'}`}
+          >
+            {expanded ? 'Hide details' : 'Show details'}
+          </Button>
+        )}
       </header>
       <ol className="flex flex-col gap-2">
         {steps.map((step, index) => (

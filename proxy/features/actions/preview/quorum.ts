@@ -1,5 +1,5 @@
 /** Predicts how taking a member out of service affects database quorum. */
-import { type Voter, memberCondition, quorumWithout, votersOf, voteOf } from '../../../domain/conditions.ts';
+import { type Voter, quorumWithout, votersOf, voteOf } from '../../../domain/conditions.ts';
 import { nameList } from '../../../domain/problems/phrases.ts';
 import { isStandby, isVoter } from '../../../domain/roles.ts';
 import { shapeOf } from '../../../domain/member-status.ts';
@@ -41,7 +41,7 @@ export function evacuationQuorum(member: Member, context: Context): Effect[] {
   // Evacuated voters still count toward quorum, but are likely to be shut down for maintenance soon.
   const evacuated = snapshot.members
     .filter((each) => each !== member && shapeOf(each.status) === 'evacuated' && isVoter(each.roles))
-    .flatMap((each) => (memberCondition(each, snapshot, nowMs) === 'up' ? each.server_name : []));
+    .flatMap((each) => (voteOf(each, snapshot, nowMs) === 'present' ? each.server_name : []));
   if (quorumWithout(votes, [name, ...evacuated]).state !== 'holds') {
     const names = nameList(evacuated);
     const verb = evacuated.length === 1 ? 'is' : 'are';
