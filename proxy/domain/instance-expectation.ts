@@ -47,7 +47,7 @@ export type Absence = InstanceRef & {
   lastRunningAtMs: number | null;
   /** The instance's start time before the absence. It is unchanged if the instance kept running. */
   lastUsedAtMs?: number | null;
-  /** Set once the instance's member was unreachable. */
+  /** Set once the instance's member was unreachable or has restarted. */
   outage?: { member: string; since: Since };
   /** Set if an operator's work stopped the instance. `parked` means that it then waited for the restore. */
   work?: { member: string; kind: MaintenanceKind; failed?: boolean; parked?: boolean };
@@ -140,10 +140,10 @@ export function withCircumstances(absence: Absence, observed: InstanceObservatio
   return { ...absence, work: followWork(work, members.get(work.member) ?? member) };
 }
 
-export type Diagnosis = Pick<InstanceProblem, 'kind' | 'since' | 'lastRunningAtMs' | 'cause'>;
+type Diagnosis = Pick<InstanceProblem, 'kind' | 'since' | 'lastRunningAtMs' | 'cause'>;
 
 /** What applies if the instance is still down at `dueAtMs`. Without a problem, the stop was requested. */
-type Deadline = { dueAtMs: number; problem: Diagnosis | null };
+type Deadline = { dueAtMs: number; problem: Diagnosis | null; isBooting?: boolean };
 
 export type Allowances = {
   /** When the instance was last excused, or else when this process first compared it. */
@@ -191,6 +191,7 @@ function afterHostOutage(
     dueAtMs:
       Math.max(backAtMs, allowed.excusedAtMs, allowed.busyAtMs) +
       (isBack ? AUTOSTART_MS + allowed.bootDelayMs() : SHUTDOWN_MS),
+    isBooting: isBack,
     problem: {
       kind: 'not-restarted',
       since: outage?.since ?? stoppedSince(absence),

@@ -92,6 +92,13 @@ describe('the workload of a member', () => {
     });
   });
 
+  it('is down after a reboot that Rollcall missed', () => {
+    const s = begin();
+    s.set('db', 'Stopped', { stoppedWithMember: true });
+    s.restart(MINUTE);
+    expect(sentences(s)).toContain('node-2 is back. Still down: db.');
+  });
+
   it('keeps running if only the daemon was down', () => {
     const s = begin();
     s.memberDown('node-2');

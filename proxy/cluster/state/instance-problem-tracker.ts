@@ -125,7 +125,7 @@ export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): 
     problems.get(id)?.kind === 'restart-loop' ? undefined : problems.get(id);
   /** Whether the instance holds up the end of its member's outage. */
   const isAwaited = (id: string, { outage, work }: Absence): boolean => {
-    if (outage === undefined || work?.parked || stopProblemOf(id)) return false;
+    if (outage === undefined || work?.parked || work?.kind === 'evacuate' || stopProblemOf(id)) return false;
     const instance = state.instances.get(id);
     return instance === undefined || isWorkload(instance, deps.watch());
   };
@@ -176,7 +176,8 @@ export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): 
     const isHealed = location !== absence.member && members.get(absence.member)?.evacuatedBy !== undefined;
     if (isAwaited(id, absence)) {
       const result = hasKeptRunning ? 'keptRunning' : isHealed ? 'healed' : 'restarted';
-      workloads.settle(absence, result, { member: location, at: at ?? { atMs: nowMs, witnessed: false } });
+      const back = hasKeptRunning && member.probe.state === 'answering' ? member.probe.since : at;
+      workloads.settle(absence, result, { member: location, at: back ?? { atMs: nowMs, witnessed: false } });
     }
     if (absence.outage ?? absence.work ?? absence.noticedAtMs < member.probe.since.atMs)
       busyAtMs.set(location, nowMs);
@@ -201,12 +202,15 @@ export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): 
       tracked.excusedAtMs = nowMs;
       return;
     }
-    const { dueAtMs, problem } = deadlineOf(absence, observed, {
+    const { dueAtMs, problem, isBooting } = deadlineOf(absence, observed, {
       excusedAtMs: (tracked.excusedAtMs ??= nowMs),
       busyAtMs: busyAtMs.get(location) ?? 0,
       bootDelayMs: () => (bootDelays ??= bootDelaysOf(state.instances.values())).get(location) ?? 0,
       isLooping: problems.get(id)?.kind === 'restart-loop',
     });
+    // The outage itself can have been too short to observe, or fallen into a data gap.
+    if (isBooting && problem && !absence.outage && snapshot.rings.operations.status !== 'pending')
+      tracked.absence = { ...absence, outage: { member: absence.member, since: problem.since } };
     if (readAtMs < dueAtMs || (status !== 'Stopped' && status !== 'Error'))
       return read(tracked, dueAtMs, nowMs);
     if (problem === null) return release(state, id, { outcome: 'stopped' });

@@ -16,7 +16,7 @@ type WorkloadResult = (typeof RESULTS)[number];
 export type Workloads = {
   /** Counts an instance as pending until the next `collect`. */
   awaits(absence: Absence, instance: Instance | undefined): void;
-  /** `started` is set if the instance was started again at a known time. */
+  /** `started` says where and since when the instance is back. */
   settle(absence: Absence, result: WorkloadResult, started?: { member: string; at: Since }): void;
   /** A workload without pending instances is returned one last time, with its end. */
   collect(members: ReadonlyMap<string, Member>): Map<string, Workload>;
@@ -34,7 +34,10 @@ function hasRebooted(tally: Tally, member: Member | undefined): boolean | null {
   if (member?.probe.state !== 'answering') return null;
   const bootMs = bootedAtMs(member);
   const isCurrent = (member.vitals.stateAtMs ?? 0) >= Math.max(member.probe.since.atMs, tally.since.atMs);
-  return bootMs === null || !isCurrent ? null : bootMs > tally.since.atMs - DETECTION_MS;
+  if (bootMs === null || !isCurrent) return null;
+  if (bootMs > tally.since.atMs - DETECTION_MS) return true;
+  // An outage whose start was not observed can have begun before the boot.
+  return tally.since.witnessed ? false : null;
 }
 
 function endOf(tally: Tally): InstanceProblemEnd {

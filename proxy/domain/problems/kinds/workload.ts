@@ -75,6 +75,7 @@ export const workloadDown: ProblemKind = {
     return [...workloads].flatMap(([member, { since, params, end }]): Finding[] => {
       const known = records.get(workloadKey(member));
       const isOutage =
+        countOf({ params }, 'pending') > countOf({ params }, 'unknown') ||
         (known !== undefined && isOpenProblem(known)) ||
         outageBehind(member, since.atMs, records) !== undefined;
       if (end !== undefined || !isOutage) return [];
