@@ -127,6 +127,8 @@ export function withCircumstances(absence: Absence, observed: InstanceObservatio
     return withCircumstances({ ...absence, member: instance.location }, observed);
   if (instance.status === UNKNOWN) {
     if (absence.outage !== undefined || absence.work !== undefined) return absence;
+    // A member that fails only because of a certificate has no outage.
+    if (['untrusted', 'pin-mismatch'].includes(member.probe.failure?.kind ?? '')) return absence;
     const lost = member.probe.state === 'silent' ? member.probe.since : undefined;
     const isLostSince =
       absence.cause === 'unobserved' && lost && lost.atMs > snapshot.observedAtMs - MINUTE_MS;
