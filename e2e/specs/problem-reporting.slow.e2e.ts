@@ -47,7 +47,7 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
     'pool local was unavailable on node-3',
   );
   const report = await (await page.request.get(EXPORT)).text();
-  expect(report).toMatch(/Storage pool local was unavailable on node-3 for .*\*\*, since .* depended on/);
+  expect(report).toMatch(/depended on .* Storage pool local was unavailable on node-3 for .*, since /);
 });
 
 test('reports a watched instance that stops without a request', async ({ board, page, sim, chat }) => {

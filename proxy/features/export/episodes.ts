@@ -48,6 +48,9 @@ function episodeOf(problems: EpisodeProblem[], all: readonly Timed[], nowMs: num
 /** A problem that began this long before the range is the background of what happened in it. */
 const BACKGROUND_MS = 10 * MINUTE_MS;
 
+/** A problem that follows a recovery this closely, such as a pool that is missing after a boot, belongs to it. */
+const SETTLE_MS = 15_000;
+
 /** Returns the episodes of a range, worst first. As in an incident, a consequence prolongs its cause. */
 export function episodesOf(problems: readonly ProblemRecord[], fromMs: number, nowMs: number): Episode[] {
   const isOld = ({ since }: Timed): boolean => since.atMs < fromMs - BACKGROUND_MS;
@@ -56,7 +59,7 @@ export function episodesOf(problems: readonly ProblemRecord[], fromMs: number, n
     const isConsequence = problem.causedBy !== undefined && !problem.planned && problem.level !== 'notice';
     if (!isFault(problem) && !isConsequence) continue;
     const last = groups.at(-1);
-    if (last?.isOld === isOld(problem) && problem.since.atMs <= last.toMs) {
+    if (last?.isOld === isOld(problem) && problem.since.atMs <= last.toMs + SETTLE_MS) {
       last.all.push(problem);
       last.toMs = Math.max(last.toMs, endOf(problem));
     } else groups.push({ isOld: isOld(problem), toMs: endOf(problem), all: [problem] });

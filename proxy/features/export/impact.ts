@@ -80,6 +80,7 @@ export async function readMemberImpact(
       const members = snapshot.members.filter(({ server_name }) => server_name === member);
       for (const { cause } of diagnoseUnreachable(members, snapshot, snapshot.observedAtMs))
         causes.add(cause);
+      if (causes.has('no-response')) break;
     }
     // An undetermined sample is no contradiction: a killed daemon often resets the first probe.
     const isRefused = causes.has('daemon-down') || causes.has('daemon-down-idle');

@@ -10,11 +10,12 @@ import { formatPreciseDuration } from '../../domain/duration.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import type { ClusterIdentity } from '../../wire/snapshot.ts';
 import { type RangeHistory, summarize } from '../../domain/summary.ts';
+import { type EventCategory, categoryOf } from '../../domain/summary/event-counts.ts';
 import { summaryList } from '../../domain/summary/rank.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { productName } from '../../domain/member-status.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
-import { MIGRATED } from '../../domain/instance-events.ts';
+import { foldMoveOccurrences } from '../../domain/instance-events.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
 import type { Passage, SummaryEntry } from '../../wire/review.ts';
 import type { Findings } from './findings.ts';
@@ -129,22 +130,20 @@ function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
   return table([...clock.titles, 'Cluster status', 'Description'], [row(fromMs, start), row(toMs, end)]);
 }
 
-const FAILED = 400;
+const LISTED_EVENTS: ReadonlySet<EventCategory> = new Set(['action', 'move', 'operation-failed']);
 
 /**
  * Whether the report lists the entry individually. Other entries are counted in the summary and included in
  * the CSV and JSON formats. The state of Rollcall's own requests (`part`) is only in those formats.
  */
 const isChange = (entry: ChronicleEntry): boolean =>
-  (entry.source === 'change' && entry.item.kind !== 'part') ||
-  entry.source === 'blind' ||
-  (entry.source === 'event' &&
-    (entry.item.kind === 'action' ||
-      (entry.item.kind === 'lifecycle' && entry.item.event.action === MIGRATED) ||
-      (entry.item.kind === 'operation' && entry.item.operation.status_code === FAILED)));
+  entry.source === 'change' ? entry.item.kind !== 'part' : entry.source !== 'note';
 
 function changes({ happenings, fromMs, toMs, cut }: Report, clock: Clock): string {
-  const entries = chronicle(happenings, fromMs, toMs).filter(isChange);
+  const occurrences = foldMoveOccurrences(happenings.occurrences).filter((each) =>
+    LISTED_EVENTS.has(categoryOf(each)),
+  );
+  const entries = chronicle({ ...happenings, occurrences }, fromMs, toMs).filter(isChange);
   if (entries.length === 0) return 'None.';
   const rows = entries.map((entry) => [
     ...clock.cells(entry.atMs),
