@@ -66,11 +66,11 @@ function lineKind(problem: ProblemRecord): SummaryLineKind {
 
 type Section = 'critical' | 'outages' | 'instances' | 'planned' | 'minor';
 
-/** Returns null for a notice that only describes the cluster, such as its failure domains. */
+/** Returns null for a notice that is never notified, such as a pool that is merely filling up. */
 function sectionOf(problem: ProblemRecord): Section | null {
   const { code, level, subject, planned } = problem;
   if (planned) return level === 'notice' ? 'planned' : 'minor';
-  if (!isReported(problem)) return level === 'notice' && KINDS[code].notifies === 'none' ? null : 'minor';
+  if (!isReported(problem)) return level === 'notice' && KINDS[code].notifies !== 'all' ? null : 'minor';
   if (subject.kind === 'instance') return 'instances';
   return level === 'critical' ? 'critical' : 'outages';
 }

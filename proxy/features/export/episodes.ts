@@ -70,7 +70,7 @@ export function episodesOf(problems: readonly ProblemRecord[], fromMs: number, n
       (a, b) =>
         rankOf(b.worst) - rankOf(a.worst) ||
         Number(isOld(a)) - Number(isOld(b)) ||
-        worstFirst(nowMs)(a.worst, b.worst),
+        knownDuration(b, nowMs) - knownDuration(a, nowMs),
     );
 }
 
