@@ -37,7 +37,7 @@ import { type Situation, membersWhere } from '../situation.ts';
 import { coveredByElection } from './database.ts';
 import { standaloneOutage, standaloneSentence } from './standalone.ts';
 
-export const memberRecovery: ProblemKind['recovery'] = byMember((member, situation) => {
+export const memberRecovery: ProblemKind['recovery'] = byMember((member, situation, { state }) => {
   const { snapshot, nowMs } = situation;
   const { probe, statusSince } = member;
   const condition = memberCondition(member, snapshot, nowMs);
@@ -47,7 +47,10 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
     return isResponding ? 'recovering' : 'unobserved';
   if (!isResponding) return condition === 'up' && hasNoRoute(probe) ? RECOVERED : 'unobserved';
   // The outage ended with the first response, unless the member stayed Offline for longer than a heartbeat.
-  return { outcome: 'recovered', at: awaitsHeartbeat(probe, statusSince.atMs) ? probe.since : statusSince };
+  if (awaitsHeartbeat(probe, statusSince.atMs)) return { outcome: 'recovered', at: probe.since };
+  // Healing hides the status of a partitioned member, which responds to probes throughout.
+  if (member.evacuatedBy !== undefined) return 'unobserved';
+  return { outcome: 'recovered', at: { ...statusSince, witnessed: statusSince.witnessed && state !== 'unobserved' } };
 });
 
 const phase = (state: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
