@@ -52,10 +52,7 @@ const missingFrom = <T>(items: readonly T[], others: readonly T[], keyOf: (item:
 };
 
 const noteOf = (resource: UnavailableResource): string | null =>
-  [
-    resource.since.witnessed ? null : 'Already unavailable at the first check.',
-    describeDependents([resource]),
-  ]
+  [resource.since.witnessed ? null : 'It may have failed before this check.', describeDependents([resource])]
     .filter((sentence) => sentence !== null)
     .join(' ') || null;
 

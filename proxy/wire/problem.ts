@@ -43,7 +43,7 @@ export const ProblemRecord = z.extend(Diagnosis, {
   state: z.enum(['present', 'recovering', 'unobserved']),
   /** Set while the problem is no longer detected, but there is no evidence of a recovery either. */
   awaitsEvidence: z.exactOptional(z.literal(true)),
-  /** Set once the problem was unobserved: when it was last known to be present. */
+  /** Set unless `state` is `present`: when the problem was last known to be present. */
   lastPresentAtMs: z.exactOptional(z.number()),
   /** The most serious phase, if the problem has since become milder or started to recover. */
   worst: z.exactOptional(Diagnosis),

@@ -38,7 +38,7 @@ function advance(problem: ProblemRecord, { planned, ...found }: Detected, lastMs
   const { since, seenAtMs, earlierStarts, causedBy } = problem;
   const { code, level, params } = atWorst(problem);
   const isMilder = found.state === 'recovering' || LEVEL_RANK[found.level] < LEVEL_RANK[level];
-  const lastPresentAtMs = problem.lastPresentAtMs ?? (found.state === 'unobserved' ? lastMs : undefined);
+  const lastPresentAtMs = problem.lastPresentAtMs ?? lastMs;
   return {
     ...found,
     since,
@@ -46,7 +46,7 @@ function advance(problem: ProblemRecord, { planned, ...found }: Detected, lastMs
     ...(earlierStarts && { earlierStarts }),
     ...(causedBy !== undefined && { causedBy }),
     ...(isMilder && { worst: { code, level, params } }),
-    ...(found.state !== 'present' && lastPresentAtMs !== undefined && { lastPresentAtMs }),
+    ...(found.state !== 'present' && { lastPresentAtMs }),
     ...(planned && (problem.planned ?? lastMs - seenAtMs < LATE_PLAN_MS) && { planned }),
   };
 }
@@ -54,8 +54,7 @@ function advance(problem: ProblemRecord, { planned, ...found }: Detected, lastMs
 /** Ends a problem that is no longer detected, but only on evidence of its recovery. */
 function conclude(problem: ProblemRecord, situation: Situation, lastMs: number): ProblemRecord {
   const recovery = KINDS[problem.code].recovery(problem, situation);
-  if (recovery === 'unobserved') return asUnobserved(problem, lastMs);
-  if (recovery === 'recovering') return { ...problem, state: recovery, awaitsEvidence: true };
+  if (typeof recovery === 'string') return { ...asUnobserved(problem, lastMs), state: recovery };
   const { nowMs } = situation;
   const { awaitsEvidence: _awaitsEvidence, lastPresentAtMs: afterMs, ...rest } = problem;
   const { atMs, witnessed } =

@@ -247,7 +247,8 @@ function nextProbe(was: Probe, { finding, atMs: nowMs }: TimedProbeFinding, fram
     'failure' in finding ? finding.failure : 'outOfReach' in finding ? finding.outOfReach : null;
   const state = stateOf(finding);
   const ofThisRun = was.observedAtMs !== null && was.observedAtMs >= frame.watchedSinceMs;
-  const witnessed = ofThisRun && isProbeFresh(was, frame, nowMs);
+  // A member that rejected Rollcall's certificate may have been healthy long before it accepted it again.
+  const witnessed = ofThisRun && isProbeFresh(was, frame, nowMs) && was.failure?.kind !== 'untrusted';
   return {
     state,
     latencyMs: 'latencyMs' in finding ? Math.round(finding.latencyMs * 10) / 10 : null,

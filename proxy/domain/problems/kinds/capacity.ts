@@ -5,13 +5,14 @@ import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import type { UsageLimits } from '../../../wire/thresholds.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { isEvacuatedByOperator } from '../../maintenance.ts';
+import { hasNoRoute } from '../../member-status.ts';
 import { poolSpacesOf } from '../../pools.ts';
 import { memoryLimits, poolLimits } from '../../thresholds.ts';
 import { MINUTE_MS } from '../../time.ts';
 import { memoryShare, share } from '../../usage.ts';
 import { type Finding, type ProblemGroup, type ProblemKind, is, subjectOf, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
-import { byMember, byReading } from '../recovery.ts';
+import { RECOVERED, byMember, byReading, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
 /** The percentage rounds like the UI, but is 100 only if the resource is completely full. */
@@ -58,12 +59,23 @@ function isShared(name: string, reports: readonly FullPool[], { pools }: Cluster
 
 const usedShare = ({ pool }: FullPool): number => share(pool.usedBytes, pool.totalBytes);
 
+/** A reading stays fresh for minutes, but says nothing about the time since its member or the database failed. */
+const canReadPools = (member: Member, situation: Situation): boolean =>
+  isListReadable(situation) &&
+  member.status !== 'Offline' &&
+  (hasNoRoute(member.probe) ||
+    (member.probe.state === 'answering' && (member.vitals.poolsAtMs ?? 0) >= member.probe.since.atMs));
+
 /** An unavailable pool reports no usage. */
-const byPoolReading = byMember(({ vitals, unavailable }, { snapshot, nowMs }, { subject }) =>
-  unavailable?.some(({ kind, name }) => kind === 'pool' && name === subject.name) === true
+const byPoolReading = byMember((member, situation, { subject }) => {
+  const recovery = byReading(member.vitals.poolsAtMs, situation.snapshot.rings.pools, situation.nowMs);
+  const isUnavailable = member.unavailable?.some(
+    ({ kind, name }) => kind === 'pool' && name === subject.name,
+  );
+  return recovery === RECOVERED && (isUnavailable === true || !canReadPools(member, situation))
     ? 'unobserved'
-    : byReading(vitals.poolsAtMs, snapshot.rings.pools, nowMs),
-);
+    : recovery;
+});
 
 export const poolFull: ProblemKind = {
   detect: (situation) =>
@@ -77,6 +89,8 @@ export const poolFull: ProblemKind = {
           usedShare(report),
           limits,
           report.member,
+        ).map((finding): Finding =>
+          canReadPools(report.member, situation) ? finding : { ...finding, state: 'unobserved' },
         ),
       );
     }),

@@ -50,7 +50,10 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   if (awaitsHeartbeat(probe, statusSince.atMs)) return { outcome: 'recovered', at: probe.since };
   // Healing hides the status of a partitioned member, which responds to probes throughout.
   if (member.evacuatedBy !== undefined) return 'unobserved';
-  return { outcome: 'recovered', at: { ...statusSince, witnessed: statusSince.witnessed && state !== 'unobserved' } };
+  return {
+    outcome: 'recovered',
+    at: { ...statusSince, witnessed: statusSince.witnessed && state !== 'unobserved' },
+  };
 });
 
 const phase = (state: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
@@ -90,7 +93,9 @@ export const offline: ProblemKind = {
     // An upgraded member has no heartbeat at first, as after any restart.
     const upgraded = upgradeOf(situation.snapshot)?.waiting ?? [];
     return listedOffline(situation, false).flatMap((member) =>
-      upgraded.includes(member) ? [] : outageOf(member),
+      upgraded.includes(member)
+        ? []
+        : outageOf(member, { state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present' }),
     );
   },
   label: 'offline',
