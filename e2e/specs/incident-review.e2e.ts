@@ -31,7 +31,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
       .getByRole('link', { name: /node-\d/ })
       .first(),
   ).toContainText('node-3');
-  await expect(panel('Problems')).toContainText('2 of 2 open');
+  await expect(panel('Problems')).toContainText('1 of 1 open');
   await expect(panel('Impact').getByRole('link').first()).toHaveAttribute(
     'href',
     /^\/clusters\/prod\/instances\//,
