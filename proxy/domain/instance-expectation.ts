@@ -9,6 +9,7 @@ import { stopsInstance } from './instance-requests.ts';
 import { UNKNOWN } from './instance.ts';
 import { evacuationBehind, isEvacuatedByOperator, runningMaintenance } from './maintenance.ts';
 import type { MaintenanceKind } from './operation.ts';
+import { downSince } from './problems/phrases.ts';
 import { HOUR_MS, MINUTE_MS } from './time.ts';
 import { unreachableSinceMs } from './unknown-instances.ts';
 
@@ -63,6 +64,10 @@ export type InstanceObservation = {
 
 const RUNNING: ReadonlySet<string> = new Set(['Running', 'Ready', 'Frozen', 'Freezing', 'Thawed']);
 export const isRunningStatus = (status: string): boolean => RUNNING.has(status);
+
+/** The server lists the instances of an offline member as Error. */
+export const isUnreadable = ({ instance: { status }, member }: InstanceObservation): boolean =>
+  status === UNKNOWN || (status === 'Error' && member.status === 'Offline');
 
 export function missingResource({ instance, member }: InstanceObservation): InstanceProblem['needs'] {
   const { pools, networks, project } = instance;
@@ -125,11 +130,11 @@ export function withCircumstances(absence: Absence, observed: InstanceObservatio
   // Events keep the old name of a renamed member.
   if (!members.has(absence.member))
     return withCircumstances({ ...absence, member: instance.location }, observed);
-  if (instance.status === UNKNOWN) {
+  if (isUnreadable(observed)) {
     if (absence.outage !== undefined || absence.work !== undefined) return absence;
     // A member that fails only because of a certificate has no outage.
     if (['untrusted', 'pin-mismatch'].includes(member.probe.failure?.kind ?? '')) return absence;
-    const lost = member.probe.state === 'silent' ? member.probe.since : undefined;
+    const lost = downSince(member);
     const isLostSince =
       absence.cause === 'unobserved' && lost && lost.atMs > snapshot.observedAtMs - MINUTE_MS;
     return {
@@ -185,7 +190,8 @@ function afterHostOutage(
     cause === 'unobserved'
       ? outage !== undefined && (bootedAtMs(member) ?? 0) > lastRunningAtMs
       : returnedAtMs(member) > noticedAtMs;
-  if (!instance.stoppedWithMember && !hasRestarted && !isHealed) return null;
+  const wentDownWithHost = instance.stoppedWithMember === true || hasRestarted;
+  if (!wentDownWithHost && !isHealed) return null;
   const backAtMs = Math.max(returnedAtMs(member), snapshot.watchedSinceMs);
   const isBack =
     outage !== undefined || isHealed || backAtMs > (cause === 'unobserved' ? lastRunningAtMs : noticedAtMs);
@@ -196,7 +202,10 @@ function afterHostOutage(
     isBooting: isBack,
     problem: {
       kind: 'not-restarted',
-      since: outage?.since ?? stoppedSince(absence),
+      // If only the daemon was down, the instance stopped at an unknown time during the outage.
+      ...(wentDownWithHost || cause !== 'unobserved'
+        ? { since: outage?.since ?? stoppedSince(absence) }
+        : { since: { atMs: allowed.excusedAtMs, witnessed: false }, lastRunningAtMs }),
       cause: { kind: isHealed ? 'healing' : 'outage', member: absence.member },
     },
   };

@@ -29,8 +29,9 @@ function hostDowntimes(facts: readonly Fact[]): { fromMs: number; toMs: number }
       const instance = readRow(InstanceFact, fact, []);
       if (instance === undefined) return [];
       const { status, lastKnown, lastUsedAtMs, stoppedWithMember } = instance;
-      if (status === UNKNOWN && lastKnown !== undefined) lost ??= { fromMs: fact.fromMs, lastUsedAtMs };
-      if (status === UNKNOWN || lost === undefined) return [];
+      if (lastKnown !== undefined || (status === 'Error' && lastUsedAtMs !== null))
+        lost ??= { fromMs: fact.fromMs, lastUsedAtMs };
+      if (status === UNKNOWN || status === 'Error' || lost === undefined) return [];
       const { fromMs } = lost;
       const startedAtMs = lastUsedAtMs === lost.lastUsedAtMs ? 0 : (lastUsedAtMs ?? 0);
       const toMs = stoppedWithMember ? fact.fromMs : Math.min(fact.fromMs, startedAtMs);

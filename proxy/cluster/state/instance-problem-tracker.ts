@@ -12,6 +12,7 @@ import {
   deadlineOf,
   isExcused,
   isRunningStatus,
+  isUnreadable,
   missingResource,
   withCircumstances,
 } from '../../domain/instance-expectation.ts';
@@ -275,7 +276,7 @@ export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): 
         else onDown(id, tracked, observed);
       }
       if (absent.has(id) && isAwaited(id, tracked.absence))
-        workloads.awaits(tracked.absence, observed?.instance);
+        workloads.awaits(tracked.absence, observed !== undefined && !isUnreadable(observed));
     }
     for (const [id, problem] of problems) {
       const observed = observe(id);

@@ -2,8 +2,6 @@
 import { type InstanceProblemEnd, type Workload, countOf, namesIn } from '../../domain/instance-evidence.ts';
 import { type Absence, bootedAtMs } from '../../domain/instance-expectation.ts';
 import { qualifiedName } from '../../domain/instance-name.ts';
-import { UNKNOWN } from '../../domain/instance.ts';
-import type { Instance } from '../../wire/instance.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 
@@ -15,7 +13,7 @@ type WorkloadResult = (typeof RESULTS)[number];
 
 export type Workloads = {
   /** Counts an instance as pending until the next `collect`. */
-  awaits(absence: Absence, instance: Instance | undefined): void;
+  awaits(absence: Absence, isSeenDown: boolean): void;
   /** `started` says where and since when the instance is back. */
   settle(absence: Absence, result: WorkloadResult, started?: { member: string; at: Since }): void;
   /** A workload without pending instances is returned one last time, with its end. */
@@ -62,12 +60,12 @@ export function createWorkloads(recorded: readonly ProblemRecord[]): Workloads {
   for (const result of RESULTS) Object.assign(noResults, { [result]: [], [`${result}Count`]: 0 });
 
   return {
-    awaits(absence, instance) {
+    awaits(absence, isSeenDown) {
       if (absence.outage === undefined) return;
       const { member, since } = absence.outage;
       const tally = tallies.get(member) ?? open(member, since, noResults);
       tally.pending.push(qualifiedName(absence));
-      if (instance === undefined || instance.status === UNKNOWN) tally.unknownCount += 1;
+      if (!isSeenDown) tally.unknownCount += 1;
     },
     settle(absence, result, started) {
       const tally = absence.outage && tallies.get(absence.outage.member);

@@ -109,10 +109,11 @@ function causedBy(
   } = problem;
   if (cause === undefined && needs === undefined) return undefined;
   const member = textParam(problem, 'causeMember');
+  const workload = others.get(workloadKey(member));
   // The member's record can have expired during a long boot.
   const outage =
     cause === 'outage' || cause === 'healing'
-      ? (outageBehind(member, since.atMs, others) ?? others.get(workloadKey(member)))
+      ? (outageBehind(member, Math.min(since.atMs, workload?.since.atMs ?? Infinity), others) ?? workload)
       : undefined;
   return (
     outage ??
