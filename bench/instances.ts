@@ -37,7 +37,11 @@ async function peakMemory(proxies: readonly RollcallActor[], forMs: number): Pro
 /** Stops instances from inside, and returns the time until the stream reports each problem. */
 async function stopDelays(rollcall: RollcallActor, { controlUrl }: Upstream): Promise<number[]> {
   const { value } = InstancesResponse.parse(await getJson(rollcall, 'instances'));
-  const running = value?.filter(({ status, ephemeral }) => status === 'Running' && !ephemeral) ?? [];
+  // The stop of a virtual machine is reported later, because it may be a reboot.
+  const running =
+    value?.filter(
+      ({ type, status, ephemeral }) => type === 'container' && status === 'Running' && !ephemeral,
+    ) ?? [];
   const controller = new AbortController();
   const { body } = await fetch(`${rollcall.url}/api/stream?cluster=${rollcall.key}`, controller);
   let received = '';

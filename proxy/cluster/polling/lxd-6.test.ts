@@ -5,6 +5,7 @@ import { startCluster } from '../../testing/watch.ts';
 import { assess } from '../../domain/assess.ts';
 import { describeChange } from '../../domain/change.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { trackProblems } from '../problems/tracker.ts';
 import { record } from '../../testing/record.ts';
 import { summarize } from '../../domain/summary.ts';
 import { intervalsOf } from '../../domain/intervals.ts';
@@ -42,9 +43,11 @@ async function watchWhile(happens: (stage: Stage) => Promise<void>) {
   if (!found.ok || found.value === undefined) throw new Error('there are no trails');
   const trails = found.value;
   const levels = intervalsOf(trails.levels, trails, fromMs, toMs);
+  const shown: ClusterSnapshot[] = [];
+  for (const each of watching.snapshots) shown.push(trackProblems(shown.at(-1) ?? each, each));
   const said: { second: number; sentence: string }[] = [];
   for (let atMs = fromMs; atMs < toMs; atMs += SECOND) {
-    const live = watching.snapshots.findLast(({ observedAtMs }) => observedAtMs <= atMs);
+    const live = shown.findLast(({ observedAtMs }) => observedAtMs <= atMs);
     if (live === undefined) throw new Error('nothing was published yet');
     const sentence = sentenceAt(live, atMs);
     const then = await past.view(atMs);
@@ -203,11 +206,15 @@ it('so it is told also once that member answers again', async () => {
   await pass(35 * SECOND);
   await sim.control.heal('node-3');
   await during(sim.control.start('node-3'));
-  const notices = (): string[] =>
+  const faults = (): string[] =>
     assess(watching.latest(), clock.nowMs()).reasons.flatMap(({ level, text }) =>
-      level === 'notice' ? [plain(text)] : [],
+      level === 'degraded' ? [plain(text)] : [],
     );
-  await until(() => expect(notices()).toContain('node-3 has been evacuated by the cluster itself.'));
+  await until(() =>
+    expect(faults()).toContain(
+      'node-3 has been evacuated by the cluster itself and stays evacuated until it is restored.',
+    ),
+  );
 });
 
 describe('a rolling upgrade of LXD 6', () => {
