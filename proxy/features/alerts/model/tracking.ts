@@ -104,7 +104,13 @@ function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment
   const leftMs = (problem: TrackedProblem): number => problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
   const groupOf = (problem: TrackedProblem): string =>
     isMemberOutage(problem) || isClusterOutage(problem) ? 'outage' : problem.cause;
-  const dueGroups = new Set(problems.filter((each) => isPending(each) && leftMs(each) <= 0).map(groupOf));
+  // An outage of the whole cluster hides a member's earlier one, which must not restart the delay.
+  const hasClusterOutage = problems.some((each) => isPending(each) && isClusterOutage(each));
+  const isHidden = (problem: TrackedProblem): boolean =>
+    hasClusterOutage && isMemberOutage(problem) && !problem.isOpen && problem.status === 'unobserved';
+  const dueGroups = new Set(
+    problems.filter((each) => (isPending(each) || isHidden(each)) && leftMs(each) <= 0).map(groupOf),
+  );
   return problems.map((problem) =>
     isPending(problem) && dueGroups.has(groupOf(problem)) && leftMs(problem) <= afterMs
       ? revise({ ...problem, isOpen: true }, problem.isFlapping ? 'flapping' : 'began')
