@@ -12,7 +12,7 @@ import { MINUTE_MS } from '../../time.ts';
 import { memoryShare, share } from '../../usage.ts';
 import { type Finding, type ProblemGroup, type ProblemKind, is, subjectOf, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
-import { RECOVERED, byMember, byReading, isListReadable } from '../recovery.ts';
+import { RECOVERED, byMember, byReading } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
 /** The percentage rounds like the UI, but is 100 only if the resource is completely full. */
@@ -61,7 +61,7 @@ const usedShare = ({ pool }: FullPool): number => share(pool.usedBytes, pool.tot
 
 /** A reading stays fresh for minutes, but says nothing about the time since its member or the database failed. */
 const canReadPools = (member: Member, situation: Situation): boolean =>
-  isListReadable(situation) &&
+  (member.vitals.poolsAtMs ?? 0) >= (situation.snapshot.parts.members.failingSinceMs ?? 0) &&
   member.status !== 'Offline' &&
   (hasNoRoute(member.probe) ||
     (member.probe.state === 'answering' && (member.vitals.poolsAtMs ?? 0) >= member.probe.since.atMs));

@@ -230,10 +230,9 @@ export const wrongAnswer: ProblemKind = {
       return isClusterWide ? [] : outageOf(member, { params, since: undefined });
     });
   },
-  recovery: (problem, situation) =>
-    situation.memberNamed(problem.subject.member)?.probe.state === 'wrong'
-      ? { outcome: 'superseded' }
-      : memberRecovery(problem, situation),
+  recovery: byMember(({ probe }, situation, problem) =>
+    probe.state === 'wrong' ? { outcome: 'superseded', at: probe.since } : memberRecovery(problem, situation),
+  ),
   label: 'unexpected response',
   sentence: ({ members }) =>
     `Unexpected response from ${namesOf(members)}: ${failureLabel(members[0]?.probe.failure?.kind ?? 'garbage')}.`,
