@@ -1,6 +1,6 @@
 import type { AffectedInstance } from '../../wire/review.ts';
 
-export const EFFECT_LABELS: Readonly<Record<AffectedInstance['effect'], string>> = {
+const EFFECT_LABELS: Readonly<Record<AffectedInstance['effect'], string>> = {
   unknown: 'Last seen running; state unknown while the member was down',
   'probably-running': 'Last seen running; probably kept running without the daemon',
   stopped: 'Stopped shortly before the member went down',

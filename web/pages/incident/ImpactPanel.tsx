@@ -1,5 +1,5 @@
 import { instanceLabel } from '~domain/instance.ts';
-import { EFFECT_LABELS } from '~domain/summary/effects.ts';
+import { effectLabel } from '~domain/summary/effects.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import type { AffectedInstance } from '~wire/review.ts';
 import { InstanceLink } from '../../components/InstanceLink.tsx';
@@ -12,7 +12,7 @@ import type { LoadedReview } from './useReview.ts';
 
 export function ImpactPanel({ cluster, review: { data, error } }: { cluster: string; review: LoadedReview }) {
   const instances = data?.instances ?? [];
-  const groups = Map.groupBy(instances, ({ member, effect }) => `${effect} ${member}`);
+  const groups = Map.groupBy(instances, ({ member, effect, outcome }) => `${outcome ?? effect} ${member}`);
   return (
     <Panel title="Impact" {...(instances.length > 0 && { count: counted(instances.length, 'instance') })}>
       {data === undefined && (
@@ -66,7 +66,7 @@ function InstanceGroup({ cluster, instances }: { cluster: string; instances: rea
             {' · '}
           </>
         )}
-        {EFFECT_LABELS[first.effect]}
+        {effectLabel(first)}
       </p>
     </>
   );
