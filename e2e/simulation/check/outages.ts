@@ -16,6 +16,7 @@ import {
 import { type Span, between, endOfWait, spansWhere } from './spans.ts';
 import {
   FRESH_MS,
+  GUEST_REBOOT_MS,
   INSTANCE_BOOT_MS,
   INSTANCE_EVENT_MS,
   INSTANCE_POLL_MS,
@@ -95,12 +96,18 @@ function memberOutages(frames: readonly Frame[], name: string): Outage[] {
 const isUnplanned = (cause: StopCause | null | undefined): boolean =>
   cause === 'died' || cause === 'host' || cause === 'failed-work';
 
-function instanceDueMs(frames: readonly Frame[], id: string, unplanned: Span, cause: StopCause): number {
+function instanceDueMs(
+  frames: readonly Frame[],
+  id: string,
+  unplanned: Span,
+  cause: StopCause,
+  eventMs: number,
+): number {
   const hasEvent = receivesEvents(frames, unplanned.fromMs);
   const down = during(frames, unplanned);
   const isBootSeen = cause === 'host' && down.every(({ view, truth }) => view && !truth.areEventsLost);
   let waitMs = INSTANCE_POLL_MS;
-  if (hasEvent || isBootSeen) waitMs = cause === 'died' ? INSTANCE_EVENT_MS : INSTANCE_BOOT_MS;
+  if (hasEvent || isBootSeen) waitMs = cause === 'died' ? eventMs : INSTANCE_BOOT_MS;
   let runningBefore = Infinity;
   return endOfWait(down, (frame) => {
     const name = instanceIn(frame, id)?.member;
@@ -119,8 +126,10 @@ function wasSeenRunning(frames: readonly Frame[], id: string, run: Span): boolea
   return endOfWait(during(frames, run), (frame) => (canRead(frame) ? waitMs : null)) < Infinity;
 }
 
-function instanceOutages(frames: readonly Frame[], instance: InstanceSetup): Outage[] {
-  const { id } = instance;
+function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { version }: Setup): Outage[] {
+  const { id, type } = instance;
+  const eventMs =
+    type === 'virtual-machine' && version.startsWith('lxd') ? GUEST_REBOOT_MS : INSTANCE_EVENT_MS;
   const names = [...new Set(frames.map((frame) => instanceIn(frame, id)?.name ?? id))];
   const spans = spansWhere(frames, (frame) => Boolean(instanceIn(frame, id)?.stopped));
   return spans.flatMap((span, index): Outage[] => {
@@ -142,7 +151,7 @@ function instanceOutages(frames: readonly Frame[], instance: InstanceSetup): Out
         names,
         member: state.member,
         unplanned,
-        dueMs: isDue ? instanceDueMs(frames, id, unplanned, state.stopped) : Infinity,
+        dueMs: isDue ? instanceDueMs(frames, id, unplanned, state.stopped, eventMs) : Infinity,
         lagMs: INSTANCE_EVENT_MS,
         instance,
         cause: state.stopped,
@@ -207,7 +216,7 @@ export function outagesOf(setup: Setup, frames: readonly Frame[]): Outage[] {
     ...members.flatMap(({ name }) => [...memberOutages(frames, name), ...poolOutages(frames, name)]),
     ...setup.instances
       .filter((each) => isVisible(setup, each))
-      .flatMap((each) => instanceOutages(frames, each)),
+      .flatMap((each) => instanceOutages(frames, each, setup)),
     ...quorumOutages(frames),
   ];
 }

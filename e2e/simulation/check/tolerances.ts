@@ -6,7 +6,7 @@ export const TICK_MS = 1000;
 export const POLL_MS = 2000;
 /** dashboard.md, Cluster status: data is current for three poll intervals. */
 export const FRESH_MS = 3 * POLL_MS;
-/** dashboard.md, Status messages. */
+/** problems.md, Members. */
 export const HEARTBEAT_MS = 10_000;
 /** dashboard.md, Member status: the server's own status lags by up to 30 s. */
 export const SERVER_STATUS_MS = 30_000 + FRESH_MS;
@@ -15,6 +15,8 @@ export const AFTERMATH_MS = 60_000;
 
 /** instances.md, Problems: `instance-stopped`. */
 export const INSTANCE_EVENT_MS = 2000 + FRESH_MS;
+/** instances.md, Problems: a virtual machine on LXD is given this long to reboot. */
+export const GUEST_REBOOT_MS = 15_000 + FRESH_MS;
 /** instances.md, Problems: `instance-not-restarted`. A member is back with its first heartbeat. */
 export const INSTANCE_BOOT_MS = HEARTBEAT_MS + 30_000 + FRESH_MS;
 /** instances.md, Missed events. */
