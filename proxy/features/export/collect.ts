@@ -11,7 +11,7 @@ import type { IncidentResponse } from '../../wire/incident.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { investigate } from './findings.ts';
 import { readLists } from './lists.ts';
-import type { Report } from './report.ts';
+import type { Report } from './report-data.ts';
 
 export type ExportData = Pick<Report, 'happenings' | 'cut' | 'start' | 'end' | 'findings' | 'incident'>;
 

@@ -8,7 +8,8 @@ import type { ReviewResponse } from '../../wire/review.ts';
 import { describeAction } from '../../domain/action.ts';
 import { actionsIn } from './opening/actions.ts';
 import { openingParagraph } from './opening/paragraph.ts';
-import { type Report, incidentReport, summaryOf } from './report.ts';
+import { incidentReport, summaryOf } from './report.ts';
+import type { Report } from './report-data.ts';
 
 export type Format = 'md' | 'csv' | 'json';
 

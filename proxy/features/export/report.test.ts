@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { assess } from '../../domain/assess.ts';
 import { ok } from '../../result.ts';
 import { type Findings, investigate } from './findings.ts';
-import { type Report, incidentReport } from './report.ts';
+import { incidentReport } from './report.ts';
 import { change, happened, note, operationEnded, warned } from '../../domain/testing/history.ts';
 import {
   NO_HEARTBEAT,
@@ -19,6 +19,7 @@ import { CLUSTER } from '../../domain/problems/kind.ts';
 import { problemInterval } from '../../domain/testing/problem-intervals.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { episodesOf } from './episodes.ts';
+import type { Report } from './report-data.ts';
 
 const MINUTE = 60_000;
 const FROM_MS = Date.UTC(2026, 10, 20, 3);

@@ -8,7 +8,6 @@ import {
 import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
 import { formatPreciseDuration } from '../../domain/duration.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
-import type { ClusterIdentity } from '../../wire/snapshot.ts';
 import { type RangeHistory, summarize } from '../../domain/summary.ts';
 import { type EventCategory, categoryOf } from '../../domain/summary/event-counts.ts';
 import { summaryList } from '../../domain/summary/rank.ts';
@@ -16,36 +15,13 @@ import type { Verdict } from '../../wire/verdict.ts';
 import { productName } from '../../domain/member-status.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
 import { foldMoveOccurrences } from '../../domain/instance-events.ts';
-import type { IncidentResponse } from '../../wire/incident.ts';
 import type { Passage, SummaryEntry } from '../../wire/review.ts';
-import type { Findings } from './findings.ts';
 import { formatUtc } from './format-time.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
 import { openingParagraph } from './opening/paragraph.ts';
 import { isReported, problemsWithin } from '../../domain/problems/interval.ts';
-
-export type Report = {
-  cluster: ClusterIdentity;
-  fromMs: number;
-  toMs: number;
-  /** A valid IANA time zone, such as `Europe/Berlin`. */
-  zone: string;
-  happenings: RangeHistory;
-  /** Whether older entries were omitted because there are too many. */
-  cut: boolean;
-  /** The verdicts at the start and end of the range. Null if recording had not started. */
-  start: Verdict | null;
-  end: Verdict | null;
-  findings: Findings;
-  /** The incident that the range belongs to, or null for a report of a time range. */
-  incident: IncidentResponse | null;
-  rollCallIntervalMs: number;
-  probeIntervalMs: number;
-  /** Absolute links to the matching dashboard pages. */
-  links: readonly { label: string; url: string }[];
-  madeAtMs: number;
-};
+import type { Report } from './report-data.ts';
 
 export function incidentReport(report: Report): string {
   const { fromMs, toMs, zone, happenings, incident } = report;

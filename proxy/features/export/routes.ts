@@ -19,7 +19,7 @@ import { collectExportData } from './collect.ts';
 import { resolveTimeZone } from './format-time.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import { readClusterIncident } from './read-incident.ts';
-import type { Report } from './report.ts';
+import type { Report } from './report-data.ts';
 
 const ScopeQuery = z.object({ from: SingleParam, to: SingleParam, incident: SingleParam });
 const ExportQuery = z.extend(ScopeQuery, { format: SingleParam, zone: SingleParam });

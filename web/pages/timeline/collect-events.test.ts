@@ -11,7 +11,8 @@ import {
   threeHealthy,
   warning,
 } from '~domain/testing/snapshots.ts';
-import { type EventSources, collectEvents } from './collect-events.ts';
+import { collectEvents } from './collect-events.ts';
+import type { EventSources } from './event-sources.ts';
 
 const change = (id: number, differs: Partial<RecordedChange> = {}): RecordedChange => ({
   id,

@@ -2,11 +2,7 @@
 import type { Alert } from '~wire/alerts.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/change.ts';
-import type { ClusterView } from '~wire/delta.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
-import type { MaintenanceRun } from '~wire/maintenance-run.ts';
-import type { Occurrence } from '~wire/occurrence.ts';
-import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { foldMoves, instancesIn } from '~domain/instance-events.ts';
 import { PROBLEM_CHANGES } from '~domain/problem-changes.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
@@ -19,20 +15,7 @@ import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 import { foldRuns } from './maintenance-runs.ts';
 import { actionSpans, operationSpans } from './operations.ts';
 import { warningSpans } from './warnings.ts';
-
-/** The history of a time range, plus live data. `live` is null if the range does not extend to now. */
-export type EventSources = {
-  changes: readonly RecordedChange[];
-  occurrences: readonly Occurrence[];
-  alerts: readonly Alert[];
-  /** A later version of an occurrence replaces an earlier one. */
-  problems?: readonly ProblemRecord[];
-  runs?: readonly MaintenanceRun[] | undefined;
-  live:
-    | (Pick<ClusterView, 'changes' | 'events'> &
-        Pick<ClusterSnapshot, 'operations' | 'warnings' | 'members' | 'actions'>)
-    | null;
-};
+import type { EventSources } from './event-sources.ts';
 
 const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
   'member-added': 'members',

@@ -3,7 +3,8 @@ import { actionOfRun } from '~domain/maintenance-history.ts';
 import { actionLines } from '~domain/summary/event-lines.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
-import { type EventSources, collectEvents } from './collect-events.ts';
+import { collectEvents } from './collect-events.ts';
+import type { EventSources } from './event-sources.ts';
 
 const evacuation = (id: string, fields: object = { maintenanceRun: 'run-1' }): Occurrence => ({
   ...{ id: 1, kind: 'action', atMs: 20_000, member: 'node-1' },

@@ -6,8 +6,8 @@ import { maintenanceOf } from '~domain/operation.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { Operation } from '~wire/operation.ts';
-import type { EventSources } from './collect-events.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
+import type { EventSources } from './event-sources.ts';
 
 const toSpan = (id: string, atMs: number, endMs: number | null, text: string, needsAttention: boolean) =>
   createTimelineEvent({

@@ -11,8 +11,9 @@ import { type TimelineFilter, type TimelineKind, includesKind } from '../../url/
 import { HEAD_ROWS, type HeadRow } from './geometry.ts';
 import type { TimelineEvent } from './timeline-event.ts';
 import { type LastSeen, type Lane, endLane, lastSeen, lanesOf } from '../../components/lanes/member-lanes.ts';
-import { type EventSources, collectEvents } from './collect-events.ts';
+import { collectEvents } from './collect-events.ts';
 import { matchesEvent } from './filter.ts';
+import type { EventSources } from './event-sources.ts';
 
 /** `member` is null if the member is no longer in the cluster. */
 export type TimelineMemberRow = { name: string; member: Member | null; lane: Lane };

@@ -17,8 +17,8 @@ import { keepPreviousForCluster } from '../../api/keep-previous.ts';
 import { runsQuery } from '../../api/maintenance.ts';
 import { useThrottledValue } from '../../ui/useThrottledValue.ts';
 import type { FetchRange } from './fetch-range.ts';
-import type { EventSources } from './collect-events.ts';
 import { joinStatusHistory } from './review/join-status-history.ts';
+import type { EventSources } from './event-sources.ts';
 
 export type LoadedHistory = {
   trails: StatusHistory | null;

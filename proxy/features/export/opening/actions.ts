@@ -3,7 +3,7 @@ import { describeAction } from '../../../domain/action.ts';
 import { foldRunActions } from '../../../domain/maintenance-history.ts';
 import type { Occurrence } from '../../../wire/occurrence.ts';
 import { formatUtc } from '../format-time.ts';
-import type { Report } from '../report.ts';
+import type { Report } from '../report-data.ts';
 
 const MAX_ACTIONS = 6;
 

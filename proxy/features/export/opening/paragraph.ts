@@ -4,11 +4,11 @@ import { unrecordedIn } from '../../../domain/intervals.ts';
 import { isUnrecordedGap } from '../../../domain/recording-gap.ts';
 import { DATA_GAP_LABELS } from '../../../wire/history-point.ts';
 import type { Passage } from '../../../wire/review.ts';
-import type { Report } from '../report.ts';
 import { describeActions } from './actions.ts';
 import { describeEpisode } from './episode.ts';
 import { describeRange } from './range.ts';
 import { createTimeFormat } from './wording.ts';
+import type { Report } from '../report-data.ts';
 
 export function openingParagraph(report: Report): Passage[] {
   const { incident, findings, happenings, fromMs, toMs } = report;

@@ -2,9 +2,9 @@
 import { endOf, isFault, isReported, problemsWithin } from '../../../domain/problems/interval.ts';
 import { counted } from '../../../domain/summary/phrases.ts';
 import type { Passage } from '../../../wire/review.ts';
-import type { Report } from '../report.ts';
 import { describeEpisode, headlineOf, listProblems } from './episode.ts';
 import { MAX_DESCRIBED, type TimeFormat, listOf } from './wording.ts';
+import type { Report } from '../report-data.ts';
 
 export function describeRange(report: Report, time: TimeFormat): Passage[] {
   const { happenings, fromMs, toMs, madeAtMs, findings } = report;

@@ -14,11 +14,21 @@ import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useZone } from '../../../url/display.tsx';
 import { Markdown } from '../notes/Markdown.tsx';
 import { PrintLanes } from './PrintLanes.tsx';
-import type { ReviewHistory } from './Review.tsx';
 import { ClusterAvailabilityLine } from './AvailabilityPanel.tsx';
 import { SummaryLines } from './SummaryPanel.tsx';
 import { availabilityRows, formatDurationCell, downtimeMs, formatNoData } from './availability-rows.ts';
 import printStyles from './print.css?url';
+import type { RecordedChange } from '~wire/change.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
+import type { StatusHistory } from '~wire/series.ts';
+
+/** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
+export type ReviewHistory = {
+  trails: StatusHistory;
+  changes: readonly RecordedChange[];
+  occurrences: readonly Occurrence[];
+  completeFromMs: number;
+};
 
 type PrintReportProps = {
   name: string;

@@ -1,7 +1,4 @@
 import { useQuery } from '@tanstack/react-query';
-import type { RecordedChange } from '~wire/change.ts';
-import type { Occurrence } from '~wire/occurrence.ts';
-import type { StatusHistory } from '~wire/series.ts';
 import { notesQuery } from '../../../api/notes.ts';
 import { formatFull } from '../../../lib/instant.ts';
 import type { Bounds } from '../../../lib/intervals.ts';
@@ -10,18 +7,10 @@ import { CopyMenuItem } from '../CopyMenuItem.tsx';
 import { NotesPanel } from '../notes/NotesPanel.tsx';
 import { notesRangeOf, notesWithin } from '../notes/notes-range.ts';
 import { AvailabilityPanel } from './AvailabilityPanel.tsx';
-import { PrintReport } from './PrintReport.tsx';
+import { type ReviewHistory, PrintReport } from './PrintReport.tsx';
 import { SummaryPanel } from './SummaryPanel.tsx';
 import { useSummary } from './useSummary.ts';
 import { summaryMarkdown } from './summary-markdown.ts';
-
-/** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
-export type ReviewHistory = {
-  trails: StatusHistory;
-  changes: readonly RecordedChange[];
-  occurrences: readonly Occurrence[];
-  completeFromMs: number;
-};
 
 type ReviewProps = {
   cluster: string;

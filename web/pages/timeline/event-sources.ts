@@ -1,0 +1,21 @@
+import type { Alert } from '~wire/alerts.ts';
+import type { RecordedChange } from '~wire/change.ts';
+import type { ClusterView } from '~wire/delta.ts';
+import type { MaintenanceRun } from '~wire/maintenance-run.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+
+/** The history of a time range, plus live data. `live` is null if the range does not extend to now. */
+export type EventSources = {
+  changes: readonly RecordedChange[];
+  occurrences: readonly Occurrence[];
+  alerts: readonly Alert[];
+  /** A later version of an occurrence replaces an earlier one. */
+  problems?: readonly ProblemRecord[];
+  runs?: readonly MaintenanceRun[] | undefined;
+  live:
+    | (Pick<ClusterView, 'changes' | 'events'> &
+        Pick<ClusterSnapshot, 'operations' | 'warnings' | 'members' | 'actions'>)
+    | null;
+};
