@@ -18,8 +18,8 @@ const PROXY_LAYERS = [
   'wire',
 ];
 
-/** The utility modules directly in `proxy/`, such as `result.ts`. */
-const PROXY_UTILITIES = '*.ts';
+/** The folder of the utility modules, such as `result.ts`. */
+const PROXY_UTILITIES = 'util';
 
 function proxyImports(layer: string): string[] {
   const below = PROXY_LAYERS.slice(PROXY_LAYERS.indexOf(layer) + 1);

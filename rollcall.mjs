@@ -6,7 +6,7 @@ import './bin/follow-npm.mjs';
 import { FLAGS } from './bin/memory.mjs';
 import { OLDEST_NODE, isNewEnough } from './bin/oldest-node.mjs';
 
-// Messages show commands in a form that runs this installation (proxy/invocation.ts). A wrapper sets its own path.
+// Messages show commands in a form that runs this installation (proxy/util/invocation.ts). A wrapper sets its own path.
 process.env.ROLLCALL_LAUNCHER ??= fileURLToPath(import.meta.url);
 
 if (existsSync(new URL('proxy/main.ts', import.meta.url))) {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import Database from 'better-sqlite3';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../proxy/domain/time.ts';
-import { DEFAULT_RETENTION } from '../proxy/history/retention.ts';
+import { DEFAULT_RETENTION } from '../proxy/history/upkeep/retention.ts';
 import { openSqlite } from '../proxy/history/sqlite.ts';
 import type { StoreResult } from '../proxy/history/store.ts';
 import { seededRandom } from '../proxy/sim/random.ts';

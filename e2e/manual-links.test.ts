@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { anchorGenerator } from '../proxy/domain/heading-anchors.ts';
+import { anchorGenerator } from '../proxy/domain/text/heading-anchors.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { EXAMPLE_CONFIG } from '../proxy/cli/service/example-config.ts';
 import { SYSUSERS_ENTRY, UNIT_MARKER, formatUnit } from '../proxy/cli/service/unit.ts';
-import { VERSION } from '../proxy/version.ts';
+import { VERSION } from '../proxy/util/version.ts';
 import { NODE, SQLITE_ADDON, finishApplication } from './application.ts';
 import { formatBashCompletion } from './completion.ts';
 import { EXECUTABLE, run, write } from './files.ts';

@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { EXAMPLE_CONFIG } from '../proxy/cli/service/example-config.ts';
-import { VERSION } from '../proxy/version.ts';
+import { VERSION } from '../proxy/util/version.ts';
 import { assembleApplication, finishApplication } from './application.ts';
 import { formatBashCompletion } from './completion.ts';
 import { buildDeb } from './deb.ts';

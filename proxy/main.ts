@@ -19,17 +19,17 @@ import { type ConfigResult, DEFAULT_FILE, parseConfig } from './config/parse-con
 import { cacheUntilFilesChange } from './config/file-cache.ts';
 import { waitForAddress } from './app/listen-address.ts';
 import { createRestarter } from './app/restart.ts';
-import { logDamagedRows } from './history/damaged-rows.ts';
-import { warnIfEmptyFile } from './history/empty-file.ts';
-import { type Lock, acquireLock } from './history/lock.ts';
+import { logDamagedRows } from './history/upkeep/damaged-rows.ts';
+import { warnIfEmptyFile } from './history/location/empty-file.ts';
+import { type Lock, acquireLock } from './history/location/lock.ts';
 import { openInThread } from './history/worker.ts';
-import { escapeLines } from './escape-control-characters.ts';
-import { INVOCATION } from './invocation.ts';
-import { createLog } from './log.ts';
-import { err } from './result.ts';
+import { escapeLines } from './util/escape-control-characters.ts';
+import { INVOCATION } from './util/invocation.ts';
+import { createLog } from './util/log.ts';
+import { err } from './util/result.ts';
 import { type Service, serve } from './app/serve.ts';
 import { checkConfigChange } from './app/config-change.ts';
-import { VERSION } from './version.ts';
+import { VERSION } from './util/version.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const IN_MEMORY = ':memory:';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { summariesOf } from '~domain/cluster-summary.ts';
+import { summariesOf } from '~domain/verdict/cluster-summary.ts';
 import { NOW_MS, memberRow, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { FirstPage } from '~wire/first-page.ts';
 import type { Member } from '~wire/snapshot.ts';

@@ -8,11 +8,11 @@ import { systemFiles } from '../../proxy/config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../../proxy/config/parse-config.ts';
 import { formatProblem } from '../../proxy/config/problems.ts';
 import { openStore } from '../../proxy/history/open.ts';
-import { createLog } from '../../proxy/log.ts';
+import { createLog } from '../../proxy/util/log.ts';
 import { type Random, seededRandom } from '../../proxy/sim/random.ts';
 import type { PemPair } from '../../proxy/sim/sim.ts';
 import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
-import { VERSION } from '../../proxy/version.ts';
+import { VERSION } from '../../proxy/util/version.ts';
 import { type Api, CLUSTER } from './checker.ts';
 
 /** `actions` must differ from `client`. Null disables actions. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
 import { IDENTITIES_EXTENSION } from '../../proxy/lxd/read/grant.ts';
-import { selfSigned } from '../../proxy/self-signed.ts';
+import { selfSigned } from '../../proxy/util/self-signed.ts';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';

@@ -1,6 +1,6 @@
 /** Follows a cluster's stream like the web UI does and stores every view. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assess } from '../../proxy/domain/assess.ts';
+import { assess } from '../../proxy/domain/verdict/assess.ts';
 import type { ClusterView } from '../../proxy/wire/delta.ts';
 import { applyDelta } from '../../proxy/domain/delta.ts';
 import { readEvents, type StreamEvent } from './event-stream.ts';

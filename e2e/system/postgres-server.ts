@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Client } from 'pg';
 import { makePair } from '../../proxy/config/testing/certificates.ts';
-import type { PostgresLocation } from '../../proxy/history/location.ts';
+import type { PostgresLocation } from '../../proxy/history/location/location.ts';
 import { pollFor } from '../clusters/poll-for.ts';
 import { freePort } from '../proxy-process.ts';
 

@@ -2,13 +2,13 @@
 import { writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, test } from 'vitest';
-import { checkHistory } from '../../proxy/history/check.ts';
-import { exportHistory } from '../../proxy/history/export.ts';
-import { importHistory } from '../../proxy/history/import.ts';
-import { moveHistory } from '../../proxy/history/move.ts';
-import type { StoreLocation, PostgresLocation } from '../../proxy/history/location.ts';
+import { checkHistory } from '../../proxy/history/upkeep/check.ts';
+import { exportHistory } from '../../proxy/history/transfer/export.ts';
+import { importHistory } from '../../proxy/history/transfer/import.ts';
+import { moveHistory } from '../../proxy/history/transfer/move.ts';
+import type { StoreLocation, PostgresLocation } from '../../proxy/history/location/location.ts';
 import { openPostgres } from '../../proxy/history/postgres.ts';
-import { readSize } from '../../proxy/history/size.ts';
+import { readSize } from '../../proxy/history/upkeep/size.ts';
 import { openSqlite } from '../../proxy/history/sqlite.ts';
 import type { HistoryStore } from '../../proxy/history/store.ts';
 import {

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { formatDuration, formatPreciseDuration } from '../../proxy/domain/duration.ts';
+import { formatDuration, formatPreciseDuration } from '../../proxy/domain/text/duration.ts';
 import { AlertMessage } from '../../proxy/wire/alerts.ts';
 import { IncidentResponse } from '../../proxy/wire/incident.ts';
 import { writeFiles } from '../clusters/credentials.ts';

@@ -3,7 +3,7 @@ import type { Config } from '../config/config.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
 import { formatProblem } from '../config/problems.ts';
 import { formatListen } from '../config/values.ts';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 
 /**
  * Checks whether a new configuration can be applied without restarting the process. The listen address and

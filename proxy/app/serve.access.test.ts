@@ -8,7 +8,7 @@ import { DEFAULT_LIMITS } from '../auth/account.ts';
 import { cheapHash } from '../auth/testing/cheap-hash.ts';
 import { openStore } from '../history/open.ts';
 import type { HistoryStore } from '../history/store.ts';
-import { err } from '../result.ts';
+import { err } from '../util/result.ts';
 import type { Service } from './serve.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';

@@ -5,7 +5,7 @@ import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore, StoreFailure } from '../history/store.ts';
-import { err } from '../result.ts';
+import { err } from '../util/result.ts';
 import type { Service } from './serve.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';

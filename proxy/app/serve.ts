@@ -9,18 +9,18 @@ import { type ConfigReloader, watchConfig } from '../cluster/reload.ts';
 import type { Config, TlsConfig } from '../config/config.ts';
 import { systemFiles } from '../config/files.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
-import { type StoreLocation, configuredLocation } from '../history/location.ts';
-import { lastChangeId } from '../history/saved-state.ts';
+import { type StoreLocation, configuredLocation } from '../history/location/location.ts';
+import { lastChangeId } from '../history/resume/saved-state.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { waitForFreePort } from './free-port.ts';
 import { rejectPlainHttp } from '../http/plugins/errors.ts';
 import { createEndpointCache } from '../cluster/endpoint-cache.ts';
 import type { Enroller } from '../http/enroller.ts';
-import { watchClockJumps } from '../steady-clock.ts';
+import { watchClockJumps } from '../util/steady-clock.ts';
 import { type CertificateReloader, startCertificateReloader } from '../http/tls/reload-certificates.ts';
 import { type TlsServer, createTlsServer } from '../http/tls/server.ts';
 import { startAuth } from './start-auth.ts';
-import { startUpkeep } from '../history/upkeep.ts';
+import { startUpkeep } from '../history/upkeep/upkeep.ts';
 
 export type ServeDeps = {
   config: Config;

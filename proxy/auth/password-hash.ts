@@ -1,6 +1,6 @@
 /** Password hashes use scrypt (RFC 7914) in PHC string format: `$scrypt$ln=17,r=8,p=1$SALT$HASH`. */
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 
 /**
  * The scrypt parameters that OWASP recommends (2023). Each hash takes 128 MiB and a few hundred milliseconds.

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { LoginRequest } from '../wire/login.ts';
 import type { Account } from './account.ts';
 import type { SessionLimits } from './session.ts';

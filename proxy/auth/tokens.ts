@@ -5,7 +5,7 @@
  */
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import type { StoredToken, StoreFailure, StoreResult } from '../history/store.ts';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { DisplayClusters } from '../wire/display.ts';
 import type { Role } from '../wire/session.ts';
 import type { SessionLimits } from './session.ts';

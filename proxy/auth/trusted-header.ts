@@ -3,9 +3,9 @@
  * there is no session. The header is easy to forge and is therefore accepted only from configured addresses.
  */
 import type { IncomingMessage } from 'node:http';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { HeaderAuthRejection } from '../wire/login.ts';
-import { readName } from '../domain/user-name.ts';
+import { readName } from '../domain/access/user-name.ts';
 import { createNetworkMatcher, normalizeAddress } from './networks.ts';
 import type { Viewer } from './viewer.ts';
 

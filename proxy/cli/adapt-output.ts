@@ -1,4 +1,4 @@
-import { withInvocation } from '../domain/invocation.ts';
+import { withInvocation } from '../domain/text/invocation.ts';
 import type { CommandLine } from './command-line.ts';
 import type { Output } from './output.ts';
 

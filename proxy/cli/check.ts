@@ -5,8 +5,8 @@ import type { ConfigResult } from '../config/parse-config.ts';
 import { formatProblem, type Problem } from '../config/problems.ts';
 import { expiresSoon } from '../config/tls.ts';
 import { formatDuration, formatListen, formatSize } from '../config/values.ts';
-import { type PostgresLocation, formatLocation } from '../history/location.ts';
-import { escapeControlCharacters } from '../escape-control-characters.ts';
+import { type PostgresLocation, formatLocation } from '../history/location/location.ts';
+import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 import { describeAlerts } from './check-alerts.ts';
 import { EXIT, type Output, successOutput } from './output.ts';
 

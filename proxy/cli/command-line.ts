@@ -1,6 +1,6 @@
 import { isLikeKeyMaterial } from '../config/problems.ts';
 import { parseArgs } from 'node:util';
-import { suggest } from '../domain/suggest.ts';
+import { suggest } from '../domain/text/suggest.ts';
 import {
   COMMANDS,
   type CommandInfo,

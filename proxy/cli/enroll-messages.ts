@@ -10,8 +10,8 @@ import type { PreparedScriptlet } from '../features/enroll/scriptlet.ts';
 import type { Enrolled } from '../features/enroll/enroll.ts';
 import type { RenewedCertificate } from '../features/enroll/renew.ts';
 import { adviceFor, listOf } from '../features/enroll/advice.ts';
-import { escapeControlCharacters } from '../escape-control-characters.ts';
-import { describeGrant, metricsCommand } from '../domain/grant.ts';
+import { escapeControlCharacters } from '../util/escape-control-characters.ts';
+import { describeGrant, metricsCommand } from '../domain/access/grant.ts';
 import type { Output } from './output.ts';
 
 export type CommandText = Pick<Output, 'stdout' | 'stderr'>;

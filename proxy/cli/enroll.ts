@@ -14,7 +14,7 @@ import type { EnrollFailure } from '../features/enroll/failure.ts';
 import type { EnrollFileSystem } from '../features/enroll/file-system.ts';
 import { renew } from '../features/enroll/renew.ts';
 import { prepareScriptlet } from '../features/enroll/scriptlet.ts';
-import type { Result } from '../result.ts';
+import type { Result } from '../util/result.ts';
 import type { CommandArgs } from './command-line.ts';
 import {
   type CommandText,

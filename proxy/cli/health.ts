@@ -4,7 +4,7 @@ import { get as getHttps } from 'node:https';
 import type { ListenAddress } from '../config/config.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
 import { formatListen, LOOPBACK } from '../config/values.ts';
-import { err, ok, type Result } from '../result.ts';
+import { err, ok, type Result } from '../util/result.ts';
 import { EXIT, type Output, errorOutput, successOutput } from './output.ts';
 
 const TIMEOUT_MS = 4000;

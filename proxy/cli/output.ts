@@ -1,4 +1,4 @@
-import { escapeControlCharacters } from '../escape-control-characters.ts';
+import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 
 /**
  * The result of a command, which `main.ts` prints. `stdout` and `stderr` are each empty or end with a

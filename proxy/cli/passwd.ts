@@ -2,7 +2,7 @@ import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { MAX_PASSWORD } from '../auth/account.ts';
 import { hashPassword } from '../auth/password-hash.ts';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
 import { type Terminal, promptHidden, isTerminal } from './secret-prompt.ts';
 

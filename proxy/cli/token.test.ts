@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { fileWith, parse } from '../config/testing/settings.ts';
-import { historyFile } from '../history/location.ts';
+import { historyFile } from '../history/location/location.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import { valueOf } from '../history/testing/store-suite.ts';
 import { parseCommandLine } from './command-line.ts';

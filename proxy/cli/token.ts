@@ -8,7 +8,7 @@ import { parseDuration } from '../config/values.ts';
 import { TOKEN_LIFETIME, validateTokenDraft } from '../features/auth/token-draft.ts';
 import { type IssuedToken, type Tokens, openTokens } from '../auth/tokens.ts';
 import { openStore } from '../history/open.ts';
-import { type StoreLocation, formatLocation } from '../history/location.ts';
+import { type StoreLocation, formatLocation } from '../history/location/location.ts';
 import type { HistoryStore } from '../history/store.ts';
 import type { AuditKind } from '../wire/audit.ts';
 import { Role } from '../wire/session.ts';

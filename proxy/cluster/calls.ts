@@ -7,7 +7,7 @@ import { parseEnvelope } from '../lxd/envelope.ts';
 import type { LxdResponse, WriteMethod } from '../lxd/exchange.ts';
 import { type HedgeOptions, hedge } from '../lxd/hedge.ts';
 import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { Failure, Member } from '../wire/snapshot.ts';
 
 const GET_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 10_000, maxInFlight: 3 };

@@ -1,6 +1,6 @@
 /** The interfaces of the runtime object for one cluster. */
 import type { ClusterConfig } from '../config/config.ts';
-import type { RunOutcome } from '../domain/maintenance-history.ts';
+import type { RunOutcome } from '../domain/maintenance/maintenance-history.ts';
 import type { HistoryReader } from '../history/history.ts';
 import type { RequestResult } from '../lxd/client.ts';
 import type { ClusterView } from '../wire/delta.ts';

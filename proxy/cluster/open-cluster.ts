@@ -1,13 +1,13 @@
 /** Connects a cluster's current state, history, API client and polling. */
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
-import { systemClock } from '../clock.ts';
+import { systemClock } from '../util/clock.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/stored-pin.ts';
-import { withoutDismissed } from '../domain/instance-problems.ts';
-import { endedRunOf } from '../domain/maintenance-history.ts';
+import { withoutDismissed } from '../domain/instances/instance-problems.ts';
+import { endedRunOf } from '../domain/maintenance/maintenance-history.ts';
 import { DAY_MS } from '../domain/time.ts';
-import { savedInstances } from '../history/saved-instances.ts';
+import { savedInstances } from '../history/resume/saved-instances.ts';
 import {
   type SavedClusterState,
   withReadTimeout,
@@ -15,7 +15,7 @@ import {
   lastVerdict,
   readSavedState,
   loadSavedState,
-} from '../history/saved-state.ts';
+} from '../history/resume/saved-state.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';

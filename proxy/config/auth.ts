@@ -1,6 +1,6 @@
 import { type Account, DEFAULT_LIMITS } from '../auth/account.ts';
 import type { SessionLimits } from '../auth/session.ts';
-import { MAX_USER_NAME_LENGTH } from '../domain/user-name.ts';
+import { MAX_USER_NAME_LENGTH } from '../domain/access/user-name.ts';
 import { parsePasswordHash } from '../auth/password-hash.ts';
 import { Role } from '../wire/session.ts';
 import type { AccessConfig } from './config.ts';

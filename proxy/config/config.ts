@@ -3,7 +3,7 @@ import type { Account } from '../auth/account.ts';
 import type { SessionLimits } from '../auth/session.ts';
 import type { OidcSettings } from '../auth/oidc/settings.ts';
 import type { HeaderAuthConfig } from '../auth/trusted-header.ts';
-import type { PostgresLocation } from '../history/location.ts';
+import type { PostgresLocation } from '../history/location/location.ts';
 import type { Retention } from '../history/store.ts';
 import type { Thresholds } from '../wire/thresholds.ts';
 import type { Level } from '../wire/verdict.ts';

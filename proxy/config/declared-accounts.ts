@@ -1,6 +1,6 @@
 /** Reads the accounts of a configuration that may be invalid, to find out whose access was withdrawn. */
 import type { Account } from '../auth/account.ts';
-import { suggest } from '../domain/suggest.ts';
+import { suggest } from '../domain/text/suggest.ts';
 import type { Settings } from './file-schema.ts';
 import type { Section } from './section.ts';
 

@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Document, isCollection, isMap, isNode, isScalar, isSeq, parseDocument, stringify } from 'yaml';
 import { z } from 'zod';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 
 export type AccountEntry = { name: string; password: string; role: string; clusters?: string[] };
 

@@ -1,4 +1,4 @@
-import { suggest } from '../domain/suggest.ts';
+import { suggest } from '../domain/text/suggest.ts';
 import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
 import type { ConfigOrigin } from './section.ts';
 

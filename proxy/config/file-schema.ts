@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { SettingPath } from './section.ts';
 import type { ConfigFile } from './config-file.ts';
-import { suggest } from '../domain/suggest.ts';
+import { suggest } from '../domain/text/suggest.ts';
 
 const text = z.string().trim().min(1);
 const texts = z.array(text).min(1);

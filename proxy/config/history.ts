@@ -1,4 +1,4 @@
-import { DEFAULT_RETENTION } from '../history/retention.ts';
+import { DEFAULT_RETENTION } from '../history/upkeep/retention.ts';
 import type { Retention } from '../history/store.ts';
 import type { Settings } from './file-schema.ts';
 import { quote } from './problems.ts';

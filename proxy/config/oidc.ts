@@ -5,7 +5,7 @@ import {
   OIDC_DEFAULTS,
   type OidcSettings,
 } from '../auth/oidc/settings.ts';
-import { readName } from '../domain/user-name.ts';
+import { readName } from '../domain/access/user-name.ts';
 import * as environment from './environment.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, readSecretFile } from './files.ts';

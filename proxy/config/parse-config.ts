@@ -1,6 +1,6 @@
 import { dirname, relative, resolve } from 'node:path';
-import { shellArg } from '../domain/shell.ts';
-import { DEFAULT_RETENTION } from '../history/retention.ts';
+import { shellArg } from '../domain/text/shell.ts';
+import { DEFAULT_RETENTION } from '../history/upkeep/retention.ts';
 import { readAccess } from './auth.ts';
 import { DEFAULT_ALERTS, readAlerts } from './alerts.ts';
 import { readCluster, type ClusterSection } from './cluster.ts';

@@ -3,7 +3,7 @@
  * Source: PostgreSQL documentation, "Connection URIs".
  */
 import { isIPv6 } from 'node:net';
-import type { PostgresServer } from '../history/location.ts';
+import type { PostgresServer } from '../history/location/location.ts';
 import { quote } from './problems.ts';
 
 const DEFAULT_PORT = 5432;

@@ -6,7 +6,7 @@ import {
   SESSION_TARGETS,
   SSL_MODES,
   isSocket,
-} from '../history/location.ts';
+} from '../history/location/location.ts';
 import { parsePemCertificate, parsePrivateKey } from './certificates.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, type ConfiguredPath, readPemFile, readSecretFile } from './files.ts';

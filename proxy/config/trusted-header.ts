@@ -1,5 +1,5 @@
 /** Parses the configuration for trusted header authentication. */
-import { readName } from '../domain/user-name.ts';
+import { readName } from '../domain/access/user-name.ts';
 import { createNetworkMatcher } from '../auth/networks.ts';
 import type { HeaderAuthConfig } from '../auth/trusted-header.ts';
 import type { Settings } from './file-schema.ts';

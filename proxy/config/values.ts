@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { isIP, isIPv6 } from 'node:net';
 import type { ListenAddress } from './config.ts';
 import { quote } from './problems.ts';
-import { suggest } from '../domain/suggest.ts';
+import { suggest } from '../domain/text/suggest.ts';
 import { DAY_MS } from '../domain/time.ts';
 
 /** A parsed value, or an error message with a suggested fix. */

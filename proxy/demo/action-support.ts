@@ -1,7 +1,7 @@
 /** Lets users run actions in the demo: suspends the scripted faults and reboots hosts that are ready. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '../cluster/cluster.ts';
-import { assess } from '../domain/assess.ts';
+import { assess } from '../domain/verdict/assess.ts';
 import { MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 import type { Feature } from '../http/feature.ts';
 import type { DemoSim } from '../sim/demo.ts';

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { listResolvedIncidents } from '../history/incidents.ts';
-import { createRecordParser } from '../history/record-parser.ts';
-import { createHistoryReader } from '../history/reader.ts';
+import { listResolvedIncidents } from '../history/read/incidents.ts';
+import { createRecordParser } from '../history/read/record-parser.ts';
+import { createHistoryReader } from '../history/read/reader.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore } from '../history/store.ts';
-import { assess } from '../domain/assess.ts';
-import { availability } from '../domain/availability.ts';
+import { assess } from '../domain/verdict/assess.ts';
+import { availability } from '../domain/summary/availability.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import type { ChangeKind } from '../wire/change.ts';
 import { type Demo, startDemo } from './demo.ts';

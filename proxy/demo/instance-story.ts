@@ -1,5 +1,5 @@
 /** The effect of the demo's incidents on its instances and storage pools. */
-import { UNKNOWN } from '../domain/instance.ts';
+import { UNKNOWN } from '../domain/instances/instance.ts';
 import { MINUTE_MS } from '../domain/time.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';

@@ -1,11 +1,11 @@
 /** Polls a cluster until one complete snapshot, including member details, is available. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Clock, systemClock } from '../clock.ts';
+import { type Clock, systemClock } from '../util/clock.ts';
 import { pollCluster } from '../cluster/polling/poll-cluster.ts';
 import { createMemberDetails } from '../cluster/state/member-details.ts';
 import { type PolledClusterInfo, firstSnapshot } from '../cluster/state/snapshot.ts';
 import type { ClusterConfig } from '../config/config.ts';
-import { compareInstances } from '../domain/instance.ts';
+import { compareInstances } from '../domain/instances/instance.ts';
 import { createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';

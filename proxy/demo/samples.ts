@@ -1,5 +1,5 @@
-import { totalInstances } from '../domain/instance.ts';
-import { type Metric, poolMetric, toStoredValue } from '../domain/metrics.ts';
+import { totalInstances } from '../domain/instances/instance.ts';
+import { type Metric, poolMetric, toStoredValue } from '../domain/resources/metrics.ts';
 import type { Sample } from '../history/store.ts';
 import { type Random, seededRandom } from '../sim/random.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';

@@ -1,6 +1,6 @@
 /** Computes the state of the demo cluster at any time in its generated history. */
 import { goDuration, goTime } from '../sim/go-format.ts';
-import { countByMember } from '../domain/instance.ts';
+import { countByMember } from '../domain/instances/instance.ts';
 import type { PlacementFact } from '../history/stored/placement.ts';
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import type { Instance } from '../wire/instance.ts';

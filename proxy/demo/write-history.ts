@@ -1,9 +1,9 @@
 /** Writes the demo's generated history to the store, as if Rollcall had recorded it. */
 import { createClusterViews } from '../cluster/state/cluster-views.ts';
-import { createRecordWriter } from '../history/new-records.ts';
-import { DEFAULT_RETENTION } from '../history/retention.ts';
+import { createRecordWriter } from '../history/write/new-records.ts';
+import { DEFAULT_RETENTION } from '../history/upkeep/retention.ts';
 import type { Fact, HistoryStore, NewOccurrence, Sample, UsageSample } from '../history/store.ts';
-import { incidentRecords } from '../history/incidents.ts';
+import { incidentRecords } from '../history/read/incidents.ts';
 import type { RecordedChange } from '../wire/change.ts';
 import { dailyEvents } from './daily-events.ts';
 import { type DemoClusterState, type DemoTimeline, createDemoTimeline } from './timeline.ts';

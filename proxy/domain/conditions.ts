@@ -1,11 +1,11 @@
 /** The only definitions of a member's condition and of the quorum that remains without some members. */
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
-import { isDownForMaintenance } from './maintenance.ts';
-import { probeStatusOf, reportedStatusOf } from './member-status.ts';
-import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
-import { isVoter, quorumOf } from './roles.ts';
-import { isStandalone } from './standalone.ts';
-import { upgradeOf } from './upgrade.ts';
+import { isDownForMaintenance } from './maintenance/maintenance.ts';
+import { probeStatusOf, reportedStatusOf } from './members/member-status.ts';
+import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './database/reachability.ts';
+import { isVoter, quorumOf } from './database/roles.ts';
+import { isStandalone } from './members/standalone.ts';
+import { upgradeOf } from './members/upgrade.ts';
 
 /**
  * Whether every member is listed as Offline, including the one that returned the list. The statuses are then

@@ -6,7 +6,7 @@ import { MAX_CHANGES } from '../wire/change.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import { MAX_EVENTS } from '../wire/event.ts';
 import type { Member, Probe } from '../wire/snapshot.ts';
-import { hasSameListing, jsonEqual } from './same-listing.ts';
+import { hasSameListing, jsonEqual } from './members/same-listing.ts';
 
 export function deltaOf(before: ClusterView, after: ClusterView): Delta {
   const { members, operations, warnings, instanceProblems = [], problems, ...frame } = after.snapshot;

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { checkHistory } from './check.ts';
+import { checkHistory } from './upkeep/check.ts';
 import type { HistoryStore } from './store.ts';
 import { DAY_0, batch, change } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';

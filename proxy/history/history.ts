@@ -2,7 +2,7 @@
  * The interface through which routes read history. Results have the same shapes as the live responses.
  * Undefined means that the member did not exist at that time.
  */
-import type { Result } from '../result.ts';
+import type { Result } from '../util/result.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '../wire/detail.ts';
 import type { HistoryPoint } from '../wire/history-point.ts';

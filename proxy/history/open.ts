@@ -1,7 +1,7 @@
 /** Opens a SQLite or PostgreSQL history for CLI commands, which run outside the proxy that records it. */
 import { sql as query } from 'kysely';
-import { ok } from '../result.ts';
-import type { StoreLocation, PostgresLocation } from './location.ts';
+import { ok } from '../util/result.ts';
+import type { StoreLocation, PostgresLocation } from './location/location.ts';
 import { openPostgres } from './postgres.ts';
 import { connect, connectToRead } from './sql/connect.ts';
 import { versionOf } from './sql/migrations.ts';

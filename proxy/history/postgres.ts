@@ -3,7 +3,7 @@
  * and returns an error. If several proxies share the database, only the lease holder records. See
  * `proxy/peers`.
  */
-import type { PostgresLocation } from './location.ts';
+import type { PostgresLocation } from './location/location.ts';
 import { connectPostgres } from './sql/postgres.ts';
 import { prepare } from './sql/postgres-format.ts';
 import { requireLease } from './sql/postgres-peers.ts';

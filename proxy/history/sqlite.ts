@@ -3,7 +3,7 @@
  * thread.
  */
 import Database from 'better-sqlite3';
-import { bytesOnDisk } from './location.ts';
+import { bytesOnDisk } from './location/location.ts';
 import { type Connection, MEMORY, connect } from './sql/connect.ts';
 import { createSqlStore, type StoreBackend } from './sql/store.ts';
 import { attempt } from './sql/store-error.ts';

@@ -1,8 +1,8 @@
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { checkHistory } from './check.ts';
-import { DEFAULT_RETENTION } from './retention.ts';
+import { checkHistory } from './upkeep/check.ts';
+import { DEFAULT_RETENTION } from './upkeep/retention.ts';
 import { openSqlite } from './sqlite.ts';
 import type { HistoryStore } from './store.ts';
 import {

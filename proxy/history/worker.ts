@@ -4,8 +4,8 @@
  */
 import { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { reportDamagedRow } from './damaged-rows.ts';
-import type { StoreLocation } from './location.ts';
+import { reportDamagedRow } from './upkeep/damaged-rows.ts';
+import type { StoreLocation } from './location/location.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from './store.ts';
 import type { Args, Method } from './worker/calls.ts';
 

@@ -1,4 +1,4 @@
-import type { Result } from '../result.ts';
+import type { Result } from '../util/result.ts';
 import type { Enrollment, EnrollmentDraft } from '../wire/enrollment.ts';
 
 /** Adds a cluster to the configuration file. `main.ts` provides it, because applying the result can restart the service. */

@@ -7,7 +7,7 @@ import type { Tokens } from '../auth/tokens.ts';
 import type { Viewer } from '../auth/viewer.ts';
 import type { Clusters } from '../cluster/clusters.ts';
 import type { ClusterConfig, Config } from '../config/config.ts';
-import type { StoreLocation } from '../history/location.ts';
+import type { StoreLocation } from '../history/location/location.ts';
 import type { HistoryStore } from '../history/store.ts';
 import type { Peers } from '../peers/peers.ts';
 import type { ReloadProblem } from '../wire/settings.ts';

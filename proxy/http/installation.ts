@@ -1,7 +1,7 @@
 /** Decides which commands a user is shown, and whether that user can add a cluster from the page. */
 import { type Viewer, allows } from '../auth/viewer.ts';
 import { isLoopback } from '../config/values.ts';
-import { INVOCATION, type Invocation } from '../invocation.ts';
+import { INVOCATION, type Invocation } from '../util/invocation.ts';
 import type { Installation } from '../wire/installation.ts';
 import type { FeatureDeps } from './feature.ts';
 

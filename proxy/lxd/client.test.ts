@@ -1,7 +1,7 @@
 import type { TLSSocket } from 'node:tls';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type CertifiedKey, selfSigned } from '../self-signed.ts';
-import { USER_AGENT } from '../version.ts';
+import { type CertifiedKey, selfSigned } from '../util/self-signed.ts';
+import { USER_AGENT } from '../util/version.ts';
 import type { LxdClient } from './client.ts';
 import { connectAs } from './testing/connect.ts';
 import { type RecordingServer, httpResponse, startTlsServer } from './testing/servers.ts';

@@ -4,7 +4,7 @@
  */
 import { X509Certificate } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
-import type { Result } from '../result.ts';
+import type { Result } from '../util/result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type Authority, verifyWithCa } from './authority.ts';
 import { createConnectionPool } from './connection-pool.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { selfSigned } from '../self-signed.ts';
+import { selfSigned } from '../util/self-signed.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import type { FailureKind } from '../wire/snapshot.ts';
 import type { LxdClient } from './client.ts';

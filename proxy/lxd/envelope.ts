@@ -1,6 +1,6 @@
 /** Parses the envelope around every LXD JSON response. Source: doc/rest-api.md of LXD, "Return values". */
 import { z } from 'zod';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { withoutGoValues } from './go-values.ts';
 import { type LenientResult, parseLenient } from './parse-lenient.ts';

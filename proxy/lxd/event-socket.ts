@@ -2,7 +2,7 @@
 import { Agent } from 'node:https';
 import { Socket } from 'node:net';
 import { WebSocket } from 'ws';
-import { USER_AGENT } from '../version.ts';
+import { USER_AGENT } from '../util/version.ts';
 import { type PinnedConnectorOptions, pinnedConnector } from './pinned-connector.ts';
 
 /** This limit is far larger than any event that Rollcall uses. */

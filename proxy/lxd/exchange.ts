@@ -1,7 +1,7 @@
 /** Sends one HTTP request and reads its response within a deadline. */
 import { performance } from 'node:perf_hooks';
-import { type Result, err, ok } from '../result.ts';
-import { USER_AGENT } from '../version.ts';
+import { type Result, err, ok } from '../util/result.ts';
+import { USER_AGENT } from '../util/version.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type ResponseHead, createResponseParser, isHeaderValue, readBytes } from './response-parser.ts';
 import { addPiece, bytesOf, createBodyBuffer } from './body.ts';

@@ -3,8 +3,8 @@
  * `core.https_address`, the member list contains only internal addresses, but each member reports its own
  * client addresses.
  */
-import type { Clock } from '../clock.ts';
-import { type Result, err } from '../result.ts';
+import type { Clock } from '../util/clock.ts';
+import { type Result, err } from '../util/result.ts';
 import type { Failure } from '../wire/snapshot.ts';
 import type { LxdClient } from './client.ts';
 import { originOf } from './endpoints.ts';

@@ -1,7 +1,7 @@
 /** Properties of hedged requests for arbitrary server behavior. */
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { Failure } from '../wire/snapshot.ts';
 import { hedge } from './hedge.ts';
 

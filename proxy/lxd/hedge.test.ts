@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type HedgeOptions, hedge } from './hedge.ts';
 

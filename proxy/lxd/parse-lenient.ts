@@ -1,6 +1,6 @@
 /** Lenient parsing: drops the invalid parts of a response instead of rejecting all of it. */
 import { z } from 'zod';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 
 /** `leftOut` describes the first invalid part, or is null if the whole value was valid. */
 export type LenientResult<T> = { value: T; leftOut: string | null };

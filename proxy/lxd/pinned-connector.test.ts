@@ -1,7 +1,7 @@
 import { createPrivateKey } from 'node:crypto';
 import type { TlsOptions } from 'node:tls';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { type CertifiedKey, selfSigned } from '../self-signed.ts';
+import { type CertifiedKey, selfSigned } from '../util/self-signed.ts';
 import type { Failure } from '../wire/snapshot.ts';
 import type { LxdClient } from './client.ts';
 import { connectAs } from './testing/connect.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { ok } from '../result.ts';
+import { ok } from '../util/result.ts';
 import { createClaims } from './claims.ts';
 import { LEASE_MS } from './lease.ts';
 

@@ -1,6 +1,6 @@
 /** The queries with which proxies coordinate through a shared PostgreSQL database. */
 import { sql } from 'kysely';
-import type { PostgresLocation } from '../history/location.ts';
+import type { PostgresLocation } from '../history/location/location.ts';
 import { SCHEMA_VERSION } from '../history/sql/migrations.ts';
 import { connectPostgres } from '../history/sql/postgres.ts';
 import { prepare } from '../history/sql/postgres-format.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { StoreFailure, StoreResult } from '../history/store.ts';
-import { err, ok } from '../result.ts';
+import { err, ok } from '../util/result.ts';
 import { HEARTBEAT_MS, type LeaseHolder, LEASE_MS, type Lease, createLease } from './lease.ts';
 
 /** An in-memory lease row, with a clock that the tests advance. */

@@ -5,7 +5,7 @@ import { type ManagedClusters, openClusters } from '../cluster/clusters.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { valueOf } from '../history/testing/store-suite.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
-import { err, ok } from '../result.ts';
+import { err, ok } from '../util/result.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf } from '../testing/service.ts';
 import type { IncidentSummary } from '../wire/incident.ts';

@@ -1,7 +1,7 @@
 /** Replicates the current cluster state from the leading proxy to its followers. */
 import type { ManagedCluster, SharedPart } from '../cluster/cluster.ts';
 import type { ManagedClusters } from '../cluster/clusters.ts';
-import { steadyMs as systemSteadyMs } from '../steady-clock.ts';
+import { steadyMs as systemSteadyMs } from '../util/steady-clock.ts';
 import type { LivePart, PeerDatabase } from './database.ts';
 import { readPart } from './read-part.ts';
 

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { err, ok } from '../result.ts';
+import { err, ok } from '../util/result.ts';
 import { shareSessionKeys } from './session-keys.ts';
 
 type Key = { id: string; key: Buffer };

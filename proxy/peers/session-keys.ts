@@ -1,5 +1,5 @@
 /** Shares session encryption keys between proxies, so that a login on one is valid on all. */
-import { withReadTimeout } from '../history/saved-state.ts';
+import { withReadTimeout } from '../history/resume/saved-state.ts';
 import type { Peers } from './peers.ts';
 
 type Key = { id: string; key: Buffer };

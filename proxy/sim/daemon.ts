@@ -3,8 +3,8 @@ import type { ServerResponse } from 'node:http';
 import net from 'node:net';
 import type { Duplex } from 'node:stream';
 
-import { sleep } from '../clock.ts';
-import type { Clock } from '../clock.ts';
+import { sleep } from '../util/clock.ts';
+import type { Clock } from '../util/clock.ts';
 
 type Options = {
   host: string;

@@ -5,7 +5,7 @@ import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 
 import { denial, isTrue, mayViewAll, mayView } from './permissions.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../util/clock.ts';
 import { bytesOf, failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import type { Node } from './fleet.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../util/clock.ts';
 import { success } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import type { Instances } from './instances/instances.ts';

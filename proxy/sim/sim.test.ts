@@ -4,7 +4,7 @@ import tls from 'node:tls';
 
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { fingerprintOf } from '../self-signed.ts';
+import { fingerprintOf } from '../util/self-signed.ts';
 import { versionNames } from './versions.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim, SimOptions } from './sim.ts';

@@ -1,7 +1,7 @@
-import { P256, P384, selfSigned } from '../self-signed.ts';
-import type { CertifiedKey } from '../self-signed.ts';
-import { closableClock, systemClock } from '../clock.ts';
-import type { Clock } from '../clock.ts';
+import { P256, P384, selfSigned } from '../util/self-signed.ts';
+import type { CertifiedKey } from '../util/self-signed.ts';
+import { closableClock, systemClock } from '../util/clock.ts';
+import type { Clock } from '../util/clock.ts';
 import { EventSockets } from './event-sockets.ts';
 import { Fleet, urlOf, urlsOf } from './fleet.ts';
 import { SharedServer } from './shared-server.ts';

@@ -8,7 +8,7 @@ import type { IncidentsQuery } from '../features/alerts/incident-queries.ts';
 import type { DeliveryError } from '../features/alerts/send.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { valueOf } from '../history/testing/store-suite.ts';
-import { err, ok } from '../result.ts';
+import { err, ok } from '../util/result.ts';
 import type { AlertMessage } from '../wire/alerts.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
 import { Scenario, channel } from './incident-scenario.ts';

@@ -10,7 +10,7 @@ import {
 import { createMemberDetails } from '../cluster/state/member-details.ts';
 import type { HistoryReader } from '../history/history.ts';
 import type { StoreFailure } from '../history/store.ts';
-import { err } from '../result.ts';
+import { err } from '../util/result.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { ClusterSnapshot, Failure } from '../wire/snapshot.ts';
 

@@ -2,7 +2,7 @@
 import type { HistoryReader } from '../history/history.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore, StoreFailure } from '../history/store.ts';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import { POLL_INTERVAL_MS, MINUTE, NOW_MS, snapshotOf } from '../domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '../domain/testing/status-history.ts';

@@ -6,7 +6,7 @@ import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import { type Endpoints, createEndpoints } from '../lxd/endpoints.ts';
 import { httpResponse, startTlsServer } from '../lxd/testing/servers.ts';
 import { JOIN_TOKEN, SECRET, UNPACKING } from '../features/forward/redact/testing/frames.ts';
-import { type CertifiedKey, selfSigned } from '../self-signed.ts';
+import { type CertifiedKey, selfSigned } from '../util/self-signed.ts';
 
 export type LeakyCluster = {
   client: LxdClient;

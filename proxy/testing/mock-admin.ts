@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type Result, err, ok } from '../result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import type { Scene } from './enrollment.ts';
 import type { AdminClient, AdminRequest } from '../features/enroll/admin/client.ts';
 

@@ -1,10 +1,10 @@
 /** Records snapshots as Rollcall does, for tests that read the history back. */
 import { createMemberDetails } from '../cluster/state/member-details.ts';
 import type { HistoryReader } from '../history/history.ts';
-import { readResumeState } from '../history/resume-state.ts';
-import { createHistoryReader } from '../history/reader.ts';
+import { readResumeState } from '../history/resume/resume-state.ts';
+import { createHistoryReader } from '../history/read/reader.ts';
 import type { HistoryStore } from '../history/store.ts';
-import { type Recorder, createRecorder } from '../history/recorder.ts';
+import { type Recorder, createRecorder } from '../history/write/recorder.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import type { RecordedChange } from '../wire/change.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';

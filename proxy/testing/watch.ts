@@ -5,7 +5,7 @@ import { createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
 import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
 import { identityFor } from '../lxd/testing/connect.ts';
-import { ok } from '../result.ts';
+import { ok } from '../util/result.ts';
 import { type MemberDetails, createMemberDetails } from '../cluster/state/member-details.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import type { RotatedCertificate } from '../cluster/polling/certificate-rotation.ts';

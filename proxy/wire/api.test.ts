@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ClusterResponse, ClustersResponse, STREAM_EVENTS } from './api.ts';
-import { assess } from '../domain/assess.ts';
+import { assess } from '../domain/verdict/assess.ts';
 import { ClusterView } from './delta.ts';
 import { deltaOf } from '../domain/delta.ts';
-import { diff } from '../domain/diff.ts';
+import { diff } from '../domain/activity/diff.ts';
 import { snapshots } from '../domain/testing/arbitraries.ts';
 import { NOW_MS, lifecycle, member, silent, snapshotOf } from '../domain/testing/snapshots.ts';
 

@@ -1,5 +1,5 @@
 import { queryOptions, useQuery } from '@tanstack/react-query';
-import { PLAIN_INVOCATION, withInvocation } from '~domain/invocation.ts';
+import { PLAIN_INVOCATION, withInvocation } from '~domain/text/invocation.ts';
 import { Installation } from '~wire/installation.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';

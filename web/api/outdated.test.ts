@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
-import { NO_INSTANCES } from '~domain/instance.ts';
+import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import {
   NOW_MS,
   STILL_FRESH_MS,

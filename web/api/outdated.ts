@@ -4,7 +4,7 @@ import type { ClusterView } from '~wire/delta.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
 import type { ClusterSnapshot, Member, SlowPolls } from '~wire/snapshot.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
 
 /** The resolution of the finest metrics series. */
 const SERIES_STEP_MS = 10_000;

@@ -1,8 +1,8 @@
 import { Fragment, memo, useDeferredValue, useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
-import { involvesMember } from '~domain/event.ts';
-import { MIGRATED, foldMoves, instanceOf, instancesIn } from '~domain/instance-events.ts';
+import { involvesMember } from '~domain/activity/event.ts';
+import { MIGRATED, foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import { type Activity, mergeActivity, rendersSame } from '../lib/activity.ts';
 import { FAILOVER_TITLE, type RoleMove, describeMove } from '../lib/failovers.ts';

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
-import { describeChange } from '~domain/change.ts';
-import { formatDuration } from '~domain/duration.ts';
-import { plainMessage } from '~domain/plain-message.ts';
+import { describeChange } from '~domain/activity/change.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { plainMessage } from '~domain/text/plain-message.ts';
 import { instanceOfChange } from '../lib/instance-of-change.ts';
 import { formatBetween, formatClock, formatDay, zoneName } from '../lib/instant.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';

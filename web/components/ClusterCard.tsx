@@ -1,5 +1,5 @@
 import { Link } from 'react-router';
-import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance-run.ts';
+import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { keepUnits } from '../lib/keep-units.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';

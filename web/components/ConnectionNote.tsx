@@ -1,4 +1,4 @@
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { useConnection } from '../api/live-context.tsx';
 import { Timestamp, SinceWhen } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';

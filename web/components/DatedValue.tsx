@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { isReadingFresh } from '~domain/freshness.ts';
 import type { SlowPollState } from '~wire/snapshot.ts';
 

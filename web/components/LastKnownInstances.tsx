@@ -1,5 +1,5 @@
 import { Link } from 'react-router';
-import { lastKnownRunning } from '~domain/unreachable.ts';
+import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { formatCount } from '../lib/units.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';

@@ -1,5 +1,5 @@
-import { describeChange } from '~domain/change.ts';
-import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance.ts';
+import { describeChange } from '~domain/activity/change.ts';
+import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance/maintenance.ts';
 import { type NearbyInstances, actorOf } from '../lib/format-event.ts';
 import { type InstanceStep, type MaintenanceGroup, instanceSteps } from '../lib/maintenance-activity.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';

@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance-run.ts';
+import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 
 import { UntrustedText } from '../ui/UntrustedText.tsx';

@@ -1,6 +1,6 @@
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { Operation } from '~wire/operation.ts';
-import { isFinal, moveTarget } from '~domain/operation.ts';
+import { isFinal, moveTarget } from '~domain/activity/operation.ts';
 import { requestorLabel } from '../lib/format-event.ts';
 import { progressShare, subjectLabels } from '../lib/progress.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';

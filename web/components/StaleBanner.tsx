@@ -1,4 +1,4 @@
-import { isStandalone } from '~domain/standalone.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { useConnection } from '../api/live-context.tsx';
 import { Timestamp } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { ProbeStatus, StatusShapeKind } from '~domain/member-status.ts';
+import type { ProbeStatus, StatusShapeKind } from '~domain/members/member-status.ts';
 
 /** Each status has its own shape, so that color is never the only cue. */
 const ICONS: Readonly<Record<StatusShapeKind, ReactNode>> = {

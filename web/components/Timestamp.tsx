@@ -1,5 +1,5 @@
-import { formatDuration } from '~domain/duration.ts';
-import type { ReasonStart } from '~domain/assess.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import type { ReasonStart } from '~domain/verdict/assess.ts';
 import type { Since } from '~wire/snapshot.ts';
 import { formatInstant } from '../lib/instant.ts';
 import { useZone } from '../url/display.tsx';

@@ -10,7 +10,7 @@ import { warningOffers } from './actions/offers.ts';
 import { useCanAct } from './actions/useCanAct.ts';
 import { MemberLink } from './MemberLink.tsx';
 import { Timestamp } from './Timestamp.tsx';
-import { memberOfWarning } from '~domain/warning.ts';
+import { memberOfWarning } from '~domain/activity/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 
 type WarningListProps = {

@@ -1,6 +1,6 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
-import { isMemberListCurrent } from '~domain/reachability.ts';
-import { isInDataGap } from '~domain/recording-gap.ts';
+import { isMemberListCurrent } from '~domain/database/reachability.ts';
+import { isInDataGap } from '~domain/verdict/recording-gap.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { useConnection, useNow } from '../api/live-context.tsx';
 import { type ClusterViewAt, clusterQuery } from '../api/queries.ts';

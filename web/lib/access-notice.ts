@@ -5,7 +5,7 @@ import {
   metricsCommand,
   readOnlyMethod,
   scriptletCommand,
-} from '~domain/grant.ts';
+} from '~domain/access/grant.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { ACCESS_TOPICS, isInAccessNotice } from './access-topics.ts';
 import type { CommandStep } from './read-only-certificate.ts';

@@ -1,6 +1,6 @@
 /** Describes an action run in a sentence. */
-import { describeAction, partsOfAction } from '~domain/action.ts';
-import { instanceLabel } from '~domain/instance.ts';
+import { describeAction, partsOfAction } from '~domain/activity/action.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { type SentencePart, splitAtNames } from './untrusted-text.ts';
 

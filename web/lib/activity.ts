@@ -1,8 +1,8 @@
 /** Merges the changes that Rollcall detected and the cluster's lifecycle events into one feed. */
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
-import { formatDuration } from '~domain/duration.ts';
-import { MIGRATED } from '~domain/instance-events.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { MIGRATED } from '~domain/instances/instance-events.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import { type Failover, failoversByChange } from './failovers.ts';
 import { type MaintenanceGroup, groupMaintenance } from './maintenance-activity.ts';

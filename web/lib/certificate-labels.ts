@@ -1,5 +1,5 @@
 /** Labels for a certificate's permissions and expiry. */
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { Grant } from '~wire/grant.ts';
 import { DAY_MS } from '~domain/time.ts';
 

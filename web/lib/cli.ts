@@ -1,5 +1,5 @@
 /** Builds `lxc` and `incus` commands that are safe to paste into a POSIX shell, with any resource name. */
-import { clientOf, commandWithName, joinArgs } from '~domain/shell.ts';
+import { clientOf, commandWithName, joinArgs } from '~domain/text/shell.ts';
 import type { Action } from '~wire/action.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 

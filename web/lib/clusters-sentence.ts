@@ -1,4 +1,4 @@
-import { CLUSTER_RANK } from '~domain/cluster-summary.ts';
+import { CLUSTER_RANK } from '~domain/verdict/cluster-summary.ts';
 import type { Level } from '~wire/verdict.ts';
 
 /** Summarizes several clusters in one sentence, worst level first. */

@@ -1,5 +1,5 @@
 /** Groups the database role changes of one failover, so that they do not push its cause out of view. */
-import { type DatabaseRole, databaseRole } from '~domain/roles.ts';
+import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
 import type { RecordedChange } from '~wire/change.ts';
 
 export type RoleMove = { member: string; role: DatabaseRole; change: RecordedChange };

@@ -1,7 +1,7 @@
 /** Describes LXD lifecycle events. Unknown actions are shown with their LXD name. */
 import type { LifecycleEvent } from '~wire/event.ts';
-import { instanceLabel } from '~domain/instance.ts';
-import { MIGRATED, describeMove } from '~domain/instance-events.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
+import { MIGRATED, describeMove } from '~domain/instances/instance-events.ts';
 import type { Instance } from '~wire/instance.ts';
 import { decodePathSegment } from './untrusted-text.ts';
 

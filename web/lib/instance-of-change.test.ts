@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { qualifiedName } from '~domain/instance-name.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceOfChange } from './instance-of-change.ts';
 
 it.each(['default', 'shop'])('reads an instance in project %s', (project) => {

@@ -1,4 +1,4 @@
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { Level } from '~wire/verdict.ts';
 
 type LevelStyle = { label: string; shape: StatusShapeKind; glyph: string };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { foldMoves, instancesIn } from '~domain/instance-events.ts';
+import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { MOVE_COPY, instanceEvents } from '~domain/testing/instance-events.ts';
 import { NOW_MS, SECOND } from '~domain/testing/snapshots.ts';
 import type { RecordedChange } from '~wire/change.ts';

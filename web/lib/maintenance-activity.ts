@@ -1,6 +1,6 @@
 /** Groups the changes and events of each evacuation or restore into one activity entry. */
-import { MIGRATED, describeMove, instanceKey, instanceOf } from '~domain/instance-events.ts';
-import { isMaintenanceStart } from '~domain/maintenance.ts';
+import { MIGRATED, describeMove, instanceKey, instanceOf } from '~domain/instances/instance-events.ts';
+import { isMaintenanceStart } from '~domain/maintenance/maintenance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';

@@ -1,4 +1,4 @@
-import { type StatusShapeKind, shapeOf } from '~domain/member-status.ts';
+import { type StatusShapeKind, shapeOf } from '~domain/members/member-status.ts';
 import type { ClusterSummary, ListedMember } from '~wire/api.ts';
 import { compareNatural } from './natural.ts';
 

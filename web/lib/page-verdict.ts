@@ -1,10 +1,10 @@
 /** Adjusts the verdict for display when the proxy is unreachable or the selected time is in a data gap. */
-import { assess } from '~domain/assess.ts';
-import { formatDuration } from '~domain/duration.ts';
+import { assess } from '~domain/verdict/assess.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { dataGapSentence } from '~domain/recording-gap.ts';
+import { dataGapSentence } from '~domain/verdict/recording-gap.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { type Zone, formatInstant } from './instant.ts';
 

@@ -1,5 +1,5 @@
 /** Formats quantities, with a no-break space between the number and its unit. */
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 
 const SPACE = '\u00a0';
 const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB', 'ZiB', 'YiB'] as const;

@@ -1,4 +1,4 @@
-import { safeRedirectPath } from '~domain/login-redirect.ts';
+import { safeRedirectPath } from '~domain/access/login-redirect.ts';
 
 export const LOG_IN_PATH = '/login';
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { randomNonce, randomPKCECodeVerifier, randomState } from 'openid-client';
 import * as z from 'zod/mini';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Role } from '../../wire/session.ts';
 import type { SessionLimits } from '../session.ts';
 import { unseal, seal } from '../seal.ts';

@@ -14,7 +14,7 @@ import {
   enableNonRepudiationChecks,
   fetchUserInfo,
 } from 'openid-client';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { chooseClientAuth, isClientRejected } from './client-auth.ts';
 import { createLimitedFetch } from './limited-fetch.ts';
 import { mergeClaims, hasRequiredClaims } from './user.ts';

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
-import { backUp } from '../../history/backup.ts';
-import { type StoreLocation, formatLocation } from '../../history/location.ts';
+import { backUp } from '../../history/transfer/backup.ts';
+import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
 import { formatBytes } from '../../config/values.ts';
 import { writeFileAtomically } from './atomic-file.ts';

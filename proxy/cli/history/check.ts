@@ -1,6 +1,6 @@
-import { checkHistory } from '../../history/check.ts';
-import { type StoreLocation, formatLocation } from '../../history/location.ts';
-import { escapeControlCharacters } from '../../escape-control-characters.ts';
+import { checkHistory } from '../../history/upkeep/check.ts';
+import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
+import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
 import { EXIT, type Output, successOutput, failureOutput } from '../output.ts';
 
 const REMEDY =

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_RETENTION } from '../../history/retention.ts';
+import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
 import type { StoreSize } from '../../history/store.ts';
 import { reportSize, sizeAsJson, sizeAsText } from './size.ts';
 

@@ -5,7 +5,7 @@ import { request as requestHttps } from 'node:https';
 import { text as readBody } from 'node:stream/consumers';
 import { TLSSocket } from 'node:tls';
 import type * as z from 'zod/mini';
-import { err, ok, type Result } from '../../result.ts';
+import { err, ok, type Result } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { Connection } from './connection.ts';
 

@@ -6,7 +6,7 @@ import { type Environment, read } from '../../config/environment.ts';
 import { type Files, readText } from '../../config/files.ts';
 import type { ConfigResult } from '../../config/parse-config.ts';
 import { formatListen } from '../../config/values.ts';
-import { err, ok, type Result } from '../../result.ts';
+import { err, ok, type Result } from '../../util/result.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { localAddressOf } from '../health.ts';
 

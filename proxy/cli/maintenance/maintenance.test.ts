@@ -10,7 +10,7 @@ import { parseConfig } from '../../config/parse-config.ts';
 import { makePair } from '../../config/testing/certificates.ts';
 import { parse, problemsOf } from '../../config/testing/settings.ts';
 import { DAY_MS } from '../../domain/time.ts';
-import { escapeLines } from '../../escape-control-characters.ts';
+import { escapeLines } from '../../util/escape-control-characters.ts';
 import type { MaintenanceReport } from '../../wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../wire/maintenance-summary.ts';
 import { parseCommandLine } from '../command-line.ts';

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { isLoopback, parseDuration } from '../../config/values.ts';
 import { DAY_MS, SECOND_MS } from '../../domain/time.ts';
-import type { Result } from '../../result.ts';
+import type { Result } from '../../util/result.ts';
 import {
   type MaintenanceCommand,
   MaintenanceCommandName,

@@ -1,6 +1,6 @@
 /** The maintenance routes of one cluster. */
 import * as z from 'zod/mini';
-import { err, ok, type Result } from '../../result.ts';
+import { err, ok, type Result } from '../../util/result.ts';
 import { MaintenanceReport, MaintenanceRuns } from '../../wire/maintenance-run.ts';
 import type { ApiClient, ApiFailure } from './api-client.ts';
 

@@ -1,7 +1,7 @@
 /** `rollcall maintenance start`: starts a run, or prints its plan. */
 import { randomUUID } from 'node:crypto';
 import * as z from 'zod/mini';
-import { ok, type Result } from '../../result.ts';
+import { ok, type Result } from '../../util/result.ts';
 import { MaintenancePlan, MaintenanceRun } from '../../wire/maintenance-run.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { EXIT, type Output, errorOutput, successOutput } from '../output.ts';

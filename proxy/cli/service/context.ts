@@ -4,7 +4,7 @@ import { constants, accessSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Environment, clusterVariablesIn, read } from '../../config/environment.ts';
 import { DEFAULT_FILE } from '../../config/parse-config.ts';
-import { err, ok, type Result } from '../../result.ts';
+import { err, ok, type Result } from '../../util/result.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { COMMANDS, type CommandInfo, type CommandName } from '../commands.ts';
 import { type Installation, providesService } from './installation.ts';

@@ -1,6 +1,6 @@
 /** Checks that the service is serving. systemd only knows that its process was started. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { err, ok, type Result } from '../../result.ts';
+import { err, ok, type Result } from '../../util/result.ts';
 import { probeHealth } from '../health.ts';
 import { listeningAddresses } from './listening.ts';
 import { run } from './run-program.ts';

@@ -2,7 +2,7 @@
  * Finds an alternative address for members that have never responded at their listed address, which may be on
  * a cluster-internal network. A running member that this host cannot reach is not a cluster failure.
  */
-import { type Clock, isWithin } from '../../clock.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type Endpoints, type ListedMember, originOf } from '../../lxd/endpoints.ts';
 import { findMember } from '../../lxd/find-member.ts';

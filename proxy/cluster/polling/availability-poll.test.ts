@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { assess } from '../../domain/assess.ts';
-import { diff } from '../../domain/diff.ts';
-import { poolSpacesOf } from '../../domain/pools.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import { diff } from '../../domain/activity/diff.ts';
+import { poolSpacesOf } from '../../domain/resources/pools.ts';
 import { type Watching, startCluster } from '../../testing/watch.ts';
 
 const reasonsOf = ({ latest }: Watching, code: string) =>

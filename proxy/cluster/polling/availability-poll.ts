@@ -3,8 +3,8 @@
  * daemon starts, so members are checked when they return and only rarely otherwise. Checks run one at a time,
  * because the server lists every instance that uses the resource to build each response.
  */
-import { type Clock, sleep } from '../../clock.ts';
-import { runningMaintenance } from '../../domain/maintenance.ts';
+import { type Clock, sleep } from '../../util/clock.ts';
+import { runningMaintenance } from '../../domain/maintenance/maintenance.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { type ResourceRef, fetchIsUnavailable, fetchManagedNetworks } from '../../lxd/read/availability.ts';

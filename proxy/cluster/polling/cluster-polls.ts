@@ -2,9 +2,9 @@
  * Polls the cluster-wide lists (instances, operations, warnings and pools) and the placement settings at low
  * frequency, to limit the load on the server.
  */
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
-import { withLocation, withLocations } from '../../domain/standalone.ts';
+import { withLocation, withLocations } from '../../domain/members/standalone.ts';
 import { hedge } from '../../lxd/hedge.ts';
 import { fetchAllInstances, fetchInstance } from '../../lxd/read/instances.ts';
 import { fetchAllOperations } from '../../lxd/read/operations.ts';
@@ -12,7 +12,7 @@ import { fetchPlacementSettings } from '../../lxd/read/placement-settings.ts';
 import { fetchAllPools } from '../../lxd/read/pools.ts';
 import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
 import { fetchWarnings } from '../../lxd/read/warnings.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';

@@ -1,10 +1,10 @@
 /** Subscribes to a cluster's events, applies them to the snapshot and triggers the affected polls. */
-import type { Clock } from '../../clock.ts';
-import { isFinal, maintenanceOf } from '../../domain/operation.ts';
-import { shapeOf } from '../../domain/member-status.ts';
+import type { Clock } from '../../util/clock.ts';
+import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
+import { shapeOf } from '../../domain/members/member-status.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { ListedMember } from '../../lxd/endpoints.ts';
-import { withLocation } from '../../domain/standalone.ts';
+import { withLocation } from '../../domain/members/standalone.ts';
 import { toEvent } from '../../lxd/read/events.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';

@@ -3,7 +3,7 @@ import type { LxdClient } from '../../lxd/client.ts';
 import { toEvent } from '../../lxd/read/events.ts';
 import { connectAs, identityFor } from '../../lxd/testing/connect.ts';
 import { startSilentServer, startTlsServer } from '../../lxd/testing/servers.ts';
-import { type CertifiedKey, selfSigned } from '../../self-signed.ts';
+import { type CertifiedKey, selfSigned } from '../../util/self-signed.ts';
 import { startSim } from '../../sim/sim.ts';
 import { startTime } from '../../testing/time.ts';
 import { type EventScope, type EventStream, listenToEvents } from './event-socket.ts';

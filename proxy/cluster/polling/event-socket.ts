@@ -3,7 +3,7 @@
  * all members. Events only trigger early refreshes and do not replace polling, because there is no event for
  * a member going offline and no replay after a disconnect.
  */
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { EventSocket } from '../../lxd/event-socket.ts';
 

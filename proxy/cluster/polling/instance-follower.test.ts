@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { FailureKind } from '../../wire/snapshot.ts';
 import { instance, lifecycle } from '../../domain/testing/snapshots.ts';

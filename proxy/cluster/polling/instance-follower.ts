@@ -1,6 +1,6 @@
 /** Keeps the instance list current between polls by fetching the instances named in events. */
 import type { Fetched } from '../../lxd/read/read.ts';
-import type { Result } from '../../result.ts';
+import type { Result } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Failure } from '../../wire/snapshot.ts';

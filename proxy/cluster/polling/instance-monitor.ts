@@ -1,7 +1,7 @@
 /** Connects the instance problem tracker to the polls and the publisher. */
-import { type Clock, isWithin } from '../../clock.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
-import { UNKNOWN, instanceId } from '../../domain/instance.ts';
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';

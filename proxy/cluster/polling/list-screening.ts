@@ -1,5 +1,5 @@
 /** Decides whether to accept a member list that looks stale. */
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchMembers } from '../../lxd/read/cluster.ts';

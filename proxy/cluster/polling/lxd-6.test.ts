@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import type { SimControl } from '../../sim/control.ts';
 import { startCluster } from '../../testing/watch.ts';
-import { assess } from '../../domain/assess.ts';
-import { describeChange } from '../../domain/change.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import { describeChange } from '../../domain/activity/change.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { trackProblems } from '../problems/tracker.ts';
 import { record } from '../../testing/record.ts';
-import { summarize } from '../../domain/summary.ts';
-import { intervalsOf } from '../../domain/intervals.ts';
+import { summarize } from '../../domain/summary/summary.ts';
+import { intervalsOf } from '../../domain/summary/intervals.ts';
 
 const SECOND = 1000;
 

@@ -1,13 +1,13 @@
 /** Runs one poll of the member list: chooses the servers to query and discards stale responses. */
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type Endpoints, type ListedMember, originOf, silentOrigins } from '../../lxd/endpoints.ts';
 import { type HedgeOptions, hedge } from '../../lxd/hedge.ts';
 import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
 import { type ServerInfo, fetchCluster, fetchGroups, fetchMembers } from '../../lxd/read/cluster.ts';
 import { fetchServerWithLiveness } from '../../lxd/read/liveness.ts';
-import { type Result, err, ok } from '../../result.ts';
-import { isStandalone } from '../../domain/standalone.ts';
+import { type Result, err, ok } from '../../util/result.ts';
+import { isStandalone } from '../../domain/members/standalone.ts';
 import { mayBeStandalone, withStandaloneServer } from '../state/standalone.ts';
 import { GROUPS_INTERVAL_MS, isFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot, Failure, LxdMember } from '../../wire/snapshot.ts';

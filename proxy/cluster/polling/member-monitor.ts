@@ -1,7 +1,7 @@
 /** Probes a cluster's members, and triggers refreshes when a probe result or the member list changes. */
-import type { Clock } from '../../clock.ts';
-import { isFinal, maintenanceOf } from '../../domain/operation.ts';
-import { isStandalone } from '../../domain/standalone.ts';
+import type { Clock } from '../../util/clock.ts';
+import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
+import { isStandalone } from '../../domain/members/standalone.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import type { Member, Probe } from '../../wire/snapshot.ts';

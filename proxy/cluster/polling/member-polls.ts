@@ -1,12 +1,12 @@
 /** Polls each member directly, at low frequency, for its state, resources and pools. */
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import { type PoolUsage, fetchPoolUsage } from '../../lxd/read/pools.ts';
 import { fetchResources } from '../../lxd/read/resources.ts';
 import { fetchMemberState } from '../../lxd/read/state.ts';
-import { NO_LOCATION, isStandalone } from '../../domain/standalone.ts';
-import { type Result, err } from '../../result.ts';
+import { NO_LOCATION, isStandalone } from '../../domain/members/standalone.ts';
+import { type Result, err } from '../../util/result.ts';
 import type { ClusterSnapshot, Failure, SlowPollState } from '../../wire/snapshot.ts';
 import {
   PENDING,

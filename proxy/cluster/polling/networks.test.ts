@@ -4,7 +4,7 @@ import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { SimOptions } from '../../sim/sim.ts';
 import { type Watching, type WatchOptions, startCluster } from '../../testing/watch.ts';
-import { assess } from '../../domain/assess.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 
 async function begin(simulated: SimOptions = {}) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/assess.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import { startCluster } from '../../testing/watch.ts';
 
 const NO_LEADER = JSON.stringify({ type: 'error', error_code: 500, error: 'no available dqlite leader' });

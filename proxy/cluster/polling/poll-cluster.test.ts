@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { startStandaloneServer } from '../../lxd/testing/servers.ts';
-import { selfSigned } from '../../self-signed.ts';
+import { selfSigned } from '../../util/self-signed.ts';
 import { startTime } from '../../testing/time.ts';
 import { startCluster } from '../../testing/watch.ts';
 

@@ -1,5 +1,5 @@
 /** Connects the components that poll one cluster and publish its snapshots. */
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';

@@ -2,7 +2,7 @@
  * Runs the queries that are due for a member right after it responds to a probe, one at a time. This reuses
  * the idle connection and avoids scanning all members for due queries.
  */
-import { type Clock, isWithin, sleep } from '../../clock.ts';
+import { type Clock, isWithin, sleep } from '../../util/clock.ts';
 import { createSemaphore } from '../../lxd/semaphore.ts';
 
 const RETRY_MS = 5000;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/assess.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import { startCluster } from '../../testing/watch.ts';
 
 it('never reports a member as back if it turns Offline before its probe times out', async () => {

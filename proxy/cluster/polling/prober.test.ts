@@ -3,7 +3,7 @@ import type { LxdClient } from '../../lxd/client.ts';
 import { createEndpoints } from '../../lxd/endpoints.ts';
 import { connectAs, identityFor } from '../../lxd/testing/connect.ts';
 import { CLOSED_ORIGIN, startSilentServer, startStandaloneServer } from '../../lxd/testing/servers.ts';
-import { selfSigned } from '../../self-signed.ts';
+import { selfSigned } from '../../util/self-signed.ts';
 import { type Sim, startSim } from '../../sim/sim.ts';
 import { type TestTime, startTime } from '../../testing/time.ts';
 import { type Prober, createProber } from './prober.ts';

@@ -2,7 +2,7 @@
  * Probes each member directly, independently of its reported status. A member has at most one probe in
  * flight.
  */
-import { type Clock, sleep } from '../../clock.ts';
+import { type Clock, sleep } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';

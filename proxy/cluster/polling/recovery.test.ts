@@ -1,6 +1,6 @@
 /** The verdicts that Rollcall publishes while a simulated cluster recovers. */
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/assess.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import { type Watching, startCluster } from '../../testing/watch.ts';
 
 const SECOND = 1000;

@@ -2,7 +2,7 @@
  * Repeats one request at low frequency. The interval grows with the time that the server needs to respond,
  * up to a limit.
  */
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { Spacing } from './spacing.ts';
 
 /** Minimum time between two requests, even if `refreshSoon` is called. */

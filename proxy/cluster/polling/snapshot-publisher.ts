@@ -1,5 +1,5 @@
 /** Batches updates to a cluster's unpublished snapshot, adds the derived data and publishes the result. */
-import { type Clock, isWithin } from '../../clock.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import { staleAfterMs } from '../../domain/freshness.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';

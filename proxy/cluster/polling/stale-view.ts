@@ -3,7 +3,7 @@
  * list healthy members as Offline, because heartbeats stopped with the old leader.
  */
 import { allReportedOffline } from '../../domain/conditions.ts';
-import { isLeader } from '../../domain/roles.ts';
+import { isLeader } from '../../domain/database/roles.ts';
 import type { Failure, LxdMember, Member } from '../../wire/snapshot.ts';
 
 /**

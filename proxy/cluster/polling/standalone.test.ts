@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { type Socket, connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { assess } from '../../domain/assess.ts';
-import { diff } from '../../domain/diff.ts';
-import { isStandalone } from '../../domain/standalone.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import { diff } from '../../domain/activity/diff.ts';
+import { isStandalone } from '../../domain/members/standalone.ts';
 import { type Watching, startCluster } from '../../testing/watch.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';

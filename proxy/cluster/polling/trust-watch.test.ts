@@ -2,8 +2,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { createLxdClient } from '../../lxd/client.ts';
 import { identityFor } from '../../lxd/testing/connect.ts';
 import { startSim } from '../../sim/sim.ts';
-import { assess } from '../../domain/assess.ts';
-import { changedCertificate } from '../../domain/trust.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import { changedCertificate } from '../../domain/access/trust.ts';
 import { type Watching, startCluster } from '../../testing/watch.ts';
 
 async function begin(options: Parameters<typeof startCluster>[0] = {}) {

@@ -2,7 +2,7 @@
  * Monitors the cluster's certificate and the permissions of the client certificate, at long intervals and on
  * demand.
  */
-import { type Clock, isWithin } from '../../clock.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
@@ -11,7 +11,7 @@ import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { OtherCertificate, Trust } from '../../wire/trust.ts';
-import { hasNoRoute } from '../../domain/member-status.ts';
+import { hasNoRoute } from '../../domain/members/member-status.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 import { type RotatedCertificate, findRotatedCertificate } from './certificate-rotation.ts';
 

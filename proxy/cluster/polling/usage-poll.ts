@@ -1,9 +1,9 @@
 /** Polls each member for the CPU and memory usage of its instances. */
-import { type Clock, isWithin } from '../../clock.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import { fetchInstanceCounters } from '../../lxd/read/metrics.ts';
-import { err } from '../../result.ts';
+import { err } from '../../util/result.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { missingExtension } from '../state/part.ts';

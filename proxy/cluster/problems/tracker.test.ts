@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/assess.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import { asUnobserved, isFlapping } from '../../domain/problems/record.ts';
 import { listFailing, third, three } from '../../domain/testing/reasons.ts';
 import {

@@ -1,5 +1,5 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
-import type { ObservedSnapshot } from '../../domain/instance-evidence.ts';
+import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { detectProblems } from '../../domain/problems/detect.ts';
 import type { Detected } from '../../domain/problems/kind.ts';
 import { LEVEL_RANK, STABLE_MS, asUnobserved, atWorst, isOpenProblem } from '../../domain/problems/record.ts';

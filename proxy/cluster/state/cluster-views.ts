@@ -5,8 +5,8 @@ import { MAX_CHANGES } from '../../wire/change.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { deltaOf } from '../../domain/delta.ts';
 import { type LifecycleEvent, MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
-import { type TimedVerdict, diff, timedVerdictOf } from '../../domain/diff.ts';
-import { flappingOf } from '../../domain/flapping.ts';
+import { type TimedVerdict, diff, timedVerdictOf } from '../../domain/activity/diff.ts';
+import { flappingOf } from '../../domain/problems/flapping.ts';
 import { trackProblems } from '../problems/tracker.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 

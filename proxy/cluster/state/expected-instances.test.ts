@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { problemId } from '../../domain/instance-problems.ts';
+import { problemId } from '../../domain/instances/instance-problems.ts';
 import { openProblems, reasonsOf } from '../../domain/problems/reasons.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import {

@@ -1,10 +1,10 @@
 /** Updates the expected state of instances from lists and events. It does not decide whether a stop is a problem. */
-import { instanceOf, isMoveCopy } from '../../domain/instance-events.ts';
-import type { InstanceProblemEnd } from '../../domain/instance-evidence.ts';
-import { type Absence, isRunningStatus } from '../../domain/instance-expectation.ts';
-import { hasRequestor, stopsInstance } from '../../domain/instance-requests.ts';
-import { UNKNOWN, instanceId } from '../../domain/instance.ts';
-import { isFinal, maintenanceOf } from '../../domain/operation.ts';
+import { instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
+import type { InstanceProblemEnd } from '../../domain/instances/instance-evidence.ts';
+import { type Absence, isRunningStatus } from '../../domain/instances/instance-expectation.ts';
+import { hasRequestor, stopsInstance } from '../../domain/instances/instance-requests.ts';
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';

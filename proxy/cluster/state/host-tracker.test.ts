@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { diff } from '../../domain/diff.ts';
+import { diff } from '../../domain/activity/diff.ts';
 import {
   MINUTE,
   NOW_MS,

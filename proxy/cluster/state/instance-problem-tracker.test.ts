@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_UNWATCHED_PROBLEMS, problemId } from '../../domain/instance-problems.ts';
+import { MAX_UNWATCHED_PROBLEMS, problemId } from '../../domain/instances/instance-problems.ts';
 import { DAY, MINUTE, SECOND, instance, operation } from '../../domain/testing/snapshots.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { type Requestor, createScenario } from './testing/problem-scenario.ts';

@@ -3,7 +3,7 @@
  * absences and the instances, so a new tracker continues where the last one ended.
  */
 import { isFresh } from '../../domain/freshness.ts';
-import type { ObservedSnapshot, Workload } from '../../domain/instance-evidence.ts';
+import type { ObservedSnapshot, Workload } from '../../domain/instances/instance-evidence.ts';
 import {
   type Absence,
   CONFIRM_STOP_MS,
@@ -15,12 +15,12 @@ import {
   isUnreadable,
   missingResource,
   withCircumstances,
-} from '../../domain/instance-expectation.ts';
-import { limitProblems, problemId, withInstanceProblems } from '../../domain/instance-problems.ts';
-import { type WatchPatterns, isWatched, isWorkload } from '../../domain/instance-watch.ts';
-import { UNKNOWN, instanceId } from '../../domain/instance.ts';
-import { runningMaintenance } from '../../domain/maintenance.ts';
-import { jsonEqual } from '../../domain/same-listing.ts';
+} from '../../domain/instances/instance-expectation.ts';
+import { limitProblems, problemId, withInstanceProblems } from '../../domain/instances/instance-problems.ts';
+import { type WatchPatterns, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import { runningMaintenance } from '../../domain/maintenance/maintenance.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';

@@ -1,8 +1,8 @@
 /** The latest CPU and memory readings of instances, by member. */
-import { compareInstances } from '../../domain/instance.ts';
-import { instanceKey } from '../../domain/instance-events.ts';
+import { compareInstances } from '../../domain/instances/instance.ts';
+import { instanceKey } from '../../domain/instances/instance-events.ts';
 import type { InstanceCounters } from '../../lxd/read/metrics.ts';
-import type { Result } from '../../result.ts';
+import type { Result } from '../../util/result.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '../../wire/instance-usage.ts';
 import type { Instance } from '../../wire/instance.ts';

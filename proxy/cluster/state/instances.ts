@@ -1,8 +1,14 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
-import type { Absence } from '../../domain/instance-expectation.ts';
-import { NO_INSTANCES, UNKNOWN, compareInstances, countByMember, instanceId } from '../../domain/instance.ts';
-import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/unknown-instances.ts';
-import type { SavedInstances } from '../../history/saved-instances.ts';
+import type { Absence } from '../../domain/instances/instance-expectation.ts';
+import {
+  NO_INSTANCES,
+  UNKNOWN,
+  compareInstances,
+  countByMember,
+  instanceId,
+} from '../../domain/instances/instance.ts';
+import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
+import type { SavedInstances } from '../../history/resume/saved-instances.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { InstanceCounts } from '../../wire/member-metrics.ts';

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { diff } from '../../domain/diff.ts';
+import { diff } from '../../domain/activity/diff.ts';
 import {
   NOW_MS,
   SECOND,

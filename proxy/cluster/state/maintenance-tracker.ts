@@ -2,9 +2,9 @@
  * Follows each member's evacuation or restore and adds it to the member. History stores members, so `?at=` and a restarted
  * Rollcall show the same state as the live view did.
  */
-import { instanceKey, instanceOf } from '../../domain/instance-events.ts';
-import { UNKNOWN } from '../../domain/instance.ts';
-import { jsonEqual } from '../../domain/same-listing.ts';
+import { instanceKey, instanceOf } from '../../domain/instances/instance-events.ts';
+import { UNKNOWN } from '../../domain/instances/instance.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';

@@ -2,8 +2,8 @@
  * Adds `host`, `unavailable` and `evacuatedAtShutdown` to the members of a snapshot. History stores members,
  * so these fields appear at `?at=` and survive a restart.
  */
-import { jsonEqual } from '../../domain/same-listing.ts';
-import { resourceKey } from '../../domain/unavailable.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
+import { resourceKey } from '../../domain/resources/unavailable.ts';
 import type { ResourceRef } from '../../lxd/read/availability.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';

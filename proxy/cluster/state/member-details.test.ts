@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import { serverFacts } from '../../testing/server-facts.ts';
 import type { MemberState } from '../../wire/detail.ts';
 import { Hardware } from '../../wire/hardware.ts';

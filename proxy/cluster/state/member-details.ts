@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ListedMember } from '../../lxd/endpoints.ts';
 import type { PoolUsage } from '../../lxd/read/pools.ts';
-import { err } from '../../result.ts';
+import { err } from '../../util/result.ts';
 import type {
   HardwareResponse,
   InstancesResponse,
@@ -18,10 +18,10 @@ import type {
 import type { Hardware } from '../../wire/hardware.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { type PlacementSettings, withoutPlacement } from '../../wire/placement.ts';
-import { compareInstances } from '../../domain/instance.ts';
-import { poolTotals } from '../../domain/pools.ts';
-import { isSameList } from '../../domain/predecessors.ts';
-import { jsonEqual } from '../../domain/same-listing.ts';
+import { compareInstances } from '../../domain/instances/instance.ts';
+import { poolTotals } from '../../domain/resources/pools.ts';
+import { isSameList } from '../../domain/members/predecessors.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';

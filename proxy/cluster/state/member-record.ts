@@ -2,10 +2,10 @@
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import type { MemberPool, MemberState, ServerFacts, StoragePool } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
-import { poolMetricsOf } from '../../domain/pools.ts';
+import { poolMetricsOf } from '../../domain/resources/pools.ts';
 import type { PartState } from '../../wire/snapshot.ts';
 import type { InstanceCounts, PoolSpace, MemberMetrics } from '../../wire/member-metrics.ts';
-import { validUsage, share } from '../../domain/usage.ts';
+import { validUsage, share } from '../../domain/resources/usage.ts';
 import { type CachedPart, EMPTY_PART } from './part.ts';
 
 export type MemberRecord = {

@@ -2,8 +2,8 @@
  * Briefly delays the events of an instance move, so that the move can be reported as one event with its
  * target.
  */
-import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instance-events.ts';
-import { isRunningStatus } from '../../domain/instance-expectation.ts';
+import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
+import { isRunningStatus } from '../../domain/instances/instance-expectation.ts';
 import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';

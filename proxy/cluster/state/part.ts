@@ -3,7 +3,7 @@
  * success or failure.
  */
 import type { Fetched } from '../../lxd/read/read.ts';
-import type { Result } from '../../result.ts';
+import type { Result } from '../../util/result.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';
 
 export const PENDING: PartState = {

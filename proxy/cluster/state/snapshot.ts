@@ -2,9 +2,9 @@
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
-import { isHealed } from '../../domain/maintenance.ts';
-import { predecessorsOf } from '../../domain/predecessors.ts';
-import { isLeader } from '../../domain/roles.ts';
+import { isHealed } from '../../domain/maintenance/maintenance.ts';
+import { predecessorsOf } from '../../domain/members/predecessors.ts';
+import { isLeader } from '../../domain/database/roles.ts';
 import { NO_TRUST } from '../../wire/trust.ts';
 import { NO_METRICS } from '../../wire/member-metrics.ts';
 import type {

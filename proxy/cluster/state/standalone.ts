@@ -1,6 +1,6 @@
 /** Applies the response of a standalone server to a snapshot. */
 import { isFresh } from '../../domain/freshness.ts';
-import { isStandalone } from '../../domain/standalone.ts';
+import { isStandalone } from '../../domain/members/standalone.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import type { ClusterSnapshot, LxdMember } from '../../wire/snapshot.ts';
 import { withMembers, withServer } from './snapshot.ts';

@@ -1,7 +1,12 @@
 /** Sums up what became of the instances that a member ran when it became unreachable. */
-import { type InstanceProblemEnd, type Workload, countOf, namesIn } from '../../domain/instance-evidence.ts';
-import { type Absence, bootedAtMs } from '../../domain/instance-expectation.ts';
-import { qualifiedName } from '../../domain/instance-name.ts';
+import {
+  type InstanceProblemEnd,
+  type Workload,
+  countOf,
+  namesIn,
+} from '../../domain/instances/instance-evidence.ts';
+import { type Absence, bootedAtMs } from '../../domain/instances/instance-expectation.ts';
+import { qualifiedName } from '../../domain/instances/instance-name.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 

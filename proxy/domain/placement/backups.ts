@@ -2,7 +2,7 @@
  * The server rejects a request to move an instance that has a stored backup. An evacuation bypasses that check,
  * but a restore does not.
  */
-import { qualifiedName } from '../instance-name.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { PlacementInstance, Plan } from './types.ts';
 

@@ -1,7 +1,7 @@
 /** Names the running instances that a maintenance plan interrupts. */
 import type { InstanceOutcome } from '../../wire/instance-plan.ts';
 import type { MaintenancePlan } from '../../wire/maintenance-run.ts';
-import { qualifiedName } from '../instance-name.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { isRunning } from './instance.ts';
 
 /** Worst first. An instance that the evacuation leaves running goes down with its host. */

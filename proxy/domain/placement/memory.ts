@@ -2,7 +2,7 @@
  * Checks whether each target member has enough free memory for the instances that move to it. LXD and Incus
  * do not check this.
  */
-import { instanceLabel } from '../instance.ts';
+import { instanceLabel } from '../instances/instance.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isVirtualMachine } from './instance.ts';
 import type { MemoryShortfall, PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';

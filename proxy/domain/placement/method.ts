@@ -1,5 +1,5 @@
 /** Decides whether the server migrates or stops an instance. Mirrors `CanMigrate` in LXD and Incus. */
-import { joinArgs } from '../shell.ts';
+import { joinArgs } from '../text/shell.ts';
 import { isRootDisk, isTrue, isVirtualMachine } from './instance.ts';
 import type { PlacementRules } from './rules.ts';
 import type { EvacuationMode, PlacementInstance, PlacementState, StringMap } from './types.ts';

@@ -1,5 +1,5 @@
 /** Models the order in which the server processes instances, and how an error affects the remaining ones. */
-import { instanceLabel } from '../instance.ts';
+import { instanceLabel } from '../instances/instance.ts';
 import { planned } from './instance.ts';
 import type { PlacementRules } from './rules.ts';
 import type { PlacementInstance, PlacementMember, PlannedInstance } from './types.ts';

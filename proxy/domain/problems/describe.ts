@@ -1,6 +1,6 @@
 /** Renders problems as clauses for notifications, incidents and reports. */
 import type { ProblemSubject } from '../../wire/incident.ts';
-import { qualifiedName } from '../instance-name.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Predicate, Tense } from './kind.ts';
 import { nameList } from './phrases.ts';
 import { KINDS } from './registry.ts';

@@ -1,6 +1,6 @@
 /** Runs the detection of every kind of problem on one snapshot. */
 import type { ReasonCode } from '../../wire/verdict.ts';
-import { qualifiedName } from '../instance-name.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Detected, Finding } from './kind.ts';
 import { CODES, KINDS } from './registry.ts';
 import type { Situation } from './situation.ts';

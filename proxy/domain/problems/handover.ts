@@ -1,6 +1,6 @@
 /** Explains the elections and vacant votes that follow when a member leaves or returns. */
 import type { ProblemRecord } from '../../wire/problem.ts';
-import { isWorkingOnMember } from '../maintenance-run.ts';
+import { isWorkingOnMember } from '../maintenance/maintenance-run.ts';
 import { MINUTE_MS } from '../time.ts';
 import type { ProblemKind } from './kind.ts';
 import { DATABASE_KEY, UNREACHABLE_KEY, memberDownKey } from './record.ts';

@@ -1,6 +1,6 @@
 /** Reads recorded problems as intervals of time, for summaries, reports and the timeline. */
 import type { ProblemRecord } from '../../wire/problem.ts';
-import { formatPreciseDuration } from '../duration.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
 import { clauseOf, predicateOf } from './describe.ts';
 import { atWorst, memberDownKey } from './record.ts';
 import { KINDS } from './registry.ts';

@@ -1,8 +1,8 @@
 /** Formats member names and durations for status messages. */
-import { formatDuration } from '../duration.ts';
+import { formatDuration } from '../text/duration.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
-import { shapeOf } from '../member-status.ts';
+import { shapeOf } from '../members/member-status.ts';
 
 /** Joins names into a list, such as `node-1 and node-2` or `node-1, node-2 and 3 others`. */
 export function nameList(names: readonly string[]): string {

@@ -2,8 +2,8 @@
 import { allReportedOffline } from '../conditions.ts';
 import type { Member, SlowPollState } from '../../wire/snapshot.ts';
 import { isReadingFresh } from '../freshness.ts';
-import { shapeOf } from '../member-status.ts';
-import { isDatabaseFailing, isMemberListCurrent } from '../reachability.ts';
+import { shapeOf } from '../members/member-status.ts';
+import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import type { Detected, ProblemKind, Recovery } from './kind.ts';
 import type { Situation } from './situation.ts';
 

@@ -1,15 +1,15 @@
 /** The input of every kind of problem. */
 import type { Member } from '../../wire/snapshot.ts';
 import type { Quorum } from '../../wire/verdict.ts';
-import type { ObservedSnapshot } from '../instance-evidence.ts';
+import type { ObservedSnapshot } from '../instances/instance-evidence.ts';
 import {
   type ProbeStatus,
   type ReportedStatus,
   probeStatusOf,
   productName,
   reportedStatusOf,
-} from '../member-status.ts';
-import { assessQuorum } from '../quorum.ts';
+} from '../members/member-status.ts';
+import { assessQuorum } from '../database/quorum.ts';
 
 type MemberStatuses = { member: Member; lxd: ReportedStatus; ours: ProbeStatus };
 

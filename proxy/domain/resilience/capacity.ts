@@ -1,6 +1,6 @@
 /** Compares each member's memory with the memory that its running instances may use. */
 import type { MemberCapacity } from '../../wire/resilience.ts';
-import { UNKNOWN } from '../instance.ts';
+import { UNKNOWN } from '../instances/instance.ts';
 import { isRunning } from '../placement/instance.ts';
 import { memoryNeedOf } from '../placement/memory.ts';
 import type { IndexedCluster } from './cluster.ts';

@@ -1,8 +1,8 @@
 /** Advice on making the cluster more resilient. Findings never change the verdict. */
 import type { FailureScenario, ResilienceFinding } from '../../wire/resilience.ts';
-import { productName } from '../member-status.ts';
+import { productName } from '../members/member-status.ts';
 import { nameList } from '../problems/phrases.ts';
-import { clientOf, commandWithName } from '../shell.ts';
+import { clientOf, commandWithName } from '../text/shell.ts';
 import { counted } from '../summary/phrases.ts';
 import type { IndexedCluster } from './cluster.ts';
 import { leaderCrashFindings } from './leader-crash.ts';

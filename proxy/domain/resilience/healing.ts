@@ -1,6 +1,6 @@
 /** Predicts the outcome for each running instance of the failed members, with and without healing. */
 import type { DownCause, InstanceImpact, Overload } from '../../wire/resilience.ts';
-import { UNKNOWN, instanceLabel } from '../instance.ts';
+import { UNKNOWN, instanceLabel } from '../instances/instance.ts';
 import { isRunning, poolsOf, shouldAutostart } from '../placement/instance.ts';
 import { ownMode } from '../placement/method.ts';
 import { hostDeviceCaveat, localVolumeObstacle } from '../placement/obstacles.ts';

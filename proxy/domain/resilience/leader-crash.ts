@@ -4,7 +4,7 @@
  * the crash only if it is optional or its path also exists on the leader, which the API does not reveal.
  */
 import type { FailureScenario, ResilienceFinding } from '../../wire/resilience.ts';
-import { qualifiedName } from '../instance-name.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { crashPreventionCommand, crashesDaemon } from '../placement/method.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { IndexedCluster } from './cluster.ts';

@@ -1,13 +1,13 @@
 /** Finds running instances that no other member could receive, even if all members were online. */
 import type { ResilienceFinding } from '../../wire/resilience.ts';
-import { instanceLabel } from '../instance.ts';
+import { instanceLabel } from '../instances/instance.ts';
 import type { Exclusion } from '../placement/eligibility.ts';
 import { isRunning } from '../placement/instance.ts';
 import { methodOf } from '../placement/method.ts';
 import { applyPlacementGroup, placementGroupOf } from '../placement/placement-groups.ts';
 import type { PlacementInstance } from '../placement/types.ts';
 import { nameList } from '../problems/phrases.ts';
-import { clientOf, commandWithName } from '../shell.ts';
+import { clientOf, commandWithName } from '../text/shell.ts';
 import type { IndexedCluster } from './cluster.ts';
 import { createCandidateLookup } from './moves.ts';
 

@@ -1,9 +1,9 @@
 /** Summary lines that count recorded changes. */
 import type { ChangeKind, RecordedChange } from '../../wire/change.ts';
 import type { SummaryEntry } from '../../wire/review.ts';
-import { describeChange } from '../change.ts';
-import { MAINTENANCE_PHASES } from '../maintenance.ts';
-import { shapeOf } from '../member-status.ts';
+import { describeChange } from '../activity/change.ts';
+import { MAINTENANCE_PHASES } from '../maintenance/maintenance.ts';
+import { shapeOf } from '../members/member-status.ts';
 import { colon, countLine, counted, times } from './phrases.ts';
 
 export function evacuationLines(changes: readonly RecordedChange[]): SummaryEntry[] {

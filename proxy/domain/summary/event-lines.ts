@@ -2,10 +2,10 @@
 import type { Note } from '../../wire/history.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
-import { describeAction } from '../action.ts';
-import { instancesIn } from '../instance-events.ts';
-import { instanceLabel } from '../instance.ts';
-import { foldRunActions } from '../maintenance-history.ts';
+import { describeAction } from '../activity/action.ts';
+import { instancesIn } from '../instances/instance-events.ts';
+import { instanceLabel } from '../instances/instance.ts';
+import { foldRunActions } from '../maintenance/maintenance-history.ts';
 import { type EventCategory, type EventCount, categoryOf } from './event-counts.ts';
 import { colon, countLine, counted, formatNameList, uniqueOf } from './phrases.ts';
 

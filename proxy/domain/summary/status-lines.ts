@@ -3,9 +3,9 @@ import type { RecordedChange } from '../../wire/change.ts';
 import { DATA_GAP_LABELS } from '../../wire/history-point.ts';
 import type { SummaryEntry } from '../../wire/review.ts';
 import type { StatusHistory } from '../../wire/series.ts';
-import { formatPreciseDuration } from '../duration.ts';
-import { intervalsOf, unrecordedIn } from '../intervals.ts';
-import { isUnrecordedGap } from '../recording-gap.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
+import { intervalsOf, unrecordedIn } from './intervals.ts';
+import { isUnrecordedGap } from '../verdict/recording-gap.ts';
 import { times, uniqueOf } from './phrases.ts';
 
 /** Shorter periods are omitted, because the state is always briefly unknown after the proxy starts. */

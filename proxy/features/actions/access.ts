@@ -5,7 +5,7 @@ import type { Viewer } from '../../auth/viewer.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
-import { INVOCATION } from '../../invocation.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { Requester } from './stored-run.ts';

@@ -7,7 +7,7 @@ import { IDENTITIES_EXTENSION, fetchPermissions } from '../../lxd/read/grant.ts'
 import { OperationSchema } from '../../lxd/read/operations.ts';
 import { responseListOf, stringMap, text } from '../../lxd/read/read.ts';
 import { type ServerInfo, fetchMembers, fetchServer } from '../../lxd/read/cluster.ts';
-import { type Result, ok } from '../../result.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { JoinTokens } from '../../wire/action.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Failure, LxdMember } from '../../wire/snapshot.ts';

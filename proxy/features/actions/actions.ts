@@ -8,7 +8,7 @@ import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { SECOND_MS } from '../../domain/time.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Audit } from '../../http/audit.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import type { Action, ActionRequest, ActionRun, ActionStarted } from '../../wire/action.ts';

@@ -1,5 +1,5 @@
 /** Writes audit log entries when an action starts and when it ends. */
-import { partsOfAction } from '../../domain/action.ts';
+import { partsOfAction } from '../../domain/activity/action.ts';
 import type { Audit } from '../../http/audit.ts';
 import type { StoredRun } from './stored-run.ts';
 

@@ -1,5 +1,5 @@
 /** Detects conflicts between actions that Rollcall started. */
-import { describeAction, memberOfAction, partsOfAction } from '../../domain/action.ts';
+import { describeAction, memberOfAction, partsOfAction } from '../../domain/activity/action.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import type { Action, ActionRun } from '../../wire/action.ts';
 import type { ApiError } from '../../wire/api.ts';

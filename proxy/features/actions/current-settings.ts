@@ -1,7 +1,7 @@
 /** Reads the editable settings of a member or cluster group, with their ETag. */
 import { z } from 'zod';
 import { stringMap, strings, text } from '../../lxd/read/read.ts';
-import { type Result, ok } from '../../result.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { Action, CurrentSettings } from '../../wire/action.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { Acting } from './acting.ts';

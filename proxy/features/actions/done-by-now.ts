@@ -2,7 +2,7 @@
  * Infers from the cluster's state whether an action succeeded. Used when Rollcall missed the end of the
  * action's operation.
  */
-import { shapeOf } from '../../domain/member-status.ts';
+import { shapeOf } from '../../domain/members/member-status.ts';
 import type { Action } from '../../wire/action.ts';
 import type { LxdMember } from '../../wire/snapshot.ts';
 import {

@@ -2,9 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { memberOfAction } from '../../domain/action.ts';
-import { currentMove } from '../../domain/operation.ts';
-import { type Result, err } from '../../result.ts';
+import { memberOfAction } from '../../domain/activity/action.ts';
+import { currentMove } from '../../domain/activity/operation.ts';
+import { type Result, err } from '../../util/result.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Failure, Member } from '../../wire/snapshot.ts';

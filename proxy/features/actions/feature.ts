@@ -1,12 +1,12 @@
 import type { Feature } from '../../http/feature.ts';
 import { createActions } from './actions.ts';
-import { conflictWithRun } from './rolling/conflicts.ts';
-import { createDriver } from './rolling/driver.ts';
-import { createLatestRuns } from './rolling/latest-runs.ts';
-import { createMaintenance } from './rolling/maintenance.ts';
-import { createRevisionMarks } from './rolling/revision-marks.ts';
-import { registerMaintenance } from './rolling/routes.ts';
-import { createRollingStore } from './rolling/store.ts';
+import { conflictWithRun } from './maintenance/conflicts.ts';
+import { createDriver } from './maintenance/driver.ts';
+import { createLatestRuns } from './maintenance/latest-runs.ts';
+import { createMaintenance } from './maintenance/maintenance.ts';
+import { createRevisionMarks } from './maintenance/revision-marks.ts';
+import { registerMaintenance } from './maintenance/routes.ts';
+import { createRollingStore } from './maintenance/store.ts';
 import { registerActions } from './routes.ts';
 
 export const actionsFeature: Feature = (app, deps) => {

@@ -1,8 +1,8 @@
 /** Polls a cluster operation until it ends, and returns its outcome. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { isFinal } from '../../domain/operation.ts';
+import { isFinal } from '../../domain/activity/operation.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
-import type { Result } from '../../result.ts';
+import type { Result } from '../../util/result.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { Acting } from './acting.ts';

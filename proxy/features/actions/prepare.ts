@@ -2,8 +2,8 @@
  * Validates an action against the current state of the cluster and builds its requests, without sending them.
  */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { shapeOf } from '../../domain/member-status.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { shapeOf } from '../../domain/members/member-status.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import type { ActionRequest, Risks } from '../../wire/action.ts';
 import type { ApiError } from '../../wire/api.ts';

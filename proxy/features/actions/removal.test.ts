@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure, LxdMember } from '../../wire/snapshot.ts';
 import { type RemovalDeps, awaitRemoval, trackRemoval } from './removal.ts';
 

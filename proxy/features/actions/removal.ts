@@ -1,7 +1,7 @@
 /** Waits for the removal of a member, which is one synchronous request that can take up to an hour. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import { type Result, err } from '../../result.ts';
+import { type Result, err } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE } from './acting.ts';
 import { DONE, type Outcome, outcomeOfFailure } from './outcome.ts';

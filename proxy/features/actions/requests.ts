@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import type { WriteRequest } from '../../cluster/calls.ts';
 import { rulesFor } from '../../domain/placement/rules.ts';
-import { productName } from '../../domain/member-status.ts';
+import { productName } from '../../domain/members/member-status.ts';
 import type { WriteMethod } from '../../lxd/exchange.ts';
 import { isName } from '../../lxd/names.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';

@@ -1,6 +1,6 @@
 /** Reads the state of the cluster after an action has ended. */
-import { memberOfAction } from '../../domain/action.ts';
-import { type Result, ok } from '../../result.ts';
+import { memberOfAction } from '../../domain/activity/action.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { Acting } from './acting.ts';

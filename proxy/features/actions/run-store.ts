@@ -1,9 +1,9 @@
 /** Stores the action runs of all clusters, both in memory and in the history store. */
 import type { FastifyBaseLogger } from 'fastify';
-import { createRecordParser } from '../../history/record-parser.ts';
+import { createRecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore } from '../../history/store.ts';
 import { StoredActionRun } from '../../history/stored/action-run.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { RECORD_KIND, RETENTION_MS, type StoredRun, fromRecord, toRecord } from './stored-run.ts';
 
 export type RunStore = {

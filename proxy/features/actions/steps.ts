@@ -1,6 +1,6 @@
 /** Converts an action into a sequence of write requests. */
 import type { WriteRequest } from '../../cluster/calls.ts';
-import { isStandby, isVoter } from '../../domain/roles.ts';
+import { isStandby, isVoter } from '../../domain/database/roles.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import type { Action, CurrentSettings } from '../../wire/action.ts';
 import type { InstancePlan } from '../../wire/instance-plan.ts';

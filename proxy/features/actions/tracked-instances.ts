@@ -1,5 +1,5 @@
 /** Compares the planned outcome of each instance with its current state. */
-import { instanceLabel } from '../../domain/instance.ts';
+import { instanceLabel } from '../../domain/instances/instance.ts';
 import type { Action } from '../../wire/action.ts';
 import type { InstanceOutcome, InstancePlan } from '../../wire/instance-plan.ts';
 import type { InstanceOutcomeCounts } from '../../wire/occurrence.ts';

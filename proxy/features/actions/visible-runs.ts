@@ -1,7 +1,7 @@
 /** Selects the runs that appear in `snapshot.actions`. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { memberOfAction } from '../../domain/action.ts';
+import { memberOfAction } from '../../domain/activity/action.ts';
 import { HOUR_MS, SECOND_MS } from '../../domain/time.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';

@@ -3,10 +3,10 @@
  * incident cannot overwrite it.
  */
 import { randomUUID } from 'node:crypto';
-import type { RecordParser } from '../../history/record-parser.ts';
+import type { RecordParser } from '../../history/read/record-parser.ts';
 import type { StoreResult } from '../../history/store.ts';
 import type { StoredAcknowledgment } from '../../history/stored/alert-records.ts';
-import { incidentRecords } from '../../history/incidents.ts';
+import { incidentRecords } from '../../history/read/incidents.ts';
 import { INCIDENT_KIND, PastIncident } from '../../history/stored/incident-records.ts';
 import type { Acknowledgment, Incident } from '../../wire/incident.ts';
 import { hasAcknowledgment } from './model/record.ts';

@@ -5,7 +5,7 @@ import { DEFAULT_ALERTS } from '../../config/alerts.ts';
 import { NOW_MS } from '../../domain/testing/snapshots.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import { AlertingHarness, REFUSED, STORE_DOWN, listIncidents } from '../../testing/alerting-harness.ts';
 import { channel } from '../../testing/incident-scenario.ts';
 import type { Alerting } from './alerting.ts';

@@ -1,6 +1,6 @@
 /** Builds the messages that are about channels instead of incidents. */
 import { randomUUID } from 'node:crypto';
-import { formatDuration } from '../../domain/duration.ts';
+import { formatDuration } from '../../domain/text/duration.ts';
 import type { AlertMessage, AlertTestResponse } from '../../wire/alerts.ts';
 import type { AlertChannel } from '../../config/config.ts';
 import type { Send } from './send.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { DAY_MS } from '../../domain/time.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
 import { createOutbox } from './outbox.ts';

@@ -1,6 +1,6 @@
 /** Converts the state of alerting to stored records and back. */
 import { DAY_MS } from '../../domain/time.ts';
-import type { RecordParser } from '../../history/record-parser.ts';
+import type { RecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore, ParsedRows, StoredRecord, StoreResult } from '../../history/store.ts';
 import {
   STATE_KIND,
@@ -13,7 +13,7 @@ import {
 } from '../../history/stored/alert-records.ts';
 import { ALIAS_KIND, type StoredDelivery, deliveryKind } from '../../history/stored/incident-records.ts';
 import { MAX_TIMESTAMP_MS } from '../../http/request/timestamp.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import type { Alert, Silence } from '../../wire/alerts.ts';
 import { DELETED } from './record-buffer.ts';
 

@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import { type VisibleClusters, canSeeCluster, listVisibleClusters } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { AlertChannel } from '../../config/config.ts';
-import { instanceLabel } from '../../domain/instance.ts';
+import { instanceLabel } from '../../domain/instances/instance.ts';
 import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';

@@ -2,7 +2,7 @@
 import { loginOf } from '../../config/channel-secrets.ts';
 import { type AlertChannel, BEARER_TYPES } from '../../config/config.ts';
 import { basicAuthorization } from '../../http/outbound/request.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
 import type { DeliveryResult } from './delivery/errors.ts';
 import { sendRequest } from './delivery/http.ts';

@@ -1,11 +1,11 @@
 /** Validates a new silence against the clock and the members and instances that exist. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { instanceLabel } from '../../domain/instance.ts';
-import { suggest } from '../../domain/suggest.ts';
+import { instanceLabel } from '../../domain/instances/instance.ts';
+import { suggest } from '../../domain/text/suggest.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { type ApiResult, quoted } from '../../http/request/query.ts';
 import { isTimestamp } from '../../http/request/timestamp.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { SilenceDraft } from '../../wire/alerts.ts';
 import type { ApiError } from '../../wire/api.ts';
 

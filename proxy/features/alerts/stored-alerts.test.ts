@@ -4,7 +4,7 @@ import Database from 'better-sqlite3';
 import { expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../domain/time.ts';
-import { DEFAULT_RETENTION } from '../../history/retention.ts';
+import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import type { HistoryStore } from '../../history/store.ts';
 import { makeScratch } from '../../history/testing/scratch.ts';

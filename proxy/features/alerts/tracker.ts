@@ -8,7 +8,7 @@ import {
   type StoredClusterState,
   type StoredMessage,
 } from '../../history/stored/alert-records.ts';
-import { incidentRecords } from '../../history/incidents.ts';
+import { incidentRecords } from '../../history/read/incidents.ts';
 import type { IncidentState } from '../../history/stored/incident-state.ts';
 import type { Alert, Silence } from '../../wire/alerts.ts';
 import type { Incident } from '../../wire/incident.ts';

@@ -18,7 +18,7 @@ import { AuditResponse } from '../../wire/audit.ts';
 import { type DisplayDraft, CreateDisplayResponse, DisplaysResponse } from '../../wire/display.ts';
 import { SessionResponse } from '../../wire/login.ts';
 import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;

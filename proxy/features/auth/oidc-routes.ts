@@ -11,7 +11,7 @@ import type { Oidc } from '../../auth/oidc/login.ts';
 import { OIDC_CALLBACK_PATH, OIDC_PATH, PENDING_MS } from '../../auth/oidc/settings.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { safeRedirectPath } from '../../domain/login-redirect.ts';
+import { safeRedirectPath } from '../../domain/access/login-redirect.ts';
 import type { LoginProblem } from '../../wire/login.ts';
 
 /** `oidc` is null if no provider is configured. */

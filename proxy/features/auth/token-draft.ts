@@ -1,5 +1,5 @@
 import { DAY_MS, SECOND_MS } from '../../domain/time.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
 import type { ApiResult } from '../../http/request/query.ts';
 import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import { listen, makeApp } from '../../testing/app.ts';
 import { createRequester, cookieOf } from '../../testing/requests.ts';
 import { type TestHistory, makeHistory } from '../../testing/history.ts';

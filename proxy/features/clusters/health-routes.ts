@@ -2,9 +2,9 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { canSeeCluster } from '../../auth/viewer.ts';
-import { formatDuration } from '../../domain/duration.ts';
+import { formatDuration } from '../../domain/text/duration.ts';
 import { isFresh } from '../../domain/freshness.ts';
-import { failureLabel } from '../../domain/member-status.ts';
+import { failureLabel } from '../../domain/members/member-status.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 

@@ -2,7 +2,7 @@
  * Metrics for the last hour or day. Combines in-memory samples with stored samples from before the proxy
  * started.
  */
-import { fillGaps, stepsOf } from '../../history/series.ts';
+import { fillGaps, stepsOf } from '../../history/read/series.ts';
 import type { Series } from '../../wire/series.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 

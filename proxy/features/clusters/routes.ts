@@ -2,8 +2,8 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { viewerOf } from '../../http/plugins/authorize.ts';
-import { assess } from '../../domain/assess.ts';
-import { assessAtTime } from '../../domain/recording-gap.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import { assessAtTime } from '../../domain/verdict/recording-gap.ts';
 import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import type { ClusterView } from '../../wire/delta.ts';
 import type { DataGap } from '../../wire/history-point.ts';
@@ -12,7 +12,7 @@ import { jsonBody, matchesEtag, sendWithEtag } from '../../http/request/conditio
 import { AtQuery } from '../../http/request/live-or-historical.ts';
 import { rejectUnknownParams } from '../../http/request/query.ts';
 import { resolveCluster, ClusterParams } from '../../http/request/cluster.ts';
-import { summariesOf, summaryOf } from '../../domain/cluster-summary.ts';
+import { summariesOf, summaryOf } from '../../domain/verdict/cluster-summary.ts';
 import { listVisibleClusters } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { Cluster } from '../../cluster/cluster.ts';

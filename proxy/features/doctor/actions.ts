@@ -1,6 +1,6 @@
 /** Checks the permissions of the actions certificate. */
 import type { ClusterConfig } from '../../config/config.ts';
-import { shellArg } from '../../domain/shell.ts';
+import { shellArg } from '../../domain/text/shell.ts';
 import { createLxdClient } from '../../lxd/client.ts';
 import { mayMaintain, labelsWithResult, checkPermissions } from '../../lxd/read/permissions.ts';
 import { fetchServer } from '../../lxd/read/cluster.ts';

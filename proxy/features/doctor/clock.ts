@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { LxdClient } from '../../lxd/client.ts';
-import { formatPreciseDuration } from '../../domain/duration.ts';
+import { formatPreciseDuration } from '../../domain/text/duration.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 import type { DoctorContext } from './context.ts';

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { access, constants, mkdtemp, rmdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { shellArg } from '../../domain/shell.ts';
-import { lockFile, acquireLock } from '../../history/lock.ts';
+import { shellArg } from '../../domain/text/shell.ts';
+import { lockFile, acquireLock } from '../../history/location/lock.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { formatMode, modeOf } from './files.ts';
 

@@ -1,7 +1,7 @@
 /** Checks a configured PostgreSQL database: whether it is in use, accepts writes and has dedicated sessions. */
-import { resolveActiveLocation } from '../../history/active-location.ts';
-import { type PostgresLocation, formatLocation } from '../../history/location.ts';
-import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '../../history/postgres-inspect.ts';
+import { resolveActiveLocation } from '../../history/location/active-location.ts';
+import { type PostgresLocation, formatLocation } from '../../history/location/location.ts';
+import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '../../history/upkeep/postgres-inspect.ts';
 import type { StoreFailure, StoreFailureKind } from '../../history/store.ts';
 import { formatBytes } from '../../config/values.ts';
 import { type Finding, reporterFor } from './finding.ts';

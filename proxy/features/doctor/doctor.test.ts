@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { makePair } from '../../config/testing/certificates.ts';
-import { acquireLock } from '../../history/lock.ts';
+import { acquireLock } from '../../history/location/lock.ts';
 import { startStandaloneServer } from '../../lxd/testing/servers.ts';
 import { type Sim, type SimOptions, startSim } from '../../sim/sim.ts';
 import { worstOf } from './finding.ts';

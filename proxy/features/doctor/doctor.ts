@@ -1,6 +1,6 @@
 /** Runs all checks concurrently, in at most about 10 s, without making changes. */
 import type { ConfigResult } from '../../config/parse-config.ts';
-import { formatLocation } from '../../history/location.ts';
+import { formatLocation } from '../../history/location/location.ts';
 import { createEndpointCache } from '../../cluster/endpoint-cache.ts';
 import { examineHttpsCertificate } from './certificates.ts';
 import { examineCluster } from './cluster.ts';

@@ -4,7 +4,7 @@ import type { ClusterConfig } from '../../config/config.ts';
 import type { Address } from '../../lxd/address.ts';
 import { toFailure } from '../../lxd/failure.ts';
 import { pinnedConnector } from '../../lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { ReportFinding } from './collect.ts';
 import type { FindingReporter } from './finding.ts';

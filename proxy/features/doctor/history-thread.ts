@@ -3,6 +3,6 @@
  * the timing checks.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import { readSize } from '../../history/size.ts';
+import { readSize } from '../../history/upkeep/size.ts';
 
 parentPort?.postMessage(await readSize(workerData));

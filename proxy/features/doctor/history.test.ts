@@ -1,8 +1,8 @@
 import { chmod, mkdir, stat, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { historyFile } from '../../history/location.ts';
-import { DEFAULT_RETENTION } from '../../history/retention.ts';
+import { historyFile } from '../../history/location/location.ts';
+import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import { DAY_0, batch, fact } from '../../history/testing/batches.ts';
 import { makeScratch, type Scratch } from '../../history/testing/scratch.ts';

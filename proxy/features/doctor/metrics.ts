@@ -1,6 +1,6 @@
 /** Checks that the cluster accepts the metrics certificate. */
 import type { ClusterConfig } from '../../config/config.ts';
-import { metricsCommand } from '../../domain/grant.ts';
+import { metricsCommand } from '../../domain/access/grant.ts';
 import { checkMetricsAccess } from '../../lxd/read/metrics-access.ts';
 import type { DoctorContext } from './context.ts';
 import { type Finding, reporterFor } from './finding.ts';

@@ -14,7 +14,7 @@ import {
   describeGrant,
   readOnlyAdvice,
   readOnlyMethod,
-} from '../../domain/grant.ts';
+} from '../../domain/access/grant.ts';
 import type { ClusterConfig } from '../../config/config.ts';
 import { type Finding, reporterFor } from './finding.ts';
 

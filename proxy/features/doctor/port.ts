@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { type Address, formatAddress } from '../../lxd/address.ts';
 import { ConnectionError, toFailure } from '../../lxd/failure.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';

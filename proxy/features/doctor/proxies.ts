@@ -1,6 +1,6 @@
 /** Checks the Rollcall processes that share a database: one must be polling, and their clocks must agree. */
-import { formatPreciseDuration } from '../../domain/duration.ts';
-import type { PostgresLocation } from '../../history/location.ts';
+import { formatPreciseDuration } from '../../domain/text/duration.ts';
+import type { PostgresLocation } from '../../history/location/location.ts';
 import { type RegisteredProxy, readProxies } from '../../history/proxies.ts';
 import { type Finding, reporterFor } from './finding.ts';
 

@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
 import type { ClusterConfig } from '../../config/config.ts';
-import { shellArg } from '../../domain/shell.ts';
+import { shellArg } from '../../domain/text/shell.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
 import type { ReportFinding } from './collect.ts';

@@ -6,7 +6,7 @@ import { storedPinFile } from '../../config/stored-pin.ts';
 import { parseFingerprint } from '../../config/values.ts';
 import { createLxdClient } from '../../lxd/client.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { findCluster, loadIdentity } from './configured-cluster.ts';
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';

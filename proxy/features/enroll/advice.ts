@@ -1,6 +1,6 @@
 /** Describes a certificate's permissions and suggests safer alternatives. */
 import { idFromName } from '../../config/values.ts';
-import { readOnlyAdvice } from '../../domain/grant.ts';
+import { readOnlyAdvice } from '../../domain/access/grant.ts';
 import type { Enrolled } from './enroll.ts';
 import { type PermissionResult, type PermissionCheck, labelsWithResult } from '../../lxd/read/permissions.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Config } from '../../config/config.ts';
 import { fileWith, parse } from '../../config/testing/settings.ts';
 import { createBrowserEnrollment } from './browser-enrollment.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import { scene } from '../../testing/enrollment.ts';
 
 /** Starts without a configuration file. `after` is the file's content after enrollment. */

@@ -7,7 +7,7 @@ import type { ConfigResult } from '../../config/parse-config.ts';
 import { toEnrollResponse } from './response.ts';
 import type { Enrolled } from './enroll.ts';
 import type { EnrollFailure } from './failure.ts';
-import { type Result, ok } from '../../result.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { Enroller } from '../../http/enroller.ts';
 import type { EnrollmentDraft } from '../../wire/enrollment.ts';
 

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
-import type { CertifiedKey } from '../../self-signed.ts';
+import type { CertifiedKey } from '../../util/self-signed.ts';
 
 /** Returns the SHA-256 fingerprint in LXD's format: 64 lowercase hex digits. */
 export const fingerprintOf = (certPem: string): string => toFingerprint(new X509Certificate(certPem));
@@ -12,7 +12,7 @@ export const fingerprintOf = (certPem: string): string => toFingerprint(new X509
  */
 export async function makeClientPair(name: string, nowMs: number): Promise<CertifiedKey> {
   // Loaded lazily because the certificate library is large.
-  const { selfSigned } = await import('../../self-signed.ts');
+  const { selfSigned } = await import('../../util/self-signed.ts');
   return selfSigned({
     commonName: name,
     organization: 'Rollcall',

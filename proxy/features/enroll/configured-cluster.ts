@@ -5,7 +5,7 @@ import { bundleProblem } from '../../config/certificates.ts';
 import { storedPinFile, effectivePin } from '../../config/stored-pin.ts';
 import { parseEndpoint, parseFingerprint } from '../../config/values.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { fingerprintOf } from './client-pair.ts';
 import { type EnrollFailure, reasonOf, configFailure } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';

@@ -4,7 +4,7 @@ import { type ListedMember, originOf } from '../../lxd/endpoints.ts';
 import { findMember } from '../../lxd/find-member.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from '../../lxd/read/grant.ts';
 import { type ServerInfo, fetchMembers, fetchServer } from '../../lxd/read/cluster.ts';
-import { type Result, ok } from '../../result.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { fingerprintOf } from './client-pair.ts';

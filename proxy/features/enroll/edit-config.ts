@@ -1,7 +1,7 @@
 /** Reads and edits the clusters in a configuration file, preserving all other content, including comments. */
 import { type Document, isMap, isSeq, parseDocument, visit } from 'yaml';
 import { idFromName } from '../../config/values.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 
 /** A cluster to add to the configuration file. Its paths are written exactly as given. */
 export type NewCluster = {

@@ -1,7 +1,7 @@
 /** Redeems a token for a separate actions certificate, and adds it to the configuration. */
 import { basename, dirname, join } from 'node:path';
 import { type PermissionReport, mayMaintain, checkPermissions } from '../../lxd/read/permissions.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { findCluster } from './configured-cluster.ts';
 import { discoverCluster } from './discover.ts';

@@ -6,7 +6,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { createLxdClient } from '../../lxd/client.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import { checkMetricsAccess } from '../../lxd/read/metrics-access.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { makeClientPair } from './client-pair.ts';
 import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import type { VersionName } from '../../sim/versions.ts';
 import { CONFIG, at, scene } from '../../testing/enrollment.ts';
 import { restrictedCertificate } from './admin/trust-store.ts';

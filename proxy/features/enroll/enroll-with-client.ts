@@ -1,6 +1,6 @@
 /** Implements `--local` and `--remote`: the administrator's client creates the token that enrollment redeems. */
-import { shellArg } from '../../domain/shell.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { shellArg } from '../../domain/text/shell.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { AdminClient } from './admin/client.ts';
 import { inspectServer } from './admin/server.ts';
 import { trustMetricsCertificate } from './admin/trust-store.ts';

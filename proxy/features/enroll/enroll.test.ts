@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { versionNames } from '../../sim/versions.ts';
 import { type Scene, CONFIG, at, scene } from '../../testing/enrollment.ts';
 import { adviceFor, listOf } from './advice.ts';
-import { describeGrant } from '../../domain/grant.ts';
+import { describeGrant } from '../../domain/access/grant.ts';
 
 let here: Scene;
 afterEach(() => here.sim.close());

@@ -1,7 +1,7 @@
 /** Redeems a trust token and adds the cluster to the configuration. */
 import { basename, dirname, join } from 'node:path';
 import { idFromName, parseClusterName } from '../../config/values.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { type DiscoveredCluster, discoverCluster } from './discover.ts';
 import { remedyAfterAcceptance } from './pki.ts';

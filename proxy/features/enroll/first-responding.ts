@@ -1,7 +1,7 @@
 /** Finds an endpoint of a configured cluster that responds and trusts the client certificate. */
 import type { LxdClient } from '../../lxd/client.ts';
 import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { ConfiguredCluster } from './configured-cluster.ts';
 import { type EnrollFailure, serverFailure } from './failure.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { makeAuthority } from '../../lxd/testing/issued.ts';
 import { httpResponse, startTlsServer } from '../../lxd/testing/servers.ts';
-import { selfSigned } from '../../self-signed.ts';
+import { selfSigned } from '../../util/self-signed.ts';
 import { enrollActions } from './enroll-actions.ts';
 import { enroll } from './enroll.ts';
 import { PKI_HINT, remedyAfterAcceptance } from './pki.ts';

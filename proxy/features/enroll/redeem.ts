@@ -1,7 +1,7 @@
 /** Redeems a trust token, so that the issuing server trusts the client certificate of this connection. */
 import { z } from 'zod';
 import { parseEnvelope } from '../../lxd/envelope.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { EnrollToken } from './token.ts';

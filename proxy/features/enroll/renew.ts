@@ -8,11 +8,11 @@
 import { X509Certificate } from 'node:crypto';
 import { createLxdClient } from '../../lxd/client.ts';
 import { mostRelevantFailure } from '../../lxd/failure.ts';
-import { SCRIPTLET_EXTENSION, scriptletCommand } from '../../domain/grant.ts';
+import { SCRIPTLET_EXTENSION, scriptletCommand } from '../../domain/access/grant.ts';
 import { fetchGrant } from '../../lxd/read/grant.ts';
 import { fetchServer } from '../../lxd/read/cluster.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { fingerprintOf, makeClientPair } from './client-pair.ts';

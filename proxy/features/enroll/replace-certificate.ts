@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { parseEnvelope } from '../../lxd/envelope.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { createLxdClient } from '../../lxd/client.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 

@@ -6,7 +6,7 @@ import type { Config } from '../../config/config.ts';
 import { openMemory } from '../../history/testing/memory-store.ts';
 import type { Enroller } from '../../http/enroller.ts';
 import { installationFor } from '../../http/installation.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { makeApp } from '../../testing/app.ts';
 import { TEST_CONFIG } from '../../testing/config.ts';
 import { STUB_ENROLLER } from '../../testing/stub-enroller.ts';

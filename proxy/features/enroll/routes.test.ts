@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { pino } from 'pino';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import { makeApp } from '../../testing/app.ts';
 import type { Enrollment, EnrollmentDraft } from '../../wire/enrollment.ts';
 import type { Enroller } from '../../http/enroller.ts';

@@ -1,13 +1,13 @@
 /** The `/api/enrolment` routes, which add a cluster from the browser. */
 import { finished } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
-import { withInvocation } from '../../domain/invocation.ts';
+import { withInvocation } from '../../domain/text/invocation.ts';
 import type { Audit } from '../../http/audit.ts';
 import type { Enroller } from '../../http/enroller.ts';
 import { mayAddCluster } from '../../http/installation.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
-import { INVOCATION } from '../../invocation.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Enrollment, EnrollmentDraft, EnrollmentOffer } from '../../wire/enrollment.ts';
 import { sentence } from './response.ts';

@@ -1,9 +1,14 @@
 /** Prepares the authorization scriptlet for a configured Incus cluster. It changes nothing. */
-import { RESTRICTED_TOKEN, SCRIPTLET_EXTENSION, VIEWER_TOKEN, metricsCommand } from '../../domain/grant.ts';
+import {
+  RESTRICTED_TOKEN,
+  SCRIPTLET_EXTENSION,
+  VIEWER_TOKEN,
+  metricsCommand,
+} from '../../domain/access/grant.ts';
 import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import { fetchTrustStore } from '../../lxd/read/trust-store.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { type EnrollFailure, serverFailure } from './failure.ts';

@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { systemFiles } from '../../config/files.ts';
-import { inheritOwner } from '../../ownership.ts';
+import { inheritOwner } from '../../util/ownership.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 
 /** Also applies to a new configuration file, because secrets may be added to it later. */

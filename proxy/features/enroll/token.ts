@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { originOf } from '../../lxd/endpoints.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 
 export type EnrollToken = {
   /**

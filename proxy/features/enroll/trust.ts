@@ -4,7 +4,7 @@
  */
 import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { makeClientPair } from './client-pair.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';

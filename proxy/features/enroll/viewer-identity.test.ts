@@ -1,6 +1,6 @@
 // Checks that the recommended identity can read everything that Rollcall monitors. Uses the simulator.
 import { expect, it, onTestFinished } from 'vitest';
-import { VIEWER_TOKEN } from '../../domain/grant.ts';
+import { VIEWER_TOKEN } from '../../domain/access/grant.ts';
 import { createLxdClient } from '../../lxd/client.ts';
 import { at, scene } from '../../testing/enrollment.ts';
 

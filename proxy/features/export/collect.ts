@@ -1,10 +1,10 @@
 /** Loads the history of a time range for all export formats. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { assessAtTime } from '../../domain/recording-gap.ts';
+import { assessAtTime } from '../../domain/verdict/recording-gap.ts';
 import type { HistoryReader } from '../../history/history.ts';
-import { catchStoreErrors, unwrap } from '../../history/store-reads.ts';
+import { catchStoreErrors, unwrap } from '../../history/read/store-reads.ts';
 import type { HistoryStore, StoreFailure } from '../../history/store.ts';
-import { type Result, err } from '../../result.ts';
+import { type Result, err } from '../../util/result.ts';
 import { NO_HISTORY } from '../../http/request/at.ts';
 import type { Range } from '../../http/request/range.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';

@@ -1,9 +1,9 @@
 /** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
-import { isLimitedToProjects } from '../../domain/grant.ts';
-import { instanceKey } from '../../domain/instance-events.ts';
+import { isLimitedToProjects } from '../../domain/access/grant.ts';
+import { instanceKey } from '../../domain/instances/instance-events.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';
-import { unwrap } from '../../history/store-reads.ts';
+import { unwrap } from '../../history/read/store-reads.ts';
 import type { Range } from '../../http/request/range.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Incident } from '../../wire/incident.ts';

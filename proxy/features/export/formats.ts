@@ -1,11 +1,11 @@
 /** Writes a report as Markdown, CSV or JSON. */
-import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
-import { type Csv, csvOf, timeCell } from '../../domain/csv.ts';
-import { foldMoveOccurrences } from '../../domain/instance-events.ts';
-import { problemsIn } from '../../domain/summary.ts';
+import { type ChronicleEntry, chronicle } from '../../domain/activity/chronicle.ts';
+import { type Csv, csvOf, timeCell } from '../../domain/text/csv.ts';
+import { foldMoveOccurrences } from '../../domain/instances/instance-events.ts';
+import { problemsIn } from '../../domain/summary/summary.ts';
 import type { ExportResponse } from '../../wire/export.ts';
 import type { ReviewResponse } from '../../wire/review.ts';
-import { describeAction } from '../../domain/action.ts';
+import { describeAction } from '../../domain/activity/action.ts';
 import { actionsIn } from './opening/actions.ts';
 import { openingParagraph } from './opening/paragraph.ts';
 import { incidentReport, summaryOf } from './report.ts';

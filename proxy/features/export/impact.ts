@@ -1,13 +1,13 @@
 /** Finds the instances that an outage or an incident affected. */
-import { instanceKey } from '../../domain/instance-events.ts';
+import { instanceKey } from '../../domain/instances/instance-events.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
-import { type UnreachableCause, diagnoseUnreachable } from '../../domain/unreachable.ts';
+import { type UnreachableCause, diagnoseUnreachable } from '../../domain/members/unreachable.ts';
 import type { HistoryReader } from '../../history/history.ts';
-import { unwrap } from '../../history/store-reads.ts';
+import { unwrap } from '../../history/read/store-reads.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { parseQualifiedName } from '../../domain/problem-changes.ts';
+import { parseQualifiedName } from '../../domain/activity/problem-changes.ts';
 import {
   endOf,
   isMemberOutage,

@@ -1,5 +1,5 @@
 /** The sections of a report that list an incident's problems, history, notifications and instances. */
-import { instanceLabel } from '../../domain/instance.ts';
+import { instanceLabel } from '../../domain/instances/instance.ts';
 import { effectLabel } from '../../domain/summary/effects.ts';
 import { counted } from '../../domain/summary/phrases.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';

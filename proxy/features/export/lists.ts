@@ -1,8 +1,8 @@
 /** Loads the changes and events of a range. The lists are capped, but they still yield complete totals. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { shapeOf } from '../../domain/member-status.ts';
-import type { RangeHistory } from '../../domain/summary.ts';
-import { unwrap } from '../../history/store-reads.ts';
+import { shapeOf } from '../../domain/members/member-status.ts';
+import type { RangeHistory } from '../../domain/summary/summary.ts';
+import { unwrap } from '../../history/read/store-reads.ts';
 import type { HistoryStore, Page, StoreResult } from '../../history/store.ts';
 import type { Range } from '../../http/request/range.ts';
 import { ChangeKind, type RecordedChange } from '../../wire/change.ts';

@@ -1,12 +1,12 @@
 /** Finds the action, operation or change that directly preceded a failure and concerned the same subject. */
-import { describeAction } from '../../domain/action.ts';
-import { describeChange } from '../../domain/change.ts';
+import { describeAction } from '../../domain/activity/action.ts';
+import { describeChange } from '../../domain/activity/change.ts';
 import { HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';
-import { unwrap } from '../../history/store-reads.ts';
+import { unwrap } from '../../history/read/store-reads.ts';
 import type { ChangeKind } from '../../wire/change.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
-import { qualifiedName } from '../../domain/instance-name.ts';
+import { qualifiedName } from '../../domain/instances/instance-name.ts';
 import type { ProblemSubject } from '../../wire/incident.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 

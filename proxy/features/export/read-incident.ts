@@ -1,9 +1,9 @@
 import type { FastifyBaseLogger } from 'fastify';
 import type { Viewer } from '../../auth/viewer.ts';
-import { readIncident } from '../../history/incidents.ts';
-import { createRecordParser } from '../../history/record-parser.ts';
+import { readIncident } from '../../history/read/incidents.ts';
+import { createRecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore, StoreResult } from '../../history/store.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { ClusterIdentity } from '../../wire/snapshot.ts';
-import type { RangeHistory } from '../../domain/summary.ts';
+import type { RangeHistory } from '../../domain/summary/summary.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
 import type { Findings } from './findings.ts';

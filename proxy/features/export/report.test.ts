@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { assess } from '../../domain/assess.ts';
-import { ok } from '../../result.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import { ok } from '../../util/result.ts';
 import { type Findings, investigate } from './findings.ts';
 import { incidentReport } from './report.ts';
 import { change, happened, note, operationEnded, warned } from '../../domain/testing/history.ts';

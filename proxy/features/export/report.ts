@@ -4,17 +4,17 @@ import {
   availability,
   formatDurationShare,
   formatShare,
-} from '../../domain/availability.ts';
-import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
-import { formatPreciseDuration } from '../../domain/duration.ts';
+} from '../../domain/summary/availability.ts';
+import { type ChronicleEntry, chronicle } from '../../domain/activity/chronicle.ts';
+import { formatPreciseDuration } from '../../domain/text/duration.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
-import { type RangeHistory, summarize } from '../../domain/summary.ts';
+import { type RangeHistory, summarize } from '../../domain/summary/summary.ts';
 import { type EventCategory, categoryOf } from '../../domain/summary/event-counts.ts';
 import { summaryList } from '../../domain/summary/rank.ts';
 import type { Verdict } from '../../wire/verdict.ts';
-import { productName } from '../../domain/member-status.ts';
-import { plainMessage } from '../../domain/plain-message.ts';
-import { foldMoveOccurrences } from '../../domain/instance-events.ts';
+import { productName } from '../../domain/members/member-status.ts';
+import { plainMessage } from '../../domain/text/plain-message.ts';
+import { foldMoveOccurrences } from '../../domain/instances/instance-events.ts';
 import type { Passage, SummaryEntry } from '../../wire/review.ts';
 import { formatUtc } from './format-time.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';

@@ -6,9 +6,9 @@ import { MINUTE, NOW_MS, instance, snapshotOf } from '../../domain/testing/snaps
 import { statusHistoryOf } from '../../domain/testing/status-history.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import type { Batch } from '../../history/store.ts';
-import { incidentRecords } from '../../history/incidents.ts';
+import { incidentRecords } from '../../history/read/incidents.ts';
 import { deliveryKind } from '../../history/stored/incident-records.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { makeApp } from '../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 import { ApiError } from '../../wire/api.ts';

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { makeApp } from '../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 import { ApiError } from '../../wire/api.ts';

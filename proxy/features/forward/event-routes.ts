@@ -14,7 +14,7 @@ import { errorEnvelope } from '../../lxd/envelope.ts';
 import { NOT_ALLOWED, unauthenticatedError } from '../../http/plugins/authorize.ts';
 import { respondOnSocket } from '../../http/plugins/errors.ts';
 import { MISDIRECTED, unknownHostMessage, isAllowedHost, hasSingleHost } from '../../http/plugins/host.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { EventFrames } from '../../cluster/event-frames.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { versions } from '../../sim/versions.ts';
 import { error } from '../../sim/testing/client.ts';
 import { type TestTime, startTime } from '../../testing/time.ts';

@@ -1,6 +1,6 @@
 /** Validates and normalizes the query parameters of forwarded requests. */
 import { isName } from '../../lxd/names.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 
 export type Parameter = 'recursion' | 'filter' | 'all-projects' | 'target' | 'type' | 'project';
 

@@ -21,7 +21,7 @@ import {
 } from '../../http/request/query.ts';
 import { listVisibleClusters } from '../../auth/viewer.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import { ChangeKind } from '../../wire/change.ts';
 import { AllChangesResponse } from '../../wire/history.ts';
 import { Level } from '../../wire/verdict.ts';

@@ -2,7 +2,7 @@
 import type { FastifyInstance } from 'fastify';
 import { ChangeKind, type RecordedChange } from '../../wire/change.ts';
 import { ChangesResponse } from '../../wire/history.ts';
-import { type CsvCell, timeCell } from '../../domain/csv.ts';
+import { type CsvCell, timeCell } from '../../domain/text/csv.ts';
 import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
 import { type HistoryRoutesDeps, sendHistoryList } from './history-list.ts';
 

@@ -3,10 +3,10 @@
  * operator actions.
  */
 import type { FastifyInstance } from 'fastify';
-import { describeAction } from '../../domain/action.ts';
+import { describeAction } from '../../domain/activity/action.ts';
 import { EventsResponse } from '../../wire/history.ts';
 import { OCCURRENCE_KINDS, type Occurrence } from '../../wire/occurrence.ts';
-import { type CsvCell, type Csv, timeCell } from '../../domain/csv.ts';
+import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
 import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
 import { type HistoryRoutesDeps, sendHistoryList } from './history-list.ts';
 

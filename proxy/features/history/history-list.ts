@@ -1,7 +1,7 @@
 /** The shared handler for paginated lists of a cluster's history. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Page, ParsedRows, StoreResult } from '../../history/store.ts';
-import type { Csv } from '../../domain/csv.ts';
+import type { Csv } from '../../domain/text/csv.ts';
 import { parseListParams, sendReadError, sendPage } from '../../http/request/list.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
 import type { HistoryReader, RangeQuery } from '../../history/history.ts';

@@ -7,7 +7,7 @@ import * as z from 'zod/mini';
 import { StatusHistory } from '../../wire/series.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
-import { type CsvCell, type Csv, timeCell } from '../../domain/csv.ts';
+import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
 import { parseResponseFormat } from '../../http/request/format.ts';
 import { LIST_RESPONSES, csvOr, sendPage } from '../../http/request/list.ts';
 import { SingleParam } from '../../http/request/query.ts';

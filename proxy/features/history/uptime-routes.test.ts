@@ -5,7 +5,7 @@ import { createTestClusters } from '../../testing/clusters.ts';
 import { makeHistory } from '../../testing/history.ts';
 import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { Uptime } from '../../wire/uptime.ts';
 
 const DAY = 24 * 3_600_000;

@@ -2,9 +2,9 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { availability } from '../../domain/availability.ts';
+import { availability } from '../../domain/summary/availability.ts';
 import type { StoreFailure } from '../../history/store.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { NO_HISTORY } from '../../http/request/at.ts';
 import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
 import { ApiError } from '../../wire/api.ts';

@@ -5,9 +5,9 @@
 import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { problemId } from '../../domain/instance-problems.ts';
+import { problemId } from '../../domain/instances/instance-problems.ts';
 import { DAY_MS } from '../../domain/time.ts';
-import { createRecordParser } from '../../history/record-parser.ts';
+import { createRecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore, StoreResult } from '../../history/store.ts';
 import { StoredDismissal } from '../../history/stored/instance-problem.ts';
 import type { InstanceProblem } from '../../wire/instance-problem.ts';

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { instanceId } from '../../domain/instance.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
 import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';

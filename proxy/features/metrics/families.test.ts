@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/assess.ts';
-import { NO_INSTANCES } from '../../domain/instance.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import { NO_INSTANCES } from '../../domain/instances/instance.ts';
 import {
   NOW_MS,
   type SnapshotOverrides,

@@ -5,9 +5,9 @@
 import { openProblems } from '../../domain/problems/reasons.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
-import { reportedStatusOf, probeStatusOf } from '../../domain/member-status.ts';
-import { poolSpacesOf } from '../../domain/pools.ts';
-import { isStandalone } from '../../domain/standalone.ts';
+import { reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
+import { poolSpacesOf } from '../../domain/resources/pools.ts';
+import { isStandalone } from '../../domain/members/standalone.ts';
 import { InstanceProblemKind } from '../../wire/instance-problem.ts';
 import { MaintenancePause } from '../../wire/maintenance-summary.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';

@@ -1,7 +1,7 @@
 /** Serializes cluster and process metrics in the Prometheus or OpenMetrics format. */
 import type * as Prometheus from 'prom-client';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { assess } from '../../domain/assess.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import type { FeatureGauge } from '../../http/feature.ts';
 import { METRIC_FAMILIES, type MetricsContext } from './families.ts';
 

@@ -5,7 +5,7 @@ import type { Audit } from '../../http/audit.ts';
 import type { StoreFailure, HistoryStore } from '../../history/store.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { AuditKind } from '../../wire/audit.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Note, NotesResponse, RevisionsResponse } from '../../wire/history.ts';

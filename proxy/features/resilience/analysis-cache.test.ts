@@ -4,7 +4,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { firstSnapshot } from '../../cluster/state/snapshot.ts';
 import { NOW_MS, TOO_OLD_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { OPEN_VIEWER } from '../../auth/viewer.ts';
-import { createHistoryReader } from '../../history/reader.ts';
+import { createHistoryReader } from '../../history/read/reader.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import { makeScratch } from '../../history/testing/scratch.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { StoreFailure } from '../../history/store.ts';
-import { type Result, ok } from '../../result.ts';
+import { type Result, ok } from '../../util/result.ts';
 import { type Analysis, type CoveredAnalysis, analyze } from './analysis.ts';
 import { coverageOf } from './coverage.ts';
 import { healingOf, inputOf, membersOf } from './input.ts';

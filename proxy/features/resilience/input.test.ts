@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assessQuorum } from '../../domain/quorum.ts';
+import { assessQuorum } from '../../domain/database/quorum.ts';
 import { assessResilience } from '../../domain/resilience/assess.ts';
 import { inputOf } from '../../domain/resilience/testing/inputs.ts';
 import {

@@ -1,12 +1,12 @@
 /** Converts an observation to the input of the failure prediction. */
-import { anyServerResponds } from '../../domain/reachability.ts';
+import { anyServerResponds } from '../../domain/database/reachability.ts';
 import { type Vote, isAbsent, memberCondition, voteOf } from '../../domain/conditions.ts';
 import { isReadingFresh } from '../../domain/freshness.ts';
-import { instanceId } from '../../domain/instance.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
 import type { PlacementInstance, StringMap } from '../../domain/placement/types.ts';
 import type { ResilienceInput, ResilienceMember } from '../../domain/resilience/types.ts';
-import { isVoter } from '../../domain/roles.ts';
-import { isStandalone } from '../../domain/standalone.ts';
+import { isVoter } from '../../domain/database/roles.ts';
+import { isStandalone } from '../../domain/members/standalone.ts';
 import type { InstancePlacement, MonitoredInstance, PlacementDevice } from '../../wire/placement.ts';
 import type { Healing } from '../../wire/resilience.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';

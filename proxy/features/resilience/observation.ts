@@ -2,7 +2,7 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { PlacementState } from '../../domain/placement/types.ts';
 import type { StoreFailure } from '../../history/store.ts';
-import { type Result, ok } from '../../result.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { InstanceUsage } from '../../wire/instance-usage.ts';
 import type { MonitoredInstance, PlacementSettings } from '../../wire/placement.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';

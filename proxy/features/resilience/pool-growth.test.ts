@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { poolMetric, toStoredValue } from '../../domain/metrics.ts';
+import { poolMetric, toStoredValue } from '../../domain/resources/metrics.ts';
 import { GIB, online, vitals } from '../../domain/testing/snapshots.ts';
 import { DAY_0, HOUR, batch } from '../../history/testing/batches.ts';
 import { openMemory } from '../../history/testing/memory-store.ts';

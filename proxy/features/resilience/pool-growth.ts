@@ -1,11 +1,11 @@
 /** Measures how fast storage pools grow, from the recorded usage of the last week. */
-import { fromStoredValue, poolMetric, poolOfMetric } from '../../domain/metrics.ts';
-import { poolSpacesOf } from '../../domain/pools.ts';
+import { fromStoredValue, poolMetric, poolOfMetric } from '../../domain/resources/metrics.ts';
+import { poolSpacesOf } from '../../domain/resources/pools.ts';
 import type { PoolGrowth } from '../../domain/resilience/types.ts';
 import { DAY_MS, HOUR_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import type { SampleRow, StoreFailure } from '../../history/store.ts';
-import { type Result, ok } from '../../result.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 
 const WINDOW_MS = 7 * DAY_MS;

@@ -7,7 +7,7 @@ import { apiError, unknownMember } from '../../http/plugins/errors.ts';
 import { ClusterParams } from '../../http/request/cluster.ts';
 import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
 import { rejectUnknownParams, valuesOf } from '../../http/request/query.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Resilience, ResilienceSummary, ScenarioDetail } from '../../wire/resilience.ts';
 import type { AnalysisCache } from './analysis-cache.ts';

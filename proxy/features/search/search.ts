@@ -1,6 +1,6 @@
 /** Searches cached members and instances by name, and by their cluster, member and project. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { createRanker, toRankTarget } from '../../domain/rank.ts';
+import { createRanker, toRankTarget } from '../../domain/activity/rank.ts';
 import type { SearchResponse } from '../../wire/search.ts';
 
 const MAX_RESULTS = 50;

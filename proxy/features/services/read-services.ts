@@ -3,11 +3,11 @@
  * supports them.
  */
 import { z } from 'zod';
-import { isLimitedToProjects } from '../../domain/grant.ts';
+import { isLimitedToProjects } from '../../domain/access/grant.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { parseEnvelope } from '../../lxd/envelope.ts';
 import { instant, stringMap, strings, text } from '../../lxd/read/read.ts';
-import { type Result } from '../../result.ts';
+import { type Result } from '../../util/result.ts';
 import type { ClusterLink, PlacementGroup, Rebalancing, Replicator, Services } from '../../wire/services.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { isOverdue } from './overdue.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createMemberDetails } from '../../cluster/state/member-details.ts';
 import { DAY, NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { makeApp } from '../../testing/app.ts';
 import { serverFacts } from '../../testing/server-facts.ts';
 import type { Grant } from '../../wire/grant.ts';

@@ -1,6 +1,6 @@
 import { canSeeCluster } from '../../auth/viewer.ts';
 import type { ClusterConfig } from '../../config/config.ts';
-import { type StoreLocation, bytesOnDisk, formatLocation } from '../../history/location.ts';
+import { type StoreLocation, bytesOnDisk, formatLocation } from '../../history/location/location.ts';
 import type { Feature } from '../../http/feature.ts';
 import type { ActionsRights } from '../../wire/settings.ts';
 import { createRightsCache, readRights } from './actions-rights.ts';

@@ -6,7 +6,7 @@ import { type VisibleClusters, listVisibleClusters } from '../../auth/viewer.ts'
 import type { SessionViewer } from '../../wire/session.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { formatPosition, parsePosition, sseFrame } from './frame.ts';
-import { summariesOf } from '../../domain/cluster-summary.ts';
+import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
 /** The subset of an HTTP response's methods that the hub uses. */

@@ -1,5 +1,5 @@
 import type { AuditEntry } from '../../wire/audit.ts';
-import { reportDamagedRow } from '../damaged-rows.ts';
+import { reportDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { AuditQuery, SessionRevocation, Page } from '../store.ts';
 import { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
 import { formatCursor, parseCursor } from './cursor.ts';

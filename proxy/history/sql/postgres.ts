@@ -12,7 +12,7 @@ import {
   PostgresQueryCompiler,
 } from 'kysely';
 import type { Client } from 'pg';
-import type { PostgresLocation, PostgresServer } from '../location.ts';
+import type { PostgresLocation, PostgresServer } from '../location/location.ts';
 import { type ClientOptions, connectClient } from './postgres-connect.ts';
 import { codeOf, connectionError, isServerError } from './postgres-errors.ts';
 import { BEGIN, requireSupportedVersion } from './postgres-format.ts';

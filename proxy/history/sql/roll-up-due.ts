@@ -2,7 +2,7 @@
  * Aggregates samples into the lower-resolution tiers. A row is always rebuilt from all its higher-resolution
  * rows, so rollups are idempotent and tolerate late samples.
  */
-import { reportDamagedRow } from '../damaged-rows.ts';
+import { reportDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { Point } from './points.ts';
 import { rollUp } from './points.ts';
 import { readChunks, writeChunks } from './sample-chunks.ts';

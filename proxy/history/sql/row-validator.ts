@@ -2,7 +2,7 @@
 import type * as z from 'zod/mini';
 import { StoredOccurrence } from '../stored/occurrence.ts';
 import { type UnreadableRow, parseJson, readRow } from '../stored/read.ts';
-import { factSchema, recordSchema } from '../row-schemas.ts';
+import { factSchema, recordSchema } from '../upkeep/row-schemas.ts';
 import { StoredGrant } from '../stored/token.ts';
 import { decodeChunk } from './sample-chunks.ts';
 import type { TableRow } from './table-pages.ts';

@@ -1,5 +1,5 @@
-import { type Result, err, ok } from '../../result.ts';
-import { reportDamagedRow } from '../damaged-rows.ts';
+import { type Result, err, ok } from '../../util/result.ts';
+import { reportDamagedRow } from '../upkeep/damaged-rows.ts';
 import { pack, unpack, unpackLast } from './packing.ts';
 import type { Point } from './points.ts';
 import { slices } from './slices.ts';

@@ -1,4 +1,4 @@
-import { isMetric } from '../../domain/metrics.ts';
+import { isMetric } from '../../domain/resources/metrics.ts';
 import type { SampleRow, SamplesQuery } from '../store.ts';
 import { type Point, rollUp } from './points.ts';
 import { readTierCutoffs, readChunks, readLastPoints } from './sample-chunks.ts';

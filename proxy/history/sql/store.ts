@@ -2,8 +2,8 @@
  * The store implementation shared by SQLite and PostgreSQL. `StoreBackend` supplies the database-specific
  * parts.
  */
-import type { Result } from '../../result.ts';
-import { err } from '../../result.ts';
+import type { Result } from '../../util/result.ts';
+import { err } from '../../util/result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
 import { listTokens, putToken } from './tokens.ts';

@@ -1,4 +1,4 @@
-import { reportDamagedRow } from '../damaged-rows.ts';
+import { reportDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { StoredToken } from '../store.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { StoredGrant } from '../stored/token.ts';

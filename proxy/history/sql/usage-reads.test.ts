@@ -1,6 +1,6 @@
 import Database from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
-import { checkHistory } from '../check.ts';
+import { checkHistory } from '../upkeep/check.ts';
 import { openSqlite } from '../sqlite.ts';
 import { DAY_0, MINUTE, batch, usageSample } from '../testing/batches.ts';
 import { makeScratch } from '../testing/scratch.ts';

@@ -33,8 +33,8 @@ async function loadNext() {
     await Promise.all([
       import('../../wire/delta.ts'),
       import('../sqlite.ts'),
-      import('../reader.ts'),
-      import('../saved-state.ts'),
+      import('../read/reader.ts'),
+      import('../resume/saved-state.ts'),
     ]);
   const [{ createClusterViews }, { firstSnapshot }] = await Promise.all([
     import('../../cluster/state/cluster-views.ts'),

@@ -1,6 +1,6 @@
 /** A minimal in-memory store, for tests of code that uses a store. */
 import { categoryOf } from '../../domain/summary/event-counts.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type {
@@ -15,7 +15,7 @@ import type {
   StoreFailure,
   StoredRecord,
 } from '../store.ts';
-import { recordKey, selectRecords } from '../select-records.ts';
+import { recordKey, selectRecords } from '../read/select-records.ts';
 
 export type MemoryStore = HistoryStore & {
   /** Makes all writes fail with this failure. Null restores normal operation. */

@@ -1,5 +1,5 @@
 /** A store whose methods all return the given failure. */
-import { err } from '../../result.ts';
+import { err } from '../../util/result.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from '../store.ts';
 
 export function unavailable(failure: StoreFailure): HistoryStore {

@@ -4,7 +4,7 @@
  */
 import { writeSync } from 'node:fs';
 import { flushCompileCache } from 'node:module';
-import { DEFAULT_RETENTION } from '../retention.ts';
+import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
 import { openStore } from '../open.ts';
 import { HOUR } from './batches.ts';
 import { timeOf, writeNumber } from './numbered.ts';

@@ -1,6 +1,6 @@
 /** Keeps a SQLite store open, and reopens the file after failures that may be temporary. */
 import { statSync } from 'node:fs';
-import { type Result, err } from '../../result.ts';
+import { type Result, err } from '../../util/result.ts';
 import { openSqlite } from '../sqlite.ts';
 import { MEMORY } from '../sql/connect.ts';
 import type { HistoryStore, StoreFailure, StoreFailureKind } from '../store.ts';

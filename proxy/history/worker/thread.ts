@@ -3,10 +3,10 @@
  * `../worker.ts`.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { Result } from '../../result.ts';
-import { onDamagedRow } from '../damaged-rows.ts';
+import type { Result } from '../../util/result.ts';
+import { onDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { HistoryStore, StoreFailure } from '../store.ts';
-import type { StoreLocation } from '../location.ts';
+import type { StoreLocation } from '../location/location.ts';
 import { openPostgres } from '../postgres.ts';
 import type { Args, Call, Method } from './calls.ts';
 import { type StoreHandle, createStoreHandle } from './store-handle.ts';

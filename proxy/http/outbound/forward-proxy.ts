@@ -5,7 +5,7 @@
 import { BlockList, isIP } from 'node:net';
 import { parseUrl } from '../../config/channel-secrets.ts';
 import type { Environment } from '../../config/environment.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 
 /** `variable` is the environment variable that names the proxy. `url` can contain a password. */
 export type ForwardProxy = { variable: string; url: URL };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summaryOf } from '../../domain/cluster-summary.ts';
+import { summaryOf } from '../../domain/verdict/cluster-summary.ts';
 import { NOW_MS, offline, snapshotOf, threeHealthy } from '../../domain/testing/snapshots.ts';
 import { fallbackHtml } from './fallback-html.ts';
 

@@ -1,5 +1,5 @@
 /** A plain HTML status summary, shown while the app loads and in browsers that cannot run it. */
-import { CLUSTER_RANK } from '../../domain/cluster-summary.ts';
+import { CLUSTER_RANK } from '../../domain/verdict/cluster-summary.ts';
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { Level } from '../../wire/verdict.ts';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { FastifyRequest } from 'fastify';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { knownProblemsFirst, summariesOf } from '../../domain/cluster-summary.ts';
+import { knownProblemsFirst, summariesOf } from '../../domain/verdict/cluster-summary.ts';
 import type { FirstPage, PageRenderer } from '../../wire/first-page.ts';
 import type { Installation } from '../../wire/installation.ts';
 import type { PageRendering } from './html-stream.ts';

@@ -12,7 +12,7 @@ import { ApiError, ClustersResponse } from '../../wire/api.ts';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
 import { registerAuthorization } from './authorize.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 
 const cluster = (key: string) => snapshotOf({ cluster: { ...snapshotOf().cluster, key, name: key } });
 const answerOf = (key: string) => ({

@@ -8,7 +8,7 @@ import { Readable } from 'node:stream';
 import fastifyStatic, { type SendOptions } from '@fastify/static';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { summariesOf } from '../../domain/cluster-summary.ts';
+import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
 import { fallbackHtml } from '../page/fallback-html.ts';
 import { listVisibleClusters } from '../../auth/viewer.ts';
 import { apiError, isLxdPath, isPagePath, sendError } from './errors.ts';

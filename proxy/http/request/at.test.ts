@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { makeApp } from '../../testing/app.ts';
 import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';

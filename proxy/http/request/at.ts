@@ -1,7 +1,7 @@
 /** Parses `?at=` and defines caching and errors for history responses. */
 import { apiError } from '../plugins/errors.ts';
 import type { StoreFailure } from '../../history/store.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { ApiError } from '../../wire/api.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import { type ApiResult, quoted } from './query.ts';

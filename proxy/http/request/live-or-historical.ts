@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { StoreFailure } from '../../history/store.ts';
-import type { Result } from '../../result.ts';
+import type { Result } from '../../util/result.ts';
 import type { ApiError } from '../../wire/api.ts';
 import { cacheControlFor, historyUnavailable, parseAtParam } from './at.ts';
 import { resolveCluster } from './cluster.ts';

@@ -1,5 +1,5 @@
 import { apiError } from '../plugins/errors.ts';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import { type ApiResult, quoted } from './query.ts';
 import { parseRfc3339 } from './rfc3339.ts';
 import { DAY_MS } from '../../domain/time.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { ok } from '../../result.ts';
-import { type CertifiedKey, selfSigned } from '../../self-signed.ts';
+import { ok } from '../../util/result.ts';
+import { type CertifiedKey, selfSigned } from '../../util/self-signed.ts';
 import type { VersionName } from '../../sim/versions.ts';
 import { type Sim, startSim } from '../../sim/sim.ts';
 import type { LxdClient } from '../client.ts';

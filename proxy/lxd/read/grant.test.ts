@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { SCRIPTLET_EXTENSION } from '../../domain/grant.ts';
-import { ok } from '../../result.ts';
+import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
+import { ok } from '../../util/result.ts';
 import type { LxdClient } from '../client.ts';
 import { fetchGrant } from './grant.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the permissions that the cluster grants to the client's own certificate. */
 import { z } from 'zod';
-import { SCRIPTLET_EXTENSION } from '../../domain/grant.ts';
-import { type Result, err, ok } from '../../result.ts';
+import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';

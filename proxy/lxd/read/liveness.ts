@@ -1,7 +1,7 @@
 /** Checks whether a server that blocks authenticated requests is still running. */
 import { once } from 'node:events';
 import { z } from 'zod';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import type { Semaphore } from '../semaphore.ts';

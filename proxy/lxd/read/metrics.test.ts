@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import type { LxdClient } from '../client.ts';
 import { errorEnvelope } from '../envelope.ts';
 import { fetchInstanceCounters } from './metrics.ts';

@@ -1,6 +1,6 @@
 /** Reads the instance counters from `GET /1.0/metrics` (API extension `metrics`), in OpenMetrics text format. */
 import { z } from 'zod';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { parseEnvelope } from '../envelope.ts';

@@ -1,6 +1,6 @@
 /** Tests a certificate's read and write permissions on the cluster, using requests that change no data. */
 import { randomBytes } from 'node:crypto';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import type { LxdClient } from '../client.ts';
 import { IDENTITIES_EXTENSION, type Permission, fetchPermissions } from './grant.ts';
 import { fetchProjects } from './projects.ts';

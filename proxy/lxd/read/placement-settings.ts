@@ -1,6 +1,6 @@
 /** Reads the cluster-wide settings that decide where instances can move. All other options are dropped. */
 import { z } from 'zod';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import type { PlacementSettings } from '../../wire/placement.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';

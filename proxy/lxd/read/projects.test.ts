@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Result, err, ok } from '../../result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure, FailureKind } from '../../wire/snapshot.ts';
 import type { LxdClient } from '../client.ts';
 import { fetchProjects, inProject, readAllProjects } from './projects.ts';

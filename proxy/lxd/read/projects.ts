@@ -1,6 +1,6 @@
 /** Lists the projects that the certificate can access, and reads lists project by project when necessary. */
 import { z } from 'zod';
-import { err, ok } from '../../result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, read } from './read.ts';

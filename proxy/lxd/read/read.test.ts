@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { ok } from '../../result.ts';
+import { ok } from '../../util/result.ts';
 import { fetchAllInstances, fetchInstance } from './instances.ts';
 import { fetchAllOperations } from './operations.ts';
 import { fetchAllPools, fetchPoolUsage } from './pools.ts';

@@ -3,7 +3,7 @@
  * schema.
  */
 import { z } from 'zod';
-import { type Result, ok } from '../../result.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { parseEnvelopeParts } from '../envelope.ts';

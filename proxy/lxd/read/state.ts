@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { type MemberState, NO_SYSINFO } from '../../wire/detail.ts';
 import { Amount } from '../../wire/hardware.ts';
-import { isValidUsage } from '../../domain/usage.ts';
+import { isValidUsage } from '../../domain/resources/usage.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { PoolUsage } from './pools.ts';
 import { type ReadResult, orNull, read } from './read.ts';

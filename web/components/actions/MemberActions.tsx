@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
-import { memberOfAction } from '~domain/action.ts';
-import { productName } from '~domain/member-status.ts';
+import { memberOfAction } from '~domain/activity/action.ts';
+import { productName } from '~domain/members/member-status.ts';
 import { actionsQuery } from '../../api/cluster-actions.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { runPieces } from '../../lib/action-run.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { assess } from '~domain/assess.ts';
+import { assess } from '~domain/verdict/assess.ts';
 import { one, two } from '~domain/testing/reasons.ts';
 import {
   MINUTE,

@@ -1,6 +1,6 @@
 /** Decides which browser notifications to show, and what they say. */
-import { formatDuration } from '~domain/duration.ts';
-import { formatSpan } from '~domain/incident-span.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { Incident, IncidentSummary } from '~wire/incident.ts';
 import { type Zone, formatInstant } from '../../lib/instant.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';

@@ -1,8 +1,8 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
 import { areInstancesLive } from '~domain/freshness.ts';
-import { describeLongInterval, describeReducedCoverage } from '~domain/instance-coverage.ts';
-import { instanceId } from '~domain/instance.ts';
+import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
+import { instanceId } from '~domain/instances/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';

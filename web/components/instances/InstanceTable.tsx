@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { instanceId } from '~domain/instance.ts';
+import { instanceId } from '~domain/instances/instance.ts';
 import type { Sort } from '../../lib/rows.ts';
 import { Checkbox } from '../../ui/Field.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';

@@ -1,5 +1,5 @@
 import type { UseQueryResult } from '@tanstack/react-query';
-import { failureLabel } from '~domain/member-status.ts';
+import { failureLabel } from '~domain/members/member-status.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
 import { useAt } from '../../url/at.tsx';
 

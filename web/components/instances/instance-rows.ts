@@ -1,4 +1,4 @@
-import { instanceId } from '~domain/instance.ts';
+import { instanceId } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';

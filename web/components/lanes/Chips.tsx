@@ -1,4 +1,4 @@
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { StatusShape, TONES } from '../StatusShape.tsx';
 import { type Bounds, type ValueInterval, toPx, within } from '../../lib/intervals.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { type Bounds, indexAt, toMs, toPx } from '../../lib/intervals.ts';
 import { Input } from '../../ui/Field.tsx';

@@ -1,5 +1,5 @@
 import { createContext, use } from 'react';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { TONES } from '../StatusShape.tsx';
 import type { PixelSegment } from '../../lib/intervals.ts';
 import type { Band, Bands } from './bands.ts';

@@ -1,5 +1,5 @@
 /** The vertical layout of a member's timeline row, in pixels. */
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 
 export type Band = { top: number; height: number };
 export type Bands = Readonly<Record<StatusShapeKind, Band>>;

@@ -5,7 +5,12 @@
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { StatusSpan } from '~wire/series.ts';
 import type { Level } from '~wire/verdict.ts';
-import { type StatusShapeKind, reportedStatusOf, probeStatusOf, shapeOf } from '~domain/member-status.ts';
+import {
+  type StatusShapeKind,
+  reportedStatusOf,
+  probeStatusOf,
+  shapeOf,
+} from '~domain/members/member-status.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import {
   type Bounds,

@@ -1,5 +1,5 @@
 import { Link, useSearchParams } from 'react-router';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { DATA_GAP_LABELS, type DataGap, type HistoryPoint as MomentState } from '~wire/history-point.ts';
 import type { ClusterViewAt } from '../../api/queries.ts';
 import { withAt } from '../../url/at.tsx';

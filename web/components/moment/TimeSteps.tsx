@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { RecordedChange } from '~wire/change.ts';
-import { describeChange } from '~domain/change.ts';
+import { describeChange } from '~domain/activity/change.ts';
 import { nextChangeQuery } from '../../api/next-change.ts';
 import { type ClusterViewAt, clusterQuery } from '../../api/queries.ts';
 import { formatInstant } from '../../lib/instant.ts';

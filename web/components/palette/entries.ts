@@ -1,5 +1,5 @@
 import type { InstanceMatch } from '~wire/search.ts';
-import { type RankTarget, rankOf, toRankTarget } from '~domain/rank.ts';
+import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
 import type { Offer } from '../actions/offers.ts';
 import type { PaletteAction } from './palette-actions.ts';
 import { compareNatural } from '../../lib/natural.ts';

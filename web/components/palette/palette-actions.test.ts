@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assess } from '~domain/assess.ts';
+import { assess } from '~domain/verdict/assess.ts';
 import { NOW_MS, instance, snapshotOf, threeHealthy } from '~domain/testing/snapshots.ts';
 import { type PaletteAction, clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
 

@@ -1,7 +1,7 @@
 import { type QueryClient, useSuspenseQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { type LoaderFunction, Link, useParams } from 'react-router';
-import { formatPreciseDuration } from '~domain/duration.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { compare } from './compare.ts';
 import { useNow } from '../../api/live-context.tsx';

@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { describe, expect, test } from 'vitest';
-import { anchorGenerator } from '~domain/heading-anchors.ts';
-import { withInvocation } from '~domain/invocation.ts';
+import { anchorGenerator } from '~domain/text/heading-anchors.ts';
+import { withInvocation } from '~domain/text/invocation.ts';
 import { MANUAL_SECTIONS } from '../../components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle, withoutReferences } from '../../lib/manual.ts';
 import { Message } from '../../ui/Message.tsx';

@@ -1,6 +1,6 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import type { ClusterSummary } from '~wire/api.ts';
-import { knownProblemsFirst } from '~domain/cluster-summary.ts';
+import { knownProblemsFirst } from '~domain/verdict/cluster-summary.ts';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { pageSummary } from '../../lib/page-verdict.ts';

@@ -1,4 +1,4 @@
-import { instanceLabel } from '~domain/instance.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
 import { effectLabel } from '~domain/summary/effects.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import type { AffectedInstance } from '~wire/review.ts';

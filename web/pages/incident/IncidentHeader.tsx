@@ -1,5 +1,5 @@
 import { Link } from 'react-router';
-import { formatSpan } from '~domain/incident-span.ts';
+import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { Incident } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';

@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
 import { LEVEL_RANK } from '~domain/problems/record.ts';
-import { formatSpan } from '~domain/incident-span.ts';
+import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { Incident, Problem } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';

@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
-import { formatDuration } from '~domain/duration.ts';
-import { formatSpan } from '~domain/incident-span.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.tsx';
 import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';

@@ -1,4 +1,4 @@
-import { instanceId } from '~domain/instance.ts';
+import { instanceId } from '~domain/instances/instance.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import { ActivityFeed } from '../../components/ActivityFeed.tsx';

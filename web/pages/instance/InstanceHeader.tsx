@@ -1,5 +1,5 @@
 import { areInstancesLive } from '~domain/freshness.ts';
-import { type StatusShapeKind, productName } from '~domain/member-status.ts';
+import { type StatusShapeKind, productName } from '~domain/members/member-status.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { useViewer } from '../../api/live-context.tsx';

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
-import { instanceId, instanceLabel } from '~domain/instance.ts';
+import { instanceId, instanceLabel } from '~domain/instances/instance.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import { instanceHistoryQuery, instanceSeriesQuery, usageQuery } from '../../api/instance-queries.ts';
 import { prefetchLoader } from '../../api/prefetch-loader.ts';

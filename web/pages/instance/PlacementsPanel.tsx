@@ -1,4 +1,4 @@
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import { Unknown } from '../../components/FactList.tsx';
 import { MemberLink } from '../../components/MemberLink.tsx';

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceHistory, InstanceSpan } from '~wire/instance-history.ts';
 import { TableSwitch } from '../../components/charts/TableSwitch.tsx';
 import { Chips } from '../../components/lanes/Chips.tsx';

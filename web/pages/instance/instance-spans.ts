@@ -1,5 +1,5 @@
 /** Derives the uptime, placements and deletion time of an instance from its recorded spans. */
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';
 
 const isRunning = ({ state, status }: InstanceSpan): boolean =>

@@ -1,6 +1,6 @@
-import { assessMember } from '~domain/member-verdict.ts';
-import { reportedStatusOf } from '~domain/member-status.ts';
-import { isStandalone } from '~domain/standalone.ts';
+import { assessMember } from '~domain/verdict/member-verdict.ts';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { MemberActions } from '../../components/actions/MemberActions.tsx';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';

@@ -1,5 +1,5 @@
 import { useLocation } from 'react-router';
-import { totalInstances } from '~domain/instance.ts';
+import { totalInstances } from '~domain/instances/instance.ts';
 import { formatCount } from '../../lib/units.ts';
 import { Tab, Tabs } from '../../ui/Tabs.tsx';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '../../url/paths.ts';

@@ -4,7 +4,7 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
 import { CertificateValidity } from '../../components/CertificateValidity.tsx';
-import { shellQuote } from '~domain/shell.ts';
+import { shellQuote } from '~domain/text/shell.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { usePaths } from '../../url/paths.ts';

@@ -1,10 +1,10 @@
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { OtherCertificate } from '~wire/trust.ts';
-import { changedCertificate } from '~domain/trust.ts';
+import { changedCertificate } from '~domain/access/trust.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
-import { shellQuote } from '~domain/shell.ts';
+import { shellQuote } from '~domain/text/shell.ts';
 import { Panel } from '../../ui/Panel.tsx';
 
 /**

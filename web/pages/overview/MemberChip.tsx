@@ -1,7 +1,7 @@
 import { Link } from 'react-router';
-import { type DatabaseRole, databaseRole } from '~domain/roles.ts';
+import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { reportedStatusOf, probeStatusOf, productName } from '~domain/member-status.ts';
+import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';

@@ -1,8 +1,8 @@
 import { useCallback, useRef } from 'react';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
-import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/voter-spread.ts';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/database/voter-spread.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { GroupActions } from '../../components/actions/MemberActions.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatCount } from '../../lib/units.ts';

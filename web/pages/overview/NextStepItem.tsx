@@ -1,6 +1,6 @@
 import { Fragment } from 'react';
 import { Link } from 'react-router';
-import { instanceLabel } from '~domain/instance.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { LastKnownInstances } from '../../components/LastKnownInstances.tsx';
 import { CommandLine } from '../../components/CommandLine.tsx';

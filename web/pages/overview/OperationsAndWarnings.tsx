@@ -1,4 +1,4 @@
-import { countRunningOperations, isFinal } from '~domain/operation.ts';
+import { countRunningOperations, isFinal } from '~domain/activity/operation.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { OperationList } from '../../components/OperationList.tsx';
 import { WarningList } from '../../components/WarningList.tsx';

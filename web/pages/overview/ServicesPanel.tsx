@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { formatDuration } from '~domain/duration.ts';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ClusterLink, Services } from '~wire/services.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { servicesQuery } from '../../api/services.ts';

@@ -1,5 +1,5 @@
 import type { Member } from '~wire/snapshot.ts';
-import { type StatusShapeKind, shapeOf } from '~domain/member-status.ts';
+import { type StatusShapeKind, shapeOf } from '~domain/members/member-status.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { Filter } from '../../lib/rows.ts';

@@ -2,7 +2,7 @@ import { type ReactNode, lazy } from 'react';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { ResilienceLine } from './ResilienceLine.tsx';
 import { type ClusterTotals as Numbers, totalsOf } from './totals.ts';
-import { share } from '~domain/usage.ts';
+import { share } from '~domain/resources/usage.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { ACCESS_TOPICS, isInAccessNotice } from '../../lib/access-topics.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../lib/units.ts';

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { levelSince } from '~domain/assess.ts';
+import { levelSince } from '~domain/verdict/assess.ts';
 import type { Reason, Verdict } from '~wire/verdict.ts';
 import { SinceWhen } from '../../components/Timestamp.tsx';
 import { Reasons } from '../../components/Reasons.tsx';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assess } from '~domain/assess.ts';
+import { assess } from '~domain/verdict/assess.ts';
 import { MINUTE, NOW_MS, offline, silent, snapshotOf, threeHealthy } from '~domain/testing/snapshots.ts';
 import type { Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';

@@ -1,8 +1,8 @@
 /** Chooses the next steps for lost quorum and members that are down. */
 import { isDown } from '~domain/conditions.ts';
-import { productName } from '~domain/member-status.ts';
+import { productName } from '~domain/members/member-status.ts';
 import { namesOf } from '~domain/problems/phrases.ts';
-import { type Diagnosis, diagnoseUnreachable } from '~domain/unreachable.ts';
+import { type Diagnosis, diagnoseUnreachable } from '~domain/members/unreachable.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
 import { daemonServices } from '../../lib/cli.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
-import { type StatusShapeKind, formatLatency } from '~domain/member-status.ts';
+import { type StatusShapeKind, formatLatency } from '~domain/members/member-status.ts';
 import { ElapsedTime } from '../../components/Timestamp.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';

@@ -1,8 +1,8 @@
 /** Groups members by failure domain or cluster group. */
-import { databaseRole } from '~domain/roles.ts';
+import { databaseRole } from '~domain/database/roles.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { DomainSpread, DomainLossEffect } from '~domain/voter-spread.ts';
-import { memberSeverity } from '~domain/member-status.ts';
+import type { DomainSpread, DomainLossEffect } from '~domain/database/voter-spread.ts';
+import { memberSeverity } from '~domain/members/member-status.ts';
 import { compareNatural } from '../../lib/natural.ts';
 
 export type MemberGroup = {

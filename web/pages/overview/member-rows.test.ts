@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { NO_INSTANCES } from '~domain/instance.ts';
+import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import type { Member } from '~wire/snapshot.ts';
 import {
   NOW_MS,

@@ -1,17 +1,17 @@
 /** Filters and sorts members, and builds the rows of the members table. */
-import { databaseRole } from '~domain/roles.ts';
+import { databaseRole } from '~domain/database/roles.ts';
 import type { ClusterSnapshot, Member, Since, SlowPolls, SnapshotFrame } from '~wire/snapshot.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { memoryShare, share } from '~domain/usage.ts';
+import { memoryShare, share } from '~domain/resources/usage.ts';
 import {
   describeStatusConflict,
   failureLabel,
   reportedStatusOf,
   probeStatusOf,
   memberSeverity,
-} from '~domain/member-status.ts';
-import { statusStart } from '~domain/outage-start.ts';
-import { plainMessage } from '~domain/plain-message.ts';
+} from '~domain/members/member-status.ts';
+import { statusStart } from '~domain/members/outage-start.ts';
+import { plainMessage } from '~domain/text/plain-message.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
 import type { Column } from '../../url/overview.ts';

@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { formatRfc3339 } from '../../lib/rfc3339.ts';

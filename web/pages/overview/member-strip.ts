@@ -1,6 +1,6 @@
 /** Condenses a member's status history into the pixels and the description of its 24-hour strip. */
-import { formatDuration } from '~domain/duration.ts';
-import { type StatusShapeKind, shapeOf } from '~domain/member-status.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { type StatusShapeKind, shapeOf } from '~domain/members/member-status.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { StatusHistory, StatusSpan } from '~wire/series.ts';
 import { type PixelSegment, toSegments } from '../../lib/intervals.ts';

@@ -1,13 +1,13 @@
 /** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
 import type { ReactNode } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { areInstancesLive } from '~domain/freshness.ts';
-import { totalInstances } from '~domain/instance.ts';
-import { isNearlyFull, memoryLimits, poolLimits } from '~domain/thresholds.ts';
+import { totalInstances } from '~domain/instances/instance.ts';
+import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
-import { loadPerThread, memoryShare, share } from '~domain/usage.ts';
+import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { DatedValue } from '../../components/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../lib/units.ts';

@@ -1,15 +1,15 @@
 /** Builds each problem's next step from its kind, and adds the commands and evidence for its subject. */
 import { isDown } from '~domain/conditions.ts';
 import { isFresh } from '~domain/freshness.ts';
-import { isEvacuationIncomplete } from '~domain/maintenance.ts';
+import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
 import type { Detected } from '~domain/problems/kind.ts';
 import { openProblems } from '~domain/problems/reasons.ts';
 import { LEVEL_RANK, memberDownKey } from '~domain/problems/record.ts';
 import { CODES, KINDS } from '~domain/problems/registry.ts';
 import { type Situation, situationOf } from '~domain/problems/situation.ts';
-import { instanceLabel } from '~domain/instance.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
 import { nameList } from '~domain/problems/phrases.ts';
-import { isStandalone } from '~domain/standalone.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Reason, ReasonSubject } from '~wire/verdict.ts';

@@ -3,9 +3,9 @@
  * complete one.
  */
 import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
-import { totalInstances } from '~domain/instance.ts';
+import { totalInstances } from '~domain/instances/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { share } from '~domain/usage.ts';
+import { share } from '~domain/resources/usage.ts';
 import { isUnreachable } from './member-rows.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */

@@ -1,4 +1,4 @@
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 
 export const RUN_STATES: Readonly<

@@ -1,4 +1,4 @@
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { LongText } from '../../ui/LongText.tsx';

@@ -1,4 +1,4 @@
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { AccessSettings, LoginSettings } from '~wire/settings.ts';
 import { CertificateValidity } from '../../components/CertificateValidity.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';

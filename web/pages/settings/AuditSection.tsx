@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { csvOf, timeCell } from '~domain/csv.ts';
+import { csvOf, timeCell } from '~domain/text/csv.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { type AuditEntry, AuditKind } from '~wire/audit.ts';
 import { auditQuery } from '../../api/audit.ts';

@@ -4,7 +4,7 @@ import { DocLink } from '../../ui/DocLink.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
 import { expiryWarning } from '../../lib/certificate-labels.ts';
-import { shellQuote } from '~domain/shell.ts';
+import { shellQuote } from '~domain/text/shell.ts';
 import { formatDay, formatFull } from '../../lib/instant.ts';
 import { readOnlyCertificateSteps } from '../../lib/read-only-certificate.ts';
 import { useZone } from '../../url/display.tsx';

@@ -1,5 +1,5 @@
 import { Link, useSearchParams } from 'react-router';
-import { productName } from '~domain/member-status.ts';
+import { productName } from '~domain/members/member-status.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { useInstallation } from '../../api/installation.ts';
 import { DocLink } from '../../ui/DocLink.tsx';

@@ -5,7 +5,7 @@ import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../api/settings.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
-import { shellQuote } from '~domain/shell.ts';
+import { shellQuote } from '~domain/text/shell.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Tab, Tabs } from '../../ui/Tabs.tsx';

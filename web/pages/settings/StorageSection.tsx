@@ -1,4 +1,4 @@
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';

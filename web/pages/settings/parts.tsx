@@ -1,7 +1,7 @@
 /** Small elements that several settings sections use. */
 import type { ReactNode } from 'react';
-import type { StatusShapeKind } from '~domain/member-status.ts';
-import { shortFingerprint } from '~domain/trust.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { shortFingerprint } from '~domain/access/trust.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { DATA_GAP_LABELS } from '~wire/history-point.ts';
 import {
   intervalAt as stretchAt,

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import type { Bounds } from '../../lib/intervals.ts';
 import { Button, ButtonAnchor } from '../../ui/Button.tsx';

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { Link } from 'react-router';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 

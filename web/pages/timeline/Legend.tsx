@@ -1,4 +1,4 @@
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { Track } from '../../components/lanes/Track.tsx';
 import { statusBands } from '../../components/lanes/bands.ts';
 import type { Bounds } from '../../lib/intervals.ts';

@@ -1,8 +1,8 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { Suspense, lazy, useMemo, useState } from 'react';
 import { type LoaderFunction, useParams } from 'react-router';
-import { formatDuration } from '~domain/duration.ts';
-import { statusSourceName } from '~domain/member-status.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { statusSourceName } from '~domain/members/member-status.ts';
 import { clusterQuery } from '../../api/queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';

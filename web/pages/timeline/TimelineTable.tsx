@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';

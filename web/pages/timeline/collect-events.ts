@@ -1,10 +1,10 @@
 /** Merges changes, lifecycle events, operations, warnings and alerts into one list of timeline events. */
 import type { Alert } from '~wire/alerts.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
-import { describeChange } from '~domain/change.ts';
+import { describeChange } from '~domain/activity/change.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
-import { foldMoves, instancesIn } from '~domain/instance-events.ts';
-import { PROBLEM_CHANGES } from '~domain/problem-changes.ts';
+import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
+import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { isMemberOutage, isReported, occurrenceId } from '~domain/problems/interval.ts';
 import { atWorst } from '~domain/problems/record.ts';

@@ -1,5 +1,5 @@
 /** Lists the marks that the lanes contain in a time range, grouped by the row in which they appear. */
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { ABSENT, statusShape } from '../../components/lanes/member-lanes.ts';
 import { type Bounds, type ValueInterval, indexAt, within } from '../../lib/intervals.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';

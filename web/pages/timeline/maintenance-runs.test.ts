@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { actionOfRun } from '~domain/maintenance-history.ts';
+import { actionOfRun } from '~domain/maintenance/maintenance-history.ts';
 import { actionLines } from '~domain/summary/event-lines.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Occurrence } from '~wire/occurrence.ts';

@@ -1,8 +1,13 @@
 /** Shows each rolling maintenance run as one timeline event, in place of its evacuations and restores. */
-import { describeAction, memberOfAction } from '~domain/action.ts';
-import { actionOfRun, endedRunOf, isFoldedInto, isWholeRun } from '~domain/maintenance-history.ts';
-import { isMaintenanceFailure } from '~domain/maintenance.ts';
-import { maintenanceOf } from '~domain/operation.ts';
+import { describeAction, memberOfAction } from '~domain/activity/action.ts';
+import {
+  actionOfRun,
+  endedRunOf,
+  isFoldedInto,
+  isWholeRun,
+} from '~domain/maintenance/maintenance-history.ts';
+import { isMaintenanceFailure } from '~domain/maintenance/maintenance.ts';
+import { maintenanceOf } from '~domain/activity/operation.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { Operation } from '~wire/operation.ts';

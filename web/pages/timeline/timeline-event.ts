@@ -1,4 +1,4 @@
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { Bounds } from '../../lib/intervals.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 

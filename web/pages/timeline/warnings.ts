@@ -2,7 +2,7 @@
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Warning } from '~wire/warning.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
-import { memberOfWarning } from '~domain/warning.ts';
+import { memberOfWarning } from '~domain/activity/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 
 /** Most severe first. A severity that is not listed is drawn as moderate. */

@@ -1,7 +1,7 @@
 import { type CSSProperties, useMemo } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { isFresh, staleAfterMs } from '~domain/freshness.ts';
-import { isStandalone } from '~domain/standalone.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { useConnection } from '../../api/live-context.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { formatInstant } from '../../lib/instant.ts';

@@ -1,5 +1,5 @@
-import { databaseRole } from '~domain/roles.ts';
-import { isStandalone } from '~domain/standalone.ts';
+import { databaseRole } from '~domain/database/roles.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Quorum, Verdict } from '~wire/verdict.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';

@@ -1,4 +1,9 @@
-import { describeRunPosition, describeRunStep, holdReason, runWarning } from '~domain/maintenance-run.ts';
+import {
+  describeRunPosition,
+  describeRunStep,
+  holdReason,
+  runWarning,
+} from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { FittingText } from './FittingText.tsx';

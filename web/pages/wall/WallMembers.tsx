@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { memberFaults } from '~domain/listed-members.ts';
-import { isMemberListCurrent } from '~domain/reachability.ts';
-import { productName } from '~domain/member-status.ts';
+import { memberFaults } from '~domain/members/listed-members.ts';
+import { isMemberListCurrent } from '~domain/database/reachability.ts';
+import { productName } from '~domain/members/member-status.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';

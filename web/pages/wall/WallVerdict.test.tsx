@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { expect, it } from 'vitest';
-import { assess } from '~domain/assess.ts';
+import { assess } from '~domain/verdict/assess.ts';
 import {
   type SnapshotOverrides,
   MINUTE,

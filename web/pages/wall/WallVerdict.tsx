@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
-import { type ReasonStart, levelSince } from '~domain/assess.ts';
+import { type ReasonStart, levelSince } from '~domain/verdict/assess.ts';
 import { SinceWhen } from '../../components/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';

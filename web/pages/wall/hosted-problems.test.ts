@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { memberFaults } from '~domain/listed-members.ts';
+import { memberFaults } from '~domain/members/listed-members.ts';
 import { NOW_MS, evacuated, snapshotOf, threeHealthy } from '~domain/testing/snapshots.ts';
 import { problemOf } from '~domain/testing/problem-records.ts';
 import type { ProblemRecord } from '~wire/problem.ts';

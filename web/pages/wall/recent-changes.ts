@@ -3,10 +3,10 @@
  * they do not displace other changes.
  */
 import { type ChangeKind, MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
-import { describeChange } from '~domain/change.ts';
+import { describeChange } from '~domain/activity/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { Flapping } from '~wire/flapping.ts';
-import { flapCount } from '~domain/flapping.ts';
+import { flapCount } from '~domain/problems/flapping.ts';
 import { FAILOVER_TITLE, type Failover, describeMove, failoversByChange } from '../../lib/failovers.ts';
 import { type Zone, formatClock, formatDay } from '../../lib/instant.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NO_INSTANCES } from '~domain/instance.ts';
+import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import { MINUTE, NOW_MS, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import { wallInstances } from './wall-instances.ts';

@@ -1,7 +1,7 @@
 /** Builds the marks and labels for the instances on a member's tile. */
 import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
-import { isLimitedToProjects } from '~domain/grant.ts';
-import { instanceLabel, totalInstances } from '~domain/instance.ts';
+import { isLimitedToProjects } from '~domain/access/grant.ts';
+import { instanceLabel, totalInstances } from '~domain/instances/instance.ts';
 import type { InstanceProblem, InstanceProblemKind } from '~wire/instance-problem.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import type { SnapshotFrame } from '~wire/snapshot.ts';

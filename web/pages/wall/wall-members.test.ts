@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { memberFaults } from '~domain/listed-members.ts';
+import { memberFaults } from '~domain/members/listed-members.ts';
 import {
   MINUTE,
   NOW_MS,

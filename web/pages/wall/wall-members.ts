@@ -1,12 +1,12 @@
 /** Builds the icons and short labels for members on the wall. */
-import { memberState } from '~domain/listed-members.ts';
+import { memberState } from '~domain/members/listed-members.ts';
 import type { Detected } from '~domain/problems/kind.ts';
-import { formatDuration } from '~domain/duration.ts';
-import { flapCount } from '~domain/flapping.ts';
-import { isEvacuationIncomplete } from '~domain/maintenance.ts';
-import { statusStart } from '~domain/outage-start.ts';
-import { isLeader } from '~domain/roles.ts';
-import { unreachableSinceMs } from '~domain/unknown-instances.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { flapCount } from '~domain/problems/flapping.ts';
+import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
+import { statusStart } from '~domain/members/outage-start.ts';
+import { isLeader } from '~domain/database/roles.ts';
+import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { ClusterSnapshot, Member, Probe } from '~wire/snapshot.ts';
 import {
@@ -18,7 +18,7 @@ import {
   shapeOf,
   memberSeverity,
   severityOf,
-} from '~domain/member-status.ts';
+} from '~domain/members/member-status.ts';
 import { hostedProblemLabels } from './hosted-problems.ts';
 import type { ChangeMark } from './marks.ts';
 import { type WallInstances, wallInstances } from './wall-instances.ts';

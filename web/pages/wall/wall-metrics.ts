@@ -1,8 +1,8 @@
 import { isReadingFresh } from '~domain/freshness.ts';
-import { memoryLimits, poolLimits } from '~domain/thresholds.ts';
+import { memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import type { SlowPollState, SnapshotFrame } from '~wire/snapshot.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
-import { loadPerThread, memoryShare, share } from '~domain/usage.ts';
+import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { formatLoad, formatShare } from '../../lib/units.ts';
 
 /** These values are also the on-screen labels. */

@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events';
 import { z } from 'zod';
-import { systemClock } from '../../../clock.ts';
+import { systemClock } from '../../../util/clock.ts';
 import { createLxdClient } from '../../../lxd/client.ts';
 import { createEndpoints } from '../../../lxd/endpoints.ts';
 import { createMemberDetails } from '../../state/member-details.ts';

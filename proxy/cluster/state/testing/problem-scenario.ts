@@ -1,5 +1,5 @@
 /** Runs the instance problem tracker against a scripted server, on a simulated clock. */
-import type { WatchPatterns } from '../../../domain/instance-watch.ts';
+import type { WatchPatterns } from '../../../domain/instances/instance-watch.ts';
 import {
   NOW_MS,
   answering,

@@ -1,12 +1,12 @@
 /** The member list cannot be read, for a reason other than a failure of the database. */
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import type { ReasonCode } from '../../../wire/verdict.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { isFresh } from '../../freshness.ts';
-import { failureLabel } from '../../member-status.ts';
-import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../reachability.ts';
-import { isStandalone } from '../../standalone.ts';
-import { upgradeOf } from '../../upgrade.ts';
+import { failureLabel } from '../../members/member-status.ts';
+import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../database/reachability.ts';
+import { isStandalone } from '../../members/standalone.ts';
+import { upgradeOf } from '../../members/upgrade.ts';
 import { CLUSTER, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';

@@ -1,9 +1,9 @@
 /** Certificates that have changed or are about to expire. */
-import { formatDuration } from '../../duration.ts';
-import { isMemberListCurrent } from '../../reachability.ts';
-import { isStandalone } from '../../standalone.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { isMemberListCurrent } from '../../database/reachability.ts';
+import { isStandalone } from '../../members/standalone.ts';
 import { DAY_MS, MINUTE_MS } from '../../time.ts';
-import { changedCertificate, shortFingerprint } from '../../trust.ts';
+import { changedCertificate, shortFingerprint } from '../../access/trust.ts';
 import {
   CLUSTER,
   type Described,

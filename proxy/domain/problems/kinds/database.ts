@@ -2,7 +2,7 @@
 import { allReportedOffline } from '../../conditions.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { ReasonCode } from '../../../wire/verdict.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import {
   ELECTION_LIMIT_MS,
   electingMs,
@@ -10,9 +10,9 @@ import {
   listFailingMs,
   quorumLostSince,
   votersReachable,
-} from '../../quorum.ts';
-import { isDatabaseFailing } from '../../reachability.ts';
-import { usesVoterRole } from '../../roles.ts';
+} from '../../database/quorum.ts';
+import { isDatabaseFailing } from '../../database/reachability.ts';
+import { usesVoterRole } from '../../database/roles.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
 import { CLUSTER, type Finding, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
 import { namesWithBe } from '../phrases.ts';

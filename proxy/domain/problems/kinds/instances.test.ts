@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { InstanceProblem } from '../../../wire/instance-problem.ts';
 import { verdictOf } from '../../testing/reasons.ts';
 import { DAY, MINUTE, NOW_MS, failed, ring, snapshotOf } from '../../testing/snapshots.ts';
-import { assess } from '../../assess.ts';
+import { assess } from '../../verdict/assess.ts';
 
 const since = { atMs: NOW_MS - 3000, witnessed: true };
 const problem = (name: string, fields: Partial<InstanceProblem> = {}): InstanceProblem => ({

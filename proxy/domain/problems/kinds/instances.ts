@@ -2,8 +2,8 @@
 import type { InstanceProblem, InstanceProblemKind } from '../../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import { areInstancesLive } from '../../freshness.ts';
-import { qualifiedName } from '../../instance-name.ts';
-import { instanceId, instanceLabel } from '../../instance.ts';
+import { qualifiedName } from '../../instances/instance-name.ts';
+import { instanceId, instanceLabel } from '../../instances/instance.ts';
 import { type Described, type ProblemKind, is, textParam, was } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 import { byMember, byReading } from '../recovery.ts';

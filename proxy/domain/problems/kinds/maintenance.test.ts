@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Maintenance } from '../../../wire/maintenance.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { Verdict } from '../../../wire/verdict.ts';
-import { assess } from '../../assess.ts';
+import { assess } from '../../verdict/assess.ts';
 import {
   MINUTE,
   NOW_MS,

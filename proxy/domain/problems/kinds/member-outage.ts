@@ -1,14 +1,14 @@
 /** The phases of a member's outage. They share one key, so the outage is one interval. */
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition, allReportedOffline } from '../../conditions.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import {
   MAX_REBOOT_MS,
   type UnplannedDowntime,
   allowsDowntime,
   unplannedDowntime,
-} from '../../maintenance-run.ts';
-import { isDownForMaintenance } from '../../maintenance.ts';
+} from '../../maintenance/maintenance-run.ts';
+import { isDownForMaintenance } from '../../maintenance/maintenance.ts';
 import {
   type ReportedStatus,
   awaitsHeartbeat,
@@ -16,12 +16,12 @@ import {
   hasNoRoute,
   hasRespondedSinceStatus,
   probeStatusOf,
-} from '../../member-status.ts';
-import { statusStart } from '../../outage-start.ts';
-import { isMemberListCurrent } from '../../reachability.ts';
-import { isStandalone } from '../../standalone.ts';
-import { changedCertificate } from '../../trust.ts';
-import { upgradeOf } from '../../upgrade.ts';
+} from '../../members/member-status.ts';
+import { statusStart } from '../../members/outage-start.ts';
+import { isMemberListCurrent } from '../../database/reachability.ts';
+import { isStandalone } from '../../members/standalone.ts';
+import { changedCertificate } from '../../access/trust.ts';
+import { upgradeOf } from '../../members/upgrade.ts';
 import { type Finding, type ProblemKind, is, subjectOf, textParam, was } from '../kind.ts';
 import {
   downSince,

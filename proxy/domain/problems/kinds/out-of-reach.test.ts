@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assessMember } from '../../member-verdict.ts';
+import { assessMember } from '../../verdict/member-verdict.ts';
 import { testReasons, third, verdictOf } from '../../testing/reasons.ts';
 import { NOW_MS, SECOND, notProbed, offline, online, snapshotOf } from '../../testing/snapshots.ts';
 

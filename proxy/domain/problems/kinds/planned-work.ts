@@ -3,13 +3,13 @@ import type { Maintenance } from '../../../wire/maintenance.ts';
 import type { Since } from '../../../wire/since.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import {
   evacuationBehind,
   isEvacuatedByOperator,
   isEvacuationIncomplete,
   runningMaintenance,
-} from '../../maintenance.ts';
+} from '../../maintenance/maintenance.ts';
 import { type Finding, type ProblemKind, is, seenAt, subjectOf, was } from '../kind.ts';
 import { durationSuffix, instanceCount, namesOf, namesWithBe, namesWithHave } from '../phrases.ts';
 import { byMember, byMemberList, byRestore, hasStatuses } from '../recovery.ts';

@@ -1,13 +1,13 @@
 /** Database roles that are vacant, badly spread or have just changed. */
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import type { Quorum } from '../../../wire/verdict.ts';
-import { formatDuration } from '../../duration.ts';
-import { isEvacuatedByOperator } from '../../maintenance.ts';
-import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../../member-status.ts';
-import { isMemberListCurrent } from '../../reachability.ts';
-import { isLeader, isVoter, mayVote } from '../../roles.ts';
-import { isStandalone } from '../../standalone.ts';
-import { failureDomains, isSinglePointOfFailure } from '../../voter-spread.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
+import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../../members/member-status.ts';
+import { isMemberListCurrent } from '../../database/reachability.ts';
+import { isLeader, isVoter, mayVote } from '../../database/roles.ts';
+import { isStandalone } from '../../members/standalone.ts';
+import { failureDomains, isSinglePointOfFailure } from '../../database/voter-spread.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
 import {
   CLUSTER,

@@ -1,7 +1,7 @@
 /** The outage of a standalone server, which the kinds `silent` and `unreachable` share. */
-import { formatDuration } from '../../duration.ts';
-import { failureLabel } from '../../member-status.ts';
-import { isStandalone } from '../../standalone.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { failureLabel } from '../../members/member-status.ts';
+import { isStandalone } from '../../members/standalone.ts';
 import { type Finding, type ProblemGroup, subjectOf } from '../kind.ts';
 import type { Situation } from '../situation.ts';
 

@@ -2,8 +2,8 @@
 import type { ProblemSubject } from '../../../wire/incident.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { UnavailableResource } from '../../../wire/unavailable.ts';
-import { qualifiedName } from '../../instance-name.ts';
-import { RESOURCE_LABELS, currentUnavailable, describeDependents } from '../../unavailable.ts';
+import { qualifiedName } from '../../instances/instance-name.ts';
+import { RESOURCE_LABELS, currentUnavailable, describeDependents } from '../../resources/unavailable.ts';
 import { type ProblemKind, is, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
 import { RECOVERED, byMember } from '../recovery.ts';

@@ -1,10 +1,10 @@
 /** Evacuations that failed, or that no restore has followed. */
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import { DEFAULT_THRESHOLDS } from '../../../wire/thresholds.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { isReadingFresh } from '../../freshness.ts';
-import { allowsDowntime, isWorkingOnMember } from '../../maintenance-run.ts';
-import { isEvacuationIncomplete, runningMaintenance } from '../../maintenance.ts';
+import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
+import { isEvacuationIncomplete, runningMaintenance } from '../../maintenance/maintenance.ts';
 import { type Finding, type ProblemKind, has, is, seenAt, subjectOf, was } from '../kind.ts';
 import { durationSuffix, instanceCount, namesOf, namesWithHave, singularOrPlural } from '../phrases.ts';
 import { memberDownKey } from '../record.ts';

@@ -1,9 +1,9 @@
 /** Upgrades, version differences and statuses that Rollcall does not know. */
 import type { Member } from '../../../wire/snapshot.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { isFresh, isProbeFresh } from '../../freshness.ts';
 import { HOUR_MS } from '../../time.ts';
-import { type Upgrade, upgradeOf } from '../../upgrade.ts';
+import { type Upgrade, upgradeOf } from '../../members/upgrade.ts';
 import {
   CLUSTER,
   type Described,

@@ -1,8 +1,8 @@
 /** A member's outage lasts until the instances that it ran are back. */
 import type { ProblemRecord } from '../../../wire/problem.ts';
-import { formatDuration } from '../../duration.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { areInstancesLive } from '../../freshness.ts';
-import { countOf, namesIn } from '../../instance-evidence.ts';
+import { countOf, namesIn } from '../../instances/instance-evidence.ts';
 import { type Described, type Finding, type Predicate, type ProblemKind, did, is, was } from '../kind.ts';
 import { instanceCount, nameList } from '../phrases.ts';
 import { DATABASE_KEY, UNREACHABLE_KEY, isOpenProblem, memberDownKey } from '../record.ts';

@@ -1,5 +1,5 @@
 /** Assembles the preview of an action from the state of the cluster. */
-import { instanceLabel } from '../../../domain/instance.ts';
+import { instanceLabel } from '../../../domain/instances/instance.ts';
 import type { Plan } from '../../../domain/placement/types.ts';
 import type { Action, ActionPreview } from '../../../wire/action.ts';
 import { blockingMaintenance, describeMaintenance, operationsOnInstances } from './conflicts.ts';

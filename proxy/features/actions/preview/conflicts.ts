@@ -1,6 +1,6 @@
 /** Finds running operations that conflict with an action, whether Rollcall or another client started them. */
-import { memberOfAction } from '../../../domain/action.ts';
-import { isFinal, maintenanceOf } from '../../../domain/operation.ts';
+import { memberOfAction } from '../../../domain/activity/action.ts';
+import { isFinal, maintenanceOf } from '../../../domain/activity/operation.ts';
 import type { Plan } from '../../../domain/placement/types.ts';
 import type { Action } from '../../../wire/action.ts';
 import { type Context, type Effect, plain, warning } from './findings.ts';

@@ -1,6 +1,6 @@
 /** Previews moving instances and changing their state. */
-import { instanceNames } from '../../../domain/action.ts';
-import { instanceLabel } from '../../../domain/instance.ts';
+import { instanceNames } from '../../../domain/activity/action.ts';
+import { instanceLabel } from '../../../domain/instances/instance.ts';
 import { planMove, planStateChange } from '../../../domain/placement/instance-actions.ts';
 import { isRunning } from '../../../domain/placement/instance.ts';
 import type { PlacementInstance } from '../../../domain/placement/types.ts';

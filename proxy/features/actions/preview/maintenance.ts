@@ -1,6 +1,6 @@
 /** Previews an evacuation, a restore or a move-back. */
 import { isAbsent, memberCondition } from '../../../domain/conditions.ts';
-import { instanceLabel } from '../../../domain/instance.ts';
+import { instanceLabel } from '../../../domain/instances/instance.ts';
 import { planEvacuation } from '../../../domain/placement/evacuation.ts';
 import { isRunning, planned } from '../../../domain/placement/instance.ts';
 import { crashPreventionCommand } from '../../../domain/placement/method.ts';
@@ -8,9 +8,9 @@ import { planMoveBack, planRestore } from '../../../domain/placement/restore.ts'
 import { rulesFor } from '../../../domain/placement/rules.ts';
 import type { PlacementInstance, Plan } from '../../../domain/placement/types.ts';
 import { nameList } from '../../../domain/problems/phrases.ts';
-import { productName, shapeOf } from '../../../domain/member-status.ts';
-import { qualifiedName } from '../../../domain/instance-name.ts';
-import { currentUnavailable } from '../../../domain/unavailable.ts';
+import { productName, shapeOf } from '../../../domain/members/member-status.ts';
+import { qualifiedName } from '../../../domain/instances/instance-name.ts';
+import { currentUnavailable } from '../../../domain/resources/unavailable.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { describeMaintenance, runningMaintenance } from './conflicts.ts';

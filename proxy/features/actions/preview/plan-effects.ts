@@ -1,5 +1,5 @@
 /** Converts a placement plan into the table rows and messages of a preview. */
-import { compareInstances, instanceLabel } from '../../../domain/instance.ts';
+import { compareInstances, instanceLabel } from '../../../domain/instances/instance.ts';
 import { isRootDisk } from '../../../domain/placement/instance.ts';
 import type {
   MemoryShortfall,

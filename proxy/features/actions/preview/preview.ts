@@ -2,9 +2,9 @@
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { withMembers } from '../../../cluster/state/snapshot.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
-import { productName } from '../../../domain/member-status.ts';
-import { isStandalone } from '../../../domain/standalone.ts';
-import { type Result, err, ok } from '../../../result.ts';
+import { productName } from '../../../domain/members/member-status.ts';
+import { isStandalone } from '../../../domain/members/standalone.ts';
+import { type Result, err, ok } from '../../../util/result.ts';
 import type { Action, ActionPreview } from '../../../wire/action.ts';
 import type { ClusterSnapshot, Failure } from '../../../wire/snapshot.ts';
 import { NO_CERTIFICATE, actAs } from '../acting.ts';

@@ -1,8 +1,8 @@
 /** Predicts how taking a member out of service affects database quorum. */
 import { type Voter, quorumWithout, votersOf, voteOf } from '../../../domain/conditions.ts';
 import { nameList } from '../../../domain/problems/phrases.ts';
-import { isStandby, isVoter } from '../../../domain/roles.ts';
-import { shapeOf } from '../../../domain/member-status.ts';
+import { isStandby, isVoter } from '../../../domain/database/roles.ts';
+import { shapeOf } from '../../../domain/members/member-status.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { type Context, type Effect, loss, plain, warning } from './findings.ts';
 

@@ -4,7 +4,7 @@ import { isReadingFresh } from '../../../domain/freshness.ts';
 import { isRunning, poolsOf } from '../../../domain/placement/instance.ts';
 import { memoryNeededBy } from '../../../domain/placement/memory.ts';
 import type { PlacementInstance, PlacementMember } from '../../../domain/placement/types.ts';
-import { NO_LOCATION, isStandalone } from '../../../domain/standalone.ts';
+import { NO_LOCATION, isStandalone } from '../../../domain/members/standalone.ts';
 import { createSemaphore } from '../../../lxd/semaphore.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Member } from '../../../wire/snapshot.ts';

@@ -3,9 +3,9 @@
  */
 import { z } from 'zod';
 import { isRemote } from '../../../cluster/state/member-record.ts';
-import { withLocations } from '../../../domain/standalone.ts';
-import { memberOfAction } from '../../../domain/action.ts';
-import { instanceLabel } from '../../../domain/instance.ts';
+import { withLocations } from '../../../domain/members/standalone.ts';
+import { memberOfAction } from '../../../domain/activity/action.ts';
+import { instanceLabel } from '../../../domain/instances/instance.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
 import type { PlacementInstance, PlacementState } from '../../../domain/placement/types.ts';
 import { IDENTITIES_EXTENSION } from '../../../lxd/read/grant.ts';

@@ -1,4 +1,4 @@
-import { instanceLabel } from '../../../domain/instance.ts';
+import { instanceLabel } from '../../../domain/instances/instance.ts';
 import { planned } from '../../../domain/placement/instance.ts';
 import type { Action } from '../../../wire/action.ts';
 import {

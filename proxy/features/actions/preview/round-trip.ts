@@ -1,5 +1,5 @@
 /** Describes the problems that an evacuation causes for stored backups and for the later restore. */
-import { instanceId, instanceLabel } from '../../../domain/instance.ts';
+import { instanceId, instanceLabel } from '../../../domain/instances/instance.ts';
 import { backupsOf } from '../../../domain/placement/backups.ts';
 import { type RoundTripProblem, findRoundTripProblems } from '../../../domain/placement/round-trip.ts';
 import type { PlacementState, Plan } from '../../../domain/placement/types.ts';

@@ -1,6 +1,6 @@
 /** Previews the actions that do not affect instances. */
 import { nameList } from '../../../domain/problems/phrases.ts';
-import { productName } from '../../../domain/member-status.ts';
+import { productName } from '../../../domain/members/member-status.ts';
 import type { Action } from '../../../wire/action.ts';
 import { type Context, type Findings, findMember, noSuchMember, plain, warning } from './findings.ts';
 

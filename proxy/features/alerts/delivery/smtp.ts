@@ -1,7 +1,7 @@
 import type { SendMailOptions } from 'nodemailer';
 import type { AlertChannel } from '../../../config/config.ts';
 import { explainConnectionError, fieldOf } from '../../../http/outbound/connection-errors.ts';
-import { err, ok } from '../../../result.ts';
+import { err, ok } from '../../../util/result.ts';
 import { type DeliveryError, type DeliveryResult, permanent, retryable } from './errors.ts';
 
 export type Mail = Pick<

@@ -1,5 +1,5 @@
 /** Sends events to the PagerDuty Events API v2. */
-import { ok } from '../../../result.ts';
+import { ok } from '../../../util/result.ts';
 import type { AlertMessage } from '../../../wire/alerts.ts';
 import { type DeliveryError, permanent } from '../delivery/errors.ts';
 import type { HttpResponse } from '../delivery/http.ts';

@@ -1,6 +1,6 @@
 /** Builds the informational messages about a rolling maintenance run. */
-import { formatDuration } from '../../../domain/duration.ts';
-import { describeRunResult } from '../../../domain/maintenance-run.ts';
+import { formatDuration } from '../../../domain/text/duration.ts';
+import { describeRunResult } from '../../../domain/maintenance/maintenance-run.ts';
 import type { AlertMessage } from '../../../wire/alerts.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../../../wire/maintenance-summary.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';

@@ -1,6 +1,6 @@
 /** Renders the states and the ends of an incident's problems with the wording of their kinds. */
-import { formatPreciseDuration } from '../../../domain/duration.ts';
-import { type IncidentSpan, formatSpan } from '../../../domain/incident-span.ts';
+import { formatPreciseDuration } from '../../../domain/text/duration.ts';
+import { type IncidentSpan, formatSpan } from '../../../domain/summary/incident-span.ts';
 import { clauseOf, predicateOf } from '../../../domain/problems/describe.ts';
 import { type Predicate, type Tense, is, was } from '../../../domain/problems/kind.ts';
 import { nameList } from '../../../domain/problems/phrases.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ObservedSnapshot, Workload } from '../../../domain/instance-evidence.ts';
+import type { ObservedSnapshot, Workload } from '../../../domain/instances/instance-evidence.ts';
 import { DAY, NOW_MS, pendingPart } from '../../../domain/testing/snapshots.ts';
 import { IncidentState } from '../../../history/stored/incident-state.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';

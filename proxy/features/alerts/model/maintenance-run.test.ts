@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { assess } from '../../../domain/assess.ts';
+import { assess } from '../../../domain/verdict/assess.ts';
 import { failed } from '../../../domain/testing/snapshots.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../../../wire/maintenance-summary.ts';

@@ -1,12 +1,12 @@
 /** Builds the texts of notifications and of an incident's history. */
-import { formatSpan } from '../../../domain/incident-span.ts';
-import { shapeOf } from '../../../domain/member-status.ts';
+import { formatSpan } from '../../../domain/summary/incident-span.ts';
+import { shapeOf } from '../../../domain/members/member-status.ts';
 import { is } from '../../../domain/problems/kind.ts';
 import { reasonsOf } from '../../../domain/problems/reasons.ts';
 import { DATABASE_KEY } from '../../../domain/problems/record.ts';
 import { KINDS } from '../../../domain/problems/registry.ts';
 import type { Situation } from '../../../domain/problems/situation.ts';
-import { diagnoseUnreachable } from '../../../domain/unreachable.ts';
+import { diagnoseUnreachable } from '../../../domain/members/unreachable.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Acknowledgment, Incident, Severity } from '../../../wire/incident.ts';
 import type { Member } from '../../../wire/snapshot.ts';

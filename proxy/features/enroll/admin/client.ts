@@ -1,6 +1,6 @@
 /** Sends API requests through the administrator's `lxc` or `incus` client. Used only during enrollment. */
 import { z } from 'zod';
-import { type Result, err, ok } from '../../../result.ts';
+import { type Result, err, ok } from '../../../util/result.ts';
 import { type EnrollFailure, configFailure, serverFailure } from '../failure.ts';
 import { type RunAs, type Variables, findProgram, runProgram, sudoUser } from './program.ts';
 

@@ -1,8 +1,8 @@
 /** Checks through the administrator's client that a server can be enrolled. */
 import { z } from 'zod';
-import { shellArg } from '../../../domain/shell.ts';
+import { shellArg } from '../../../domain/text/shell.ts';
 import { IDENTITIES_EXTENSION } from '../../../lxd/read/grant.ts';
-import { type Result, err, ok } from '../../../result.ts';
+import { type Result, err, ok } from '../../../util/result.ts';
 import { type EnrollFailure, serverFailure } from '../failure.ts';
 import { type AdminClient, listOf, query } from './client.ts';
 

@@ -1,7 +1,7 @@
 /** Reads and changes a server's trust store through the administrator's client. */
 import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
-import { type Result, ok } from '../../../result.ts';
+import { type Result, ok } from '../../../util/result.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';
 import { type AdminClient, listOf, query } from './client.ts';

@@ -1,6 +1,6 @@
 /** Creates a read-only token for one use, and revokes it if it was not used. */
-import { shellArg } from '../../../domain/shell.ts';
-import { type Result, err } from '../../../result.ts';
+import { shellArg } from '../../../domain/text/shell.ts';
+import { type Result, err } from '../../../util/result.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';
 import type { AdminClient } from './client.ts';

@@ -1,6 +1,6 @@
 /** Describes operator actions in the opening paragraph. */
-import { describeAction } from '../../../domain/action.ts';
-import { foldRunActions } from '../../../domain/maintenance-history.ts';
+import { describeAction } from '../../../domain/activity/action.ts';
+import { foldRunActions } from '../../../domain/maintenance/maintenance-history.ts';
 import type { Occurrence } from '../../../wire/occurrence.ts';
 import { formatUtc } from '../format-time.ts';
 import type { Report } from '../report-data.ts';

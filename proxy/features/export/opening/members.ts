@@ -1,5 +1,5 @@
 /** Describes how members failed, which instances that affected, and how the members recovered. */
-import { instanceLabel } from '../../../domain/instance.ts';
+import { instanceLabel } from '../../../domain/instances/instance.ts';
 import { counted } from '../../../domain/summary/phrases.ts';
 import type { AffectedInstance } from '../../../wire/review.ts';
 import { type Findings, RESTART_DETECTION_MS } from '../findings.ts';

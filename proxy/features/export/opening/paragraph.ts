@@ -1,7 +1,7 @@
 /** Writes the opening paragraph of a report: trigger, impact, duration, resolution and missing data. */
-import { formatPreciseDuration } from '../../../domain/duration.ts';
-import { unrecordedIn } from '../../../domain/intervals.ts';
-import { isUnrecordedGap } from '../../../domain/recording-gap.ts';
+import { formatPreciseDuration } from '../../../domain/text/duration.ts';
+import { unrecordedIn } from '../../../domain/summary/intervals.ts';
+import { isUnrecordedGap } from '../../../domain/verdict/recording-gap.ts';
 import { DATA_GAP_LABELS } from '../../../wire/history-point.ts';
 import type { Passage } from '../../../wire/review.ts';
 import { describeActions } from './actions.ts';

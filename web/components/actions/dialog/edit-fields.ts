@@ -1,4 +1,4 @@
-import { isStandby, isVoter } from '~domain/roles.ts';
+import { isStandby, isVoter } from '~domain/database/roles.ts';
 import type { CurrentSettings } from '~wire/action.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Field } from '../offers/offer.ts';

@@ -1,9 +1,9 @@
 /** Reasons why actions are unavailable. Each function returns null if its reason does not apply. */
-import { describeAction, memberOfAction, partsOfAction } from '~domain/action.ts';
-import { runningMaintenance } from '~domain/maintenance.ts';
-import { isFinal } from '~domain/operation.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
-import { isStandalone } from '~domain/standalone.ts';
+import { describeAction, memberOfAction, partsOfAction } from '~domain/activity/action.ts';
+import { runningMaintenance } from '~domain/maintenance/maintenance.ts';
+import { isFinal } from '~domain/activity/operation.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { maintenanceOperations } from './maintenance-history.ts';
 import type { Offer, OfferContext } from './offer.ts';

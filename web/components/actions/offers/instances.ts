@@ -1,4 +1,4 @@
-import { instanceLabel } from '~domain/instance.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
 import { whyClusterReadOnly } from './availability.ts';
 import type { Field, Offer, OfferContext } from './offer.ts';

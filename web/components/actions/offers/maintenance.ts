@@ -1,5 +1,5 @@
 /** Defines the actions that evacuate or restore a member, or recover from a failed evacuation. */
-import { isEvacuationIncomplete } from '~domain/maintenance.ts';
+import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { whyClusterReadOnly, whyMemberBusy, whyMemberUnreachable } from './availability.ts';
 import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useParams } from 'react-router';
-import { memberOfAction } from '~domain/action.ts';
-import { reportedStatusOf } from '~domain/member-status.ts';
+import { memberOfAction } from '~domain/activity/action.ts';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

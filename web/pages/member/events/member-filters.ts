@@ -2,7 +2,7 @@
 import type { RecordedChange } from '~wire/change.ts';
 import type { Operation } from '~wire/operation.ts';
 import type { Warning } from '~wire/warning.ts';
-import { memberOfWarning } from '~domain/warning.ts';
+import { memberOfWarning } from '~domain/activity/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 
 const memberPath = (name: string): string => `/1.0/cluster/members/${encodeURIComponent(name)}`;

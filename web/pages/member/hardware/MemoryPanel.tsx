@@ -1,5 +1,5 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { share } from '~domain/usage.ts';
+import { share } from '~domain/resources/usage.ts';
 import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

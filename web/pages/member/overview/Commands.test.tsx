@@ -2,7 +2,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { expect, it } from 'vitest';
-import { assess } from '~domain/assess.ts';
+import { assess } from '~domain/verdict/assess.ts';
 import { listFailing, one, two } from '~domain/testing/reasons.ts';
 import {
   type SnapshotOverrides,

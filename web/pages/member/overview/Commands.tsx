@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { isDown } from '~domain/conditions.ts';
-import { reportedStatusOf } from '~domain/member-status.ts';
-import { isStandalone } from '~domain/standalone.ts';
-import { diagnoseUnreachable } from '~domain/unreachable.ts';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { diagnoseUnreachable } from '~domain/members/unreachable.ts';
 import { actionsQuery } from '../../../api/cluster-actions.ts';
 import { CommandLine } from '../../../components/CommandLine.tsx';
 import { whyNotItself } from '../../../components/actions/offers.ts';

@@ -1,5 +1,5 @@
-import { databaseRole } from '~domain/roles.ts';
-import { isStandalone } from '~domain/standalone.ts';
+import { databaseRole } from '~domain/database/roles.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -1,4 +1,4 @@
-import { isStandalone } from '~domain/standalone.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
 import type { StatusSpan, StatusHistory } from '~wire/series.ts';
-import { statusSourceName } from '~domain/member-status.ts';
+import { statusSourceName } from '~domain/members/member-status.ts';
 import { statusHistoryQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { RecordedSince } from '../../../components/RecordedSince.tsx';

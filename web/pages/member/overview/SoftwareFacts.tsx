@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ServerFacts } from '~wire/detail.ts';
-import { probeStatusOf } from '~domain/member-status.ts';
+import { probeStatusOf } from '~domain/members/member-status.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';

@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useMemo } from 'react';
-import { formatDuration } from '~domain/duration.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import {
   type StatusShapeKind,
   formatLatency,
   reportedStatusOf,
   probeStatusOf,
   productName,
-} from '~domain/member-status.ts';
-import { plainMessage } from '~domain/plain-message.ts';
-import { isStandalone } from '~domain/standalone.ts';
+} from '~domain/members/member-status.ts';
+import { plainMessage } from '~domain/text/plain-message.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { seriesQuery } from '../../../api/member-queries.ts';
 import { ElapsedTime, Timestamp } from '../../../components/Timestamp.tsx';
 import { Sparkline } from '../../../components/Sparkline.tsx';

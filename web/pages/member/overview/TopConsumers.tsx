@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { instanceLabel } from '~domain/instance.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { usageQuery } from '../../../api/instance-queries.ts';
 import { InstanceLink } from '../../../components/InstanceLink.tsx';

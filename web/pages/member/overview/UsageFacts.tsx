@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { MemberState } from '~wire/detail.ts';
-import { share } from '~domain/usage.ts';
+import { share } from '~domain/resources/usage.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { formatBytes, formatCount, formatLoad, formatShare, formatUptime } from '../../../lib/units.ts';

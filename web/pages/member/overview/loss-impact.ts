@@ -1,6 +1,6 @@
 import { quorumWithout, voteOf, votersOf } from '~domain/conditions.ts';
-import { assessQuorum } from '~domain/quorum.ts';
-import { isLeader, isVoter } from '~domain/roles.ts';
+import { assessQuorum } from '~domain/database/quorum.ts';
+import { isLeader, isVoter } from '~domain/database/roles.ts';
 import type { Member, ClusterSnapshot } from '~wire/snapshot.ts';
 
 /** Describes how losing the member would affect the cluster database, with voter counts if they are known. */

@@ -1,7 +1,7 @@
 /** Builds the chart definitions for a member from its time series. */
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { Series } from '~wire/series.ts';
-import { formatLatency } from '~domain/member-status.ts';
+import { formatLatency } from '~domain/members/member-status.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../../lib/units.ts';
 import {
   BINARY_STEPS,

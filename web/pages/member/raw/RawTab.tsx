@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { isStandalone } from '~domain/standalone.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';

@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
-import { qualifiedName } from '~domain/instance-name.ts';
-import { RESOURCE_LABELS, currentUnavailable, resourceKey } from '~domain/unavailable.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { RESOURCE_LABELS, currentUnavailable, resourceKey } from '~domain/resources/unavailable.ts';
 import type { UnavailableResource } from '~wire/unavailable.ts';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { Timestamp } from '../../../components/Timestamp.tsx';

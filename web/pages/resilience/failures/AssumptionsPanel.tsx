@@ -1,4 +1,4 @@
-import { formatPreciseDuration } from '~domain/duration.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { Healing } from '~wire/resilience.ts';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { Message } from '../../../ui/Message.tsx';

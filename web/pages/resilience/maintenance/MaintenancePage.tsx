@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
-import { isStandalone } from '~domain/standalone.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { runsQuery } from '../../../api/maintenance.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { useDashboard } from '../../../components/useDashboard.ts';

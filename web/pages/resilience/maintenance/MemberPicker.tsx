@@ -1,6 +1,6 @@
 import { useParams } from 'react-router';
-import { reportedStatusOf } from '~domain/member-status.ts';
-import { isLeader } from '~domain/roles.ts';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { isLeader } from '~domain/database/roles.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { useDashboard } from '../../../components/useDashboard.ts';

@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import { formatPreciseDuration } from '~domain/duration.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { StackedTable } from '../../../components/StackedTable.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';

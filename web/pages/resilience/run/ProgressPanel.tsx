@@ -1,6 +1,6 @@
-import { formatDuration } from '~domain/duration.ts';
-import { STEP_LABELS } from '~domain/maintenance-run.ts';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { STEP_LABELS } from '~domain/maintenance/maintenance-run.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { MaintenanceCommand, MaintenanceRun, RunMember } from '~wire/maintenance-run.ts';
 import { MemberLink } from '../../../components/MemberLink.tsx';
 import { StatusShape, TONES } from '../../../components/StatusShape.tsx';

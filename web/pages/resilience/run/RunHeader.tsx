@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useParams } from 'react-router';
-import { formatPreciseDuration } from '~domain/duration.ts';
-import { holdReason } from '~domain/maintenance-run.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import { holdReason } from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { latestActionOf } from '../../../components/actions/runs/maintenance-actions.ts';
 import { RunFailure } from '../../../components/actions/runs/RunFailure.tsx';

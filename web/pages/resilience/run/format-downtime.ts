@@ -1,4 +1,4 @@
-import { formatPreciseDuration } from '~domain/duration.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 import type { InstanceDowntime } from '~wire/maintenance-run.ts';
 

@@ -1,4 +1,4 @@
-import { holdReason } from '~domain/maintenance-run.ts';
+import { holdReason } from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { isBlocking } from '../GateList.tsx';
 import { describeProgress } from '../run-state.ts';

@@ -1,5 +1,5 @@
-import { type ClusterAvailability, availability, formatShare } from '~domain/availability.ts';
-import { formatPreciseDuration } from '~domain/duration.ts';
+import { type ClusterAvailability, availability, formatShare } from '~domain/summary/availability.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { Suspense, lazy, useMemo } from 'react';
 import { StatusShape } from '../../../components/StatusShape.tsx';

@@ -1,8 +1,8 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { type PointerEvent, useMemo, useRef, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
-import { type Availability, availabilityByDay } from '~domain/availability.ts';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import { type Availability, availabilityByDay } from '~domain/summary/availability.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { rangeStatusHistoryQuery } from '../../../api/history-queries.ts';
 import { compareNatural } from '../../../lib/natural.ts';
 import type { PixelSegment } from '../../../lib/intervals.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { StatusHistory } from '~wire/series.ts';
-import { isUnrecordedGap } from '~domain/recording-gap.ts';
+import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import { compareNatural } from '../../../lib/natural.ts';
 import { type Bounds, endedAt, toIntervals } from '../../../lib/intervals.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

@@ -1,11 +1,11 @@
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
-import { type MemberAvailability, availability, formatShare } from '~domain/availability.ts';
-import { type ChronicleEntry, chronicle } from '~domain/chronicle.ts';
-import { formatPreciseDuration } from '~domain/duration.ts';
+import { type MemberAvailability, availability, formatShare } from '~domain/summary/availability.ts';
+import { type ChronicleEntry, chronicle } from '~domain/activity/chronicle.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { Note } from '~wire/history.ts';
 import type { SummaryEntry } from '~wire/review.ts';
-import { plainMessage } from '~domain/plain-message.ts';
+import { plainMessage } from '~domain/text/plain-message.ts';
 import { formatBetween, formatFull } from '../../../lib/instant.ts';
 import type { Bounds } from '../../../lib/intervals.ts';
 import { zoneTitle } from '../../../lib/zone-labels.ts';

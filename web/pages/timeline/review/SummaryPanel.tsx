@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { parseQualifiedName } from '~domain/problem-changes.ts';
+import { parseQualifiedName } from '~domain/activity/problem-changes.ts';
 import { formatPeriod } from '~domain/summary/problem-lines.ts';
 import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ProblemPeriod } from '~wire/problem-period.ts';
 import type { ReasonSubject } from '~wire/verdict.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';

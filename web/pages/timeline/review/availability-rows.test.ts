@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { MemberAvailability } from '~domain/availability.ts';
+import type { MemberAvailability } from '~domain/summary/availability.ts';
 import { availabilityRows, downtimeMs } from './availability-rows.ts';
 
 const row = (

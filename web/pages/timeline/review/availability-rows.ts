@@ -1,5 +1,5 @@
-import { type MemberAvailability, formatDurationShare } from '~domain/availability.ts';
-import { formatPreciseDuration } from '~domain/duration.ts';
+import { type MemberAvailability, formatDurationShare } from '~domain/summary/availability.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { type Sort, type SortKey, sortRows } from '../../../lib/rows.ts';
 import type { AvailabilityColumn } from '../../../url/review.ts';
 

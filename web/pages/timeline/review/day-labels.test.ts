@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { MemberAvailability } from '~domain/availability.ts';
+import type { MemberAvailability } from '~domain/summary/availability.ts';
 import { clusterDayShape, clusterDayLabel, memberDayShape, memberDayLabel } from './day-labels.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,7 +1,11 @@
 /** Status icons and labels for one day in the availability calendar. */
-import { type ClusterAvailability, type MemberAvailability, formatShare } from '~domain/availability.ts';
-import { formatPreciseDuration } from '~domain/duration.ts';
-import type { StatusShapeKind } from '~domain/member-status.ts';
+import {
+  type ClusterAvailability,
+  type MemberAvailability,
+  formatShare,
+} from '~domain/summary/availability.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { LEVEL_STYLES } from '../../../lib/levels.ts';
 import { downtimeMs } from './availability-rows.ts';
 

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { type RangeHistory, summarize } from '~domain/summary.ts';
+import { type RangeHistory, summarize } from '~domain/summary/summary.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { Note } from '~wire/history.ts';
 import type { SummaryEntry } from '~wire/review.ts';

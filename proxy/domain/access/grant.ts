@@ -1,0 +1,66 @@
+/**
+ * Describes the permissions of Rollcall's certificate, and lists the commands that create a token with fewer
+ * permissions.
+ */
+import type { Grant } from '../../wire/grant.ts';
+
+export const VIEWER_TOKEN = 'lxc auth identity create tls/rollcall --group viewers';
+
+export const RESTRICTED_TOKEN = {
+  lxd: 'lxc config trust add --name rollcall --restricted',
+  incus: 'incus config trust add rollcall --restricted',
+} as const;
+
+export const VIEWERS_GROUP =
+  'lxc auth group create viewers && lxc auth group permission add viewers server viewer';
+
+export const SCRIPTLET_EXTENSION = 'authorization_scriptlet';
+
+/** `id` is a cluster ID, which needs no quoting. */
+export const scriptletCommand = (id: string): string =>
+  `rollcall enroll --scriptlet --name ${id} > rollcall-access.sh`;
+export const metricsCommand = (id: string): string => `rollcall enroll --metrics --name ${id}`;
+
+/** The way to see more than a restricted certificate does, without write access. */
+export type ReadOnlyMethod = 'identity' | 'scriptlet' | 'metrics';
+
+type AccessServer = { product: 'lxd' | 'incus' | null; hasIdentities?: boolean | undefined };
+
+/** Incus releases without scriptlets are rare, and `enroll --scriptlet` names the alternative for them. */
+export function readOnlyMethod({ product, hasIdentities }: AccessServer): ReadOnlyMethod {
+  if (hasIdentities === true) return 'identity';
+  return product === 'incus' ? 'scriptlet' : 'metrics';
+}
+
+/** Explains in one sentence how to see more of the cluster `id` without write access. */
+export function readOnlyAdvice(server: AccessServer, id: string): string {
+  switch (readOnlyMethod(server)) {
+    case 'identity':
+      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP}; ${VIEWER_TOKEN}", then run: rollcall enroll --renew ${id} TOKEN`;
+    case 'scriptlet':
+      return `an authorization scriptlet also shows instances, events and operations, without write access: ${scriptletCommand(id)}`;
+    case 'metrics':
+      return `a metrics certificate shows the CPU and memory of running instances, which is all that this version offers without write access: ${metricsCommand(id)}`;
+  }
+}
+
+/** Whether the certificate sees only the projects that it lists. */
+export const isLimitedToProjects = (grant: Grant | null): boolean =>
+  grant?.kind === 'restricted' && grant.scriptlet !== true;
+
+/** Describes the permissions as a phrase to put after the word "certificate". */
+export function describeGrant(grant: Grant | null): string {
+  if (grant === null) return 'trusted, with unknown permissions';
+  const { kind, projects, groups } = grant;
+  switch (kind) {
+    case 'unrestricted':
+      return 'unrestricted';
+    case 'identity':
+      return groups.length === 0
+        ? 'an identity in no group'
+        : `an identity in the group ${groups.join(', ')}`;
+    case 'restricted':
+      if (grant.scriptlet === true) return 'restricted, with a scriptlet that lets it view every project';
+      return projects.length === 0 ? 'restricted, with no project' : `restricted to ${projects.join(', ')}`;
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * Formats operator actions as text, so that the history, the proxy's messages and the UI use the same
+ * wording.
+ */
+import type { Action } from '../../wire/action.ts';
+import type { InstanceOutcomeCounts } from '../../wire/occurrence.ts';
+import { instanceLabel } from '../instances/instance.ts';
+
+/** The infinitive, progressive and past form of each verb. */
+const VERBS = {
+  evacuate: ['evacuate', 'is evacuating', 'evacuated'],
+  restore: ['restore', 'is restoring', 'restored'],
+  edit: ['edit', 'is editing', 'edited'],
+  rename: ['rename', 'is renaming', 'renamed'],
+  remove: ['remove', 'is removing', 'removed'],
+  add: ['create a join token for', 'is creating a join token for', 'created a join token for'],
+  create: ['create', 'is creating', 'created'],
+  cancel: ['cancel', 'is canceling', 'canceled'],
+  acknowledge: ['acknowledge', 'is acknowledging', 'acknowledged'],
+  delete: ['delete', 'is deleting', 'deleted'],
+  start: ['start', 'is starting', 'started'],
+  stop: ['stop', 'is stopping', 'stopped'],
+  restart: ['restart', 'is restarting', 'restarted'],
+  freeze: ['freeze', 'is freezing', 'froze'],
+  unfreeze: ['unfreeze', 'is unfreezing', 'unfroze'],
+  move: ['move', 'is moving', 'moved'],
+  run: ['run', 'is running', 'ran'],
+} as const satisfies Record<string, readonly [string, string, string]>;
+type Verb = keyof typeof VERBS;
+
+/** Splits an action into a verb and its object, such as `evacuate` and `node-3`. */
+export function partsOfAction(action: Action): { verb: Verb; what: string } {
+  switch (action.kind) {
+    case 'evacuate':
+    case 'restore':
+      return { verb: action.kind, what: action.member };
+    case 'move-back':
+      return { verb: 'move', what: `instances back to ${action.member}` };
+    case 'edit-member':
+      return { verb: 'edit', what: action.member };
+    case 'rename-member':
+      return { verb: 'rename', what: `${action.member} to ${action.to}` };
+    case 'remove-member':
+      return { verb: 'remove', what: `${action.member}${action.force ? ' by force' : ''}` };
+    case 'add-member':
+      return { verb: 'add', what: action.member };
+    case 'create-group':
+      return { verb: 'create', what: `the group ${action.group}` };
+    case 'edit-group':
+      return { verb: 'edit', what: `the group ${action.group}` };
+    case 'remove-group':
+      return { verb: 'remove', what: `the group ${action.group}` };
+    case 'cancel-operation':
+      return { verb: 'cancel', what: 'an operation' };
+    case 'acknowledge-warning':
+      return { verb: 'acknowledge', what: 'a warning' };
+    case 'delete-warning':
+      return { verb: 'delete', what: 'a warning' };
+    case 'change-instances':
+      return { verb: action.change, what: instanceNames(action.instances) };
+    case 'move-instances':
+      return { verb: 'move', what: `${instanceNames(action.instances)} to ${action.to}` };
+  }
+}
+
+/** Returns null if the action does not target a member. */
+export const memberOfAction = (action: Action): string | null => ('member' in action ? action.member : null);
+
+export function instanceNames(instances: readonly { project: string; name: string }[]): string {
+  const [first, second, ...others] = instances.map((each) => instanceLabel(each, instances));
+  if (second === undefined) return first ?? '';
+  return others.length === 0 ? `${first} and ${second}` : `${first} and ${instances.length - 1} others`;
+}
+
+/** The fields needed to describe a started action. `by` is null for an anonymous user. */
+export type DescribedAction = {
+  verb: string;
+  what: string;
+  by: string | null;
+  state: 'running' | 'done' | 'failed' | 'unknown';
+  instances?: InstanceOutcomeCounts | null;
+  aborted?: true;
+};
+
+const isVerb = (verb: string): verb is Verb => Object.hasOwn(VERBS, verb);
+
+/** Returns a sentence such as `ana evacuated node-3: 5 instances moved, 2 stopped`. */
+export function describeAction({
+  verb,
+  what,
+  by,
+  state,
+  instances = null,
+  aborted,
+}: DescribedAction): string {
+  const actor = by ?? 'An operator';
+  const [infinitive, progressive, done] = isVerb(verb) ? VERBS[verb] : [verb, verb, verb];
+  if (state === 'running') return `${actor} ${progressive} ${what}`;
+  if (aborted) return `${actor} ${done} ${what}, which was aborted`;
+  const left = instances === null ? '' : describeInstanceOutcomes(instances, verb);
+  const after = (prefix: string): string => (left === '' ? '' : `${prefix} ${left}`);
+  if (state === 'done') return `${actor} ${done} ${what}${after(':')}`;
+  const tried = `${actor} tried to ${infinitive} ${what}`;
+  if (state === 'failed') return `${tried}, which failed${after(' after')}`;
+  return `${tried}, but the result is unknown${after(':')}`;
+}
+
+function describeInstanceOutcomes({ moved, stopped, started }: InstanceOutcomeCounts, verb: string): string {
+  const parts = [
+    { count: moved, word: verb === 'restore' ? 'moved back' : 'moved' },
+    { count: stopped, word: 'stopped' },
+    { count: started, word: 'started' },
+  ].filter(({ count }) => count > 0);
+  const noun = parts[0]?.count === 1 ? 'instance' : 'instances';
+  return parts.map(({ count, word }, index) => `${count}${index === 0 ? ` ${noun}` : ''} ${word}`).join(', ');
+}

@@ -1,0 +1,132 @@
+/** Merges the changes, events, notes and data gaps of a time range into one chronological list. */
+import type { RecordedChange } from '../../wire/change.ts';
+import { describeAction } from './action.ts';
+import { describeChange } from './change.ts';
+import { instanceLabel } from '../instances/instance.ts';
+import {
+  MIGRATED,
+  describeMove,
+  foldMoveOccurrences,
+  instanceOf,
+  instancesIn,
+} from '../instances/instance-events.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Note } from '../../wire/history.ts';
+import { DATA_GAP_LABELS, type DataGap } from '../../wire/history-point.ts';
+import type { Occurrence } from '../../wire/occurrence.ts';
+import type { RangeHistory } from '../summary/summary.ts';
+import { problemOfChange } from './problem-changes.ts';
+import { isUnrecordedGap } from '../verdict/recording-gap.ts';
+
+export type ChronicleSource =
+  | { source: 'change'; item: RecordedChange }
+  | { source: 'event'; item: Occurrence }
+  | { source: 'note'; item: Note }
+  | { source: 'blind'; item: DataGap };
+
+/**
+ * One timeline entry. `untilMs` is null if the entry has no duration or is still ongoing. `text` and
+ * `evidence` can contain untrusted input.
+ */
+export type ChronicleEntry = ChronicleSource & {
+  atMs: number;
+  untilMs: number | null;
+  kind: string;
+  member: string | null;
+  text: string;
+  evidence: string | null;
+};
+
+/**
+ * Returns entries oldest first. An entry that starts before the range and overlaps it keeps its original
+ * start time.
+ */
+export function chronicle(
+  { trails, changes, occurrences, notes }: RangeHistory,
+  fromMs: number,
+  toMs: number,
+): ChronicleEntry[] {
+  const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
+  const problemOf = problemOfChange(trails.problems ?? []);
+  const entries = [
+    ...trails.blind.map(gapEntry),
+    ...changes.map((item) => changeEntry(item, problemOf(item)?.end?.atMs ?? null)),
+    ...foldMoveOccurrences(occurrences).map((item) => eventEntry(item, instances)),
+    ...notes.filter((note) => !note.deleted).map(noteEntry),
+  ];
+  return entries
+    .filter((entry) => entry.atMs < toMs && (entry.atMs >= fromMs || extendsPast(entry, fromMs)))
+    .toSorted((a, b) => a.atMs - b.atMs);
+}
+
+const extendsPast = (entry: ChronicleEntry, atMs: number): boolean =>
+  entry.untilMs === null ? entry.source === 'blind' : entry.untilMs > atMs;
+
+const gapEntry = (item: DataGap): ChronicleEntry => ({
+  source: 'blind',
+  item,
+  atMs: item.fromMs,
+  untilMs: item.toMs,
+  kind: item.cause,
+  member: null,
+  text: isUnrecordedGap(item) ? 'no data' : 'no member list',
+  evidence: DATA_GAP_LABELS[item.cause],
+});
+
+const changeEntry = (item: RecordedChange, untilMs: number | null): ChronicleEntry => ({
+  source: 'change',
+  item,
+  atMs: item.atMs,
+  untilMs,
+  kind: item.kind,
+  member: item.member,
+  text: describeChange(item),
+  evidence: item.note,
+});
+
+function eventEntry(
+  item: Occurrence,
+  instances: readonly Pick<Instance, 'project' | 'name'>[],
+): ChronicleEntry {
+  const common = {
+    source: 'event',
+    item,
+    atMs: item.atMs,
+    untilMs: null,
+    kind: item.kind,
+    member: item.member,
+  } as const;
+  if (item.kind === 'lifecycle') {
+    const { action, subject, project, requestor } = item.event;
+    const where = project === null ? '' : ` in project ${project}`;
+    // Show only real clients. Requests from other members use the protocol `cluster`, and evacuations have an
+    // empty protocol.
+    const requestedBy =
+      requestor === null || ['', 'cluster'].includes(requestor.protocol)
+        ? null
+        : `requested by ${requestor.username} (${requestor.protocol})`;
+    const instance = instanceOf(item.event);
+    const name = instance === null ? `${subject}${where}` : instanceLabel(instance, instances);
+    const text = action === MIGRATED ? `${name} ${describeMove(item.event)}` : `${action} ${name}`;
+    return { ...common, text, evidence: requestedBy };
+  }
+  if (item.kind === 'operation') {
+    const { description, status, err } = item.operation;
+    return { ...common, text: `${description}: ${status}`, evidence: err === '' ? null : err };
+  }
+  if (item.kind === 'action')
+    return { ...common, text: describeAction(item.action), evidence: item.action.message };
+  const { type, severity, last_message } = item.warning;
+  return { ...common, text: `warning ${item.phase}: ${type} (${severity})`, evidence: last_message };
+}
+
+const noteEntry = (item: Note): ChronicleEntry => ({
+  source: 'note',
+  item,
+  atMs: item.fromMs,
+  untilMs: item.toMs,
+  kind: 'note',
+  member: null,
+  text: item.text,
+  evidence: item.author,
+});

@@ -1,0 +1,110 @@
+/** Detects the start and end of problems with pools, networks and instances between two snapshots. */
+import type { Change, ChangeKind } from '../../wire/change.ts';
+import type { InstanceProblem, InstanceProblemKind } from '../../wire/instance-problem.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { UnavailableResource } from '../../wire/unavailable.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
+import { describeDependents, resourceKey } from '../resources/unavailable.ts';
+
+type ProblemChange = Omit<Change, 'atMs'>;
+
+/** The values of `Change.after` for instance problems. Do not reword them, because history stores them. */
+export const INSTANCE_PROBLEM_PHASES = {
+  stopped: 'stopped without a request',
+  'not-restarted': 'did not come back after its member restarted',
+  error: 'is in Error',
+  'restart-loop': 'restarts in a loop',
+  ended: 'no longer has a problem',
+} as const satisfies Record<InstanceProblemKind | 'ended', string>;
+
+/** The values of `Change.after` for pools and networks, which history also stores. */
+export const RESOURCE_PHASES = { started: 'unavailable', ended: 'no longer unavailable' } as const;
+
+export const PROBLEM_CHANGES: readonly ChangeKind[] = ['pool', 'network', 'instance-problem'];
+
+/** Returns a function that finds the problem whose start a change has logged. */
+export function problemOfChange(
+  problems: readonly ProblemRecord[],
+): (change: Change) => ProblemRecord | undefined {
+  const byName = Map.groupBy(problems, ({ subject }) =>
+    qualifiedName({ ...subject, name: subject.name ?? '' }),
+  );
+  return ({ kind, before, after, member, atMs }) => {
+    const isEnd = after === INSTANCE_PROBLEM_PHASES.ended || after === RESOURCE_PHASES.ended;
+    if (isEnd || !PROBLEM_CHANGES.includes(kind)) return undefined;
+    return byName
+      .get(before ?? '')
+      ?.findLast(
+        ({ code, subject, since, end }) =>
+          since.atMs <= atMs &&
+          atMs <= (end?.atMs ?? atMs) &&
+          (kind === 'instance-problem'
+            ? subject.kind === 'instance'
+            : code === `${kind}-unavailable` && subject.member === member),
+      );
+  };
+}
+
+const missingFrom = <T>(items: readonly T[], others: readonly T[], keyOf: (item: T) => string): T[] => {
+  const keys = new Set(others.map(keyOf));
+  return items.filter((item) => !keys.has(keyOf(item)));
+};
+
+const noteOf = (resource: UnavailableResource): string | null =>
+  [resource.since.witnessed ? null : 'It may have failed before this check.', describeDependents([resource])]
+    .filter((sentence) => sentence !== null)
+    .join(' ') || null;
+
+/** `gapStartMs` is the last observation before a data gap, or null if there was no gap. */
+export function resourceChanges(old: Member, member: Member, gapStartMs: number | null): ProblemChange[] {
+  if (old.unavailable === member.unavailable) return [];
+  const [previous, current] = [old.unavailable ?? [], member.unavailable ?? []];
+  const change = (resource: UnavailableResource, after: string, note: string | null): ProblemChange => ({
+    kind: resource.kind,
+    member: member.server_name,
+    before: qualifiedName(resource),
+    after,
+    note,
+    sinceMs: gapStartMs,
+  });
+  return [
+    ...missingFrom(previous, current, resourceKey).map((each) =>
+      change(each, RESOURCE_PHASES.ended, describeDependents([each])),
+    ),
+    ...missingFrom(current, previous, resourceKey).map((each) =>
+      change(each, RESOURCE_PHASES.started, noteOf(each)),
+    ),
+  ];
+}
+
+const problemKey = (problem: InstanceProblem): string => `${problem.kind}/${qualifiedName(problem)}`;
+
+export function instanceProblemChanges(before: ClusterSnapshot, after: ClusterSnapshot): ProblemChange[] {
+  if (before.instanceProblems === after.instanceProblems) return [];
+  const [previous, current] = [before.instanceProblems ?? [], after.instanceProblems ?? []];
+  const subject = (problem: InstanceProblem) =>
+    ({ kind: 'instance-problem', member: problem.member, before: qualifiedName(problem) }) as const;
+  return [
+    ...missingFrom(previous, current, qualifiedName).map((problem) => ({
+      ...subject(problem),
+      after: INSTANCE_PROBLEM_PHASES.ended,
+      note: null,
+      sinceMs: null,
+    })),
+    ...missingFrom(current, previous, problemKey).map((problem) => ({
+      ...subject(problem),
+      after: INSTANCE_PROBLEM_PHASES[problem.kind],
+      note:
+        [problem.outOfMemory && 'out of memory', !problem.watched && 'not watched']
+          .filter(Boolean)
+          .join(', ') || null,
+      sinceMs: problem.lastRunningAtMs ?? null,
+    })),
+  ];
+}
+
+export function parseQualifiedName(qualified: string): { project: string; name: string } {
+  const slash = qualified.lastIndexOf('/');
+  return { project: slash < 0 ? 'default' : qualified.slice(0, slash), name: qualified.slice(slash + 1) };
+}

@@ -1,0 +1,127 @@
+/** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
+import { quorumWithout, votersOf } from '../conditions.ts';
+import { isVoter, quorumOf } from './roles.ts';
+import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
+import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
+import { isStandalone } from '../members/standalone.ts';
+import type { Quorum } from '../../wire/verdict.ts';
+
+/** An election takes seconds. A database outage that lasts longer than this has another cause. */
+export const ELECTION_LIMIT_MS = 60_000;
+
+/** How long requests for the member list have been failing, or 0 if they succeed. */
+export function listFailingMs(snapshot: ClusterSnapshot, nowMs: number): number {
+  const { failingSinceMs } = snapshot.parts.members;
+  return failingSinceMs === null ? 0 : nowMs - failingSinceMs;
+}
+
+/**
+ * Returns how long a leader election may have been running. This is the time for which member list requests
+ * have failed while a majority of voters responded, so it restarts from 0 when quorum is regained.
+ */
+export const electingMs = (snapshot: ClusterSnapshot, nowMs: number): number =>
+  Math.min(listFailingMs(snapshot, nowMs), nowMs - (majoritySince(votingMembers(snapshot))?.atMs ?? 0));
+
+const votingMembers = ({ members }: ClusterSnapshot): Member[] =>
+  members.filter(({ roles }) => isVoter(roles));
+
+/** Returns when each of the members with this probe result got it, oldest first. */
+const probeStarts = (members: readonly Member[], isResponding: boolean): Since[] =>
+  members
+    .filter(({ probe }) => probe.state !== 'pending' && (probe.state === 'answering') === isResponding)
+    .map(({ probe }) => probe.since)
+    .toSorted((a, b) => a.atMs - b.atMs);
+
+/** Returns since when the responding voters have formed a majority, or undefined if they do not. */
+const majoritySince = (voters: readonly Member[]): Since | undefined =>
+  probeStarts(voters, true)[quorumOf(voters.length) - 1];
+
+/** Returns when the probe failed that left too few voters responding, or undefined if enough may be up. */
+const decisiveFailure = (voters: readonly Member[]): Since | undefined =>
+  probeStarts(voters, false)[voters.length - quorumOf(voters.length)];
+
+/** Whether the database is failing only because it has not yet recovered from the loss of its majority. */
+export function isRegainingQuorum(snapshot: ClusterSnapshot, nowMs: number): boolean {
+  const { failingSinceMs, failure } = snapshot.parts.members;
+  const voters = votingMembers(snapshot);
+  const regained = majoritySince(voters);
+  // A stale list proves quorum, and can arrive before the probe of the voter that returned.
+  if (regained === undefined) return failure?.kind === 'stale-view' && decisiveFailure(voters) !== undefined;
+  if (failingSinceMs === null || !regained.witnessed) return false;
+  if (nowMs - regained.atMs > ELECTION_LIMIT_MS) return false;
+  // A voter that failed later is the cause of a new election.
+  if (probeStarts(voters, false).some(({ atMs }) => atMs > regained.atMs)) return false;
+  // LXD 5.21 returns a few valid member lists after the election, and then stale ones.
+  return regained.atMs > failingSinceMs || failure?.kind === 'stale-view';
+}
+
+/**
+ * Returns the time of the first evidence of lost quorum. Probes fail at once, while a member list request
+ * counts as failed only after it has stalled. The last successful request proves that quorum still held.
+ */
+export function quorumLostSince(snapshot: ClusterSnapshot): number | null {
+  const { failingSinceMs, observedAtMs } = snapshot.parts.members;
+  const decisive = decisiveFailure(votingMembers(snapshot));
+  if (failingSinceMs === null || decisive?.witnessed !== true) return failingSinceMs;
+  return Math.min(failingSinceMs, Math.max(decisive.atMs, observedAtMs ?? 0));
+}
+
+export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
+  const { state: outlook, doubtful: _doubtful, ...counts } = quorumWithout(votersOf(snapshot, nowMs), []);
+  const state = stateOf(snapshot, nowMs, counts.voters, outlook === 'lost');
+  const sentence = isStandalone(snapshot)
+    ? 'Standalone server: quorum does not apply.'
+    : quorumSentence(state, counts);
+  return { state, ...counts, sentence };
+}
+
+/**
+ * Determines the quorum state. A successful member list request proves quorum regardless of probe results, as
+ * does a `stale-view` response. If that request fails while `/1.0` responds, an election is assumed if enough
+ * voters may be up, and lost quorum otherwise. LXD itself takes 10 s or more to report lost quorum.
+ */
+function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number, tooFew: boolean): Quorum['state'] {
+  if (voters === 0) return 'unknown';
+  if (isDatabaseFailing(snapshot, nowMs)) {
+    if (tooFew && snapshot.parts.members.failure?.kind !== 'stale-view') return 'lost';
+    return electingMs(snapshot, nowMs) > ELECTION_LIMIT_MS ? 'unknown' : 'electing';
+  }
+  return isMemberListCurrent(snapshot, nowMs) ? 'holds' : 'unknown';
+}
+
+type Counts = Pick<Quorum, 'voters' | 'present' | 'needed' | 'headroom'>;
+
+function quorumSentence(state: Quorum['state'], counts: Counts): string {
+  const { voters, needed } = counts;
+  switch (state) {
+    case 'lost':
+      return `Quorum is lost: ${votersReachable(counts)}, ${needed} needed. The cluster database has stopped.`;
+    case 'electing':
+      return `The cluster database is electing a leader: ${votersReachable(counts)}, ${needed} needed.`;
+    case 'unknown':
+      return voters === 0
+        ? 'Quorum unknown: no voter is known.'
+        : `Quorum unknown; ${needed} of ${formatVoters(voters)} needed.`;
+    case 'holds':
+      return holdsSentence(counts);
+  }
+}
+
+/** Formats text such as "2 of 3 voters reachable", for use when only probe results are available. */
+export const votersReachable = ({ voters, present }: Pick<Quorum, 'voters' | 'present'>): string =>
+  `${present} of ${formatVoters(voters)} reachable`;
+
+const formatVoters = (voters: number): string => `${voters} ${voters === 1 ? 'voter' : 'voters'}`;
+
+function holdsSentence({ voters, present, needed, headroom }: Counts): string {
+  const ofVoters = `${present} of ${formatVoters(voters)}`;
+  if (present < needed) {
+    return `Quorum holds, since the member list is available, but only ${ofVoters} ${present === 1 ? 'is' : 'are'} certain to be up.`;
+  }
+  const more = present < voters ? ' more' : '';
+  const outcome =
+    headroom === 0
+      ? `losing ${voters === 1 ? 'it' : `one${more}`} stops the cluster database`
+      : `can lose ${headroom}${more}`;
+  return `Quorum holds, ${ofVoters} up: ${outcome}.`;
+}

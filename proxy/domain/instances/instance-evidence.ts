@@ -1,0 +1,26 @@
+/** What the comparison of expected and observed instances passes to the problem tracker. It is not published. */
+import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
+import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
+
+export type InstanceProblemEnd = { outcome: ProblemEnd['outcome']; at?: Since };
+
+/** The instances that a member ran when it became unreachable. `params` are those of `workload-down`. */
+export type Workload = { since: Since; params: ProblemRecord['params']; end?: InstanceProblemEnd };
+
+export type InstanceEvidence = {
+  /** How problems ended since the previous snapshot, by `instanceId`. */
+  ends: ReadonlyMap<string, InstanceProblemEnd>;
+  /** By member. Null until the instances have been listed. */
+  workloads: ReadonlyMap<string, Workload> | null;
+};
+
+export type ObservedSnapshot = ClusterSnapshot & { instanceEvidence?: InstanceEvidence };
+
+export function namesIn({ params }: Pick<Workload, 'params'>, list: string): string[] {
+  const names = params[list];
+  return Array.isArray(names) ? names : [];
+}
+
+/** The count can exceed the number of names, because lists are capped. */
+export const countOf = ({ params }: Pick<Workload, 'params'>, list: string): number =>
+  Number(params[`${list}Count`] ?? 0);

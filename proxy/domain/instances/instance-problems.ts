@@ -1,0 +1,45 @@
+/** Orders, limits and filters the list of open instance problems. */
+import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { compareInstances, instanceId } from './instance.ts';
+import { DAY_MS } from '../time.ts';
+
+export const MAX_UNWATCHED_PROBLEMS = 100;
+
+/** Sorts problems of watched instances first, and then newest first. */
+export const compareProblems = (a: InstanceProblem, b: InstanceProblem): number =>
+  Number(b.watched) - Number(a.watched) || b.since.atMs - a.since.atMs || compareInstances(a, b);
+
+/**
+ * Returns the problems of watched instances, followed by the newest problems of the last day among the others.
+ * A problem of a watched instance is never dropped, because that would change the verdict.
+ */
+export function limitProblems(problems: readonly InstanceProblem[], nowMs: number): InstanceProblem[] {
+  const sorted = problems.toSorted(compareProblems);
+  const notices = sorted.filter(
+    ({ watched, kind, since }) => !watched && (kind === 'restart-loop' || nowMs - since.atMs < DAY_MS),
+  );
+  return [...sorted.filter(({ watched }) => watched), ...notices.slice(0, MAX_UNWATCHED_PROBLEMS)];
+}
+
+export function withInstanceProblems(
+  snapshot: ClusterSnapshot,
+  problems: InstanceProblem[],
+): ClusterSnapshot {
+  if (problems.length > 0) return { ...snapshot, instanceProblems: problems };
+  if (snapshot.instanceProblems === undefined) return snapshot;
+  const { instanceProblems: _ended, ...rest } = snapshot;
+  return rest;
+}
+
+/** Identifies one problem, so that its dismissal does not hide a later problem of the same instance. */
+export const problemId = (problem: InstanceRef & Pick<InstanceProblem, 'since'>): string =>
+  `${instanceId(problem)}@${problem.since.atMs}`;
+
+/** `dismissed` contains values of `problemId`. */
+export function withoutDismissed(snapshot: ClusterSnapshot, dismissed: ReadonlySet<string>): ClusterSnapshot {
+  const { instanceProblems: all } = snapshot;
+  if (all === undefined || dismissed.size === 0) return snapshot;
+  const open = all.filter((problem) => !dismissed.has(problemId(problem)));
+  return open.length === all.length ? snapshot : withInstanceProblems(snapshot, open);
+}

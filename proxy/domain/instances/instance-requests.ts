@@ -1,0 +1,19 @@
+/** Determines who asked for an instance to stop. */
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Operation } from '../../wire/operation.ts';
+
+/** Depending on the server version, an event without a request has no requestor or one with empty fields. */
+export const hasRequestor = ({ requestor }: LifecycleEvent): boolean =>
+  requestor !== null && requestor.username + requestor.protocol + requestor.address !== '';
+
+/** Operations that can stop an instance. Others, such as a command or a backup, do not explain a stop. */
+const STOPPING_OPERATION =
+  /^(?:Stopping|Restarting|Deleting|Rebuilding|Moving|(?:Live[- ]m|M)igrating) (?:instance|container)$|^Restoring (?:instance )?snapshot$/;
+
+export function stopsInstance(operation: Operation, { project, name }: InstanceRef): boolean {
+  if (!STOPPING_OPERATION.test(operation.description)) return false;
+  // The operation list of LXD 5.0 omits the project.
+  if (operation.project !== undefined && operation.project !== project) return false;
+  return operation.subjects.some((path) => path.split('/')[3] === encodeURIComponent(name));
+}

@@ -1,0 +1,81 @@
+/** Decides which downtime a rolling maintenance run explains, and describes the run. */
+import type { EndedMaintenanceRun, MaintenanceSummary } from '../../wire/maintenance-summary.ts';
+import type { Member, SnapshotFrame } from '../../wire/snapshot.ts';
+import { MINUTE_MS } from '../time.ts';
+
+export type RunState = Pick<SnapshotFrame, 'maintenanceRun' | 'endedMaintenanceRun'>;
+
+/** Long enough for a server that updates its firmware while it reboots. */
+export const MAX_REBOOT_MS = 30 * MINUTE_MS;
+
+/** Whether the run has handed its current member over to the operator, who may turn it off. */
+export const allowsDowntime = ({ step, hold }: MaintenanceSummary): boolean =>
+  step === 'ready' || step === 'returning' || hold !== undefined;
+
+/** Whether the run has started to change its current member. */
+export const isWorkingOnMember = (run: MaintenanceSummary): boolean =>
+  allowsDowntime(run) || run.step === 'evacuating' || run.step === 'restoring' || run.step === 'verifying';
+
+export type UnplannedDowntime = 'evacuating' | 'restoring' | 'overdue' | 'aborted';
+
+/**
+ * Returns why an evacuation by a run does not excuse the member's downtime. Returns null if it does, or if no
+ * run evacuated the member.
+ */
+export function unplannedDowntime(
+  { server_name: name, probe, maintenance, statusSince }: Member,
+  { maintenanceRun: run, endedMaintenanceRun: ended }: RunState,
+  nowMs: number,
+): UnplannedDowntime | null {
+  if (run?.member === name && isWorkingOnMember(run)) {
+    if (!allowsDowntime(run)) return run.step === 'evacuating' ? 'evacuating' : 'restoring';
+    return probe.state !== 'answering' && nowMs - probe.since.atMs > MAX_REBOOT_MS ? 'overdue' : null;
+  }
+  if (ended?.interrupted !== name) return null;
+  // An evacuation that started after the abort is the operator's own.
+  const evacuatedAtMs = maintenance?.kind === 'evacuate' ? maintenance.startedAtMs : statusSince.atMs;
+  return evacuatedAtMs <= ended.endedAtMs ? 'aborted' : null;
+}
+
+export const STEP_LABELS = {
+  waiting: 'waiting',
+  gates: 'checking gates',
+  evacuating: 'evacuating',
+  ready: 'ready for maintenance',
+  returning: 'waiting for its return',
+  restoring: 'restoring',
+  verifying: 'verifying',
+  done: 'done',
+  skipped: 'skipped',
+} as const;
+
+const PAUSE_LABELS = {
+  operator: 'paused',
+  gate: 'paused at a gate',
+  failure: 'paused after a failure',
+  blocked: 'paused by an upgrade',
+} as const;
+
+/** Returns text such as `Maintenance: node-3, 2 of 5`. */
+export const describeRunPosition = ({ member, position, total }: MaintenanceSummary): string =>
+  `Maintenance: ${member}, ${position} of ${total}`;
+
+/** Returns why the evacuated member must not be rebooted, or null if no gate has failed. */
+export const holdReason = ({ hold }: Pick<MaintenanceSummary, 'hold'>): string | null => hold?.reason ?? null;
+
+/** Returns why the run needs attention, or null if it does not. */
+export const runWarning = (run: Pick<MaintenanceSummary, 'hold' | 'pause'>): string | null =>
+  holdReason(run) ?? run.pause?.message ?? null;
+
+export function describeRunStep(run: MaintenanceSummary): string {
+  if (holdReason(run) !== null) return 'do not reboot';
+  return run.pause === null ? STEP_LABELS[run.step] : PAUSE_LABELS[run.pause.kind];
+}
+
+/** Returns text such as `4 of 5 members done, 1 skipped`. */
+export const describeRunResult = ({ done, total, skipped, interrupted }: EndedMaintenanceRun): string =>
+  [
+    `${done} of ${total} ${total === 1 ? 'member' : 'members'} done`,
+    ...(skipped > 0 ? [`${skipped} skipped`] : []),
+    ...(interrupted === null ? [] : [`${interrupted} interrupted`]),
+  ].join(', ');

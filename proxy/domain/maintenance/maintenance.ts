@@ -1,0 +1,95 @@
+import type { Change } from '../../wire/change.ts';
+import type { Maintenance } from '../../wire/maintenance.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import { shapeOf } from '../members/member-status.ts';
+import { type RunState, unplannedDowntime } from './maintenance-run.ts';
+import { type MaintenanceKind, isFinal, maintenanceOf } from '../activity/operation.ts';
+
+/**
+ * The minimum time a member must be unreachable before the cluster evacuates it automatically. This is the
+ * lowest allowed `cluster.offline_threshold`.
+ */
+const EARLIEST_HEALING_MS = 10_000;
+const CLOCK_SKEW_MS = 60_000;
+
+export function runningMaintenance({ maintenance, status }: Member): MaintenanceKind | null {
+  if (maintenance?.state === 'running') return maintenance.kind;
+  // Fall back to the status, because history recorded by older Rollcall versions has no `maintenance` field.
+  return status === 'Evacuating' ? 'evacuate' : status === 'Restoring' ? 'restore' : null;
+}
+
+/**
+ * Returns the evacuation that put the member in the Evacuated state, or null if Rollcall did not observe it.
+ */
+export function evacuationBehind({ maintenance, statusSince }: Member): Maintenance | null {
+  if (maintenance?.kind !== 'evacuate') return null;
+  // Evacuating an already evacuated member fails and changes nothing.
+  const isRedundant =
+    maintenance.state === 'failed' && statusSince.atMs < maintenance.startedAtMs - CLOCK_SKEW_MS;
+  return isRedundant ? null : maintenance;
+}
+
+/**
+ * Whether an Evacuated member still has running instances, or might have because the evacuation did not
+ * succeed.
+ */
+export function isEvacuationIncomplete(member: Member): boolean {
+  const { status, maintenance, leftRunning } = member;
+  if (status !== 'Evacuated' || maintenance?.state === 'running') return false;
+  if (leftRunning !== undefined) return leftRunning > 0;
+  const evacuation = evacuationBehind(member);
+  // If the daemon crashes during an evacuation, the operation disappears and its state becomes `unknown`.
+  return evacuation?.state === 'failed' || (evacuation?.state === 'unknown' && evacuation.operation !== null);
+}
+
+/** Whether the member became unreachable after an operator evacuated it, which indicates planned downtime. */
+export function isDownForMaintenance(member: Member, runs: RunState, nowMs: number): boolean {
+  const { status, statusSince, probe, evacuatedBy, maintenance } = member;
+  if (status !== 'Evacuated' || probe.state !== 'silent' || evacuatedBy !== undefined) return false;
+  if (maintenance?.state === 'running' || isEvacuationIncomplete(member)) return false;
+  if (unplannedDowntime(member, runs, nowMs) !== null) return false;
+  // Rule out an automatic evacuation, which happens only after the member has been unreachable for a while.
+  // The event that announces it is not visible to every certificate.
+  return statusSince.atMs - probe.since.atMs < EARLIEST_HEALING_MS;
+}
+
+/**
+ * The values of `Change.after` for maintenance changes. Do not reword them, because they are stored in the
+ * history.
+ */
+export const MAINTENANCE_PHASES = {
+  evacuate: {
+    running: 'evacuation started',
+    done: 'evacuation finished',
+    failed: 'evacuation failed',
+    unknown: 'evacuation ended, result unknown',
+  },
+  restore: {
+    running: 'restore started',
+    done: 'restore finished',
+    failed: 'restore failed',
+    unknown: 'restore ended, result unknown',
+  },
+} as const satisfies Record<MaintenanceKind, Record<Maintenance['state'], string>>;
+
+export const isMaintenanceStart = ({ kind, after }: Change): boolean =>
+  kind === 'maintenance' && Object.values(MAINTENANCE_PHASES).some(({ running }) => running === after);
+
+export const isMaintenanceFailure = ({ kind, after }: Change): boolean =>
+  kind === 'maintenance' && Object.values(MAINTENANCE_PHASES).some(({ failed }) => failed === after);
+
+export const isEvacuatedByOperator = ({ status, evacuatedBy }: Member): boolean =>
+  shapeOf(status) === 'evacuated' && evacuatedBy === undefined;
+
+/**
+ * Whether the cluster itself evacuated a member whose new status is `status`. The healing event arrives only after
+ * the last instance has started, and is not visible to every certificate.
+ */
+export function isHealed(before: Member, status: string, operations: readonly Operation[]): boolean {
+  if (before.evacuatedBy !== undefined) return status !== 'Online';
+  if (before.status !== 'Offline' || (status !== 'Evacuated' && status !== 'Evacuating')) return false;
+  const { probe, statusSince, server_name: name } = before;
+  const hasReturned = probe.state === 'answering' && probe.since.atMs > statusSince.atMs;
+  return !hasReturned && !operations.some((each) => !isFinal(each) && maintenanceOf(each)?.member === name);
+}

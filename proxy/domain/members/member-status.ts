@@ -1,0 +1,183 @@
+/**
+ * Labels for the two sources of a member's state: the status that the cluster reports, and Rollcall's probe.
+ */
+import { formatDuration } from '../text/duration.ts';
+import { isFresh, isProbeFresh } from '../freshness.ts';
+import { isStandalone, isStandaloneMember } from './standalone.ts';
+import type {
+  ClusterIdentity,
+  ClusterSnapshot,
+  FailureKind,
+  Member,
+  Probe,
+  SnapshotFrame,
+} from '../../wire/snapshot.ts';
+
+/** Defaults to LXD while the product is unknown. */
+export const productName = ({ product }: Pick<ClusterIdentity, 'product'>): string =>
+  product === 'incus' ? 'Incus' : 'LXD';
+
+/** Names the source of member statuses. A standalone server reports none, so Rollcall derives it. */
+export const statusSourceName = (snapshot: Pick<ClusterSnapshot, 'cluster' | 'members'>): string =>
+  isStandalone(snapshot) ? 'Rollcall' : productName(snapshot.cluster);
+
+/** Selects the icon that is shown for a member status. */
+export type StatusShapeKind = 'online' | 'offline' | 'evacuated' | 'attention' | 'unknown';
+
+/** The status that the cluster reports. If it is stale, the label is Unknown. */
+export type ReportedStatus = { word: string; shape: StatusShapeKind; stale: boolean };
+
+const SHAPES: ReadonlyMap<string, StatusShapeKind> = new Map([
+  ['Online', 'online'],
+  ['Offline', 'offline'],
+  ['Evacuated', 'evacuated'],
+  ['Evacuating', 'evacuated'],
+  ['Restoring', 'evacuated'],
+]);
+
+/** Unrecognized statuses map to `attention`. */
+export const shapeOf = (status: string): StatusShapeKind => SHAPES.get(status) ?? 'attention';
+
+export function reportedStatusOf(member: Member, frame: SnapshotFrame, nowMs: number): ReportedStatus {
+  // A standalone server reports no status. It counts as Online only while it responds.
+  const hasStopped =
+    isStandaloneMember(member, frame) &&
+    frame.parts.members.status === 'failed' &&
+    member.probe.state !== 'answering';
+  if (hasStopped || !isFresh(frame.parts.members, frame, nowMs))
+    return { word: 'Unknown', shape: 'unknown', stale: true };
+  return { word: member.status, shape: shapeOf(member.status), stale: false };
+}
+
+export type ProbeStatus = {
+  state: Probe['state'] | 'unknown';
+  word: string;
+  /** True if the member responds much more slowly than usual. */
+  slow?: boolean;
+};
+
+/** Each label must work both in a table cell and after a colon in a sentence. */
+const FAILURE_LABELS: Readonly<Record<FailureKind, string>> = {
+  refused: 'connection refused',
+  unreachable: 'network unreachable',
+  dns: 'name not found',
+  timeout: 'no response',
+  'tls-timeout': 'no response, TLS handshake timed out',
+  reset: 'connection broken',
+  'pin-mismatch': 'not the pinned certificate',
+  untrusted: "Rollcall's certificate is not trusted",
+  forbidden: "Rollcall's certificate is denied access",
+  'not-found': 'cluster API not found',
+  'not-implemented': 'not supported by this server',
+  'not-clustered': 'not part of a cluster',
+  'other-member': 'a different member responded',
+  'lxd-error': 'the server returned an error',
+  garbage: 'invalid response',
+  blocked: 'the request is stalled on the server',
+  'stale-view': 'outdated view',
+};
+
+export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
+
+/**
+ * Whether Rollcall has no direct network route to a member that responds to forwarded requests. The failed
+ * probe of such a member is not an outage.
+ */
+export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
+
+export function probeStatusOf(probe: Probe, frame: SnapshotFrame, nowMs: number): ProbeStatus {
+  const noRoute = hasNoRoute(probe);
+  const pending = probe.state === 'pending';
+  // A probe that has been pending for too long is treated as stale.
+  const dated = pending && !noRoute ? { observedAtMs: probe.since.atMs } : probe;
+  if (!isProbeFresh(dated, frame, nowMs)) return { state: 'unknown', word: 'unknown' };
+  if (noRoute) return { state: 'pending', word: 'no route from here' };
+  if (pending) return { state: 'pending', word: 'not probed yet' };
+  if (probe.state === 'answering')
+    return {
+      state: 'answering',
+      word: formatLatency(probe.latencyMs),
+      ...(probe.slow === undefined ? {} : { slow: true }),
+    };
+  return {
+    state: probe.state,
+    word: probe.failure === null ? 'no response' : failureLabel(probe.failure.kind),
+  };
+}
+
+/** Formats a latency with a precision that suits a TCP probe: `0.8 ms`, `12 ms`, `1.4 s`. */
+export function formatLatency(ms: number | null): string {
+  if (ms === null) return 'responding';
+  if (ms < 9.95) return `${ms.toFixed(1)} ms`;
+  return ms < 999.5 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
+}
+
+/**
+ * How long a recovered member may still be reported as Offline. The leader sends a heartbeat every 10 s and
+ * records the result a few seconds later.
+ */
+const NEXT_HEARTBEAT_MS = 30_000;
+
+/**
+ * Whether the member has responded since it got its current status. An earlier response says nothing about a
+ * member that turned Offline: it may have failed since, with the next probe still waiting for its timeout.
+ */
+export const hasRespondedSinceStatus = ({ probe, statusSince }: Member): boolean =>
+  probe.state === 'answering' && (probe.observedAtMs ?? 0) >= statusSince.atMs;
+
+/** Whether the member recovered so recently that the cluster may still report it as Offline. */
+export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean =>
+  state === 'answering' && nowMs - since.atMs <= NEXT_HEARTBEAT_MS;
+
+/**
+ * Describes a conflict between the reported status and the probe, or returns null if they agree. Evacuated
+ * takes precedence over Offline, so only the probe shows whether an evacuated member is down.
+ */
+export function describeStatusConflict(member: Member, frame: SnapshotFrame, nowMs: number): string | null {
+  const lxd = reportedStatusOf(member, frame, nowMs);
+  const probeStatus = probeStatusOf(member.probe, frame, nowMs);
+  if (isStandaloneMember(member, frame)) return null;
+  if (lxd.stale || probeStatus.state === 'unknown' || probeStatus.state === 'pending') return null;
+  const reported = `${productName(frame.cluster)} reports ${lxd.word}`;
+  if (probeStatus.state === 'wrong') return `${reported}; unexpected response: ${probeStatus.word}.`;
+  if (probeStatus.state === 'answering') {
+    if (lxd.shape !== 'offline' || !hasRespondedSinceStatus(member)) return null;
+    if (awaitsHeartbeat(member.probe, nowMs))
+      return `${reported}; it is back, waiting for its next heartbeat.`;
+    return `${reported}, but it is reachable: its heartbeats do not arrive, or a clock is wrong.`;
+  }
+  if (lxd.shape === 'offline') return null;
+  const { atMs, witnessed } = member.probe.since;
+  const duration = `${witnessed ? '' : 'at least '}${formatDuration(nowMs - atMs)}`;
+  return `${reported}; unreachable for ${duration} (${probeStatus.word}).`;
+}
+
+/** A score for sorting members worst first. Higher is worse. */
+export function memberSeverity(member: Member, frame: SnapshotFrame, nowMs: number): number {
+  const { state, slow } = probeStatusOf(member.probe, frame, nowMs);
+  return Math.max(
+    severityOf(reportedStatusOf(member, frame, nowMs).shape, state),
+    slow === true ? SLOW_SEVERITY : 0,
+  );
+}
+
+const SLOW_SEVERITY = 15;
+
+const STATUS_SEVERITY: Readonly<Record<StatusShapeKind, number>> = {
+  offline: 50,
+  attention: 30,
+  unknown: 20,
+  evacuated: 10,
+  online: 0,
+};
+const PROBE_SEVERITY: Readonly<Record<ProbeStatus['state'], number>> = {
+  wrong: 45,
+  silent: 40,
+  unknown: 5,
+  pending: 0,
+  answering: 0,
+};
+
+/** Like `memberSeverity`, but takes the two states directly, so it also works for historical data. */
+export const severityOf = (lxd: StatusShapeKind, probeStatus: ProbeStatus['state']): number =>
+  STATUS_SEVERITY[lxd] + PROBE_SEVERITY[probeStatus];

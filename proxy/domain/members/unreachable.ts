@@ -1,0 +1,86 @@
+/**
+ * Describes what is known about the host and instances of an unreachable member. Instances keep running
+ * without their daemon, so an unreachable member does not prove that they have stopped.
+ */
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { probeStatusOf } from './member-status.ts';
+import { namesOf, singularOrPlural } from '../problems/phrases.ts';
+
+/**
+ * - `daemon-down`: the host rejected the connection, so it is up.
+ * - `daemon-down-idle`: the same, but no instance was running at the last observation, as after `lxd shutdown`.
+ * - `no-response`: the probe timed out, or the network reported the host as unreachable.
+ * - `undetermined`: there is no recent probe result that says anything about the host.
+ */
+export type UnreachableCause = 'daemon-down' | 'daemon-down-idle' | 'no-response' | 'undetermined';
+
+export type Diagnosis = { cause: UnreachableCause; members: Member[]; finding: string; advice: string };
+
+/** False if Rollcall cannot see the member's instances or does not know their last state. */
+function wasIdle({ vitals: { instances } }: Member): boolean {
+  if (instances === null) return false;
+  return instances.unknown ? instances.lastKnown?.running === 0 : instances.running + instances.error === 0;
+}
+
+function causeOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): UnreachableCause {
+  const { probe } = member;
+  if (probeStatusOf(probe, snapshot, nowMs).state !== 'silent') return 'undetermined';
+  const kind = probe.failure?.kind;
+  if (kind === 'refused') return wasIdle(member) ? 'daemon-down-idle' : 'daemon-down';
+  return kind === 'timeout' || kind === 'tls-timeout' || kind === 'unreachable'
+    ? 'no-response'
+    : 'undetermined';
+}
+
+function explain(cause: UnreachableCause, members: Member[]): Pick<Diagnosis, 'finding' | 'advice'> {
+  const names = namesOf(members);
+  const form = (one: string, many: string): string => singularOrPlural(members, one, many);
+  const [hosts, its] = [form('the host', 'the hosts'), form('its', 'their')];
+  const hostsAre = `${hosts} ${form('is', 'are')}`;
+  const refused = `${names} ${form('refuses', 'refuse')} connections: ${hostsAre} up and the daemon is not`;
+  if (cause === 'daemon-down-idle')
+    return {
+      finding: `${refused}. None of ${its} instances was running when last observed.`,
+      advice: 'Start the daemon.',
+    };
+  if (cause === 'daemon-down') {
+    return {
+      finding: `${refused}, so ${its} instances are probably still running.`,
+      advice: `Start the daemon. Rebooting ${hosts} would stop ${its} instances.`,
+    };
+  }
+  const unknown = `The state of ${its} instances is unknown.`;
+  return {
+    finding:
+      cause === 'no-response'
+        ? `${names} ${form('does', 'do')} not respond: ${hosts} may be down. ${unknown}`
+        : `Rollcall cannot determine whether ${hosts} of ${names} ${form('is', 'are')} up. ${unknown}`,
+    advice: `Check that ${hostsAre} up and connected to the network, then check the daemon.`,
+  };
+}
+
+/** Groups unreachable members by what their probe results show, with a finding and advice for each group. */
+export const diagnoseUnreachable = (
+  members: readonly Member[],
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+): Diagnosis[] =>
+  [...Map.groupBy(members, (member) => causeOf(member, snapshot, nowMs))].map(([cause, group]) => ({
+    cause,
+    members: group,
+    ...explain(cause, group),
+  }));
+
+/** Returns how many instances were running when they were last observed, or null if that is unknown. */
+export function lastKnownRunning(
+  { vitals: { instances } }: Member,
+  { rings }: Pick<ClusterSnapshot, 'rings'>,
+): { running: number; atMs: number } | null {
+  if (instances === null) return null;
+  if (instances.unknown !== undefined) return instances.lastKnown ?? null;
+  // Without quorum the instance list cannot be read, so the counts still date from before the outage.
+  const { observedAtMs } = rings.instances;
+  return observedAtMs === null || instances.running === 0
+    ? null
+    : { running: instances.running, atMs: observedAtMs };
+}

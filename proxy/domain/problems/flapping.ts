@@ -1,0 +1,52 @@
+/** Counts repeated outages and leader changes, so that the UI can show one line instead of many changes. */
+import { MAX_CHANGES, type RecordedChange } from '../../wire/change.ts';
+import type { Flapping } from '../../wire/flapping.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { STABLE_MS, isFlapping, memberDownKey } from './record.ts';
+
+const MIN_TIMES = 3;
+
+/**
+ * `changes` are sorted newest first. They supply the leader changes, and the failed probes in history that
+ * has no problem records.
+ */
+export function flappingOf(
+  { problems }: ClusterSnapshot,
+  changes: readonly RecordedChange[],
+  nowMs: number,
+): Flapping[] {
+  // Ignore future timestamps, which occur after the clock is set back.
+  const isRecent = (atMs: number): boolean => atMs <= nowMs && nowMs - atMs <= STABLE_MS;
+  const recorded = (problems ?? [])
+    .filter((each) => isFlapping(each) && !each.planned && each.key === memberDownKey(each.subject.member))
+    .map(({ subject: { member }, earlierStarts = [], since, end }) => ({
+      member,
+      times: [...earlierStarts, since.atMs].filter(isRecent).length,
+      atLeast: false,
+      lastAtMs: (end ?? since).atMs,
+    }));
+  const recent = changes.filter(({ atMs }) => isRecent(atMs));
+  const repeated = recent.filter(({ kind, before }) =>
+    kind === 'leader'
+      ? before !== null
+      : problems === undefined && kind === 'answering' && before === 'answering',
+  );
+  const counted = [...Map.groupBy(repeated, ({ kind, member }) => (kind === 'leader' ? null : member))].map(
+    ([member, own]) => ({
+      member,
+      times: own.length,
+      atLeast: recent.length >= MAX_CHANGES,
+      lastAtMs: own[0]?.atMs ?? nowMs,
+    }),
+  );
+  return [...recorded, ...counted].filter(({ times }) => times >= MIN_TIMES);
+}
+
+/** Formats the number of outages, such as `6x in 10 min`, or `3 to 6x in 10 min` for several members. */
+export function flapCount(...flapping: readonly Flapping[]): string {
+  const times = flapping.map((each) => each.times);
+  const [min, max] = [Math.min(...times), Math.max(...times)];
+  const atLeast = flapping.some((each) => each.atLeast);
+  const count = atLeast ? `at least ${min}` : min === max ? String(min) : `${min} to ${max}`;
+  return `${count}x in ${STABLE_MS / 60_000} min`;
+}

@@ -1,0 +1,228 @@
+/**
+ * Computes member and cluster availability over a time range. Unrecorded time counts as neither up nor down.
+ */
+import { formatPreciseDuration } from '../text/duration.ts';
+import type { StatusHistory } from '../../wire/series.ts';
+import { type TimeInterval, intervalsOf } from './intervals.ts';
+import type { Level } from '../../wire/verdict.ts';
+import { shapeOf } from '../members/member-status.ts';
+import { knownUntil, problemsWithin } from '../problems/interval.ts';
+
+/**
+ * `unknown` means that no probe result was recorded. `absent` means that the server was not a cluster member
+ * at the time.
+ */
+export type ProbeClass = 'answering' | 'silent' | 'wrong' | 'unknown' | 'absent';
+/** `evacuated` includes Evacuating and Restoring. `other` covers the remaining statuses, such as Blocked. */
+export type StatusClass = 'online' | 'offline' | 'evacuated' | 'other' | 'unknown' | 'absent';
+
+/**
+ * Durations are in milliseconds. The `*Share` fields are fractions from 0 to 1, or null if the denominator is
+ * 0.
+ */
+export type MemberAvailability = {
+  member: string;
+  /** How long the member belonged to the cluster during the time range. */
+  presentMs: number;
+  /** Time spent in each state according to Rollcall's probes. */
+  ours: Record<ProbeClass, number>;
+  /** Time spent in each status according to the cluster. */
+  lxd: Record<StatusClass, number>;
+  /** The fraction of the recorded time in which the member responded to probes. */
+  upShare: number | null;
+  /** The fraction of `presentMs` for which a probe result was recorded. */
+  recordedShare: number | null;
+  /** The fraction of time in which the member was Online, excluding periods with an unknown status. */
+  onlineShare: number | null;
+};
+
+/**
+ * Durations are in milliseconds. The `*Share` fields are fractions from 0 to 1, or null if the denominator is
+ * 0.
+ */
+export type ClusterAvailability = {
+  levels: Record<Level, number>;
+  unrecordedMs: number;
+  /**
+   * The fraction of the recorded time in which the cluster was ok or degraded. A degraded cluster still
+   * serves requests.
+   */
+  availableShare: number | null;
+  /** The fraction of the elapsed time range for which history was recorded. */
+  recordedShare: number | null;
+};
+
+export type Availability = {
+  fromMs: number;
+  toMs: number;
+  /** The length of the time range, excluding any time that is still in the future. */
+  allMs: number;
+  members: MemberAvailability[];
+  cluster: ClusterAvailability;
+};
+
+export const availability = (history: StatusHistory, fromMs: number, toMs: number): Availability =>
+  measure(lanesOf(history, fromMs, toMs), fromMs, toMs);
+
+/**
+ * Computes availability per calendar day. `boundaries` are ascending midnight timestamps, since days can
+ * differ in length.
+ */
+export function availabilityByDay(history: StatusHistory, boundaries: readonly number[]): Availability[] {
+  const [firstMs, lastMs] = [boundaries[0], boundaries.at(-1)];
+  if (firstMs === undefined || lastMs === undefined) return [];
+  const lanes = lanesOf(history, firstMs, lastMs);
+  return boundaries.slice(1).map((toMs, index) => measure(lanes, boundaries[index] ?? toMs, toMs));
+}
+
+type Lane<Class extends string> = readonly TimeInterval<Class>[];
+type Lanes = {
+  nowMs: number;
+  members: { member: string; ours: Lane<ProbeClass>; lxd: Lane<StatusClass> }[];
+  levels: Lane<Level>;
+};
+
+/** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
+function levelsOf(history: StatusHistory): StatusHistory['levels'] {
+  let { levels } = history;
+  for (const problem of problemsWithin(history, history.fromMs, history.toMs)) {
+    if (problem.level !== 'critical') continue;
+    const [startMs, endMs] = [problem.since.atMs, knownUntil(problem, history.toMs)];
+    if (endMs <= startMs) continue;
+    const before = levels.findLastIndex(({ fromMs }) => fromMs < startMs);
+    const last = levels.findLastIndex(({ fromMs }) => fromMs <= endMs);
+    const after = { fromMs: endMs, level: levels[last]?.level ?? 'unknown' };
+    levels = levels.toSpliced(before + 1, last - before, { fromMs: startMs, level: 'critical' }, after);
+  }
+  return levels;
+}
+
+function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
+  return {
+    nowMs: history.nowMs,
+    members: Object.entries(history.members).map(([member, spans]) => {
+      const intervals = intervalsOf(spans, history, fromMs, toMs);
+      return {
+        member,
+        ours: classify(intervals, ({ ours }) => (ours === 'pending' ? 'unknown' : ours)),
+        lxd: classify(intervals, ({ ours, status }) => (ours === 'absent' ? 'absent' : statusClass(status))),
+      };
+    }),
+    levels: classify(intervalsOf(levelsOf(history), history, fromMs, toMs), ({ level }) => level),
+  };
+}
+
+const classify = <T, Class extends string>(
+  intervals: readonly TimeInterval<T>[],
+  classOf: (value: T) => Class,
+): Lane<Class> =>
+  intervals.map(({ fromMs, toMs, value }) => ({
+    fromMs,
+    toMs,
+    value: value === null ? null : classOf(value),
+  }));
+
+function statusClass(status: string | null): StatusClass {
+  if (status === null) return 'unknown';
+  const shape = shapeOf(status);
+  return shape === 'attention' ? 'other' : shape;
+}
+
+function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number): Availability {
+  const allMs = Math.max(0, Math.min(toMs, nowMs) - fromMs);
+  const { unrecorded: unrecordedMs, ...level } = tally(
+    levels,
+    { ok: 0, degraded: 0, critical: 0, unknown: 0, unrecorded: 0 },
+    'unrecorded',
+    fromMs,
+    toMs,
+  );
+  return {
+    fromMs,
+    toMs,
+    allMs,
+    members: members.map(({ member, ours, lxd }) => {
+      const probeTimes = tally(
+        ours,
+        { answering: 0, silent: 0, wrong: 0, unknown: 0, absent: 0 },
+        'unknown',
+        fromMs,
+        toMs,
+      );
+      const statusTimes = tally(
+        lxd,
+        { online: 0, offline: 0, evacuated: 0, other: 0, unknown: 0, absent: 0 },
+        'unknown',
+        fromMs,
+        toMs,
+      );
+      const presentMs = allMs - probeTimes.absent;
+      return {
+        member,
+        presentMs,
+        ours: probeTimes,
+        lxd: statusTimes,
+        upShare: shareOf(probeTimes.answering, presentMs - probeTimes.unknown),
+        recordedShare: shareOf(presentMs - probeTimes.unknown, presentMs),
+        onlineShare: shareOf(statusTimes.online, presentMs - statusTimes.unknown),
+      };
+    }),
+    cluster: {
+      levels: level,
+      unrecordedMs,
+      availableShare: shareOf(level.ok + level.degraded, allMs - unrecordedMs),
+      recordedShare: shareOf(allMs - unrecordedMs, allMs),
+    },
+  };
+}
+
+const shareOf = (ms: number, ofMs: number): number | null => (ofMs > 0 ? ms / ofMs : null);
+
+/**
+ * Sums the time spent in each state between `fromMs` and `toMs`. `times` supplies the defaults, and intervals
+ * with a null value are counted under the key `unrecorded`.
+ */
+function tally<Times extends Record<string, number>>(
+  lane: Lane<Extract<keyof Times, string>>,
+  times: Times,
+  unrecorded: keyof Times & string,
+  fromMs: number,
+  toMs: number,
+): Times {
+  const sums = new Map<string, number>();
+  for (let index = firstEndingAfter(lane, fromMs); index < lane.length; index += 1) {
+    const interval = lane[index];
+    if (interval === undefined || interval.fromMs >= toMs) break;
+    const key = interval.value ?? unrecorded;
+    const ms = Math.min(toMs, interval.toMs) - Math.max(fromMs, interval.fromMs);
+    sums.set(key, (sums.get(key) ?? 0) + ms);
+  }
+  return { ...times, ...Object.fromEntries(sums) };
+}
+
+/**
+ * Returns the index of the first interval that ends after `atMs`. Uses binary search because
+ * `availabilityByDay` searches a long list once for every day.
+ */
+function firstEndingAfter(lane: readonly { toMs: number }[], atMs: number): number {
+  let low = 0;
+  let high = lane.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((lane[middle]?.toMs ?? Infinity) > atMs) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** Formats a fraction from 0 to 1 as a percentage. Rounds down, so that only exactly 1 is shown as `100%`. */
+export function formatShare(part: number | null): string {
+  if (part === null) return '–';
+  if (part === 0 || part === 1) return `${part * 100}%`;
+  const hundredths = Math.floor(part * 10_000 + 1e-6);
+  return hundredths === 0 ? 'under 0.01%' : `${Math.min(99.99, hundredths / 100).toFixed(2)}%`;
+}
+
+/** Formats a duration and its percentage of a total, such as `3 min (10.00%)`. */
+export const formatDurationShare = (ms: number, ofMs: number): string =>
+  ms === 0 ? formatPreciseDuration(0) : `${formatPreciseDuration(ms)} (${formatShare(ms / ofMs)})`;

@@ -1,0 +1,90 @@
+/** Converts status history to intervals clipped to a range. Data gaps override the recorded values. */
+import type { StatusHistory } from '../../wire/series.ts';
+import { isUnrecordedGap } from '../verdict/recording-gap.ts';
+
+/** A half-open interval that excludes `toMs`. `value` is null if unknown. */
+export type TimeInterval<T> = { fromMs: number; toMs: number; value: T | null };
+
+type Bounds = Pick<StatusHistory, 'nowMs' | 'toMs' | 'firstMs' | 'blind'>;
+
+/**
+ * Returns contiguous intervals for the range, with null values for unrecorded time. The result never extends
+ * past `history.nowMs`.
+ */
+export function intervalsOf<T extends { fromMs: number }>(
+  spans: readonly T[],
+  history: Bounds,
+  fromMs: number,
+  toMs: number,
+): TimeInterval<T>[] {
+  const endMs = Math.min(toMs, history.nowMs);
+  const recorded = spans.map((span, index): TimeInterval<T> => {
+    const next = spans[index + 1];
+    return {
+      fromMs: Math.max(fromMs, span.fromMs),
+      toMs: Math.min(endMs, next === undefined ? history.toMs : next.fromMs),
+      value: span,
+    };
+  });
+  return fillGaps(subtract(recorded, unrecordedIn(history, fromMs, toMs)), fromMs, endMs);
+}
+
+/**
+ * Returns the periods within a time range that have no history, merged and sorted oldest first. This includes
+ * the time before recording started.
+ */
+export function unrecordedIn(
+  history: Bounds,
+  fromMs: number,
+  toMs: number,
+): { fromMs: number; toMs: number }[] {
+  const endMs = Math.min(toMs, history.nowMs);
+  const all = [
+    { fromMs: -Infinity, toMs: history.firstMs ?? Infinity },
+    ...history.blind
+      .filter(isUnrecordedGap)
+      .map((gap) => ({ fromMs: gap.fromMs, toMs: gap.toMs ?? Infinity })),
+  ];
+  const merged: { fromMs: number; toMs: number }[] = [];
+  for (const gap of all.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const cut = { fromMs: Math.max(fromMs, gap.fromMs), toMs: Math.min(endMs, gap.toMs) };
+    if (cut.fromMs >= cut.toMs) continue;
+    const last = merged.at(-1);
+    if (last === undefined || cut.fromMs > last.toMs) merged.push(cut);
+    else last.toMs = Math.max(last.toMs, cut.toMs);
+  }
+  return merged;
+}
+
+/** Removes the time ranges in `holes` from `intervals` in one pass. Both lists must be sorted by time. */
+function subtract<T>(
+  intervals: readonly TimeInterval<T>[],
+  holes: readonly { fromMs: number; toMs: number }[],
+): TimeInterval<T>[] {
+  const left: TimeInterval<T>[] = [];
+  let first = 0;
+  for (const { fromMs, toMs, value } of intervals) {
+    let startMs = fromMs;
+    while ((holes[first]?.toMs ?? Infinity) <= startMs) first += 1;
+    for (let index = first; index < holes.length; index += 1) {
+      const hole = holes[index];
+      if (hole === undefined || hole.fromMs >= toMs) break;
+      if (hole.fromMs > startMs) left.push({ fromMs: startMs, toMs: hole.fromMs, value });
+      startMs = hole.toMs;
+    }
+    if (startMs < toMs) left.push({ fromMs: startMs, toMs, value });
+  }
+  return left;
+}
+
+function fillGaps<T>(intervals: readonly TimeInterval<T>[], fromMs: number, toMs: number): TimeInterval<T>[] {
+  const all: TimeInterval<T>[] = [];
+  let atMs = fromMs;
+  for (const interval of intervals) {
+    if (interval.fromMs > atMs) all.push({ fromMs: atMs, toMs: interval.fromMs, value: null });
+    all.push(interval);
+    atMs = interval.toMs;
+  }
+  if (atMs < toMs) all.push({ fromMs: atMs, toMs, value: null });
+  return all;
+}

@@ -1,0 +1,255 @@
+import { describe, expect, it } from 'vitest';
+import type { RecordedChange } from '../../wire/change.ts';
+import type { StatusHistory } from '../../wire/series.ts';
+import { type RangeHistory, summarize } from './summary.ts';
+import { change, happened, note, operationEnded, turned, warned } from '../testing/history.ts';
+import { span, statusHistoryOf } from '../testing/status-history.ts';
+import { CLUSTER } from '../problems/kind.ts';
+import { problemInterval } from '../testing/problem-intervals.ts';
+import { availability } from './availability.ts';
+
+const SECOND = 1000;
+const MINUTE = 60 * SECOND;
+const HOUR = 60 * MINUTE;
+
+/** Summarizes the first hour of 1970. */
+const summary = (
+  trails: Partial<StatusHistory> = {},
+  differs: Partial<Omit<RangeHistory, 'trails'>> = {},
+  [fromMs, toMs]: readonly [number, number] = [0, HOUR],
+) =>
+  summarize(
+    {
+      trails: statusHistoryOf({ nowMs: HOUR, toMs: HOUR, ...trails }),
+      changes: [],
+      occurrences: [],
+      notes: [],
+      ...differs,
+    },
+    fromMs,
+    toMs,
+  );
+const texts = (...of: Parameters<typeof summary>): string[] => summary(...of).map(({ text }) => text);
+const changed = (...changes: RecordedChange[]): string[] => texts({}, { changes });
+
+it('is empty of an hour in which all was well', () => {
+  const well: Partial<StatusHistory> = {
+    members: { a: [span(0)], b: [span(-5), span(20, null, 'absent')] },
+    levels: [{ fromMs: 0, level: 'ok' }],
+    leaders: [{ fromMs: 0, member: 'a' }],
+  };
+  expect(summary(well)).toEqual([]);
+});
+
+describe('problems', () => {
+  const twice = [
+    problemInterval('offline', 'a', MINUTE, 5 * MINUTE),
+    problemInterval('offline', 'a', 6 * MINUTE, 10 * MINUTE),
+  ];
+
+  it('totals the occurrences in one line', () => {
+    expect(summary({ problems: twice })).toEqual([
+      { kind: 'offline', text: 'a was offline 2x, for 8 min', members: ['a'], count: 2, ms: 8 * MINUTE },
+    ]);
+  });
+
+  it('counts only the time within the range', () => {
+    expect(texts({ problems: twice }, {}, [4 * MINUTE, 7 * MINUTE])).toEqual([
+      'a was offline 2x, for 2 min of this range, ongoing at the end',
+    ]);
+  });
+
+  it('does not count the time before an unobserved end', () => {
+    const end = { afterMs: 2 * MINUTE, atMs: 50 * MINUTE, outcome: 'recovered' } as const;
+    expect(texts({ problems: [problemInterval('offline', 'a', MINUTE, null, { end })] })).toEqual([
+      'a was offline for at least 1 min',
+    ]);
+  });
+
+  it('ranks critical problems, outages by duration, planned work and side effects', () => {
+    const problems = [
+      problemInterval('electing', CLUSTER, 0, HOUR),
+      problemInterval('evacuated', 'c', 0, HOUR, { level: 'notice', planned: true }),
+      ...twice,
+      problemInterval('memory-full', 'b', 0, HOUR),
+      problemInterval('quorum-lost', CLUSTER, 0, SECOND, { level: 'critical' }),
+    ];
+    expect(summary({ problems }).map(({ kind, minor }) => (minor ? 'minor' : kind))).toEqual([
+      'critical',
+      'status',
+      'offline',
+      'evacuated',
+      'minor',
+    ]);
+  });
+
+  it('gives a quorum loss the same duration as availability does', () => {
+    const worst = { code: 'quorum-lost', level: 'critical', params: {} } as const;
+    const trails = statusHistoryOf({
+      nowMs: HOUR,
+      toMs: HOUR,
+      problems: [problemInterval('quorum-recovering', CLUSTER, MINUTE, 4 * MINUTE, { worst })],
+      levels: [
+        { fromMs: 0, level: 'ok' },
+        { fromMs: 2 * MINUTE, level: 'critical' },
+        { fromMs: 3 * MINUTE, level: 'degraded' },
+        { fromMs: 5 * MINUTE, level: 'ok' },
+      ],
+    });
+    expect(texts(trails)).toEqual(['Quorum was lost for 3 min']);
+    expect(availability(trails, 0, HOUR).cluster.levels).toMatchObject({
+      critical: 3 * MINUTE,
+      degraded: MINUTE,
+    });
+  });
+});
+
+describe('blind spots', () => {
+  it('are told with their causes, overlapping ones once', () => {
+    const blind: StatusHistory['blind'] = [
+      { fromMs: 0, toMs: 2 * MINUTE, cause: 'not-recorded' },
+      { fromMs: MINUTE, toMs: 3 * MINUTE, cause: 'asleep' },
+      { fromMs: 59 * MINUTE, toMs: null, cause: 'not-recorded' },
+    ];
+    expect(summary({ blind })).toEqual([
+      {
+        kind: 'blind',
+        text: "no data for 4 min: the history could not be written; Rollcall's machine was asleep",
+        members: [],
+        count: 3,
+        ms: 4 * MINUTE,
+      },
+    ]);
+  });
+
+  it('are not what came before the first record', () => {
+    expect(texts({ firstMs: 30 * MINUTE })).toEqual(['no data for 30 min: recording had not started']);
+    expect(texts({ firstMs: null })).toEqual(['no data for 1 h: recording had not started']);
+  });
+});
+
+describe('the leader', () => {
+  const leaders = (...members: (string | null)[]): StatusHistory['leaders'] =>
+    members.map((member, index) => ({ fromMs: index * MINUTE, member }));
+
+  it.each([
+    [leaders('a', 'b'), 'leader changed once, from a to b'],
+    [leaders('a', null, 'b', 'c'), 'leader changed 2x, from a to c'],
+    [leaders('a', 'b', 'a'), 'leader changed 2x, back to a'],
+  ])('%j', (list, text) => {
+    expect(texts({ leaders: list })).toEqual([text]);
+  });
+
+  it.each([[leaders('a', null, 'a')], [leaders(null, 'a')], [leaders('a')]])('did not move: %j', (list) => {
+    expect(summary({ leaders: list })).toEqual([]);
+  });
+
+  it('did not move by being renamed', () => {
+    const renamed = change(MINUTE, { kind: 'member-renamed', member: 'b', before: 'a', after: 'b' });
+    expect(texts({ leaders: leaders('a', 'b') }, { changes: [renamed] })).toEqual(['a renamed to b']);
+  });
+});
+
+describe('changes', () => {
+  it('tell of evacuations and restores', () => {
+    expect(
+      changed(
+        turned(1, 'Online', 'Evacuating', 'a'),
+        turned(2, 'Evacuating', 'Evacuated', 'a'),
+        turned(3, 'Evacuated', 'Restoring', 'a'),
+        turned(4, 'Restoring', 'Online', 'a'),
+        turned(5, 'Online', 'Evacuated', 'b'),
+      ),
+    ).toEqual(['2 evacuations: a, b', '1 restore: a']);
+  });
+
+  it('do not count a failed evacuation as a restore', () => {
+    expect(
+      changed(
+        change(1, { kind: 'maintenance', member: 'a', before: null, after: 'evacuation started' }),
+        turned(2, 'Online', 'Evacuated', 'a'),
+        turned(3, 'Evacuated', 'Online', 'a'),
+      ),
+    ).toEqual(['1 evacuation: a']);
+  });
+
+  it('tell who came and went', () => {
+    expect(
+      changed(
+        change(1, { kind: 'member-added', member: 'd', before: null, after: 'https://d:8443' }),
+        change(2, { kind: 'member-added', member: 'e', before: null, after: 'https://e:8443' }),
+        change(3, { kind: 'member-removed', member: 'a', before: 'https://a:8443', after: null }),
+        change(4, { kind: 'member-renamed', member: 'f', before: 'e', after: 'f' }),
+      ),
+    ).toEqual(['d, e joined the cluster', 'a left the cluster', 'e renamed to f']);
+  });
+
+  it('of other kinds are told one by one where there is one, and else counted', () => {
+    expect(
+      changed(
+        change(1, { kind: 'config', before: '', after: 'a=1' }),
+        change(2, { kind: 'roles', before: 'database', after: '' }),
+        change(3, { kind: 'roles', before: '', after: 'database', member: 'b' }),
+        change(4, { kind: 'cluster-groups', before: 'default', after: 'default, gpu', member: null }),
+        change(5, { kind: 'part', before: 'member list', after: 'failed', member: null }),
+        change(6, { kind: 'part', before: 'member list', after: 'answered again', member: null }),
+      ),
+    ).toEqual([
+      'roles changed 2x: node-1, b',
+      'cluster groups default → default, gpu',
+      'node-1: config none → a=1',
+    ]);
+  });
+
+  it('name a few members and count the rest', () => {
+    const many = Array.from({ length: 8 }, (_, index) => turned(index, 'Online', 'Evacuated', `n${index}`));
+    expect(changed(...many)).toEqual(['8 evacuations: n0, n1, n2, n3 and 4 more']);
+  });
+
+  it('outside of the range are not counted', () => {
+    const changes = [turned(-1, 'Online', 'Evacuated'), turned(HOUR, 'Online', 'Evacuated')];
+    expect(changed(...changes)).toEqual([]);
+  });
+});
+
+it('tells of operations, warnings, events and notes', () => {
+  const occurrences = [
+    operationEnded(1),
+    operationEnded(2),
+    operationEnded(3, 400, 'Migrating instance'),
+    operationEnded(4, 401),
+    operationEnded(HOUR, 400),
+    warned(5, 'began'),
+    warned(6, 'ended'),
+    happened(7),
+  ];
+  const notes = [
+    note(1, null),
+    note(-5, 5),
+    note(-5, 0),
+    note(-5, null),
+    note(HOUR, null),
+    note(2, null, { deleted: true }),
+  ];
+  expect(texts({}, { occurrences, notes })).toEqual([
+    '1 operation failed: Migrating instance',
+    '1 operation was canceled',
+    '2 operations ended',
+    '1 warning began: Offline cluster member',
+    '1 warning ended: Offline cluster member',
+    '1 lifecycle event',
+    '2 notes',
+  ]);
+});
+
+describe('ranking', () => {
+  it('lists a high-severity warning before the minor lines, which include other warnings', () => {
+    const severe = warned(2, 'began');
+    if (severe.kind === 'warning') severe.warning = { ...severe.warning, severity: 'high', type: 'No pool' };
+    const lines = summary({}, { occurrences: [warned(1, 'began'), severe] });
+    expect(lines.map(({ text, minor }) => [text, minor])).toEqual([
+      ['1 high-severity warning began: No pool', undefined],
+      ['1 warning began: Offline cluster member', true],
+    ]);
+  });
+});

@@ -1,0 +1,308 @@
+import { describe, expect, it } from 'vitest';
+import { type ReasonStart, assess, levelSince } from './assess.ts';
+import { trackProblems } from '../../cluster/problems/tracker.ts';
+import { codesOf, listFailing, one, spare, three, two, verdictOf } from '../testing/reasons.ts';
+import {
+  type SnapshotOverrides,
+  DAY,
+  MINUTE,
+  NOW_MS,
+  SECOND,
+  answering,
+  blocked,
+  evacuated,
+  failed,
+  notProbed,
+  offline,
+  silent,
+  snapshotOf,
+  vitals,
+  threeHealthy,
+  wrong,
+} from '../testing/snapshots.ts';
+import type { ReasonCode } from '../../wire/verdict.ts';
+
+describe('the level and the sentence', () => {
+  it.each<[string, SnapshotOverrides, string]>([
+    ['one member', { members: [one] }, 'The only member is online and reachable.'],
+    ['two', { members: [one, spare('node-2')] }, 'Both members are online and reachable.'],
+    ['three', {}, 'All 3 members are online and reachable.'],
+    [
+      'one away',
+      { members: [one, two, evacuated('node-3')] },
+      '2 of 3 members are online and reachable; node-3 is in maintenance.',
+    ],
+    [
+      'all but one away',
+      { members: [one, evacuated('node-2'), evacuated('node-3')] },
+      '1 of 3 members is online and reachable; node-2 and node-3 are in maintenance.',
+    ],
+    [
+      'one not probed yet',
+      { members: [one, two, three, spare('node-4', { probe: notProbed() })] },
+      'All 4 members are online; node-4 has not been probed yet.',
+    ],
+    [
+      'one away and not probed yet',
+      { members: [one, two, evacuated('node-3', MINUTE, { probe: notProbed() })] },
+      '2 of 3 members are online; node-3 is in maintenance; node-3 has not been probed yet.',
+    ],
+  ])('all well with %s', (_what, scenario, sentence) => {
+    expect(verdictOf(scenario)).toMatchObject({ level: 'ok', sentence });
+  });
+
+  it('are those of the worst reason, with the only other problem, or how many others there are, and where', () => {
+    const members = [one, two, offline('node-3')];
+    expect(verdictOf({ members })).toMatchObject({
+      level: 'degraded',
+      sentence: 'node-3 has been offline for 4 min.',
+    });
+    const certificates = { clientNotAfterMs: NOW_MS + DAY, serverNotAfterMs: null };
+    expect(verdictOf({ members, certificates }).sentence).toBe(
+      "node-3 has been offline for 4 min. Rollcall's certificate expires in 1 d.",
+    );
+    const both = { clientNotAfterMs: NOW_MS + DAY, serverNotAfterMs: NOW_MS + DAY };
+    expect(verdictOf({ members, certificates: both }).sentence).toBe(
+      'node-3 has been offline for 4 min. 2 more problems.',
+    );
+    const full = vitals({ fullestPool: { name: 'local', usedBytes: 96, totalBytes: 100 } });
+    const troubled = [one, { ...two, vitals: full }, offline('node-3')];
+    expect(verdictOf({ members: troubled, certificates }).sentence).toBe(
+      'node-3 has been offline for 4 min. 2 more problems, also affecting node-2.',
+    );
+  });
+
+  it('do not count notices', () => {
+    const verdict = verdictOf({ members: [one, two, evacuated('node-3'), offline('node-4')] });
+    expect(verdict.reasons.map(({ code, level }) => `${level} ${code}`)).toEqual([
+      'degraded offline',
+      'notice evacuated',
+    ]);
+    expect(verdict.sentence).toBe('node-4 has been offline for 4 min.');
+  });
+
+  it('put critical before unknown before degraded before notices', () => {
+    const members = [
+      { ...one, probe: answering() },
+      { ...two, probe: silent() },
+      { ...three, probe: silent() },
+      spare('node-4', { probe: answering({ ageMs: MINUTE }) }),
+    ];
+    const leadership = { member: 'node-1', previous: 'node-2', since: { atMs: NOW_MS, witnessed: true } };
+    const verdict = verdictOf({ members, leadership, parts: { members: failed('blocked', SECOND) } });
+    expect(verdict.reasons.map(({ level }) => level)).toEqual(['critical', 'unknown', 'degraded', 'notice']);
+    expect(verdict.level).toBe('critical');
+  });
+
+  it('of a lost quorum leave every member its own probe', () => {
+    const verdict = verdictOf(listFailing('lxd-error', 1, 10 * SECOND));
+    expect(verdict.level).toBe('critical');
+    expect(verdict.reasons).toContainEqual({
+      code: 'silent',
+      level: 'degraded',
+      members: ['node-2', 'node-3'],
+      text: 'node-2 and node-3 unreachable for 10 s.',
+      sinceMs: NOW_MS - 10 * SECOND,
+    });
+  });
+
+  it('never make an outage of outdated lists', () => {
+    const everyone = threeHealthy().map((each) => ({ ...each, status: 'Offline' }));
+    expect(codesOf({ members: everyone })).toEqual(['all-offline']);
+    expect(codesOf(listFailing('stale-view', 3, SECOND))).toEqual(['electing']);
+    expect(verdictOf({ members: everyone }).level).toBe('degraded');
+  });
+
+  it('name the product that the cluster runs', () => {
+    const silentOne = [one, two, { ...three, probe: silent({ forMs: SECOND }) }];
+    const snapshot = snapshotOf({ members: silentOne });
+    const incus = { ...snapshot, cluster: { ...snapshot.cluster, product: 'incus' as const } };
+    expect(assess(snapshot, NOW_MS).sentence).toMatch(/; LXD reports Online\.$/);
+    expect(assess(incus, NOW_MS).sentence).toMatch(/; Incus reports Online\.$/);
+  });
+});
+
+/** Each scenario has lasted 5 min, and its problem is the only or the worst one. */
+const FOR_MS = 5 * MINUTE;
+const withUnavailable = (kind: 'pool' | 'network'): SnapshotOverrides => {
+  const since = { atMs: NOW_MS - FOR_MS, witnessed: true };
+  return { members: [one, two, { ...three, unavailable: [{ kind, name: 'a', since, instances: null }] }] };
+};
+const withProblem = (kind: 'stopped' | 'not-restarted' | 'error' | 'restart-loop'): SnapshotOverrides => {
+  const since = { atMs: NOW_MS - FOR_MS, witnessed: true };
+  const problem = { project: 'default', name: 'db', member: 'node-3', watched: true, restarts: 3 };
+  return { instanceProblems: [{ ...problem, kind, since }] };
+};
+const offlineFor = offline('node-3', FOR_MS);
+const silentFor = silent({ forMs: FOR_MS });
+const used = (usedBytes: number) => ({ usedBytes, totalBytes: 100 });
+const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverrides> = {
+  unreachable: {
+    members: threeHealthy().map((each) => ({ ...each, probe: silentFor })),
+    parts: { members: failed('timeout', FOR_MS), server: failed('timeout', FOR_MS) },
+  },
+  'certificate-mismatch': {
+    parts: { members: failed('pin-mismatch', FOR_MS), server: failed('pin-mismatch', FOR_MS) },
+  },
+  'not-trusted': { parts: { members: failed('untrusted', FOR_MS) } },
+  'not-clustered': { parts: { members: failed('not-clustered', FOR_MS) } },
+  'list-failing': { members: [] },
+  'quorum-lost': listFailing('lxd-error', 1, FOR_MS),
+  electing: listFailing('blocked', 3, 30 * SECOND),
+  'quorum-recovering': {
+    members: [one, ...[two, three].map((each) => ({ ...each, probe: answering({ forMs: SECOND }) }))],
+    parts: { members: failed('lxd-error', FOR_MS) },
+  },
+  'checking-resources': {
+    members: [one, two, { ...three, probe: answering({ forMs: FOR_MS }), awaitsCheck: true }],
+  },
+  'database-silent': listFailing('lxd-error', 3, FOR_MS),
+  'all-offline': { members: threeHealthy().map((each) => ({ ...each, status: 'Offline' })) },
+  offline: { members: [one, two, offlineFor] },
+  'offline-yet-answering': { members: [one, two, { ...offlineFor, probe: answering() }] },
+  silent: { members: [one, two, { ...three, probe: silentFor }] },
+  'wrong-answer': { members: [one, two, { ...three, probe: wrong('other-member', { forMs: FOR_MS }) }] },
+  'evacuated-silent': {
+    members: [one, two, evacuated('node-3', MINUTE, { probe: silentFor, evacuatedBy: 'cluster' })],
+  },
+  'evacuation-incomplete': { members: [one, two, evacuated('node-3', FOR_MS, { leftRunning: 2 })] },
+  'maintenance-failed': {
+    members: threeHealthy(),
+    maintenanceRun: {
+      ...{ id: 'run-1', startedAtMs: 0, member: 'node-3', position: 1, total: 3 },
+      ...{ step: 'verifying', stepSinceMs: 0 },
+      pause: { kind: 'failure', message: 'db-1 is not running.', atMs: NOW_MS - FOR_MS },
+    },
+  },
+  healed: { members: [one, two, evacuated('node-3', FOR_MS, { evacuatedBy: 'cluster' })] },
+  'evacuated-too-long': { members: [one, two, evacuated('node-3', DAY + FOR_MS)] },
+  'evacuated-at-shutdown': {
+    members: [one, two, evacuated('node-3', FOR_MS, { evacuatedAtShutdown: true })],
+  },
+  'instance-stopped': withProblem('stopped'),
+  'instance-not-restarted': withProblem('not-restarted'),
+  'instance-error': withProblem('error'),
+  'instance-restart-loop': withProblem('restart-loop'),
+  'workload-down': {
+    problems: [
+      {
+        key: 'workload/node-3',
+        code: 'workload-down',
+        level: 'degraded',
+        state: 'present',
+        subject: { kind: 'member', name: 'node-3', member: 'node-3' },
+        members: ['node-3'],
+        params: { pending: ['db'], pendingCount: 1 },
+        since: { atMs: NOW_MS - FOR_MS, witnessed: true },
+        seenAtMs: NOW_MS - FOR_MS,
+      },
+    ],
+  },
+  'pool-unavailable': withUnavailable('pool'),
+  'network-unavailable': withUnavailable('network'),
+  'probe-stale': { members: [one, two, { ...three, probe: answering({ ageMs: FOR_MS }) }] },
+  blocked: {
+    members: [
+      one,
+      two,
+      { ...blocked('node-3', 'Too old'), statusSince: { atMs: NOW_MS - FOR_MS, witnessed: true } },
+    ],
+  },
+  'unknown-status': {
+    members: [one, two, { ...three, status: 'Odd', statusSince: { atMs: NOW_MS - FOR_MS, witnessed: true } }],
+  },
+  'few-voters': { members: [one, two, spare('node-3')] },
+  'no-leader': { members: [{ ...one, roles: ['database'] }, two, three] },
+  'pool-full': {
+    members: [one, two, { ...three, vitals: vitals({ fullestPool: { name: 'local', ...used(96) } }) }],
+  },
+  'memory-full': {
+    members: [one, two, { ...three, vitals: vitals({ memory: { ...used(98), freeBytes: 2 } }) }],
+  },
+  'certificate-expiring': {
+    certificates: { clientNotAfterMs: NOW_MS - FOR_MS + 7 * DAY, serverNotAfterMs: null },
+  },
+};
+type NoticeCode =
+  | 'failure-domain'
+  | 'slow'
+  | 'evacuated'
+  | 'evacuating'
+  | 'restoring'
+  | 'down-for-maintenance'
+  | 'out-of-reach'
+  | 'mixed-versions'
+  | 'leader-changed'
+  | 'recording'
+  | 'groups-failing';
+
+type AgedSnapshot = readonly [agoMs: number, scene: SnapshotOverrides];
+
+/** Feeds the snapshots in order, each with its age, and returns the start time of the final level. */
+function sinceOf(...scenarios: readonly AgedSnapshot[]): ReasonStart {
+  let before = snapshotOf({ members: threeHealthy().map((each) => ({ ...each, vitals: vitals() })) });
+  for (const [agoMs, scenario] of scenarios) {
+    const seen = snapshotOf({ ...scenario, observedAtMs: NOW_MS - agoMs });
+    before = trackProblems(before, seen);
+  }
+  const { sinceMs, witnessed } = levelSince(assess(before, before.observedAtMs));
+  return {
+    sinceMs: sinceMs === null ? null : NOW_MS - sinceMs,
+    ...(witnessed === false ? { witnessed } : {}),
+  };
+}
+
+describe('since when it has been at its level', () => {
+  it.each(Object.entries(SCENES))('is told where the reason is %s', (code, scenario) => {
+    expect(codesOf(scenario)[0]).toBe(code);
+    const forMs = code === 'electing' ? 30 * SECOND : FOR_MS;
+    expect(sinceOf([forMs, scenario], [0, scenario])).toEqual({ sinceMs: forMs });
+  });
+
+  it('is nothing that is well', () => {
+    expect(sinceOf([0, {}])).toEqual({ sinceMs: null });
+  });
+
+  it('is since a member went away, also once it is Offline, and once it is back without a heartbeat', () => {
+    const silentAt = (forMs: number) => ({ probe: silent({ forMs }) });
+    const gone: AgedSnapshot = [10 * MINUTE, { members: [one, two, { ...three, ...silentAt(10 * MINUTE) }] }];
+    const isOffline = offline('node-3', 595 * SECOND, silentAt(10 * MINUTE));
+    const lost: AgedSnapshot = [595 * SECOND, { members: [one, two, isOffline] }];
+    expect(sinceOf(gone, lost)).toEqual({ sinceMs: 10 * MINUTE });
+    const back = { members: [one, two, { ...isOffline, probe: answering({ forMs: 0 }) }] };
+    expect(codesOf(back)).toEqual(['offline-yet-answering']);
+    expect(sinceOf(gone, lost, [0, back])).toEqual({ sinceMs: 10 * MINUTE });
+  });
+
+  it('is since the first that still holds, and of none that is over', () => {
+    const full = SCENES['pool-full'].members ?? [];
+    const away = offline('node-2', 5 * MINUTE);
+    const [, , fullThree = three] = full;
+    const pool: AgedSnapshot = [DAY, { members: full }];
+    expect(sinceOf(pool, [0, { members: [one, away, fullThree] }])).toEqual({ sinceMs: DAY });
+    const emptied = { members: [one, away, { ...three, vitals: vitals() }] };
+    expect(sinceOf(pool, [0, emptied])).toEqual({ sinceMs: 5 * MINUTE });
+    const bothAway = { members: [one, away, offline('node-3', DAY)] };
+    expect(sinceOf([0, bothAway], [0, { members: [one, away, three] }])).toEqual({ sinceMs: 5 * MINUTE });
+  });
+
+  it('is no later where nothing could be read meanwhile', () => {
+    const full = SCENES['pool-full'];
+    const unread = { members: threeHealthy() };
+    expect(sinceOf([DAY, full], [MINUTE, unread], [0, full])).toEqual({ sinceMs: DAY });
+  });
+
+  it('is only before then where nobody saw it begin', () => {
+    const unread = { members: threeHealthy() };
+    const full = SCENES['pool-full'];
+    expect(sinceOf([2 * MINUTE, unread], [MINUTE, full], [0, full])).toEqual({
+      sinceMs: MINUTE,
+      witnessed: false,
+    });
+    const found = offline('node-3', MINUTE, { statusSince: { atMs: NOW_MS - MINUTE, witnessed: false } });
+    expect(sinceOf([0, { members: [one, two, { ...found, probe: notProbed() }] }])).toEqual({
+      sinceMs: MINUTE,
+      witnessed: false,
+    });
+  });
+});

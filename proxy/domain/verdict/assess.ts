@@ -1,0 +1,94 @@
+/**
+ * Computes a cluster's health verdict: a severity level, a summary sentence and a list of reasons. The
+ * browser also runs this code once per second.
+ */
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Level, Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
+import { isReadingFresh } from '../freshness.ts';
+import { describeReducedCoverage } from '../instances/instance-coverage.ts';
+import { hasNoRoute } from '../members/member-status.ts';
+import { awaitingVote } from '../problems/kinds/roles.ts';
+import { namesWithBe, namesWithHave, otherProblemsSuffix } from '../problems/phrases.ts';
+import { openProblems, reasonsOf } from '../problems/reasons.ts';
+import { type FormatTime, type Situation, membersWhere, situationOf } from '../problems/situation.ts';
+import { isStandalone } from '../members/standalone.ts';
+
+const levelOf = (reason: Reason): Level => (reason.level === 'notice' ? 'ok' : reason.level);
+
+/**
+ * Assesses a snapshot at `nowMs` (proxy clock). The result depends on the time: an `ok` snapshot becomes
+ * `unknown` after three poll intervals. Times in sentences are in UTC unless `formatTime` is given.
+ */
+export function assess(snapshot: ClusterSnapshot, nowMs: number, formatTime?: FormatTime): Verdict {
+  const situation = situationOf(snapshot, nowMs, formatTime);
+  const { quorum } = situation;
+  const reasons = reasonsOf(openProblems(situation), situation);
+  const [worst] = reasons;
+  const level = worst === undefined ? 'ok' : levelOf(worst);
+  return { level, sentence: headline(reasons) ?? healthySentence(situation), quorum, reasons };
+}
+
+/** Reason codes for maintenance. Their text replaces the usual "all members are online" summary. */
+const MAINTENANCE_CODES: ReadonlySet<ReasonCode> = new Set([
+  'evacuating',
+  'restoring',
+  'down-for-maintenance',
+]);
+
+export const isMaintenanceNotice = ({ code }: Reason): boolean => MAINTENANCE_CODES.has(code);
+
+/** Builds the summary sentence. Returns null if there is no problem or maintenance to report. */
+function headline(reasons: readonly Reason[]): string | null {
+  const problems = reasons.filter(({ level }) => level !== 'notice');
+  const [worst, ...others] = problems;
+  const [notice, ...otherNotices] = reasons.filter(isMaintenanceNotice);
+  const problemText = worst === undefined ? null : worst.text + otherProblemsSuffix(worst, others);
+  if (notice === undefined) return problemText;
+  if (problemText === null) return notice.text + otherProblemsSuffix(notice, otherNotices.slice(0, 1));
+  // On LXD 6, evacuating a member removes its database vote. The maintenance causes the problem, so it is
+  // mentioned first.
+  if (problems.every(({ code }) => code === 'few-voters')) return `${notice.text} ${problemText}`;
+  return notice.code === 'evacuating' ? `${problemText} ${notice.text}` : problemText;
+}
+
+export type ReasonStart = Pick<Reason, 'sinceMs' | 'witnessed'>;
+
+/** Returns when the cluster entered its current level, based on the oldest reason with that level. */
+export const levelSince = ({ level, reasons }: Verdict): ReasonStart =>
+  reasons
+    .filter((reason) => reason.level === level)
+    .toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0))[0] ?? { sinceMs: null };
+
+/** Builds the summary sentence for a cluster in which every member is online or in maintenance. */
+function healthySentence(situation: Situation): string {
+  const count = situation.snapshot.members.length;
+  const evacuated = membersWhere(situation, (lxd) => lxd.shape === 'evacuated');
+  const pending = membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'pending');
+  const unprobed = pending.filter(({ probe }) => !hasNoRoute(probe));
+  const clauses = isStandalone(situation.snapshot)
+    ? ['The server is online and reachable']
+    : [onlineClause(count, count - evacuated.length, pending.length > 0)];
+  if (evacuated.length > 0) clauses.push(`${namesWithBe(evacuated)} in maintenance`);
+  const returning = awaitingVote(situation);
+  if (returning.length > 0) clauses.push(`${namesWithBe(returning)} waiting for a database vote`);
+  if (unprobed.length > 0) clauses.push(`${namesWithHave(unprobed)} not been probed yet`);
+  const limit = cannotSeeInstances(situation)
+    ? 'Instances are not monitored.'
+    : describeReducedCoverage(situation.snapshot.rings, situation.nowMs);
+  return `${clauses.join('; ')}.${limit === null ? '' : ` ${limit}`}`;
+}
+
+/** A failed request counts only when the last list has become stale. */
+function cannotSeeInstances({ snapshot, nowMs }: Situation): boolean {
+  const { instances: poll } = snapshot.rings;
+  if (poll.status === 'failed') return !isReadingFresh(poll.observedAtMs, poll, nowMs);
+  return poll.status === 'refused' || poll.status === 'unsupported';
+}
+
+function onlineClause(members: number, online: number, somePending: boolean): string {
+  const is = online === 1 ? 'is' : 'are';
+  const state = somePending ? `${is} online` : `${is} online and reachable`;
+  if (online < members) return `${online} of ${members} members ${state}`;
+  if (members === 1) return `The only member ${state}`;
+  return `${members === 2 ? 'Both' : `All ${members}`} members ${state}`;
+}

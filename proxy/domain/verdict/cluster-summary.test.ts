@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import { summaryOf } from './cluster-summary.ts';
+import {
+  POLL_INTERVAL_MS,
+  NOW_MS,
+  TOO_OLD_MS,
+  offline,
+  online,
+  silent,
+  pendingPart,
+  snapshotOf,
+  threeHealthy,
+} from '../testing/snapshots.ts';
+
+describe('a summary', () => {
+  it('counts members by status, and says how the cluster is', () => {
+    const members = [...threeHealthy(), offline('node-4'), offline('node-5')];
+    const one = snapshotOf({ members });
+    expect(summaryOf(one, NOW_MS)).toEqual(
+      expect.objectContaining({
+        key: 'prod',
+        name: 'prod',
+        demo: false,
+        product: 'lxd',
+        serverVersion: '6.1',
+        memberCount: 5,
+        statuses: { Online: 3, Offline: 2 },
+        observedAtMs: NOW_MS,
+        rollCallIntervalMs: POLL_INTERVAL_MS,
+      }),
+    );
+    expect(summaryOf(one, NOW_MS)?.level).not.toBe('ok');
+  });
+
+  it('lists at most 12 members, worst first', () => {
+    const more = Array.from({ length: 20 }, (_, index) => online(`node-${index + 4}`, []));
+    const down = [online('node-24', [], { probe: silent() }), offline('node-25')];
+    const { members } = summaryOf(snapshotOf({ members: [...threeHealthy(), ...more, ...down] }), NOW_MS);
+    expect(members).toHaveLength(12);
+    expect(members?.slice(0, 4)).toEqual([
+      { name: 'node-24', state: 'offline' },
+      { name: 'node-25', state: 'offline' },
+      { name: 'node-1', state: 'online' },
+      { name: 'node-2', state: 'online' },
+    ]);
+  });
+
+  it('turns to unknown when the data grow old', () => {
+    const one = snapshotOf();
+    expect(summaryOf(one, NOW_MS)).toMatchObject({ level: 'ok', statuses: { Online: 3 } });
+    expect(summaryOf(one, NOW_MS + TOO_OLD_MS)).toMatchObject({
+      level: 'unknown',
+      statuses: { Unknown: 3 },
+      members: [{ state: 'unknown' }, { state: 'unknown' }, { state: 'unknown' }],
+    });
+  });
+
+  it('of a cluster that was never read has no time', () => {
+    const parts = { server: pendingPart, cluster: pendingPart, members: pendingPart, groups: pendingPart };
+    const one = snapshotOf({ members: [], parts, leadership: null });
+    expect(summaryOf(one, NOW_MS)).toMatchObject({
+      level: 'unknown',
+      memberCount: 0,
+      statuses: {},
+      observedAtMs: null,
+    });
+  });
+});

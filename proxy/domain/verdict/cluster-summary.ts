@@ -1,0 +1,63 @@
+import type { ClusterSummary } from '../../wire/api.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Level, Verdict } from '../../wire/verdict.ts';
+import { assess } from './assess.ts';
+import { listedMembers } from '../members/listed-members.ts';
+import { reportedStatusOf } from '../members/member-status.ts';
+
+/**
+ * Summarizes a cluster for the cluster list. Pass `verdict` to override the one computed from the snapshot.
+ */
+export function summaryOf(
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+  verdict: Verdict = assess(snapshot, nowMs),
+): ClusterSummary {
+  const { cluster, members, parts, rollCallIntervalMs, incident, maintenanceRun } = snapshot;
+  const { level, sentence, quorum } = verdict;
+  const statuses: Record<string, number> = {};
+  for (const member of members) {
+    const { word } = reportedStatusOf(member, snapshot, nowMs);
+    statuses[word] = (statuses[word] ?? 0) + 1;
+  }
+  return {
+    key: cluster.key,
+    name: cluster.name,
+    demo: cluster.demo,
+    product: cluster.product,
+    serverVersion: cluster.serverVersion,
+    level,
+    sentence,
+    quorumSentence: quorum.sentence,
+    memberCount: members.length,
+    statuses,
+    members: listedMembers(snapshot, nowMs, verdict),
+    observedAtMs: parts.members.observedAtMs,
+    rollCallIntervalMs,
+    ...(incident !== undefined && { incident }),
+    ...(maintenanceRun !== undefined && { maintenanceRun }),
+  };
+}
+
+const countNotOnline = ({ memberCount, statuses }: ClusterSummary): number =>
+  memberCount - (statuses['Online'] ?? 0);
+
+/** A cluster without data follows all clusters with a known problem, because it has little to show. */
+export const CLUSTER_RANK: Readonly<Record<Level, number>> = { critical: 3, degraded: 2, unknown: 1, ok: 0 };
+
+/** Sorts clusters by `CLUSTER_RANK`, then by the number of members that are not online, then by name. */
+export const knownProblemsFirst = (a: ClusterSummary, b: ClusterSummary): number =>
+  CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level] ||
+  countNotOnline(b) - countNotOnline(a) ||
+  a.name.localeCompare(b.name, 'en', { numeric: true });
+
+type SummarySource = {
+  view(): { snapshot: ClusterSnapshot; changes: readonly { id: number }[] };
+  labels(): ClusterSummary['labels'];
+};
+
+export const summariesOf = (clusters: readonly SummarySource[], nowMs: number): ClusterSummary[] =>
+  clusters.map(({ view, labels }) => {
+    const { snapshot, changes } = view();
+    return { ...summaryOf(snapshot, nowMs), labels: labels(), lastChangeId: changes[0]?.id };
+  });

@@ -1,0 +1,46 @@
+/** Checks whether an evacuated member can be restored. */
+import type { Cluster } from '../../../../cluster/cluster.ts';
+import { qualifiedName } from '../../../../domain/instances/instance-name.ts';
+import { isLeader } from '../../../../domain/database/roles.ts';
+import { listNames } from '../../preview/findings.ts';
+import { readBackups } from '../../preview/read-backups.ts';
+import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
+import type { Outcome } from './types.ts';
+
+export async function checkReadiness(cluster: Cluster, member: string): Promise<Outcome> {
+  const server = await readServer(cluster, member);
+  if (!server.ok)
+    return failed(`${notResponding(member, server.error)} Check that its host and daemon are running.`);
+  const members = await readerOf(cluster, member).members();
+  if (!members.ok) return failed(`${member} cannot read the cluster database yet: ${members.error.message}`);
+  // The status Evacuated hides missing heartbeats, and instances cannot move to a member that the others
+  // consider offline. A forwarded request shows that they have reconnected.
+  const leader = members.value.find(({ roles }) => isLeader(roles))?.server_name ?? member;
+  if (leader !== member && !(await readServer(cluster, member, leader)).ok)
+    return failed(
+      `${member} is running, but ${leader} cannot reach it yet. If this lasts, check the cluster network.`,
+    );
+  const resources = await checkResources(cluster, member);
+  return resources.ok ? checkBackups(cluster, member) : resources;
+}
+
+/**
+ * A backup can appear after the gates have passed, for example while `lxc export` runs. Only a backup that was
+ * seen delays the restore, because this check cannot be overridden.
+ */
+async function checkBackups(cluster: Cluster, member: string): Promise<Outcome> {
+  const reader = readerOf(cluster);
+  const instances = await reader.instances();
+  const displaced = (instances.ok ? instances.value : []).filter(
+    ({ location, config }) => location !== member && config['volatile.evacuate.origin'] === member,
+  );
+  const owners = [...(await readBackups(reader, displaced))].flatMap(([instance, backups]) =>
+    backups === 'unreadable' || backups.length === 0
+      ? []
+      : `${qualifiedName(instance)} (${listNames(backups)})`,
+  );
+  if (owners.length === 0) return { ok: true };
+  return failed(
+    `The restore of ${member} would fail because of the stored backups of ${listNames(owners)}. Download and delete the backups (docs/actions.md).`,
+  );
+}

@@ -1,0 +1,134 @@
+/** Reads the history and usage of instances. */
+import { foldMoves, instanceOf } from '../../domain/instances/instance-events.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import type { Result } from '../../util/result.ts';
+import type { RecordedEvent } from '../../wire/event.ts';
+import type { DataGap } from '../../wire/history-point.ts';
+import { MAX_INSTANCE_EVENTS } from '../../wire/instance-history.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import { withoutPlacement } from '../../wire/placement.ts';
+import { decodeFacts } from './decode.ts';
+import { instanceKind, instanceName, memberOfLane } from '../facts.ts';
+import type { InstanceReader } from '../history.ts';
+import { instanceSpans } from './instance-spans.ts';
+import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
+import { instancesAt } from './rehydrate.ts';
+import { dataGapsOf } from './status-history.ts';
+import { unwrap } from './store-reads.ts';
+import type { HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';
+import type { UnreadableRow } from '../stored/read.ts';
+import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
+
+/** Instances of other projects can have the same name, so one page may not be enough. */
+const EVENT_PAGES = { size: 1000, max: 10 };
+/** The samples of a minute are stored within this time after its start. */
+const USAGE_WRITE_DELAY_MS = 5000;
+
+export type InstanceReaderDeps = {
+  store: HistoryStore;
+  cluster: string;
+  /** Runs a read and reports the rows that it could not parse. */
+  read<T>(make: (unreadable: UnreadableRow[]) => Promise<T>): Promise<Result<T, StoreFailure>>;
+  trailingGap(lastMs: number): DataGap[];
+  now(): number;
+};
+
+export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
+  const { store, cluster, read, trailingGap, now } = deps;
+
+  const readUsage = async (
+    query: Omit<UsageQuery, 'cluster'>,
+    unreadable: UnreadableRow[],
+  ): Promise<UsagePoint[]> => {
+    const rows = await unwrap(store.usage({ cluster, ...query }));
+    unreadable.push(...rows.unreadable);
+    return rows.items;
+  };
+
+  const readEvents = async (
+    { project, name }: InstanceRef,
+    range: { fromMs: number; toMs: number },
+    unreadable: UnreadableRow[],
+  ): Promise<{ events: RecordedEvent[]; hasMoreEvents: boolean }> => {
+    const text = `/1.0/instances/${encodeURIComponent(name)} `;
+    const query = { cluster, ...range, kinds: ['lifecycle'] as const, text, limit: EVENT_PAGES.size };
+    const found: RecordedEvent[] = [];
+    let cursor: string | undefined;
+    for (let pages = 0; pages < EVENT_PAGES.max; pages += 1) {
+      const page = await unwrap(store.occurrences({ ...query, cursor }));
+      unreadable.push(...page.unreadable);
+      for (const item of page.items) {
+        if (item.kind !== 'lifecycle') continue;
+        const subject = instanceOf(item.event);
+        if (subject?.project === project && subject.name === name) found.push({ ...item.event, id: item.id });
+      }
+      cursor = page.next ?? undefined;
+      if (cursor === undefined || found.length > 2 * MAX_INSTANCE_EVENTS) break;
+    }
+    // Fold oldest first, so that events with the same timestamp keep the order in which they arrived.
+    const events = foldMoves(found.toReversed()).toReversed();
+    return {
+      events: events.slice(0, MAX_INSTANCE_EVENTS),
+      hasMoreEvents: cursor !== undefined || events.length > MAX_INSTANCE_EVENTS,
+    };
+  };
+
+  return {
+    instance: (ref, range, atMs) =>
+      read(async (unreadable) => {
+        const [fromMs, endMs] = [atMs - INSTANCE_RANGES[range].lengthMs, atMs + 1];
+        const [last, context, state, events] = await Promise.all([
+          unwrap(store.last(cluster)),
+          unwrap(store.over(cluster, ['lane', 'rings', 'watch'], fromMs, endMs)),
+          unwrap(store.at(cluster, ['rings', 'counts'], atMs)),
+          readEvents(ref, { fromMs, toMs: endMs }, unreadable),
+        ]);
+        const members = new Set(context.flatMap(({ name }) => memberOfLane(name) ?? []));
+        const kinds = [...members].map(instanceKind);
+        const own = await unwrap(store.over(cluster, kinds, fromMs, endMs, instanceName(ref)));
+        const tail = last === null ? [] : trailingGap(last.atMs);
+        const gaps = [...dataGapsOf(context, unreadable), ...tail].filter((gap) => gap.fromMs <= atMs);
+        const spans = instanceSpans({
+          facts: [...context, ...own],
+          gaps,
+          fromMs: Math.max(fromMs, last?.firstMs ?? atMs),
+          toMs: atMs,
+          unreadable,
+        });
+        const latest = [...new Map(own.map((fact) => [fact.kind, fact])).values()];
+        const decoded = decodeFacts([...state, ...latest.filter(({ value }) => value !== null)]);
+        const gap = gaps.find(({ toMs }) => toMs === null);
+        const seenMs = gap !== undefined && isUnrecordedGap(gap) ? gap.fromMs - 1 : atMs;
+        const { part, value } = instancesAt(decoded, { atMs, seenMs });
+        const history = {
+          ...ref,
+          part,
+          value: value?.map(withoutPlacement)[0] ?? null,
+          fromMs,
+          toMs: atMs,
+          spans,
+          gaps,
+          ...events,
+        };
+        return { ...history, unreadable: unreadable.length };
+      }),
+    hasInstance: (ref) =>
+      read(async () => {
+        const lanes = await unwrap(store.at(cluster, ['lane'], now()));
+        const kinds = lanes.flatMap(({ name }) => memberOfLane(name) ?? []).map(instanceKind);
+        return (await unwrap(store.over(cluster, kinds, 0, now() + 1, instanceName(ref)))).length > 0;
+      }),
+    usage: (atMs, member) =>
+      read(async (unreadable) => {
+        const at = (fromMs: number) => readUsage({ fromMs, toMs: fromMs + 1, member }, unreadable);
+        const points = await at(atMs);
+        const isPending = points.length === 0 && now() - atMs + (atMs % MINUTE_MS) < USAGE_WRITE_DELAY_MS;
+        return usageResponseOf(isPending ? await at(atMs - MINUTE_MS) : points);
+      }),
+    instanceSeries: (instance, range, atMs) =>
+      read(async (unreadable) => {
+        const query = { instance, fromMs: atMs - INSTANCE_RANGES[range].lengthMs, toMs: atMs + 1 };
+        return instanceSeriesOf(range, atMs, await readUsage(query, unreadable));
+      }),
+  };
+}

@@ -1,0 +1,106 @@
+/** Builds the status and location spans of one instance from its history records. */
+import type { DataGap } from '../../wire/history-point.ts';
+import type { InstanceSpan } from '../../wire/instance-history.ts';
+import { memberOfInstanceKind, memberOfLane } from '../facts.ts';
+import type { Fact } from '../store.ts';
+import { SlowPollsFact } from '../stored/cluster.ts';
+import { InstanceFact } from '../stored/instance.ts';
+import { MemberLane } from '../stored/lanes.ts';
+import { type UnreadableRow, readRow } from '../stored/read.ts';
+
+export type SpanInputs = {
+  /** The instance's records on any member, the `rings` records and the member lanes. */
+  facts: readonly Fact[];
+  gaps: readonly DataGap[];
+  fromMs: number;
+  toMs: number;
+  unreadable: UnreadableRow[];
+};
+
+const UNKNOWN = 'Unknown';
+
+/** Returns the outages of its host that the instance did not survive, as its next reading shows. */
+function hostDowntimes(facts: readonly Fact[]): { fromMs: number; toMs: number }[] {
+  const own = facts.filter(({ kind, value }) => memberOfInstanceKind(kind) !== null && value !== null);
+  let lost: { fromMs: number; lastUsedAtMs: number | null } | undefined;
+  return own
+    .toSorted((a, b) => a.fromMs - b.fromMs)
+    .flatMap((fact) => {
+      const instance = readRow(InstanceFact, fact, []);
+      if (instance === undefined) return [];
+      const { status, lastKnown, lastUsedAtMs, stoppedWithMember } = instance;
+      if (lastKnown !== undefined || (status === 'Error' && lastUsedAtMs !== null))
+        lost ??= { fromMs: fact.fromMs, lastUsedAtMs };
+      if (status === UNKNOWN || status === 'Error' || lost === undefined) return [];
+      const { fromMs } = lost;
+      const startedAtMs = lastUsedAtMs === lost.lastUsedAtMs ? 0 : (lastUsedAtMs ?? 0);
+      const toMs = stoppedWithMember ? fact.fromMs : Math.min(fact.fromMs, startedAtMs);
+      lost = undefined;
+      return toMs > fromMs ? { fromMs, toMs } : [];
+    });
+}
+
+export function instanceSpans({ facts, gaps, fromMs, toMs, unreadable }: SpanInputs): InstanceSpan[] {
+  const statusByMember = new Map<string, string>();
+  const unreachable = new Set<string>();
+  let isListFresh = false;
+  let openGaps = 0;
+  let isHostDown = false;
+
+  const apply = (fact: Fact): void => {
+    const host = memberOfInstanceKind(fact.kind);
+    const laneMember = fact.kind === 'lane' ? memberOfLane(fact.name) : null;
+    if (host !== null) {
+      if (fact.value === null) statusByMember.delete(host);
+      else statusByMember.set(host, readRow(InstanceFact, fact, unreadable)?.status ?? UNKNOWN);
+    } else if (laneMember !== null) {
+      // Earlier versions stored the server's status for the instances of an offline member, which is Error.
+      const lane = fact.value === null ? undefined : readRow(MemberLane, fact, unreadable);
+      if (lane?.status === 'Offline' && lane.ours !== 'answering') unreachable.add(laneMember);
+      else unreachable.delete(laneMember);
+    } else if (fact.kind === 'rings') {
+      isListFresh = readRow(SlowPollsFact, fact, unreadable)?.instances.observed === 'fresh';
+    }
+  };
+  const current = (): Omit<InstanceSpan, 'fromMs' | 'toMs'> => {
+    const [member = null, status = null] = [...statusByMember].at(-1) ?? [];
+    if (openGaps > 0 || !isListFresh || status === UNKNOWN || (member !== null && unreachable.has(member)))
+      return {
+        state: 'unknown',
+        status: null,
+        member,
+        ...(isHostDown && openGaps === 0 && { downWithHost: true }),
+      };
+    return { state: member === null ? 'absent' : 'observed', status, member };
+  };
+
+  const steps = [
+    { atMs: fromMs, run: () => {} },
+    ...facts.map((fact) => ({ atMs: fact.fromMs, run: () => apply(fact) })),
+    ...hostDowntimes(facts).flatMap((down) => [
+      { atMs: down.fromMs, run: () => void (isHostDown = true) },
+      { atMs: down.toMs, run: () => void (isHostDown = false) },
+    ]),
+    ...gaps.flatMap((gap) => [
+      { atMs: gap.fromMs, run: () => void (openGaps += 1) },
+      { atMs: gap.toMs ?? toMs, run: () => void (openGaps -= 1) },
+    ]),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+
+  const spans: InstanceSpan[] = [];
+  for (const [index, { atMs, run }] of steps.entries()) {
+    run();
+    const endMs = Math.min(steps[index + 1]?.atMs ?? toMs, toMs);
+    if (atMs < fromMs || endMs <= atMs) continue;
+    const [last, next] = [spans.at(-1), current()];
+    if (
+      last?.state === next.state &&
+      last.status === next.status &&
+      last.member === next.member &&
+      last.downWithHost === next.downWithHost
+    )
+      last.toMs = endMs;
+    else spans.push({ fromMs: atMs, toMs: endMs, ...next });
+  }
+  return spans;
+}

@@ -1,0 +1,296 @@
+import type { Result } from '../../util/result.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import { MAX_CHANGES } from '../../wire/change.ts';
+import type { ClusterView } from '../../wire/delta.ts';
+import { flappingOf } from '../../domain/problems/flapping.ts';
+import { MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
+import type { DataGap, HistoryPoint } from '../../wire/history-point.ts';
+import type { Occurrence } from '../../wire/occurrence.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { InstancesResponse } from '../../wire/detail.ts';
+import { withoutPlacement } from '../../wire/placement.ts';
+import type { StatusHistory } from '../../wire/series.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { type DecodedFacts, decodeFacts } from './decode.ts';
+import { VIEW_KINDS, instanceKind } from '../facts.ts';
+import type { HistoryReader } from '../history.ts';
+import { createInstanceReader } from './instance-reader.ts';
+import { reconstructOperations } from './past-operations.ts';
+import { readingsOf } from './readings.ts';
+import { type PastTime, detailAt, hardwareAt, instancesAt, snapshotAt } from './rehydrate.ts';
+import { seriesOf, stepsOf } from './series.ts';
+import type { Fact, HistoryStore, ParsedRows, StoreFailure } from '../store.ts';
+import { catchStoreErrors, unwrap } from './store-reads.ts';
+import { PlacementFact } from '../stored/placement.ts';
+import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
+import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
+import { asUnobserved } from '../../domain/problems/record.ts';
+import { createProblemReader } from './problem-reader.ts';
+
+/**
+ * Maximum age of a sample that is shown for a given time. It exceeds 15 min, the lowest stored resolution.
+ */
+const MAX_SAMPLE_AGE_MS = 20 * 60_000;
+/**
+ * The recorder writes at least every 10 s. After this long without a write, the time since then counts as a
+ * data gap.
+ */
+const GAP_AFTER_MS = 30_000;
+/** How far back to search for finished operations. Failed operations stay listed for 5 min. */
+const ENDED_WITHIN_MS = 5 * 60_000;
+const MAX_RENAMES = 100;
+
+export type HistoryReaderDeps = {
+  store: HistoryStore;
+  cluster: string;
+  empty(atMs: number): ClusterSnapshot;
+  /** Operations that are running now. They are not stored until they end. */
+  runningOperations(): readonly Operation[];
+  /** Called on every read with the rows that this version cannot parse, usually none. */
+  onUnreadable(rows: readonly UnreadableRow[]): void;
+  now(): number;
+};
+
+export function createHistoryReader({
+  store,
+  cluster,
+  empty,
+  runningOperations,
+  onUnreadable,
+  now,
+}: HistoryReaderDeps): HistoryReader {
+  const read = <T>(make: (unreadable: UnreadableRow[]) => Promise<T>): Promise<Result<T, StoreFailure>> =>
+    catchStoreErrors(async () => {
+      const unreadable: UnreadableRow[] = [];
+      const result = await make(unreadable);
+      onUnreadable(unreadable);
+      return result;
+    });
+  const itemsOf = async <T>(
+    stored: Promise<Result<ParsedRows<T>, StoreFailure>>,
+    unreadable: UnreadableRow[],
+  ): Promise<T[]> => {
+    const rows = await unwrap(stored);
+    unreadable.push(...rows.unreadable);
+    return rows.items;
+  };
+
+  /** Returns an open data gap at the end of the history if writes have stopped. */
+  const trailingGap = (lastMs: number): DataGap[] =>
+    now() - lastMs > GAP_AFTER_MS ? [{ fromMs: lastMs + 1, toMs: null, cause: 'not-recorded' }] : [];
+
+  const factsAtTime = async (
+    atMs: number,
+    kinds: readonly string[],
+    unreadable: UnreadableRow[],
+  ): Promise<{ moment: Omit<HistoryPoint, 'unreadable'>; when: PastTime; facts: Fact[] }> => {
+    const [last, facts, since] = await Promise.all([
+      unwrap(store.last(cluster)),
+      unwrap(store.at(cluster, [...kinds, 'watch'], atMs)),
+      unwrap(store.over(cluster, ['watch'], atMs, now() + 1)),
+    ]);
+    const firstMs = last?.firstMs ?? null;
+    if (last === null || atMs < last.firstMs) {
+      return {
+        moment: { atMs, state: 'before', blind: null, firstMs },
+        when: { atMs, seenMs: atMs },
+        facts: [],
+      };
+    }
+    const gaps = [...dataGapsOf(since, unreadable), ...trailingGap(last.atMs)];
+    const blind = gaps.find((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs)) ?? null;
+    const seenMs = blind !== null && isUnrecordedGap(blind) ? blind.fromMs - 1 : atMs;
+    const state = blind === null ? 'recorded' : 'blind';
+    return { moment: { atMs, state, blind, firstMs }, when: { atMs, seenMs }, facts };
+  };
+  const readingsAt = async (atMs: number, member?: string) =>
+    readingsOf(await unwrap(store.samplesAt(cluster, atMs, MAX_SAMPLE_AGE_MS, member)));
+
+  const listsAt = async (
+    atMs: number,
+    unreadable: UnreadableRow[],
+  ): Promise<Pick<ClusterView, 'changes' | 'events'>> => {
+    const query = { cluster, fromMs: 0, toMs: atMs + 1 };
+    const [changes, events] = await Promise.all([
+      itemsOf(store.changes({ ...query, limit: MAX_CHANGES }), unreadable),
+      itemsOf(store.occurrences({ ...query, kinds: ['lifecycle'], limit: MAX_EVENTS }), unreadable),
+    ]);
+    return { changes, events: events.flatMap(eventOf) };
+  };
+  const operationsAt = async (atMs: number, unreadable: UnreadableRow[]): Promise<Operation[]> => {
+    const ended = { cluster, kinds: ['operation'] as const, fromMs: atMs - ENDED_WITHIN_MS, toMs: atMs + 1 };
+    const [before, after] = await Promise.all([
+      itemsOf(store.occurrences({ ...ended, limit: MAX_EVENTS }), unreadable),
+      itemsOf(store.operationsUnderWay(cluster, atMs), unreadable),
+    ]);
+    return reconstructOperations({ before, after, now: runningOperations() }, atMs);
+  };
+
+  /**
+   * Calls `make` with the history records of the member and of the cluster. Returns undefined if the member
+   * did not exist at `atMs`.
+   */
+  const readMember = <T>(
+    member: string,
+    atMs: number,
+    kinds: readonly string[],
+    make: (decoded: DecodedFacts, past: PastTime) => Promise<T> | T,
+  ): Promise<Result<T | undefined, StoreFailure>> =>
+    read(async (unreadable) => {
+      const { facts, when } = await factsAtTime(atMs, ['member', ...kinds], unreadable);
+      if (!facts.some(({ kind, name }) => kind === 'member' && name === member)) return undefined;
+      const decoded = decodeFacts(
+        facts.filter(({ kind, name }) => name === member || name === '' || kind === instanceKind(member)),
+      );
+      unreadable.push(...decoded.unreadable);
+      return make(decoded, when);
+    });
+
+  const allInstancesAt = async (atMs: number, unreadable: UnreadableRow[]): Promise<InstancesResponse> => {
+    const { facts, when } = await factsAtTime(atMs, ['member', 'rings', 'counts'], unreadable);
+    const members = facts.flatMap(({ kind, name }) => (kind === 'member' ? [name] : []));
+    const instances = await unwrap(store.at(cluster, members.map(instanceKind), atMs));
+    const decoded = decodeFacts([...facts, ...instances]);
+    unreadable.push(...decoded.unreadable);
+    return instancesAt(decoded, when);
+  };
+
+  const view: HistoryReader['view'] = (atMs) =>
+    read(async (unreadable) => {
+      const [{ moment, when, facts }, readings, lists, operations] = await Promise.all([
+        factsAtTime(atMs, VIEW_KINDS, unreadable),
+        readingsAt(atMs),
+        listsAt(atMs, unreadable),
+        operationsAt(atMs, unreadable),
+      ]);
+      const decoded = decodeFacts(facts);
+      unreadable.push(...decoded.unreadable);
+      const recording = {
+        state: 'recording',
+        sinceMs: null,
+        reason: null,
+        firstMs: moment.firstMs,
+      } as const;
+      const snapshot =
+        decoded.frame === undefined
+          ? { ...empty(atMs), recording }
+          : snapshotAt(decoded.frame, decoded, readings, operations, recording, when);
+      return {
+        view: { seq: 0, snapshot, ...lists, flapping: flappingOf(snapshot, lists.changes, atMs) },
+        moment: { ...moment, unreadable: unreadable.length },
+      };
+    });
+  /**
+   * Adds a summary sentence to the first known health level in the range, because the change that caused it
+   * lies before the range.
+   */
+  const withSentence = async (levels: StatusHistory['levels']): Promise<StatusHistory['levels']> => {
+    const index = levels.findIndex(({ level }) => level !== 'unknown');
+    const first = levels[index];
+    if (first === undefined || first.level === 'ok') return levels;
+    const past = await unwrap(view(first.fromMs));
+    const { sentence } = assess(past.view.snapshot, first.fromMs);
+    return levels.with(index, { ...first, sentence });
+  };
+
+  const readLanes = async (
+    fromMs: number,
+    toMs: number,
+    nowMs: number,
+    unreadable: UnreadableRow[] = [],
+  ): Promise<StatusHistory> => {
+    const renamed = { cluster, fromMs, toMs, kinds: ['member-renamed'] as const, limit: MAX_RENAMES };
+    const [last, facts, changes] = await Promise.all([
+      unwrap(store.last(cluster)),
+      unwrap(store.over(cluster, ['lane', 'watch'], fromMs, toMs)),
+      itemsOf(store.changes(renamed), unreadable),
+    ]);
+    const renamings = changes
+      .toReversed()
+      .flatMap(({ atMs, before, after }): MemberRename[] =>
+        before === null || after === null ? [] : [{ atMs, before, after }],
+      );
+    const tail = last === null ? [] : trailingGap(last.atMs);
+    const blind = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
+    const firstMs = last?.firstMs ?? null;
+    const range = { fromMs, toMs };
+    return buildStatusHistory({ facts, renamings, blind, firstMs, range, nowMs, unreadable });
+  };
+  const readProblems = createProblemReader({
+    store,
+    cluster,
+    lanes: readLanes,
+    snapshotAt: async (atMs) => (await unwrap(view(atMs))).view.snapshot,
+  });
+
+  const reportUnreadable = async <T>(
+    stored: Promise<Result<T & ParsedRows<unknown>, StoreFailure>>,
+  ): Promise<Result<T & ParsedRows<unknown>, StoreFailure>> => {
+    const rows = await stored;
+    if (rows.ok) onUnreadable(rows.value.unreadable);
+    return rows;
+  };
+
+  return {
+    ...createInstanceReader({ store, cluster, read, trailingGap, now }),
+    changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
+    occurrences: (query) => reportUnreadable(store.occurrences({ cluster, ...query })),
+    samples: (query) => store.samples({ cluster, ...query }),
+    view,
+    detail: (member, atMs) =>
+      readMember(member, atMs, ['server', 'host', 'pools'], async (decoded, past) =>
+        detailAt(member, decoded, await readingsAt(past.atMs, member), past),
+      ),
+    hardware: (member, atMs) =>
+      readMember(member, atMs, ['hardware'], async (decoded, past) =>
+        hardwareAt(member, decoded, await readingsAt(past.atMs, member), past),
+      ),
+    instances: (member, atMs) =>
+      readMember(member, atMs, ['rings', 'counts', instanceKind(member)], (decoded, past) =>
+        forApi(instancesAt(decoded, past)),
+      ),
+    allInstances: (atMs) => read(async (unreadable) => forApi(await allInstancesAt(atMs, unreadable))),
+    placement: (atMs) =>
+      read(async (unreadable) => {
+        const { facts } = await factsAtTime(atMs, ['placement', 'pools'], unreadable);
+        const decoded = decodeFacts(facts);
+        unreadable.push(...decoded.unreadable);
+        const pools = [...decoded.pools.values()].flatMap(({ value }) => value ?? []);
+        const fact = facts.find(({ kind }) => kind === 'placement');
+        const settings = (fact && readRow(PlacementFact, fact, unreadable)) ?? null;
+        return { instances: await allInstancesAt(atMs, unreadable), settings, pools };
+      }),
+    series: (member, range, atMs) =>
+      readMember(member, atMs, ['pools'], async ({ pools }) => {
+        const totals = new Map(
+          (pools.get(member)?.value ?? []).flatMap(({ name, totalBytes }) =>
+            totalBytes === null ? [] : [[name, totalBytes]],
+          ),
+        );
+        const rows = await unwrap(store.samples({ cluster, members: [member], ...stepsOf(range, atMs) }));
+        return seriesOf(range, atMs, rows, totals);
+      }),
+    trails: (fromMs, toMs, nowMs, member) =>
+      read(async (unreadable) => {
+        const trails = await readLanes(fromMs, toMs, nowMs, unreadable);
+        if (member === undefined) {
+          const stop = trails.blind.find((gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs);
+          const problems = (await readProblems(trails, unreadable)).map((each) =>
+            stop === undefined ? each : asUnobserved(each, stop.fromMs),
+          );
+          return { ...trails, levels: await withSentence(trails.levels), problems };
+        }
+        const spans = new Map(Object.entries(trails.members)).get(member);
+        return spans === undefined ? undefined : { ...trails, members: { [member]: spans } };
+      }),
+  };
+}
+
+const forApi = ({ part, value }: InstancesResponse): InstancesResponse => ({
+  part,
+  value: value?.map(withoutPlacement) ?? null,
+});
+
+const eventOf = (occurrence: Occurrence): RecordedEvent[] =>
+  occurrence.kind === 'lifecycle' ? [{ ...occurrence.event, id: occurrence.id }] : [];

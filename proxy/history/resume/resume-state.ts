@@ -1,0 +1,48 @@
+import { type Result, ok } from '../../util/result.ts';
+import { MAX_OPERATIONS } from '../../wire/operation.ts';
+import { memberOfLane, VIEW_KINDS, instanceKind } from '../facts.ts';
+import type { Fact, HistoryStore, RecordedRange, StoreFailure } from '../store.ts';
+
+/**
+ * The stored state from which recording resumes, or null if the cluster has no history.
+ * `latestMs` is the latest timestamp ever written, which is after `last.atMs` if the clock was ahead.
+ * `ended` has the IDs of recently finished operations and actions that may still be listed.
+ */
+export type ResumeState = { last: RecordedRange; latestMs: number; facts: Fact[]; ended: string[] } | null;
+
+/**
+ * LXD 6 lists bulk operations for a day after they end. The extra hour allows for clock skew and delayed
+ * writes.
+ */
+const LISTED_WITHIN_MS = 25 * 3_600_000;
+
+const KINDS = [...VIEW_KINDS, 'server', 'hardware', 'lane', 'pending-stop', 'placement'];
+
+export async function readResumeState(
+  store: Pick<HistoryStore, 'last' | 'at' | 'over' | 'occurrences'>,
+  cluster: string,
+): Promise<Result<ResumeState, StoreFailure>> {
+  const last = await store.last(cluster);
+  if (!last.ok) return last;
+  if (last.value === null) return ok(null);
+  const { atMs } = last.value;
+  const facts = await store.at(cluster, KINDS, atMs);
+  if (!facts.ok) return facts;
+  const members = facts.value.flatMap(({ kind, name }) =>
+    kind === 'lane' ? (memberOfLane(name) ?? []) : [],
+  );
+  const instances = await store.at(cluster, members.map(instanceKind), atMs);
+  if (!instances.ok) return instances;
+  const ahead = await store.over(cluster, ['watch'], atMs, Number.MAX_SAFE_INTEGER);
+  if (!ahead.ok) return ahead;
+  const latestMs = Math.max(atMs, ...ahead.value.map(({ fromMs }) => fromMs));
+  const recent = { fromMs: atMs - LISTED_WITHIN_MS, toMs: Number.MAX_SAFE_INTEGER };
+  const ends = await store.occurrences({ cluster, ...recent, kinds: ['operation'], limit: MAX_OPERATIONS });
+  if (!ends.ok) return ends;
+  const actions = await store.occurrences({ cluster, ...recent, kinds: ['action'], limit: MAX_OPERATIONS });
+  if (!actions.ok) return actions;
+  const ended = [...ends.value.items, ...actions.value.items].flatMap((each) =>
+    each.kind === 'operation' ? each.operation.id : each.kind === 'action' ? each.action.id : [],
+  );
+  return ok({ last: last.value, latestMs, facts: [...facts.value, ...instances.value], ended });
+}

@@ -1,0 +1,28 @@
+import type { Absence } from '../../domain/instances/instance-expectation.ts';
+import type { Instance } from '../../wire/instance.ts';
+import { decodeFacts } from '../read/decode.ts';
+import { memberOfInstanceKind } from '../facts.ts';
+import type { ResumeState } from './resume-state.ts';
+
+/** The instances as they were last recorded. They were in this state at `readAtMs`. */
+export type SavedInstances = {
+  list: readonly Instance[];
+  readAtMs: number;
+  absences: readonly Absence[];
+};
+
+/** Returns null if history has no instances. */
+export function savedInstances(resumeState: ResumeState): SavedInstances | null {
+  if (resumeState === null) return null;
+  const { facts, last } = resumeState;
+  const { instances: list, absences, rings } = decodeFacts(facts);
+  if (list.length === 0) return null;
+  const writtenAtMs = facts
+    .filter(({ kind }) => memberOfInstanceKind(kind) !== null)
+    .reduce((latestMs, { fromMs }) => Math.max(latestMs, fromMs), 0);
+  const { observed = null, everyMs = 0 } = rings?.instances ?? {};
+  // Without events, a fresh list can be one poll interval old.
+  const freshAtMs =
+    last.atMs - (rings?.events.status === 'ok' && rings.events.failure === null ? 0 : everyMs);
+  return { list, readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs), absences };
+}

@@ -1,0 +1,150 @@
+import { asUnobserved } from '../../domain/problems/record.ts';
+import { setTimeout as pause } from 'node:timers/promises';
+import { MAX_CHANGES, type RecordedChange } from '../../wire/change.ts';
+import type { TimedVerdict } from '../../domain/activity/diff.ts';
+import { MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { NO_METRICS } from '../../wire/member-metrics.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import { decodeFacts } from '../read/decode.ts';
+import { VERDICT_LANE } from '../facts.ts';
+import { type ResumeState, readResumeState } from './resume-state.ts';
+import { readingsOf } from '../read/readings.ts';
+import { snapshotAt } from '../read/rehydrate.ts';
+import type { HistoryStore, Sample } from '../store.ts';
+import { VerdictLane } from '../stored/lanes.ts';
+import { type UnreadableRow, readRow } from '../stored/read.ts';
+
+/** A slow disk must not delay the live dashboard. */
+const READ_TIMEOUT_MS = 3000;
+
+export type SavedClusterState = {
+  resumeState: ResumeState;
+  /** Newest first. */
+  changes: RecordedChange[];
+  events: RecordedEvent[];
+  samples: Sample[];
+  unreadable: UnreadableRow[];
+};
+
+const MAX_SAMPLE_AGE_MS = 20 * MINUTE_MS;
+
+/** Resolves to undefined on timeout. */
+export async function withReadTimeout<T>(reading: Promise<T | undefined>): Promise<T | undefined> {
+  const controller = new AbortController();
+  const timeout = pause(READ_TIMEOUT_MS, undefined, { signal: controller.signal }).catch(() => undefined);
+  try {
+    return await Promise.race([reading, timeout]);
+  } finally {
+    controller.abort();
+  }
+}
+
+export const loadSavedState = (
+  store: HistoryStore,
+  cluster: string,
+): Promise<SavedClusterState | undefined> => withReadTimeout(readSavedState(store, cluster));
+
+/** Like `loadSavedState`, but without a timeout. `fallback` supplies the lists that cannot be read. */
+export async function readSavedState(
+  store: HistoryStore,
+  cluster: string,
+  fallback: Pick<SavedClusterState, 'changes' | 'events'> = { changes: [], events: [] },
+): Promise<SavedClusterState | undefined> {
+  const allTime = { cluster, fromMs: 0, toMs: Number.MAX_SAFE_INTEGER };
+  const [resumeState, changes, events] = await Promise.all([
+    readResumeState(store, cluster),
+    store.changes({ ...allTime, limit: MAX_CHANGES }),
+    store.occurrences({ ...allTime, kinds: ['lifecycle'], limit: MAX_EVENTS }),
+  ]);
+  if (!resumeState.ok) return undefined;
+  const lastMs = resumeState.value?.last.atMs ?? 0;
+  const samples = await store.samplesAt(cluster, lastMs, MAX_SAMPLE_AGE_MS);
+  return {
+    samples: samples.ok ? samples.value : [],
+    resumeState: resumeState.value,
+    changes: changes.ok ? sortByIdDescending(changes.value.items) : fallback.changes,
+    events: events.ok
+      ? sortByIdDescending(
+          events.value.items.flatMap((each) =>
+            each.kind === 'lifecycle' ? [{ ...each.event, id: each.id }] : [],
+          ),
+        )
+      : fallback.events,
+    unreadable: [
+      ...decodeFacts(resumeState.value?.facts ?? []).unreadable,
+      ...(changes.ok ? changes.value.unreadable : []),
+      ...(events.ok ? events.value.unreadable : []),
+    ],
+  };
+}
+
+/**
+ * Sort by ID, because the view detects new entries by ID while the store sorts by time. The two orders differ
+ * after the clock was set back, and old entries would then be published and written again.
+ */
+const sortByIdDescending = <T extends { id: number }>(items: readonly T[]): T[] =>
+  items.toSorted((a, b) => b.id - a.id);
+
+/**
+ * Returns the ID after which new changes are numbered. If the store is unavailable, returns the current time,
+ * which is higher than any earlier ID.
+ */
+export async function lastChangeId(store: HistoryStore, nowMs: number): Promise<number> {
+  const last = await withReadTimeout(store.lastChangeId());
+  return last?.ok === true ? last.value : nowMs;
+}
+
+/**
+ * Fills the empty snapshot `first` with the last state stored before the restart. Every section is marked as
+ * pending and keeps its last observation time, so it cannot be mistaken for live data. `samples` supplies the
+ * baseline latencies for detecting slow members.
+ */
+export function restoreSnapshot(
+  first: ClusterSnapshot,
+  resumeState: ResumeState,
+  samples: readonly Sample[] = [],
+): ClusterSnapshot {
+  if (resumeState === null) return first;
+  const decoded = decodeFacts(resumeState.facts);
+  if (decoded.frame === undefined) return first;
+  const { atMs, firstMs } = resumeState.last;
+  const recording = { ...first.recording, firstMs };
+  const fallback = snapshotAt(decoded.frame, decoded, readingsOf(samples), [], recording, {
+    atMs,
+    seenMs: atMs,
+  });
+  const { key, name, demo } = first.cluster;
+  const pending = <T extends ClusterSnapshot['parts']['server']>(part: T): T => ({
+    ...part,
+    status: 'pending',
+    failure: null,
+    failingSinceMs: null,
+  });
+  return {
+    ...first,
+    cluster: { ...fallback.cluster, key, name, demo },
+    observedAtMs: atMs,
+    groups: fallback.groups,
+    leadership: fallback.leadership,
+    began: fallback.began,
+    ...(fallback.problems && { problems: fallback.problems.map((problem) => asUnobserved(problem, atMs)) }),
+    parts: {
+      server: pending(fallback.parts.server),
+      cluster: pending(fallback.parts.cluster),
+      members: pending(fallback.parts.members),
+      groups: pending(fallback.parts.groups),
+    },
+    recording,
+    members: fallback.members.map((member) => ({ ...member, vitals: NO_METRICS })),
+    warnings: fallback.warnings,
+    ...(fallback.instanceProblems && { instanceProblems: fallback.instanceProblems }),
+  };
+}
+
+export function lastVerdict(resumeState: ResumeState): TimedVerdict | null {
+  const fact = resumeState?.facts.find(({ kind, name }) => kind === 'lane' && name === VERDICT_LANE);
+  const verdict = fact === undefined ? undefined : readRow(VerdictLane, fact, []);
+  if (resumeState === null || verdict === undefined) return null;
+  return { atMs: resumeState.last.atMs, level: verdict.level, sentence: '' };
+}

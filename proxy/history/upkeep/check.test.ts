@@ -1,0 +1,80 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import Database from 'better-sqlite3';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { checkHistory } from './check.ts';
+import { openSqlite } from '../sqlite.ts';
+import { DAY, DAY_0, HOUR, batch, change, fact, sample } from '../testing/batches.ts';
+import { type Scratch, makeScratch } from '../testing/scratch.ts';
+import { runUpkeep, valueOf } from '../testing/store-suite.ts';
+
+let scratch: Scratch;
+let file: string;
+beforeEach(async () => {
+  scratch = await makeScratch();
+  file = scratch.path('rollcall.db');
+  const store = valueOf(await openSqlite(file));
+  for (let hour = 1; hour <= 30; hour += 1) {
+    const atMs = DAY_0 + hour * HOUR;
+    const facts = [
+      fact('a', atMs, hour, 'test'),
+      fact(`gone-${hour}`, atMs, 1, 'test'),
+      fact(`gone-${hour - 1}`, atMs, null, 'test'),
+    ];
+    const changes = [change(hour, atMs, { sinceMs: atMs - 1 })];
+    valueOf(await store.write(batch(hour, atMs, { facts, changes, samples: [sample(atMs)] })));
+  }
+  const note = { fromMs: DAY_0, toMs: null, text: 'x', author: null, createdAtMs: DAY_0, editedAtMs: DAY_0 };
+  valueOf(await store.addNote('prod', note));
+  await runUpkeep(store, DAY_0 + DAY + 12 * HOUR);
+  await store.close();
+});
+afterEach(() => scratch.dispose());
+
+test('a history that is sound', async () => {
+  expect(valueOf(await checkHistory(file))).toEqual([]);
+});
+
+test.each([
+  ['DELETE FROM entities WHERE name = $a', 'fact refers to an unknown entity'],
+  [
+    'DELETE FROM facts WHERE entity = (SELECT id FROM entities WHERE name = $a)',
+    'entity has no facts: test a',
+  ],
+  ['UPDATE entities SET last_ms = last_ms + 1 WHERE name = $a', 'entity timestamps do not match its facts'],
+  [
+    'UPDATE entities SET gone_ms = last_ms WHERE name = $a',
+    'entity deletion time does not match its last fact',
+  ],
+  [
+    'UPDATE changes SET since_ms = at_ms + 1 WHERE id = 3',
+    'change was detected before its earliest possible time: 3',
+  ],
+  ['DELETE FROM recorded', 'rows refer to an unknown cluster: prod'],
+  ['UPDATE note_revisions SET revision = 2', 'note has missing revisions'],
+  ['DELETE FROM notes', 'revision refers to an unknown note'],
+  ['DELETE FROM series', 'samples refer to an unknown series'],
+  ["UPDATE samples SET data = x'ff' WHERE step_ms = 10000", 'the packed sample data is truncated'],
+  ["UPDATE samples SET data = x'0001' WHERE step_ms = 10000", 'the packed sample data is truncated'],
+  ["UPDATE samples SET data = x'0000000000' WHERE step_ms = 10000", 'invalid sample values'],
+  [
+    "UPDATE samples SET data = x'0002140002' WHERE step_ms = 60000",
+    'the 60 s rollup does not match the finer samples',
+  ],
+  ['DELETE FROM samples WHERE step_ms = 60000', 'the 60 s rollup does not match the finer samples'],
+  ['DELETE FROM samples WHERE step_ms = 900000', 'the 900 s rollup does not match the finer samples'],
+])('%s', async (damage, problem) => {
+  const database = new Database(file);
+  database.exec(damage.replace('$a', "'a'"));
+  database.close();
+  const problems = valueOf(await checkHistory(file));
+  expect(problems.join('\n')).toContain(problem);
+});
+
+test('a damaged file', async () => {
+  const bytes = await readFile(file);
+  bytes.fill(0xff, 4096 * 4, 4096 * 9);
+  await writeFile(file, bytes);
+  const checked = await checkHistory(file);
+  if (checked.ok) expect(checked.value.join('\n')).toContain('the file: ');
+  else expect(checked.error.kind).toBe('corrupt');
+});

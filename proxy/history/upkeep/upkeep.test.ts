@@ -1,0 +1,54 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { ok } from '../../util/result.ts';
+import { DEFAULT_RETENTION } from './retention.ts';
+import { startUpkeep } from './upkeep.ts';
+
+const MINUTE = 60_000;
+const DAY_MS = 86_400_000;
+
+let wrongByMs = 0;
+/** The cutoff for changes in each upkeep call. */
+let deletedTo: number[] = [];
+let stop = (): void => {};
+
+beforeEach(() => {
+  vi.useFakeTimers({ now: 1000 * DAY_MS });
+  wrongByMs = 0;
+  deletedTo = [];
+  const store = {
+    upkeep: async ({ changesMs }: { changesMs: number }, nowMs: number) => {
+      deletedTo.push(nowMs - changesMs);
+      return ok(false);
+    },
+  };
+  stop = startUpkeep(store, DEFAULT_RETENTION, {
+    now: () => Date.now() + wrongByMs,
+    steadyMs: () => Date.now(),
+  });
+});
+afterEach(() => {
+  stop();
+  vi.useRealTimers();
+});
+
+const runFor = async (minutes: number): Promise<number | undefined> => {
+  await vi.advanceTimersByTimeAsync(minutes * MINUTE);
+  return deletedTo.at(-1);
+};
+const tooOld = (): number => Date.now() - DEFAULT_RETENTION.changesMs;
+
+it('deletes what is too old once the clock has run evenly for an hour', async () => {
+  expect(await runFor(59)).toBe(0);
+  expect(await runFor(2)).toBe(tooOld());
+});
+
+it('deletes nothing by a clock that has just leapt, nor right after it was put right', async () => {
+  await runFor(61);
+  wrongByMs = 500 * DAY_MS;
+  deletedTo = [];
+  await runFor(5);
+  wrongByMs = 0;
+  await runFor(55);
+  expect(new Set(deletedTo)).toEqual(new Set([0]));
+  expect(await runFor(7)).toBe(tooOld());
+});

@@ -1,0 +1,294 @@
+/**
+ * Pure functions that convert snapshots and member details to history records. Each reuses the values of the
+ * previous record where the change is insignificant, so that fewer records are written.
+ */
+import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
+import { areGroupsFresh, isFresh, isProbeFresh, isReadingFresh } from '../../domain/freshness.ts';
+import type { Hardware } from '../../wire/hardware.ts';
+import type {
+  ClusterSnapshot,
+  Member,
+  PartState,
+  SlowPollState,
+  SlowPolls,
+  SnapshotFrame,
+} from '../../wire/snapshot.ts';
+import type { Warning } from '../../wire/warning.ts';
+import { reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
+import { dated, steadyFailure, steadyNumber, steadyPart, steadyText } from './steady.ts';
+import type { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
+import type { MemberLane } from '../stored/lanes.ts';
+import type { HardwareFact } from '../stored/hardware.ts';
+import type { HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
+import type { SteadySlowPoll } from '../stored/part.ts';
+
+/**
+ * A slowly changing amount, such as used swap, is stored again only after it has changed by this fraction of
+ * its total.
+ */
+const AMOUNT_TOLERANCE = 0.02;
+/** The computed boot time varies this much because of clock skew and response latency. */
+const BOOT_TOLERANCE_MS = 10_000;
+/**
+ * Polling intervals depend on response times, so they vary constantly. Changes up to this fraction are not
+ * stored.
+ */
+const INTERVAL_TOLERANCE = 0.5;
+
+export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undefined): FrameFact {
+  const { parts, observedAtMs: nowMs, certificates } = snapshot;
+  const polled = (part: 'server' | 'members') =>
+    steadyPart(previous?.parts[part], parts[part], isFresh(parts[part], snapshot, nowMs));
+  const slowPolledPart = (part: 'cluster' | 'groups') =>
+    steadyPart(previous?.parts[part], parts[part], areGroupsFresh(parts[part], snapshot, nowMs));
+  return {
+    cluster: snapshot.cluster,
+    watchedSinceMs: snapshot.watchedSinceMs,
+    rollCallIntervalMs: snapshot.rollCallIntervalMs,
+    probeIntervalMs: snapshot.probeIntervalMs,
+    groups: snapshot.groups,
+    leadership: snapshot.leadership,
+    certificates: {
+      clientNotAfterMs: finite(certificates.clientNotAfterMs),
+      serverNotAfterMs: finite(certificates.serverNotAfterMs),
+      ...(Number.isFinite(certificates.metricsNotAfterMs) && {
+        metricsNotAfterMs: Number(certificates.metricsNotAfterMs),
+      }),
+    },
+    trust: snapshot.trust,
+    began: snapshot.began,
+    ...(snapshot.problems && { recordsProblems: true }),
+    ...(snapshot.thresholds && { thresholds: snapshot.thresholds }),
+    ...(snapshot.maintenanceRun && { maintenanceRun: snapshot.maintenanceRun }),
+    ...(snapshot.endedMaintenanceRun && { endedMaintenanceRun: snapshot.endedMaintenanceRun }),
+    parts: {
+      server: polled('server'),
+      cluster: slowPolledPart('cluster'),
+      members: polled('members'),
+      groups: slowPolledPart('groups'),
+    },
+    order: snapshot.members.map(({ server_name }) => server_name),
+  };
+}
+
+/** The demo certificate expires at Infinity, which JSON cannot represent. */
+const finite = (atMs: number | null): number | null => (Number.isFinite(atMs) ? atMs : null);
+
+export function ringsFact(
+  { rings, observedAtMs }: ClusterSnapshot,
+  previous: SlowPollsFact | undefined,
+): SlowPollsFact {
+  const ring = (name: keyof SlowPolls): SteadySlowPoll =>
+    steadySlowPoll(previous?.[name], rings[name], observedAtMs);
+  return {
+    state: ring('state'),
+    resources: ring('resources'),
+    pools: ring('pools'),
+    instances: ring('instances'),
+    operations: ring('operations'),
+    warnings: ring('warnings'),
+    // Events are pushed, not polled, so they are fresh as long as the socket is open.
+    events: { ...steadyPart(previous?.events, rings.events, true), everyMs: rings.events.everyMs },
+  };
+}
+
+const steadySlowPoll = (
+  previous: SteadySlowPoll | undefined,
+  ring: SlowPollState,
+  nowMs: number,
+): SteadySlowPoll => ({
+  ...steadyPart(previous, ring, isReadingFresh(ring.observedAtMs, ring, nowMs)),
+  everyMs: steadyNumber(previous?.everyMs, ring.everyMs, INTERVAL_TOLERANCE * (previous?.everyMs ?? 0)),
+});
+
+export function memberFact(
+  member: Member,
+  previous: MemberFact | undefined,
+  frame: SnapshotFrame,
+  nowMs: number,
+): MemberFact {
+  const { vitals: _vitals, probe, ...polled } = member;
+  const { state, version, failure, since, observedAtMs, url, slow } = probe;
+  return {
+    ...polled,
+    message:
+      previous?.status === member.status ? steadyText(previous.message, member.message) : member.message,
+    probe: {
+      state,
+      version,
+      failure: steadyFailure(previous?.probe.failure, failure),
+      since,
+      observed: dated(observedAtMs, isProbeFresh(probe, frame, nowMs)),
+      ...(url === undefined ? {} : { url }),
+      ...(slow === undefined ? {} : { slow }),
+    },
+  };
+}
+
+/**
+ * Returns the member's current entry in the status timeline. `status` is null if the status reported by the
+ * cluster is stale.
+ */
+export function memberLaneOf(member: Member, frame: SnapshotFrame, nowMs: number): MemberLane {
+  const lxd = reportedStatusOf(member, frame, nowMs);
+  const { state, slow } = probeStatusOf(member.probe, frame, nowMs);
+  return { status: lxd.stale ? null : lxd.word, ours: state, ...(slow === true ? { slow } : {}) };
+}
+
+/**
+ * Reuses the previous count and last-seen time, so that a recurring warning does not produce a new history
+ * record.
+ */
+export const warningFact = (warning: Warning, previous: Warning | undefined): Warning =>
+  previous === undefined
+    ? warning
+    : {
+        ...warning,
+        count: previous.count,
+        lastSeenAtMs: previous.lastSeenAtMs,
+        last_message: steadyText(previous.last_message, warning.last_message),
+      };
+
+const isPartFresh = (part: PartState, ring: SlowPollState, nowMs: number): boolean =>
+  isReadingFresh(part.observedAtMs, ring, nowMs);
+
+export function serverFact(
+  { part, value }: MemberDetail['server'],
+  previous: ServerFact | undefined,
+  frame: SnapshotFrame,
+  nowMs: number,
+): ServerFact {
+  return { part: steadyPart(previous?.part, part, isProbeFresh(part, frame, nowMs)), value };
+}
+
+export function hostFact(
+  { state }: MemberDetail,
+  hardware: HardwareResponse,
+  previous: HostFact | undefined,
+  { rings }: Pick<SnapshotFrame, 'rings'>,
+  nowMs: number,
+): HostFact {
+  const { cpu, memory } = hardware.value ?? {};
+  const sysinfo = state.value?.sysinfo;
+  return {
+    state: steadyPart(previous?.state, state.part, isPartFresh(state.part, rings.state, nowMs)),
+    sysinfo:
+      sysinfo === undefined
+        ? null
+        : steadySysinfo(sysinfo, previous?.sysinfo ?? null, state.part.observedAtMs ?? nowMs),
+    resources: steadyPart(
+      previous?.resources,
+      hardware.part,
+      isPartFresh(hardware.part, rings.resources, nowMs),
+    ),
+    cpuThreads: cpu?.total ?? sysinfo?.logical_cpus ?? null,
+    memoryBytes: memory?.total ?? sysinfo?.total_ram ?? null,
+  };
+}
+
+type Sysinfo = NonNullable<MemberDetail['state']['value']>['sysinfo'];
+
+function steadySysinfo(
+  sysinfo: Sysinfo,
+  previous: HostFact['sysinfo'],
+  readAtMs: number,
+): HostFact['sysinfo'] {
+  const { uptime, total_ram, shared_ram, buffered_ram, total_swap, free_swap, logical_cpus } = sysinfo;
+  // The stored schema does not allow null for these fields.
+  if (
+    uptime === null ||
+    total_ram === null ||
+    shared_ram === null ||
+    buffered_ram === null ||
+    total_swap === null ||
+    free_swap === null
+  )
+    return null;
+  const ramTolerance = AMOUNT_TOLERANCE * total_ram;
+  return {
+    total_ram,
+    total_swap,
+    logical_cpus,
+    shared_ram: steadyNumber(previous?.shared_ram, shared_ram, ramTolerance),
+    buffered_ram: steadyNumber(previous?.buffered_ram, buffered_ram, ramTolerance),
+    free_swap: steadyNumber(previous?.free_swap, free_swap, AMOUNT_TOLERANCE * total_swap),
+    bootAtMs: steadyNumber(previous?.bootAtMs, Math.round(readAtMs - uptime * 1000), BOOT_TOLERANCE_MS),
+  };
+}
+
+export function poolsFact(
+  { pools: { part, value } }: MemberDetail,
+  previous: PoolsFact | undefined,
+  { rings }: Pick<SnapshotFrame, 'rings'>,
+  nowMs: number,
+): PoolsFact {
+  const known = new Map(previous?.value?.map((pool) => [pool.name, pool]));
+  return {
+    part: steadyPart(previous?.part, part, isPartFresh(part, rings.pools, nowMs)),
+    value:
+      value?.map(({ space, inodes, ...pool }) => {
+        const before = known.get(pool.name);
+        const slow = (old: number | undefined, now: number, total: number): number =>
+          steadyNumber(old, now, AMOUNT_TOLERANCE * total);
+        return {
+          ...pool,
+          inodes:
+            inodes === null
+              ? null
+              : {
+                  used: slow(before?.inodes?.used, inodes.used, inodes.total),
+                  total: slow(before?.inodes?.total, inodes.total, inodes.total),
+                },
+          totalBytes:
+            space === null ? null : steadyNumber(before?.totalBytes, space.total, space.total / 1000),
+        };
+      }) ?? null,
+  };
+}
+
+export function hardwareFact(
+  { part, value }: HardwareResponse,
+  previous: HardwareFact | undefined,
+  { rings }: Pick<SnapshotFrame, 'rings'>,
+  nowMs: number,
+): HardwareFact {
+  return {
+    part: steadyPart(previous?.part, part, isPartFresh(part, rings.resources, nowMs)),
+    value: value === null ? null : cachedStaticHardware(value),
+  };
+}
+
+/**
+ * Caches the hardware without its changing values. It has hundreds of entries and is encoded far more often
+ * than it is fetched.
+ */
+const staticHardwareCache = new WeakMap<Hardware, Hardware>();
+
+function cachedStaticHardware(hardware: Hardware): Hardware {
+  const known = staticHardwareCache.get(hardware) ?? staticHardware(hardware);
+  staticHardwareCache.set(hardware, known);
+  return known;
+}
+
+const staticHardware = (hardware: Hardware): Hardware => ({
+  ...hardware,
+  cpu:
+    hardware.cpu === null
+      ? null
+      : {
+          ...hardware.cpu,
+          sockets: hardware.cpu.sockets.map((socket) => ({
+            ...socket,
+            frequency: null,
+            cores: socket.cores.map((core) => ({ ...core, frequency: null })),
+          })),
+        },
+  memory:
+    hardware.memory === null
+      ? null
+      : {
+          ...hardware.memory,
+          used: null,
+          nodes: hardware.memory.nodes.map((node) => ({ ...node, used: null })),
+        },
+});

@@ -1,0 +1,104 @@
+import { expect, it } from 'vitest';
+import {
+  POLL_INTERVAL_MS,
+  MINUTE,
+  NOW_MS,
+  TOO_OLD_MS,
+  failed,
+  pendingPart,
+  snapshotOf,
+} from '../../domain/testing/snapshots.ts';
+import { type GapTracker, createGapTracker } from './gap-tracker.ts';
+
+/**
+ * Feeds the tracker a view and returns its facts. The second time is when the member list was fetched, or
+ * null if it never was.
+ */
+const factsFor = (
+  watch: GapTracker,
+  atMs: number,
+  listAtMs: number | null | 'pending',
+  watchedSinceMs = NOW_MS - MINUTE,
+) =>
+  watch
+    .observe(
+      snapshotOf({
+        observedAtMs: atMs,
+        watchedSinceMs,
+        parts: {
+          members:
+            listAtMs === 'pending'
+              ? pendingPart
+              : { ...failed('timeout', 0), status: 'failed', observedAtMs: listAtMs },
+        },
+      }),
+    )
+    .map(({ fromMs, value }) => [fromMs, value]);
+
+const WATCHING = { state: 'watching' };
+const blind = (cause: string) => ({ state: 'blind', cause });
+
+it('is blind from the last list on that anybody gave, and not for a list that comes late', () => {
+  const watch = createGapTracker();
+  expect(factsFor(watch, NOW_MS, NOW_MS)).toEqual([[NOW_MS, WATCHING]]);
+  expect(factsFor(watch, NOW_MS + POLL_INTERVAL_MS, NOW_MS)).toEqual([]);
+  expect(factsFor(watch, NOW_MS + TOO_OLD_MS, NOW_MS)).toEqual([[NOW_MS + 1, blind('unanswered')]]);
+  const backMs = NOW_MS + 2 * TOO_OLD_MS;
+  expect(factsFor(watch, backMs, backMs)).toEqual([[backMs, WATCHING]]);
+});
+
+it('sees again with the view that shows the list, not from when the list was given', () => {
+  const watch = createGapTracker();
+  watch.startGap(NOW_MS - MINUTE, 'not-running');
+  expect(factsFor(watch, NOW_MS, NOW_MS - 6)).toEqual([[NOW_MS, WATCHING]]);
+});
+
+it('slept when views are far apart', () => {
+  const watch = createGapTracker();
+  factsFor(watch, NOW_MS, NOW_MS);
+  const backMs = NOW_MS + 60 * MINUTE;
+  expect(factsFor(watch, backMs, backMs)).toEqual([
+    [NOW_MS + 1, blind('asleep')],
+    [backMs, WATCHING],
+  ]);
+});
+
+it('waits for the first list of a run before it calls the cluster silent', () => {
+  const watch = createGapTracker();
+  expect(watch.startGap(NOW_MS - MINUTE, 'not-running')).toHaveLength(1);
+  expect(factsFor(watch, NOW_MS, 'pending', NOW_MS)).toEqual([]);
+  const heardMs = NOW_MS + POLL_INTERVAL_MS;
+  expect(factsFor(watch, heardMs, null, NOW_MS)).toEqual([]);
+  expect(factsFor(watch, NOW_MS + TOO_OLD_MS, null, NOW_MS)).toEqual([[heardMs, blind('unanswered')]]);
+});
+
+it('that wakes to a silent cluster waits for it as at the start', () => {
+  const watch = createGapTracker();
+  factsFor(watch, NOW_MS, NOW_MS);
+  const wokeMs = NOW_MS + 60 * MINUTE;
+  expect(factsFor(watch, wokeMs, NOW_MS)).toEqual([[NOW_MS + 1, blind('asleep')]]);
+  expect(factsFor(watch, wokeMs + POLL_INTERVAL_MS, NOW_MS)).toEqual([]);
+  expect(factsFor(watch, wokeMs + 2 * POLL_INTERVAL_MS, NOW_MS)).toEqual([]);
+  expect(factsFor(watch, wokeMs + TOO_OLD_MS, NOW_MS)).toEqual([[wokeMs, blind('unanswered')]]);
+});
+
+it('begins with the first view, not with the list in it', () => {
+  expect(factsFor(createGapTracker(), NOW_MS, NOW_MS - POLL_INTERVAL_MS)).toEqual([[NOW_MS, WATCHING]]);
+});
+
+it('sees from the moment on at which a clock that was ahead is put right', () => {
+  const watch = createGapTracker();
+  factsFor(watch, NOW_MS, NOW_MS);
+  const aheadMs = NOW_MS + 3 * 24 * 60 * MINUTE;
+  factsFor(watch, aheadMs, aheadMs);
+  const rightMs = NOW_MS + 5000;
+  expect(factsFor(watch, rightMs, rightMs)).toEqual([[rightMs, WATCHING]]);
+});
+
+it('begins with no time of a clock that was ahead where nobody answers once it is put right', () => {
+  const watch = createGapTracker();
+  const aheadMs = NOW_MS + 3 * 24 * 60 * MINUTE;
+  factsFor(watch, aheadMs, null, aheadMs);
+  const rightMs = NOW_MS + 5000;
+  expect(factsFor(watch, rightMs, null)).toEqual([[rightMs, blind('unanswered')]]);
+});

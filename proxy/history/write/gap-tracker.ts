@@ -1,0 +1,78 @@
+/** Detects data gaps: periods in which the recorder could not have observed a change. */
+import { MAX_MISSED_POLLS, isFresh, staleAfterMs } from '../../domain/freshness.ts';
+import type { DataGapCause } from '../../wire/history-point.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Fact } from '../store.ts';
+import type { WatchFact } from '../stored/cluster.ts';
+
+export type GapTracker = {
+  /**
+   * Processes the next snapshot. Returns the history records for data gaps that started or ended up to its
+   * time.
+   */
+  observe(snapshot: ClusterSnapshot): Fact[];
+  startGap(lastObservedMs: number, cause: DataGapCause): Fact[];
+};
+
+const watchFact = (fromMs: number, value: WatchFact): Fact => ({ kind: 'watch', name: '', fromMs, value });
+
+export function createGapTracker(): GapTracker {
+  let state: WatchFact | null = null;
+  let stateSinceMs = Number.NEGATIVE_INFINITY;
+  let seenMs: number | null = null;
+  let wokeMs = Number.NEGATIVE_INFINITY;
+  /** When the first poll since startup completed, successfully or not. */
+  let firstPollMs: number | null = null;
+
+  /**
+   * Records the start or end of a gap. The records stay in time order, regardless of which check produced
+   * them.
+   */
+  const transition = (fromMs: number, next: WatchFact): Fact[] => {
+    if (state !== null && JSON.stringify(state) === JSON.stringify(next)) return [];
+    state = next;
+    stateSinceMs = Math.max(fromMs, stateSinceMs + 1);
+    return [watchFact(stateSinceMs, next)];
+  };
+  /** The gap starts 1 ms later, so that the last observation stays outside it. */
+  const gapAfter = (lastObservedMs: number, cause: DataGapCause): Fact[] =>
+    transition(lastObservedMs + 1, { state: 'blind', cause });
+  const detectSleep = ({ observedAtMs, rollCallIntervalMs }: ClusterSnapshot): Fact[] => {
+    const longestMs = 2 * MAX_MISSED_POLLS * rollCallIntervalMs;
+    if (seenMs === null || observedAtMs - seenMs <= longestMs) return [];
+    wokeMs = observedAtMs;
+    return gapAfter(seenMs, 'asleep');
+  };
+  const checkFreshness = (snapshot: ClusterSnapshot): Fact[] => {
+    const { observedAtMs: nowMs, watchedSinceMs } = snapshot;
+    const list = snapshot.parts.members;
+    if (list.status === 'pending') return [];
+    firstPollMs ??= nowMs;
+    if (isFresh(list, snapshot, nowMs)) {
+      // End the gap at this snapshot's time, which all its history records share. An earlier end would make
+      // the data from before the gap look valid until now.
+      return transition(nowMs, { state: 'watching' });
+    }
+    if (state?.state === 'watching') {
+      return gapAfter(list.observedAtMs ?? nowMs, 'unanswered');
+    }
+    // Wait before starting a gap, because the first poll after a system suspend may still be in progress.
+    // Data from before the first poll is valid only until the previous shutdown.
+    const waited = nowMs - Math.max(watchedSinceMs, wokeMs) > staleAfterMs(snapshot);
+    return waited ? transition(Math.max(firstPollMs, wokeMs), { state: 'blind', cause: 'unanswered' }) : [];
+  };
+
+  return {
+    observe(snapshot) {
+      // The clock was set back. Reset the state, because its timestamps are now in the future.
+      if (seenMs !== null && snapshot.observedAtMs < seenMs) {
+        [state, firstPollMs] = [null, null];
+        [stateSinceMs, wokeMs] = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
+      }
+      const facts = [...detectSleep(snapshot), ...checkFreshness(snapshot)];
+      seenMs = snapshot.observedAtMs;
+      return facts;
+    },
+    startGap: gapAfter,
+  };
+}

@@ -1,0 +1,60 @@
+/**
+ * Writes a history record for each instance that changed. There can be thousands, so they are compared only
+ * when the list has changed.
+ */
+import type { Instance } from '../../wire/instance.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { instanceKind, instanceName, memberOfInstanceKind } from '../facts.ts';
+import { type Ledger, createLedger } from './ledger.ts';
+import type { Fact } from '../store.ts';
+import { InstanceFact } from '../stored/instance.ts';
+
+/** It must be a new object whenever an instance has changed. */
+export type ListedInstances = Iterable<Instance>;
+
+export type InstanceLedgers = {
+  update(snapshot: ClusterSnapshot, listInstances: () => ListedInstances | null): void;
+  dropMember(member: string, fromMs: number): void;
+  restore(facts: readonly Fact[]): void;
+};
+
+export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedgers {
+  const ledgers = new Map<string, Ledger<Instance>>();
+  let written: ListedInstances | null = null;
+  const ledgerFor = (member: string): Ledger<Instance> => {
+    const ledger = ledgers.get(member) ?? createLedger(instanceKind(member), InstanceFact, emit);
+    ledgers.set(member, ledger);
+    return ledger;
+  };
+  return {
+    update({ rings: { instances: ring }, observedAtMs: nowMs }, listInstances) {
+      const list = ring.observedAtMs === null ? null : listInstances();
+      if (list === null || list === written) return;
+      written = list;
+      const namesByMember = new Map<string, Set<string>>();
+      for (const instance of list) {
+        const name = instanceName(instance);
+        ledgerFor(instance.location).put(name, nowMs, instance);
+        const names = namesByMember.get(instance.location) ?? new Set();
+        namesByMember.set(instance.location, names.add(name));
+      }
+      for (const [member, ledger] of ledgers) {
+        for (const name of ledger.names())
+          if (namesByMember.get(member)?.has(name) !== true) ledger.drop(name, nowMs);
+      }
+    },
+    dropMember(member, fromMs) {
+      const ledger = ledgers.get(member);
+      for (const name of ledger?.names() ?? []) ledger?.drop(name, fromMs);
+      ledgers.delete(member);
+    },
+    restore(facts) {
+      ledgers.clear();
+      written = null;
+      for (const fact of facts) {
+        const member = memberOfInstanceKind(fact.kind);
+        if (member !== null) ledgerFor(member).restore(fact);
+      }
+    },
+  };
+}

@@ -1,0 +1,323 @@
+/** Records the views of one cluster in the store and reports the recording status. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RecordedChange } from '../../wire/change.ts';
+import type { ClusterView, Delta } from '../../wire/delta.ts';
+import type { Recording } from '../../wire/history-point.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { createClockHold } from './clock-hold.ts';
+import { createGapTracker } from './gap-tracker.ts';
+import { type MemberDataSource, createRecordWriter } from './new-records.ts';
+import { type ResumeState, readResumeState } from '../resume/resume-state.ts';
+import { STORE_TIMEOUT, createJournal } from './journal.ts';
+import { createSampler } from './sampler.ts';
+import type { HistoryStore, StoreFailure } from '../store.ts';
+import { type UsageSource, createUsageSampler } from './usage-sampler.ts';
+
+const TICK_MS = 1000;
+const FLUSH_TIMEOUT_MS = 500;
+const SAMPLE_FLUSH_INTERVAL_MS = 60_000;
+/**
+ * Members are checked for changed details in rotation. A full rotation takes this many seconds, unless
+ * `MAX_DETAIL_CHECKS_PER_S` slows it down.
+ */
+const DETAIL_CYCLE_S = 10;
+const MAX_DETAIL_CHECKS_PER_S = 20;
+const READ_RETRY_MS = 5000;
+
+/** The timeout is short because this read retries one that already failed at startup. */
+const READ_TIMEOUT_MS = 2000;
+
+export type RecorderDeps = {
+  store: Pick<HistoryStore, 'write' | 'last' | 'lastChangeId' | 'at' | 'over' | 'occurrences'>;
+  cluster: string;
+  run: string;
+  memberData: MemberDataSource;
+  usage?: UsageSource;
+  /** The state read at startup, or undefined if the read failed. */
+  resumeState: ResumeState | undefined;
+  startedAtMs: number;
+  /** True if observations since `startedAtMs` could not be recorded. */
+  hasLostData?: boolean;
+  /** When a configuration reload interrupted the recording, if it did. */
+  reloadedAtMs?: number | undefined;
+  now(): number;
+  /** Receives the highest stored change ID whenever another proxy may have recorded changes. */
+  onLastChangeId(lastChangeId: number): void;
+  /**
+   * Called when the store becomes readable after failing at startup. The caller should start a new recorder,
+   * which detects the changes made in the meantime. If omitted, this recorder continues and those changes are
+   * not reported.
+   */
+  onReadable?(): void;
+  onStatusChange(recording: Recording): void;
+};
+
+export type Recorder = {
+  record(view: ClusterView, delta: Delta): void;
+  recording(): Recording;
+  /** Handles a clock jump. `byMs` is negative if the clock was set back. */
+  onClockJump(byMs: number): void;
+  /** Resolves when all views so far have been written, or after a short timeout. */
+  settled(): Promise<void>;
+  stop(): Promise<void>;
+};
+
+/** Recording writes at least every 10 s, so a gap that starts further from the reload has another cause. */
+const RELOAD_WINDOW_MS = 30_000;
+
+const causeOfPause = (lastWriteMs: number, reloadedAtMs: number | undefined): 'reloading' | 'not-running' =>
+  reloadedAtMs !== undefined && Math.abs(reloadedAtMs - lastWriteMs) <= RELOAD_WINDOW_MS
+    ? 'reloading'
+    : 'not-running';
+
+export function createRecorder(deps: RecorderDeps): Recorder {
+  const {
+    store,
+    cluster,
+    run,
+    memberData,
+    startedAtMs,
+    hasLostData = false,
+    now,
+    onLastChangeId,
+    onStatusChange,
+  } = deps;
+  let sampler = createSampler();
+  const writer = createRecordWriter(memberData);
+  const gaps = createGapTracker();
+  const sampleUsage = createUsageSampler(deps.usage);
+  let firstMs: number | null = null;
+  /** The start time of the history that already existed at startup. */
+  let earlierMs: number | null = null;
+  /** The start of the history before the first clock jump, and the sum of all jumps since. */
+  let clock: { originMs: number; offsetMs: number } | null = null;
+  /**
+   * Set if the clock has moved ahead by more than the length of a history that this process created. The
+   * clock is then assumed to have been behind from the start, so the earlier timestamps are invalid.
+   */
+  let behindMs: number | null = null;
+  let failure: StoreFailure | null = null;
+  let failingSinceMs: number | null = null;
+  let snapshot: ClusterSnapshot | null = null;
+  /** False while the state of the store is unknown. Observations cannot be written during that time. */
+  let isSynced = false;
+  /**
+   * True once the store may contain batches from this recorder. A new recorder would then reuse their
+   * sequence numbers.
+   */
+  let hasSynced = false;
+  let stopped = false;
+  /**
+   * Changes that probes detected before the first member list was fetched. They are written together with the
+   * member records, which need that list. Otherwise they could be detected and reported again after a
+   * restart.
+   */
+  let deferredChanges: RecordedChange[] = [];
+
+  let lastMs = Number.NEGATIVE_INFINITY;
+  let latestMs = Number.NEGATIVE_INFINITY;
+  /** The time of the last view. Unlike `lastMs`, it is never taken from the store. */
+  let seenMs = Number.NEGATIVE_INFINITY;
+  let sampledAtMs = startedAtMs;
+  /**
+   * History is looked up by time, so records written while the clock was ahead would hide newer ones. All
+   * records are therefore rewritten when the clock is set back, and again when it catches up.
+   */
+  const handleClockChange = (nowMs: number): void => {
+    const isBack = nowMs < lastMs;
+    const hasCaughtUp = lastMs < latestMs && nowMs >= latestMs;
+    if (isBack && Number.isFinite(seenMs)) hold.add(seenMs, { samples: sampler.drainAll() });
+    [lastMs, seenMs] = [nowMs, nowMs];
+    latestMs = Math.max(latestMs, nowMs);
+    if (isBack || hasCaughtUp) writer.restore([]);
+    if (!isBack && !hold.returnsAt(nowMs)) return;
+    // The old sampler would ignore samples until the clock had caught up, or add them to earlier history.
+    sampler = createSampler();
+    sampledAtMs = nowMs;
+  };
+
+  const recording = (): Recording => ({
+    state: failure === null ? 'recording' : 'failing',
+    sinceMs: failure === null ? null : failingSinceMs,
+    reason: failure?.message ?? null,
+    firstMs,
+  });
+  const recover = (): void => {
+    if (failure === null) return;
+    failure = null;
+    failingSinceMs = null;
+    onStatusChange(recording());
+  };
+  const fail = (next: StoreFailure): void => {
+    // Another proxy is recording, so this is not a failure.
+    if (next.kind === 'elsewhere') {
+      recover();
+      return;
+    }
+    const previous = failure;
+    failure = next;
+    failingSinceMs ??= snapshot?.observedAtMs ?? now();
+    if (previous === null) onStatusChange(recording());
+  };
+  const journal = createJournal({
+    store,
+    cluster,
+    run,
+    onWritten(atMs) {
+      firstMs = Math.min(firstMs ?? atMs, atMs);
+      recover();
+    },
+    onFailure: fail,
+    onOverflow() {
+      isSynced = false;
+    },
+  });
+
+  const hold = createClockHold(journal, (atMs) => {
+    firstMs = Math.min(firstMs ?? atMs, atMs);
+  });
+
+  const resume = (resumeState: ResumeState): void => {
+    [isSynced, hasSynced] = [true, true];
+    writer.restore(resumeState?.facts ?? [], resumeState?.ended);
+    firstMs = resumeState?.last.firstMs ?? null;
+    journal.resumeAfter(resumeState?.last.atMs);
+    if (resumeState === null) return;
+    const { last } = resumeState;
+    // If the store has timestamps in the future, the clock was set back and the history records must be
+    // rewritten.
+    if (resumeState.latestMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, resumeState.latestMs];
+    const before = last.atMs < startedAtMs;
+    const gapFacts = before ? gaps.startGap(last.atMs, causeOfPause(last.atMs, deps.reloadedAtMs)) : [];
+    const lostMs = snapshot !== null || hasLostData ? Math.max(last.atMs, startedAtMs) : null;
+    const lost = lostMs === null ? [] : gaps.startGap(lostMs, 'not-recorded');
+    if (lostMs !== null || before)
+      journal.add(snapshot?.observedAtMs ?? lostMs ?? last.atMs, { facts: [...gapFacts, ...lost] });
+  };
+
+  let reading = false;
+  let readTimer: NodeJS.Timeout | undefined;
+  let readAtMs = Number.NEGATIVE_INFINITY;
+  const retryRead = async (): Promise<void> => {
+    if (reading || journal.isWriting() || now() - readAtMs < READ_RETRY_MS) return;
+    reading = true;
+    readAtMs = now();
+    readTimer = setTimeout(() => fail(STORE_TIMEOUT), READ_TIMEOUT_MS);
+    const resumeState = await readResumeState(store, cluster);
+    const lastId = await store.lastChangeId();
+    clearTimeout(readTimer);
+    reading = false;
+    if (stopped) return;
+    if (!resumeState.ok) fail(resumeState.error);
+    else if (!lastId.ok) fail(lastId.error);
+    else {
+      onLastChangeId(lastId.value);
+      if (hasSynced || deps.onReadable === undefined) resume(resumeState.value);
+      else {
+        recover();
+        deps.onReadable();
+      }
+    }
+  };
+
+  let next = 0;
+  const checkNextMembers = (): void => {
+    if (snapshot === null || snapshot.parts.members.status === 'pending') return;
+    const { members } = snapshot;
+    const count = Math.min(Math.ceil(members.length / DETAIL_CYCLE_S), MAX_DETAIL_CHECKS_PER_S);
+    const due = Array.from({ length: count }, (_, index) => members[(next + index) % members.length]);
+    next = members.length === 0 ? 0 : (next + count) % members.length;
+    const names = due.flatMap((member) => member?.server_name ?? []);
+    const facts = writer.recordDetails(names, snapshot);
+    if (facts.length > 0) hold.add(snapshot.observedAtMs, { facts });
+  };
+
+  /** The history starts with the first member list, because there is no data to show before it. */
+  const hasStarted = (): boolean =>
+    firstMs !== null || (snapshot?.parts.members.observedAtMs ?? null) !== null;
+
+  const tick = (): void => {
+    if (!isSynced) {
+      void retryRead();
+      return;
+    }
+    checkNextMembers();
+    // Usage is stamped with the current time, which may have been set back since the last view.
+    if (snapshot !== null && hasStarted() && now() >= seenMs) {
+      const usage = sampleUsage(now());
+      if (usage.length > 0) hold.add(snapshot.observedAtMs, { usage });
+    }
+    if (now() - sampledAtMs < SAMPLE_FLUSH_INTERVAL_MS || snapshot === null || !hasStarted()) return;
+    sampledAtMs = now();
+    hold.add(snapshot.observedAtMs, { samples: sampler.ended(now()) });
+  };
+  const ticking = setInterval(tick, TICK_MS);
+
+  const setStart = (atMs: number): void => {
+    firstMs = atMs;
+    journal.setStart(atMs);
+  };
+
+  if (deps.resumeState !== undefined) resume(deps.resumeState);
+  earlierMs = firstMs;
+
+  return {
+    record(view, delta) {
+      ({ snapshot } = view);
+      if (stopped || !isSynced || !hasStarted()) return;
+      const { observedAtMs: nowMs } = snapshot;
+      handleClockChange(nowMs);
+      const gapFacts = gaps.observe(snapshot);
+      const { facts, occurrences } = writer.recordView(view, delta);
+      const detected = [...deferredChanges, ...delta.changes.toReversed()];
+      deferredChanges = snapshot.parts.members.status === 'pending' ? detected : [];
+      for (const member of membersWithNewSamples(snapshot, delta)) {
+        sampler.add(member, nowMs, () => memberData.detail(member.server_name));
+      }
+      const changes = deferredChanges.length > 0 ? [] : detected;
+      hold.add(nowMs, { facts: [...gapFacts, ...facts], changes, occurrences });
+    },
+    recording,
+    onClockJump(byMs) {
+      if (firstMs === null) return;
+      clock ??= { originMs: earlierMs ?? firstMs, offsetMs: 0 };
+      clock.offsetMs += byMs;
+      const { originMs, offsetMs } = clock;
+      if (behindMs !== null) {
+        // If the forward jump is reverted, the clock was correct originally.
+        if (offsetMs >= behindMs / 2) return;
+        behindMs = null;
+        setStart(originMs);
+      } else if (earlierMs === null && byMs > 0 && offsetMs > Math.abs(now() - offsetMs - originMs)) {
+        behindMs = offsetMs;
+        setStart(now());
+      } else if (firstMs < originMs && now() - byMs < originMs && originMs <= now()) {
+        // The clock has returned from a time before the history.
+        setStart(originMs);
+      }
+    },
+    async settled() {
+      if (isSynced) await Promise.race([journal.flush(), sleep(FLUSH_TIMEOUT_MS, undefined, { ref: false })]);
+    },
+    async stop() {
+      stopped = true;
+      clearInterval(ticking);
+      clearTimeout(readTimer);
+      if (isSynced && snapshot !== null && hasStarted())
+        hold.add(snapshot.observedAtMs, { samples: sampler.drainAll() });
+      if (isSynced) hold.release();
+      await journal.flush();
+      journal.stop();
+    },
+  };
+}
+
+function membersWithNewSamples({ members }: ClusterSnapshot, delta: Delta): ClusterSnapshot['members'] {
+  const named = new Set([
+    ...Object.keys(delta.pulses),
+    ...Object.keys(delta.probes),
+    ...Object.keys(delta.vitals),
+  ]);
+  for (const { server_name } of delta.members) named.add(server_name);
+  return members.filter(({ server_name }) => named.has(server_name));
+}
