@@ -22,7 +22,7 @@ const STEPS: readonly (readonly Step[])[] = [
 
 const signal = untilInterrupted();
 const results = await Promise.all(STEPS.map(runInOrder));
-const titlesWith = (outcome: Outcome): string[] =>
+const titlesWith = (outcome: CheckStatus): string[] =>
   results.flat().flatMap((result) => (result.outcome === outcome ? [result.title] : []));
 const failed = titlesWith('FAILED');
 
@@ -35,8 +35,8 @@ const totals = {
 process.stdout.write(`\n${formatTotals(totals)}\n`);
 process.exitCode = failed.length > 0 ? 1 : 0;
 
-type Outcome = 'passed' | 'skipped' | 'FAILED';
-type Result = { title: string; outcome: Outcome };
+type CheckStatus = 'passed' | 'skipped' | 'FAILED';
+type Result = { title: string; outcome: CheckStatus };
 
 async function runInOrder(steps: readonly Step[]): Promise<Result[]> {
   const done: Result[] = [];

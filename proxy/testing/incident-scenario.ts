@@ -13,7 +13,7 @@ import {
 } from '../domain/testing/snapshots.ts';
 import {
   type Context,
-  type Outcome,
+  type IncidentTransition,
   acknowledge,
   initialState,
   step,
@@ -137,7 +137,13 @@ export class Scenario {
     });
   }
 
-  apply({ state, changed, incidents, alerts, messages }: Outcome): (AlertMessage & { channel: string })[] {
+  apply({
+    state,
+    changed,
+    incidents,
+    alerts,
+    messages,
+  }: IncidentTransition): (AlertMessage & { channel: string })[] {
     this.state = state;
     if (changed) this.#stored = JSON.stringify(state);
     for (const incident of incidents) this.incidents.set(incident.id, incident);

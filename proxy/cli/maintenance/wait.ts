@@ -11,7 +11,7 @@ import { findRun, readRun } from './runs-client.ts';
 
 /** Only `ready` is 0, so that `while member=$(rollcall maintenance wait)` ends with the run. */
 const EXIT_CODES = { ready: EXIT.ok, done: 3, paused: 4, aborted: 5, timeout: 6 } as const;
-type Outcome = keyof typeof EXIT_CODES;
+type WaitEnding = keyof typeof EXIT_CODES;
 
 export type WaitOptions = {
   given: CommandArgs;
@@ -64,12 +64,12 @@ const canBecomeReady = ({ members, current }: MaintenanceRun, member: string): b
   member === current &&
   members.some(({ name, step }) => name === member && ['gates', 'evacuating', 'ready'].includes(step));
 
-function outcomeOf({ state, members, current }: MaintenanceRun): Outcome | null {
+function outcomeOf({ state, members, current }: MaintenanceRun): WaitEnding | null {
   if (state !== 'running') return state;
   return members.find(({ name }) => name === current)?.step === 'ready' ? 'ready' : null;
 }
 
-function outputOf(outcome: Outcome, run: MaintenanceReport, isJson: boolean): Output {
+function outputOf(outcome: WaitEnding, run: MaintenanceReport, isJson: boolean): Output {
   const member = outcome === 'ready' ? run.current : null;
   const name = formatLines(member === null ? [] : [member]);
   return {

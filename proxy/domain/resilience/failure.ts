@@ -10,7 +10,7 @@ import type { Prediction, ResilienceInput } from './types.ts';
 
 type Subject = Pick<FailureScenario, 'kind' | 'name' | 'members'>;
 type Quorum = FailureScenario['quorum'];
-type Outcome = Prediction['outcomes'][number];
+type HealingVariant = Prediction['outcomes'][number];
 
 export function predictFailure(input: ResilienceInput, failed: readonly string[]): Prediction {
   const members = [...new Set(failed)];
@@ -49,7 +49,7 @@ function outcomesOf(
   failed: readonly string[],
   quorum: Quorum,
   crash: LeaderCrash | null,
-): Outcome[] {
+): HealingVariant[] {
   const moves = listMoves(cluster, failed);
   const { state, source } = cluster.healing;
   if (cluster.isStandalone)
@@ -60,7 +60,8 @@ function outcomesOf(
     ];
 
   const doubt = quorum.state === 'unknown' ? 'Healing needs quorum, which may be lost.' : null;
-  const healed = (): Outcome => summarize(true, withHealing(moves, cluster, crash?.reason ?? doubt), crash);
+  const healed = (): HealingVariant =>
+    summarize(true, withHealing(moves, cluster, crash?.reason ?? doubt), crash);
   if (state === 'on') return [healed()];
   const reason =
     source === 'version'
@@ -76,7 +77,7 @@ function summarize(
   healing: boolean,
   { instances, overloads }: Effects,
   crash: LeaderCrash | null = null,
-): Outcome {
+): HealingVariant {
   const staysDown = [...Map.groupBy(instances, ({ cause }) => cause)]
     .flatMap(([cause, { length }]) => (cause === null ? [] : { cause, count: length }))
     .toSorted((a, b) => b.count - a.count || a.cause.localeCompare(b.cause));

@@ -11,7 +11,7 @@ import type { Failure, Member } from '../../wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE, type StartedOperation, actAs } from './acting.ts';
 import { type Counter, createCounter } from './counter.ts';
 import { followOperation } from './follow.ts';
-import { DONE, type Outcome, outcomeOfFailure } from './outcome.ts';
+import { DONE, type ActionOutcome, outcomeOfFailure } from './outcome.ts';
 import { awaitRemoval, trackRemoval } from './removal.ts';
 import { inferSuccess, readResult } from './run-result.ts';
 import { type Step, hasStepPerInstance } from './steps.ts';
@@ -84,7 +84,7 @@ export class Execution {
     return this.finish({ state: 'unknown', message: 'Rollcall was stopped before the cluster responded.' });
   }
 
-  async finish(outcome: Outcome): Promise<void> {
+  async finish(outcome: ActionOutcome): Promise<void> {
     const { now, signal, onEnd, save } = this.#deps;
     const stored = this.#stored;
     const endedAtMs = now();
@@ -123,7 +123,7 @@ export class Execution {
     await this.finish(isAbandoned ? this.#abandon() : outcome);
   }
 
-  #abandon(): Outcome {
+  #abandon(): ActionOutcome {
     this.#countStep();
     const { stepsLeft } = this.#stored;
     const steps = stepsLeft === 1 ? '1 remaining step was' : `${stepsLeft} remaining steps were`;
@@ -165,7 +165,7 @@ export class Execution {
   }
 
   /** Waits for the operation to end. Returns null if Rollcall shuts down first. */
-  async #awaitOperation(id: string | null): Promise<Outcome | null> {
+  async #awaitOperation(id: string | null): Promise<ActionOutcome | null> {
     const stored = this.#stored;
     const { cluster, now, pollIntervalMs, signal } = this.#deps;
     if (!this.#mustFollow(id)) return DONE;

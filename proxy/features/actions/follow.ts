@@ -6,7 +6,7 @@ import type { Result } from '../../util/result.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { Acting } from './acting.ts';
-import type { Outcome } from './outcome.ts';
+import type { ActionOutcome } from './outcome.ts';
 
 /** This timeout is longer than a leader election or a member restart takes. */
 const UNREACHABLE_TIMEOUT_MS = 2 * MINUTE_MS;
@@ -42,7 +42,7 @@ export type FollowDeps = {
 };
 
 /** Returns null if Rollcall stops before the operation ends. */
-export async function followOperation(id: string, deps: FollowDeps): Promise<Outcome | null> {
+export async function followOperation(id: string, deps: FollowDeps): Promise<ActionOutcome | null> {
   const { acting, observedOperation, wentDown, isDoneByNow, onPoll, now, maxIntervalMs, signal } = deps;
   const startedMs = now();
   let lastResponseMs = startedMs;
@@ -92,7 +92,7 @@ const CERTIFICATE_REMOVED = 'the actions certificate is no longer configured.';
 const SUCCESS = 200;
 const CANCELED = 401;
 
-function outcomeOf({ status_code, status, err }: Operation): Outcome {
+function outcomeOf({ status_code, status, err }: Operation): ActionOutcome {
   if (status_code === SUCCESS) return { state: 'done', message: null };
   if (err !== '') return { state: 'failed', message: err };
   return { state: 'failed', message: status_code === CANCELED ? 'The operation was canceled.' : status };

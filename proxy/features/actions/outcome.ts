@@ -1,8 +1,8 @@
 import type { Failure, FailureKind } from '../../wire/snapshot.ts';
 
-export type Outcome = { state: 'done' | 'failed' | 'unknown'; message: string | null };
+export type ActionOutcome = { state: 'done' | 'failed' | 'unknown'; message: string | null };
 
-export const DONE: Outcome = { state: 'done', message: null };
+export const DONE: ActionOutcome = { state: 'done', message: null };
 
 /** Failures in which the request never reached the server. */
 const NOT_DELIVERED: ReadonlySet<FailureKind> = new Set([
@@ -15,7 +15,7 @@ const NOT_DELIVERED: ReadonlySet<FailureKind> = new Set([
 /** Failures in which the server may still have received and executed the request. */
 const NO_RESPONSE: ReadonlySet<FailureKind> = new Set(['timeout', 'reset', 'garbage']);
 
-export function outcomeOfFailure({ kind, message }: Failure): Outcome {
+export function outcomeOfFailure({ kind, message }: Failure): ActionOutcome {
   if (NO_RESPONSE.has(kind))
     return { state: 'unknown', message: `The server did not respond, so the result is unknown: ${message}` };
   return {

@@ -4,7 +4,7 @@ import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import { type Result, err } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE } from './acting.ts';
-import { DONE, type Outcome, outcomeOfFailure } from './outcome.ts';
+import { DONE, type ActionOutcome, outcomeOfFailure } from './outcome.ts';
 
 type RemovalResponse = Promise<Result<unknown, Failure>>;
 
@@ -42,7 +42,7 @@ export async function awaitRemoval(
   runId: string,
   member: string,
   deps: RemovalDeps,
-): Promise<Outcome | null> {
+): Promise<ActionOutcome | null> {
   const response = await responses.get(runId);
   if (deps.signal.aborted) return null;
   if (response === undefined) return checkMemberList(member, 'Rollcall was restarted', deps);
@@ -52,7 +52,11 @@ export async function awaitRemoval(
   return checkMemberList(member, `The connection ended (${response.error.message})`, deps);
 }
 
-async function checkMemberList(member: string, cause: string, deps: RemovalDeps): Promise<Outcome | null> {
+async function checkMemberList(
+  member: string,
+  cause: string,
+  deps: RemovalDeps,
+): Promise<ActionOutcome | null> {
   const { acting, now, pollIntervalMs, signal } = deps;
   const deadlineMs = now() + SETTLE_MS;
   const lead = `${cause} before the server responded`;

@@ -5,7 +5,7 @@ import type { ActionRun } from '../../wire/action.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { Acting } from './acting.ts';
 import { isDoneByNow } from './done-by-now.ts';
-import type { Outcome } from './outcome.ts';
+import type { ActionOutcome } from './outcome.ts';
 import type { StoredRun } from './stored-run.ts';
 import {
   type InstanceStates,
@@ -29,7 +29,7 @@ export type RunResult = Partial<Pick<ActionRun, 'instances' | 'stopped' | 'progr
 export async function readResult(
   acting: Acting,
   { run, plan }: StoredRun,
-  { state }: Outcome,
+  { state }: ActionOutcome,
   lastSeen: InstanceStates,
 ): Promise<RunResult> {
   const { action } = run;

@@ -16,7 +16,7 @@ import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { mergeStates } from './merge-states.ts';
 import {
   type Context,
-  type Outcome,
+  type IncidentTransition,
   acknowledge,
   adoptAlerts,
   closeIncident,
@@ -85,7 +85,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
     buffer.put(changed.map((alert) => alertRecord(publicAlert(alert))));
   };
 
-  const apply = (row: StoredClusterState, outcome: Outcome, hasOtherChanges = false): void => {
+  const apply = (row: StoredClusterState, outcome: IncidentTransition, hasOtherChanges = false): void => {
     const next = { ...row, state: outcome.state };
     if (outcome.changed || hasOtherChanges) saveRow({ ...next, revision: row.revision + 1, writer });
     else rows.set(row.cluster, next);
@@ -93,7 +93,11 @@ export function createTracker(deps: TrackerDeps): Tracker {
     buffer.put(outcome.incidents.filter(({ endedAtMs }) => endedAtMs !== null).flatMap(incidentRecords));
     for (const addressed of outcome.messages) notify({ ...addressed, ...incidentOf(outcome) });
   };
-  const endDuplicate = (outcome: Outcome, alertIds: string[], keptId: string | undefined): void => {
+  const endDuplicate = (
+    outcome: IncidentTransition,
+    alertIds: string[],
+    keptId: string | undefined,
+  ): void => {
     const { alerts: changed, messages } = outcome;
     const listedOn = keptId === undefined ? incidentOf(outcome) : { incident: keptId };
     saveAlerts(changed.filter(({ id, endedAtMs }) => endedAtMs !== null && alertIds.includes(id)));
@@ -104,7 +108,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
         notify({ channel, message, ...listedOn });
     }
   };
-  const advance = (row: StoredClusterState, run: (state: IncidentState) => Outcome): void => {
+  const advance = (row: StoredClusterState, run: (state: IncidentState) => IncidentTransition): void => {
     const stepped = row.duplicates.map(({ state, alertIds }) => ({ outcome: run(state), alertIds }));
     for (const { outcome, alertIds } of stepped) endDuplicate(outcome, alertIds, row.state.incident?.id);
     const duplicates = stepped.flatMap(({ outcome: { state }, alertIds }) =>
@@ -212,7 +216,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
   }
 }
 
-function incidentOf({ state, incidents }: Outcome): Pick<StoredMessage, 'incident'> {
+function incidentOf({ state, incidents }: IncidentTransition): Pick<StoredMessage, 'incident'> {
   const incident = state.incident ?? incidents[0];
   return incident === undefined ? {} : { incident: incident.id };
 }

@@ -73,7 +73,7 @@ const Run = z.object({
   maintenanceRun: z.exactOptional(text),
 });
 
-const Outcome = z.enum([
+const StoredInstanceOutcome = z.enum([
   'deleted',
   'fails',
   'unknown',
@@ -89,7 +89,7 @@ export const StoredActionRun = z.object({
   cluster: text,
   run: Run,
   asker: z.object({ name: textOrNull, by: StoredAuthMethod, address: text }),
-  plan: z.optional(z.array(z.extend(InstanceState, { outcome: Outcome, moves: z.boolean() }))),
+  plan: z.optional(z.array(z.extend(InstanceState, { outcome: StoredInstanceOutcome, moves: z.boolean() }))),
   /** Earlier Rollcall versions stored this field instead of `plan`. */
   fated: z._default(
     z.array(z.object({ fate: z.enum(['moves', 'restarts', 'stops', 'starts']), instance: InstanceState })),

@@ -28,21 +28,25 @@ import { turnsOf, viewOf } from './views.ts';
 import { within } from './within.ts';
 
 type Rejection = { status: 400 | 404 | 409 | 503; error: ApiError };
-type Outcome<T> = Promise<Result<T, Rejection>>;
+type MaintenanceResult<T> = Promise<Result<T, Rejection>>;
 
 export type Maintenance = {
-  plan(cluster: Cluster, members: string[]): Outcome<MaintenancePlan>;
+  plan(cluster: Cluster, members: string[]): MaintenanceResult<MaintenancePlan>;
   /** Repeating a request with the same `id` returns the existing run. */
-  start(cluster: Cluster, request: MaintenanceRequest, requester: Requester): Outcome<MaintenanceRun>;
+  start(
+    cluster: Cluster,
+    request: MaintenanceRequest,
+    requester: Requester,
+  ): MaintenanceResult<MaintenanceRun>;
   /** Newest first. */
-  list(cluster: Cluster): Outcome<MaintenanceRun[]>;
-  report(cluster: Cluster, id: string): Outcome<MaintenanceReport>;
+  list(cluster: Cluster): MaintenanceResult<MaintenanceRun[]>;
+  report(cluster: Cluster, id: string): MaintenanceResult<MaintenanceReport>;
   command(
     cluster: Cluster,
     id: string,
     command: MaintenanceCommand,
     requester: Requester,
-  ): Outcome<MaintenanceRun>;
+  ): MaintenanceResult<MaintenanceRun>;
 };
 
 export type MaintenanceDeps = ConsentDeps & { runs: LatestRuns; store: RollingStore; audit: Audit };
@@ -98,7 +102,7 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
         err({ kind: 'failed', message: 'the database is not responding' }));
 
   /** Reads from the store, because another proxy may have just changed the run. */
-  const find = async (cluster: Cluster, id: string): Outcome<RollingRun | undefined> => {
+  const find = async (cluster: Cluster, id: string): MaintenanceResult<RollingRun | undefined> => {
     if (!z.uuid().safeParse(id).success) return ok(undefined);
     const reloaded = await reload(cluster);
     if (!reloaded.ok) return err(notRead(reloaded.error));
@@ -133,7 +137,7 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
     id: string,
     command: MaintenanceCommand,
     requester: Requester,
-  ): Outcome<RollingRun> => {
+  ): MaintenanceResult<RollingRun> => {
     for (let attempt = 1; ; attempt += 1) {
       const found = await find(cluster, id);
       if (!found.ok) return found;

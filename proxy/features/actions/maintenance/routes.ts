@@ -25,8 +25,8 @@ import type { Maintenance } from './maintenance.ts';
 
 export type MaintenanceRoutesDeps = { maintenance: Maintenance; clusters: Clusters; access: Authenticator };
 
-type Outcome = Result<object, { status: number; error: ApiError }>;
-type Handler = (request: FastifyRequest, cluster: Cluster) => Outcome | Promise<Outcome>;
+type RouteResult = Result<object, { status: number; error: ApiError }>;
+type Handler = (request: FastifyRequest, cluster: Cluster) => RouteResult | Promise<RouteResult>;
 
 const BASE = '/api/clusters/:cluster/maintenance';
 /** Large enough for the names of 1,000 members. */
@@ -166,13 +166,13 @@ export function registerMaintenance(app: FastifyInstance, deps: MaintenanceRoute
   );
 }
 
-function denial(request: FastifyRequest, cluster: Cluster): Outcome | null {
+function denial(request: FastifyRequest, cluster: Cluster): RouteResult | null {
   const refusal = refusalFor(viewerOf(request), cluster);
   return refusal === null ? null : err({ status: 403, error: actionsDenied(refusal) });
 }
 
-function missingField({ command, member, gates }: MaintenanceCommand): Outcome | null {
-  const missing = (field: string, remedy: string): Outcome =>
+function missingField({ command, member, gates }: MaintenanceCommand): RouteResult | null {
+  const missing = (field: string, remedy: string): RouteResult =>
     err({
       status: 400,
       error: apiError('bad-request', `The command "${command}" requires "${field}".`, remedy),

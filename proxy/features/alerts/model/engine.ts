@@ -42,7 +42,7 @@ export type Context = {
 };
 
 /** `incidents` and `alerts` list only those that changed. `changed` is true if the state must be stored. */
-export type Outcome = {
+export type IncidentTransition = {
   state: IncidentState;
   changed: boolean;
   incidents: Incident[];
@@ -61,7 +61,11 @@ export const initialState = (cluster: string): IncidentState => ({
   remindFromMs: 0,
 });
 
-function outcomeOf(before: IncidentState, state: IncidentState, results: Partial<Outcome> = {}): Outcome {
+function outcomeOf(
+  before: IncidentState,
+  state: IncidentState,
+  results: Partial<IncidentTransition> = {},
+): IncidentTransition {
   // A cluster without problems needs no stored state, so its name alone is not a change.
   const changed = !isDeepStrictEqual({ ...before, name: state.name }, state);
   return { state, changed, incidents: [], alerts: [], messages: [], ...results };
@@ -119,7 +123,7 @@ function apply(
   changes: Changes,
   situation: Situation | null,
   context: Context,
-): Outcome {
+): IncidentTransition {
   const { nowMs, settings } = context;
   const record = updateRecord(
     state,
@@ -181,7 +185,7 @@ function advance(
   upgraded: IncidentState,
   snapshot: ClusterSnapshot,
   context: Context,
-): Outcome {
+): IncidentTransition {
   const {
     nowMs,
     settings: { afterMs },
@@ -201,7 +205,7 @@ function advance(
 }
 
 /** Advances the state with the cluster's latest snapshot. Call it about once a second. */
-export function step(before: IncidentState, snapshot: ClusterSnapshot, context: Context): Outcome {
+export function step(before: IncidentState, snapshot: ClusterSnapshot, context: Context): IncidentTransition {
   const { nowMs, settings, publicUrl } = context;
   const news = announceRun(before.announced ?? [], snapshot, settings.channels, publicUrl, nowMs);
   const state = {
@@ -217,7 +221,7 @@ export function acknowledge(
   before: IncidentState,
   { by, comment }: Pick<Acknowledgment, 'by' | 'comment'>,
   context: Context,
-): Outcome {
+): IncidentTransition {
   if (before.incident === null) return outcomeOf(before, before);
   const { nowMs: atMs, settings } = context;
   const acknowledgment = { atMs, by, comment };
@@ -238,7 +242,7 @@ export function acknowledge(
 }
 
 /** Closes the incident of a cluster that was removed from the configuration, since it can never resolve. */
-export function closeIncident(before: IncidentState, context: Context): Outcome {
+export function closeIncident(before: IncidentState, context: Context): IncidentTransition {
   const state = upgradeState(before, context.settings.channels);
   const ended = state.problems
     .filter(({ isOpen }) => isOpen)

@@ -6,7 +6,7 @@ import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';
 import { type AdminClient, listOf, query } from './client.ts';
 
-type Outcome<T> = Promise<Result<T, EnrollFailure>>;
+type TrustStoreResult<T> = Promise<Result<T, EnrollFailure>>;
 
 /** `revokePath` is set while the client has a token that it has not used. */
 type TrustEntry = { name: string; revokePath: string | null };
@@ -20,13 +20,13 @@ type TokenFields = z.infer<typeof TokenFields>;
 
 /** A kind of read-only client that the server can issue tokens for. */
 export type TrustMethod = {
-  list(client: AdminClient): Outcome<TrustEntry[]>;
-  issue(client: AdminClient, name: string): Outcome<TokenFields>;
+  list(client: AdminClient): TrustStoreResult<TrustEntry[]>;
+  issue(client: AdminClient, name: string): TrustStoreResult<TokenFields>;
   /** The client arguments that revoke a pending token. `remote` is empty or ends with a colon. */
   revokeArguments(remote: string, name: string): string;
 };
 
-const get = <T>(client: AdminClient, path: string, schema: z.ZodType<T>): Outcome<T> =>
+const get = <T>(client: AdminClient, path: string, schema: z.ZodType<T>): TrustStoreResult<T> =>
   query(client, { method: 'GET', path: `${path}?recursion=1` }, schema);
 
 const Named = z.object({ name: z.string() });
@@ -98,7 +98,7 @@ const isViewerOnly = ({ permissions }: z.infer<typeof Group>): boolean =>
   );
 
 /** Existing groups are never edited, because that would change the access of their other members. */
-async function ensureViewerGroup(client: AdminClient): Outcome<string> {
+async function ensureViewerGroup(client: AdminClient): TrustStoreResult<string> {
   const groups = await get(client, GROUPS, listOf(Group));
   if (!groups.ok) return groups;
   const usable = groups.value.find((group) => OWN_GROUP_NAME.test(group.name) && isViewerOnly(group));
@@ -110,7 +110,10 @@ async function ensureViewerGroup(client: AdminClient): Outcome<string> {
   return created.ok ? ok(name) : created;
 }
 
-export async function trustMetricsCertificate(client: AdminClient, certPem: string): Outcome<unknown> {
+export async function trustMetricsCertificate(
+  client: AdminClient,
+  certPem: string,
+): TrustStoreResult<unknown> {
   const certificates = await get(client, '/1.0/certificates', listOf(Named));
   if (!certificates.ok) return certificates;
   const taken = certificates.value.map(({ name }) => name);

@@ -18,7 +18,7 @@ import { type Result, err, ok } from '../../../../util/result.ts';
 import type { Failure } from '../../../../wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE, actAs } from '../../acting.ts';
 import { at } from '../../requests.ts';
-import type { Outcome } from './types.ts';
+import type { StepCheck } from './types.ts';
 
 /** The cluster's calls apply their own deadline. */
 const OPTIONS = { deadlineMs: 0 };
@@ -73,7 +73,7 @@ export async function readUptime(
 export const notResponding = (member: string, { kind }: Failure): string =>
   `${member} is not responding (${failureLabel(kind)}).`;
 
-export const failed = (message: string): Outcome => ({ ok: false, message });
+export const failed = (message: string): StepCheck => ({ ok: false, message });
 
 /** The certificate has no access, or the project was deleted. Retrying would not help. */
 const isOutOfReach = ({ kind }: Failure): boolean => kind === 'forbidden' || kind === 'not-found';
@@ -97,8 +97,8 @@ async function listNetworks(cluster: Cluster, member: string): Promise<Result<Re
 }
 
 /** LXD rejects a restore until every storage pool and the networks of all projects have started on the member. */
-export async function checkResources(cluster: Cluster, member: string): Promise<Outcome> {
-  const unreadable = ({ message }: Failure): Outcome =>
+export async function checkResources(cluster: Cluster, member: string): Promise<StepCheck> {
+  const unreadable = ({ message }: Failure): StepCheck =>
     failed(`The pools and networks of ${member} could not be read: ${message}`);
   const client = clientOf(cluster, member);
   const [pools, networks] = await Promise.all([

@@ -5,9 +5,9 @@ import { isLeader } from '../../../../domain/database/roles.ts';
 import { listNames } from '../../preview/findings.ts';
 import { readBackups } from '../../preview/read-backups.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
-import type { Outcome } from './types.ts';
+import type { StepCheck } from './types.ts';
 
-export async function checkReadiness(cluster: Cluster, member: string): Promise<Outcome> {
+export async function checkReadiness(cluster: Cluster, member: string): Promise<StepCheck> {
   const server = await readServer(cluster, member);
   if (!server.ok)
     return failed(`${notResponding(member, server.error)} Check that its host and daemon are running.`);
@@ -28,7 +28,7 @@ export async function checkReadiness(cluster: Cluster, member: string): Promise<
  * A backup can appear after the gates have passed, for example while `lxc export` runs. Only a backup that was
  * seen delays the restore, because this check cannot be overridden.
  */
-async function checkBackups(cluster: Cluster, member: string): Promise<Outcome> {
+async function checkBackups(cluster: Cluster, member: string): Promise<StepCheck> {
   const reader = readerOf(cluster);
   const instances = await reader.instances();
   const displaced = (instances.ok ? instances.value : []).filter(

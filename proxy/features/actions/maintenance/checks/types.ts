@@ -52,7 +52,7 @@ export type Reboot = {
 };
 
 /** The result of a check that can be repeated until it passes. `message` gives the reason and the fix. */
-export type Outcome = { ok: true } | { ok: false; message: string };
+export type StepCheck = { ok: true } | { ok: false; message: string };
 
 /** The times of one member's turn, on the proxy's clock. */
 export type Turn = {

@@ -6,13 +6,13 @@ import { isRunningStatus } from '../../../../domain/instances/instance-expectati
 import { listNames } from '../../preview/findings.ts';
 import { listInstances } from './instances.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
-import type { Baseline, Outcome } from './types.ts';
+import type { Baseline, StepCheck } from './types.ts';
 
 export async function verifyMember(
   cluster: Cluster,
   member: string,
   { running }: Baseline,
-): Promise<Outcome> {
+): Promise<StepCheck> {
   const [server, members] = await Promise.all([readServer(cluster, member), readerOf(cluster).members()]);
   if (!server.ok)
     return failed(`${notResponding(member, server.error)} Check that its host and daemon are running.`);
