@@ -79,3 +79,6 @@ export function summaryLines(results: readonly InvariantResult[]): string[] {
     ),
   ];
 }
+
+export const allViolations = (seed: number, result: RunResult): string[] =>
+  result.invariants.flatMap(({ invariant }) => violationLines(seed, result, invariant));

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { enforcedViolations } from './enforced.ts';
+import { allViolations } from './output.ts';
 import { scenarioOf } from './generate.ts';
 import { seedRange } from './options.ts';
 import { Runner } from './runner.ts';
@@ -7,6 +7,6 @@ import { Runner } from './runner.ts';
 const runner = new Runner();
 afterAll(() => runner.close());
 
-test.each(seedRange(13, 50))('seed %i violates no enforced invariant', async (seed) => {
-  expect(enforcedViolations(seed, await runner.run(scenarioOf(seed)))).toEqual([]);
+test.each(seedRange(13, 50))('seed %i violates no invariant', async (seed) => {
+  expect(allViolations(seed, await runner.run(scenarioOf(seed)))).toEqual([]);
 });

@@ -7,7 +7,7 @@ export const POLL_MS = 2000;
 /** dashboard.md, Cluster status: data is current for three poll intervals. */
 export const FRESH_MS = 3 * POLL_MS;
 /** problems.md, Members. */
-export const HEARTBEAT_MS = 10_000;
+const HEARTBEAT_MS = 10_000;
 /** dashboard.md, Member status: the server's own status lags by up to 30 s. */
 export const SERVER_STATUS_MS = 30_000 + FRESH_MS;
 /** incidents.md, Problems: elections and role changes can follow an outage for a minute. */

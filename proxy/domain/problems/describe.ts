@@ -16,7 +16,7 @@ const NOUNS: Readonly<Record<ProblemSubject['kind'], Predicate>> = {
 export const causeOf = (problem: Described): string => KINDS[problem.code].cause?.(problem) ?? problem.code;
 
 /** Returns a name such as `node-2`, `data on node-2` or `Quorum`. */
-export function subjectName(problem: Described): string {
+function subjectName(problem: Described): string {
   const own = KINDS[problem.code].name?.(problem);
   const { kind, name, project = 'default', member } = problem.subject;
   if (own !== undefined || name === null) return own ?? 'The cluster';
