@@ -193,7 +193,13 @@ export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): 
     const open = stopProblemOf(id);
     const readAtMs = instances.readAtMs(instance);
     const isListFresh = isFresh(parts.members, snapshot, nowMs);
-    if (status === 'Stopped') tracked.seenDownAtMs = readAtMs;
+    if (status === 'Stopped') {
+      const { cause, outage } = tracked.absence;
+      // The instance was only unreadable until now, so it can have stopped at any time since.
+      if (tracked.seenDownAtMs === undefined && open === undefined && cause === 'unobserved' && !outage)
+        tracked.absence = { ...tracked.absence, noticedAtMs: nowMs };
+      tracked.seenDownAtMs = readAtMs;
+    }
     if (open === undefined) {
       const explained = withCircumstances(tracked.absence, observed);
       if (!jsonEqual(explained, tracked.absence)) tracked.absence = explained;

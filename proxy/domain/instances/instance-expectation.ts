@@ -97,6 +97,9 @@ function findWork(absence: Absence, { instance, members }: InstanceObservation):
     return { member: origin.server_name, kind: 'restore' };
   const home = members.get(absence.member);
   if (home === undefined || home.evacuatedBy !== undefined) return undefined;
+  // The member failed before its evacuation reached the instance.
+  const result = evacuationBehind(home)?.state;
+  if (absence.outage !== undefined && (result === 'failed' || result === 'unknown')) return undefined;
   // An instance that an evacuation left running can still fail later, which only its event can show.
   const isLater =
     absence.cause === 'exit' &&
