@@ -21,6 +21,8 @@ export const allReportedOffline = (members: readonly Pick<Member, 'status'>[]): 
  */
 export type MemberCondition = 'up' | 'suspect' | 'down' | 'planned' | 'unknown';
 
+const rejectsRollcall = ({ probe }: Member): boolean => probe.failure?.kind === 'untrusted';
+
 /**
  * A failed probe alone does not prove that a member is down, because Rollcall's own network may be at fault.
  * It decides only if the cluster reports no usable status while other servers respond.
@@ -36,7 +38,8 @@ export function memberCondition(member: Member, snapshot: ClusterSnapshot, nowMs
   if (state === 'unknown') return 'unknown';
   const hasContact = anyServerResponds(snapshot, nowMs);
   if (state === 'wrong') return hasContact ? 'suspect' : 'unknown';
-  if (!hasContact && !isStandalone(snapshot)) return 'unknown';
+  // A server that rejects Rollcall's certificate also proves that the network works.
+  if (!hasContact && !isStandalone(snapshot) && !snapshot.members.some(rejectsRollcall)) return 'unknown';
   if (isListedUp) return 'suspect';
   return shape === 'evacuated' && isDownForMaintenance(member, snapshot, nowMs) ? 'planned' : 'down';
 }
@@ -69,7 +72,8 @@ export function voteOf(member: Member, snapshot: ClusterSnapshot, nowMs: number)
   // The last statuses may predate the failure of the database, so the probe settles a disagreement.
   const { state } = probeStatusOf(member.probe, snapshot, nowMs);
   if (state === 'answering') return 'present';
-  return condition !== 'unknown' && (state === 'silent' || state === 'wrong') ? 'gone' : 'doubtful';
+  if (condition === 'unknown' || rejectsRollcall(member)) return 'doubtful';
+  return state === 'silent' || state === 'wrong' ? 'gone' : 'doubtful';
 }
 
 export const votersOf = (snapshot: ClusterSnapshot, nowMs: number): Voter[] =>

@@ -50,14 +50,14 @@ export type AddressFinder = {
    * result through `onOutcome`.
    */
   interpret(member: ListedMember, finding: ProbeFinding): ProbeFinding | null;
-  /** True during a search, when probing the old address would be pointless. */
+  /** True while a search replaces the probes of the old address. */
   isSearching(member: ListedMember): boolean;
 };
 
 export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
   const { client, endpoints, members, listed, candidates, onOutcome, clock, signal } = deps;
   const reached = new Set<string>();
-  const searching = new Set<string>();
+  const searching = new Map<string, { replacesProbes: boolean }>();
   const results = new Map<string, { atMs: number; outOfReach: boolean }>();
 
   const pruneRemoved = (): void => {
@@ -84,9 +84,16 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
     return names.found;
   };
 
+  /** A search can take longer than a probe stays current, so it must not hold back a known failure. */
+  const isKnownFailure = (member: ListedMember, { kind }: Failure): boolean => {
+    const probe = listed(member)?.probe;
+    return NOT_REACHED.has(kind) && (probe?.state === 'silent' || typeof probe?.version === 'string');
+  };
+
   const search = async (member: ListedMember, failure: Failure): Promise<void> => {
     const key = keyOf(member);
-    searching.add(key);
+    const replacesProbes = !isKnownFailure(member, failure);
+    searching.set(key, { replacesProbes });
     const name = member.server_name;
     const others = async (): Promise<string[]> => {
       const origin = (await endpointsByName()).get(name);
@@ -121,7 +128,7 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
     const isShared = failure.kind === 'other-member' && endpoints.originFor(member) !== originOf(member.url);
     const outOfReach = forwarded !== null && (isShared || (isElsewhere && !answeredBefore));
     results.set(key, { atMs: clock.nowMs(), outOfReach });
-    onOutcome(member, outOfReach ? { outOfReach: failure } : { failure }, null);
+    if (replacesProbes) onOutcome(member, outOfReach ? { outOfReach: failure } : { failure }, null);
   };
 
   const explain = (member: ListedMember, failure: Failure): ProbeFinding | null => {
@@ -142,11 +149,11 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
     // A request cannot be forwarded to an offline member.
     if (listed(member)?.status === 'Offline') return { failure };
     if (searching.size < MAX_SEARCHES && !searching.has(key)) void search(member, failure);
-    return isMemberFailure ? { failure } : null;
+    return isMemberFailure || isKnownFailure(member, failure) ? { failure } : null;
   };
 
   return {
-    isSearching: (member) => searching.has(keyOf(member)),
+    isSearching: (member) => searching.get(keyOf(member))?.replacesProbes === true,
     interpret(member, finding) {
       // The member was renamed or removed while the probe was in flight.
       if (listed(member) === undefined) return null;

@@ -41,6 +41,7 @@ type TargetState = {
   /** True if the last probe got a response. */
   isConnected: boolean;
   /** True if the last probe was slow, or was answered only without the client certificate. */
+  wasSlow?: boolean;
   mayBeSlow?: boolean;
   /** The probe in flight, if any. */
   sent: { origin: string; response: ReadResult<ServerInfo> } | null;
@@ -108,7 +109,7 @@ export function createProber(deps: ProberDeps): Prober {
     state.sent = null;
     if (signal.aborted) return;
     state.isConnected = response.ok;
-    state.mayBeSlow = response.ok ? response.value.ms > PROBE_DEADLINE_MS / 4 : anonymousLatencyMs !== null;
+    state.wasSlow = response.ok ? response.value.ms > PROBE_DEADLINE_MS / 4 : anonymousLatencyMs !== null;
     if (!response.ok) {
       onFinding(
         member,
@@ -157,8 +158,11 @@ export function createProber(deps: ProberDeps): Prober {
       const due = members.filter((member) => !stateFor(member).isPending);
       const warm: ProbeTarget[] = [];
       const cold: ProbeTarget[] = [];
+      // A member that returns to a slow cluster is probably slow too.
+      const isAnySlow = members.some((member) => stateFor(member).wasSlow);
       for (const member of due) {
         const state = stateFor(member);
+        state.mayBeSlow = state.isConnected ? state.wasSlow === true : isAnySlow;
         state.isPending = true;
         (state.isConnected ? warm : cold).push(member);
       }

@@ -15,6 +15,7 @@ import {
   silent,
   snapshotOf,
   vitals,
+  wrong,
 } from '../../domain/testing/snapshots.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { trackProblems } from './tracker.ts';
@@ -89,4 +90,16 @@ it('reports flapping from the third occurrence', () => {
 it('does not apply recorded problems to a snapshot that has become stale', () => {
   for (const scene of [{}, down(MINUTE), { parts: { members: failed('blocked', SECOND) } }])
     expect(assess(track([0, scene]), NOW_MS + MINUTE).reasons).toMatchObject([{ code: 'unreachable' }]);
+});
+
+it('reports a dead member, but no quorum loss, while the others reject the certificate', () => {
+  const members = snapshotOf().members.map((member, index) => ({
+    ...member,
+    probe: index === 2 ? silent() : wrong('untrusted'),
+  }));
+  const rejected = failed('untrusted', MINUTE);
+  const { problems } = track([0, { members, parts: { members: rejected, server: rejected } }]);
+  expect(problems?.map(({ code }) => code)).toEqual(['not-trusted', 'silent']);
+  const early = track([0, { members, parts: { members: failed('blocked', SECOND) } }]);
+  expect(recordOf(early, 'cluster/database')).toBeUndefined();
 });

@@ -56,9 +56,11 @@ function conclude(problem: ProblemRecord, situation: Situation, lastMs: number):
   const recovery = KINDS[problem.code].recovery(problem, situation);
   if (typeof recovery === 'string') return { ...asUnobserved(problem, lastMs), state: recovery };
   const { nowMs } = situation;
+  // Only a problem that was first seen during its recovery can have no duration.
+  const earliestEndMs = problem.since.atMs + (problem.state === 'recovering' ? 0 : 1);
   const { awaitsEvidence: _awaitsEvidence, lastPresentAtMs: afterMs, ...rest } = problem;
   const { atMs, witnessed } =
-    recovery.at !== undefined && recovery.at.atMs > problem.since.atMs && recovery.at.atMs <= nowMs
+    recovery.at !== undefined && recovery.at.atMs >= earliestEndMs && recovery.at.atMs <= nowMs
       ? recovery.at
       : { atMs: Math.max(nowMs, problem.since.atMs), witnessed: problem.state !== 'unobserved' };
   const isBound = !witnessed && afterMs !== undefined && atMs - afterMs > MIN_GAP_MS;

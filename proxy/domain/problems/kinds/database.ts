@@ -14,7 +14,7 @@ import {
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { usesVoterRole } from '../../database/roles.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
-import { CLUSTER, type Finding, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
+import { CLUSTER, type Finding, type ProblemKind, did, has, is, was } from '../kind.ts';
 import { namesWithBe } from '../phrases.ts';
 import { DATABASE_KEY } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
@@ -30,10 +30,16 @@ function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | n
   return isRegainingQuorum(snapshot, nowMs) ? 'quorum-recovering' : 'electing';
 }
 
+/** A database that has not responded since Rollcall started can have failed at any earlier time. */
+const failedAt = ({ parts, watchedSinceMs }: Situation['snapshot'], atMs: number | null): Finding['since'] =>
+  atMs === null
+    ? undefined
+    : { atMs, witnessed: (parts.members.observedAtMs ?? -Infinity) >= watchedSinceMs };
+
 const failing = ({ snapshot }: Situation, level: Finding['level']): Finding => ({
   subject: CLUSTER,
   level,
-  since: seenAt(snapshot.parts.members.failingSinceMs),
+  since: failedAt(snapshot, snapshot.parts.members.failingSinceMs),
 });
 
 /** The election that follows an outage of the database is the last phase of that outage. */
@@ -49,7 +55,13 @@ export const quorumLost: ProblemKind = {
   ...outage,
   detect: (situation) =>
     databaseFailure(situation) === 'quorum-lost'
-      ? [{ subject: CLUSTER, level: 'critical', since: seenAt(quorumLostSince(situation.snapshot)) }]
+      ? [
+          {
+            subject: CLUSTER,
+            level: 'critical',
+            since: failedAt(situation.snapshot, quorumLostSince(situation.snapshot)),
+          },
+        ]
       : [],
   label: 'quorum lost',
   name: () => 'Quorum',

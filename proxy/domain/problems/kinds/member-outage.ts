@@ -25,6 +25,7 @@ import { upgradeOf } from '../../members/upgrade.ts';
 import { type Finding, type ProblemKind, is, subjectOf, textParam, was } from '../kind.ts';
 import {
   downSince,
+  earliest,
   durationSuffix,
   namesOf,
   namesWithBe,
@@ -87,6 +88,12 @@ function listedOffline(situation: Situation, isResponding: boolean): Member[] {
   );
 }
 
+/** If the status changed unseen, as during an election, the outage can be older than the failed probe. */
+function offlineSince(member: Member): Finding['since'] {
+  const since = downSince(member);
+  return since && { ...since, witnessed: since.witnessed && member.statusSince.witnessed };
+}
+
 export const offline: ProblemKind = {
   ...phase('offline'),
   detect(situation) {
@@ -95,7 +102,10 @@ export const offline: ProblemKind = {
     return listedOffline(situation, false).flatMap((member) =>
       upgraded.includes(member)
         ? []
-        : outageOf(member, { state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present' }),
+        : outageOf(member, {
+            since: offlineSince(member),
+            state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present',
+          }),
     );
   },
   label: 'offline',
@@ -108,7 +118,13 @@ export const offlineYetAnswering: ProblemKind = {
   ...phase('reachable but reported as offline'),
   detect: (situation) =>
     listedOffline(situation, true).map((member) =>
-      outageOf(member, { state: awaitsHeartbeat(member.probe, situation.nowMs) ? 'recovering' : 'present' }),
+      // The cluster can report a short outage after it has ended.
+      outageOf(
+        member,
+        awaitsHeartbeat(member.probe, situation.nowMs)
+          ? { state: 'recovering', since: earliest([member.statusSince, member.probe.since]) }
+          : {},
+      ),
     ),
   label: 'no heartbeat',
   sentence: ({ first, members }, { product }) =>
