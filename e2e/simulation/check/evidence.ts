@@ -5,7 +5,7 @@ import { type Frame, canReadMember, isWatched } from './observability.ts';
 import type { Outage } from './outages.ts';
 import { type RecordedIncident, type RecordedProblem, type Records, spanOf } from './records.ts';
 import { between, endOfWait, overlaps } from './spans.ts';
-import { ALERT_MS, POOL_FULL_ALERT_MS, TICK_MS } from './tolerances.ts';
+import { ALERT_MS, ELECTION_MS, POOL_FULL_ALERT_MS, TICK_MS } from './tolerances.ts';
 import type { View } from './views.ts';
 
 export type Evidence = Records & {
@@ -56,6 +56,11 @@ export function incidentsOf({ incidents, outages }: Evidence, outage: Outage): R
   );
 }
 
+function looksLikeElection({ truth }: Frame): boolean {
+  const voters = truth.members.filter(({ isVoter }) => isVoter);
+  return voters.filter(({ isDaemonUp, isBlocked }) => isDaemonUp && !isBlocked).length > voters.length / 2;
+}
+
 /** Returns the time by which the outage must be in an incident, or Infinity if it ends too soon. */
 export function alertDueMs(
   { frames }: Evidence,
@@ -66,7 +71,9 @@ export function alertDueMs(
     kind === 'member' || member === null ? frame.view !== null : canReadMember(frame, member);
   const delayMs = kind === 'pool-full' ? POOL_FULL_ALERT_MS : ALERT_MS;
   return endOfWait(between(frames, dueMs, unplanned?.toMs ?? 0), (frame) =>
-    canObserve(frame) && !isExcused(frame) ? delayMs : null,
+    canObserve(frame) && !isExcused(frame)
+      ? delayMs + (kind === 'quorum' && looksLikeElection(frame) ? ELECTION_MS : 0)
+      : null,
   );
 }
 

@@ -22,6 +22,7 @@ import {
   INSTANCE_POLL_MS,
   POOL_CHECK_MS,
   POOL_RECHECK_MS,
+  POOL_USAGE_LXD_5_0_MS,
   POOL_USAGE_MS,
   SERVER_STATUS_MS,
   TICK_MS,
@@ -160,15 +161,17 @@ function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { ve
   });
 }
 
-const POOL_FAULTS = [
-  { kind: 'pool-full', field: 'fullPools', waitMs: POOL_USAGE_MS, lagMs: POOL_USAGE_MS },
-  { kind: 'pool-unavailable', field: 'unavailablePools', waitMs: POOL_CHECK_MS, lagMs: POOL_RECHECK_MS },
-] as const;
+const poolFaults = (usageMs: number) =>
+  [
+    { kind: 'pool-full', field: 'fullPools', waitMs: usageMs, lagMs: usageMs },
+    { kind: 'pool-unavailable', field: 'unavailablePools', waitMs: POOL_CHECK_MS, lagMs: POOL_RECHECK_MS },
+  ] as const;
 
-function poolOutages(frames: readonly Frame[], member: string): Outage[] {
+function poolOutages(frames: readonly Frame[], member: string, { version }: Setup): Outage[] {
+  const faults = poolFaults(version === 'lxd-5.0' ? POOL_USAGE_LXD_5_0_MS : POOL_USAGE_MS);
   const isInUse = (frame: Frame): boolean =>
     ['none', 'healed'].includes(memberIn(frame, member)?.evacuation ?? '');
-  return POOL_FAULTS.flatMap(({ kind, field, waitMs, lagMs }) => {
+  return faults.flatMap(({ kind, field, waitMs, lagMs }) => {
     const poolsIn = (frame: Frame): string[] => memberIn(frame, member)?.[field] ?? [];
     return [...new Set(frames.flatMap(poolsIn))].flatMap((pool) =>
       spansWhere(frames, (frame) => poolsIn(frame).includes(pool)).map((span) => {
@@ -213,7 +216,7 @@ function quorumOutages(frames: readonly Frame[]): Outage[] {
 export function outagesOf(setup: Setup, frames: readonly Frame[]): Outage[] {
   const members = frames[0]?.truth.members ?? [];
   return [
-    ...members.flatMap(({ name }) => [...memberOutages(frames, name), ...poolOutages(frames, name)]),
+    ...members.flatMap(({ name }) => [...memberOutages(frames, name), ...poolOutages(frames, name, setup)]),
     ...setup.instances
       .filter((each) => isVisible(setup, each))
       .flatMap((each) => instanceOutages(frames, each, setup)),

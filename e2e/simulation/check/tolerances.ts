@@ -10,6 +10,8 @@ export const FRESH_MS = 3 * POLL_MS;
 const HEARTBEAT_MS = 10_000;
 /** dashboard.md, Member status: the server's own status lags by up to 30 s. */
 export const SERVER_STATUS_MS = 30_000 + FRESH_MS;
+/** problems.md: `database-silent`. Until then, a partition of voters looks like an election. */
+export const ELECTION_MS = 60_000;
 /** incidents.md, Problems: elections and role changes can follow an outage for a minute. */
 export const AFTERMATH_MS = 60_000;
 
@@ -28,6 +30,7 @@ export const RESTART_LOOP_MS = 300_000;
 
 /** dashboard.md, Metrics. */
 export const POOL_USAGE_MS = 10_000 + FRESH_MS;
+export const POOL_USAGE_LXD_5_0_MS = 60_000 + FRESH_MS;
 /** dashboard.md, Unavailable pools and networks: the checks of a healthy and of an affected member. */
 export const POOL_CHECK_MS = 600_000 + FRESH_MS;
 export const POOL_RECHECK_MS = 15_000 + FRESH_MS;

@@ -14,9 +14,8 @@ export function adviceIsSafe({ frames, views, log }: Evidence, assert: Assert): 
     if (now === undefined || !memberIn(now, name)?.isDaemonUp) return;
     const absent = absentVoters(now);
     const lagMs = absent.some(({ isDaemonUp }) => isDaemonUp) ? SERVER_STATUS_MS : FRESH_MS;
-    const wasSafe = between(frames, now.atMs - lagMs, now.atMs + TICK_MS).some((frame) =>
-      survives(frame, name),
-    );
+    // The truth at `atMs` lies between two frames.
+    const wasSafe = between(frames, now.atMs - lagMs, atMs + TICK_MS).some((frame) => survives(frame, name));
     const isAccepted =
       accepted.has(name) && absent.every((voter) => accepted.get(name)?.includes(voter.name));
     assert(wasSafe || isAccepted, tag, atMs, `quorum would not survive the loss of ${name}`);

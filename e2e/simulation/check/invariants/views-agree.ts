@@ -40,9 +40,16 @@ function pastMatchesLive({ replays, report }: Evidence, assert: Assert): void {
 
 /** A problem can span recoveries that are shorter than `alerts.after`, or any recovery while it flaps. */
 function incidentsMatchVerdict({ incidents, frames }: Evidence, assert: Assert): void {
-  const green = spansWhere(frames, ({ view }) => view?.verdict.level === 'ok');
   for (const problem of incidents.filter((each) => !isFlapping(each)).flatMap(({ problems }) => problems)) {
     const { fromMs, toMs } = spanOf(problem);
+    // Planned downtime that becomes an outage counts from the time that the member went down.
+    const isPlanned = ({ verdict }: View): boolean =>
+      problem.cause === 'member-down' &&
+      verdict.reasons.some(
+        ({ code, members }) =>
+          code === 'down-for-maintenance' && members.includes(problem.subject.name ?? ''),
+      );
+    const green = spansWhere(frames, ({ view }) => view?.verdict.level === 'ok' && !isPlanned(view));
     const clash = green.find(
       (span) => span.fromMs > fromMs && Math.min(span.toMs, toMs) - span.fromMs > ALERT_MS,
     );
