@@ -1,8 +1,9 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { type FormEvent, useRef, useState } from 'react';
+import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { Enrollment } from '~wire/enrollment.ts';
 import { ProxyFailure } from '../../api/client.ts';
 import { enrollCluster, enrollmentOfferQuery } from '../../api/enrollment.ts';
+import { suspendLoginRedirect } from '../../api/session.ts';
 import { Alert } from '../../components/Alert.tsx';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
@@ -121,6 +122,8 @@ function TokenForm({ onDone }: { onDone(enrolment: Enrollment): void }) {
   const [name, setName] = useState('');
   const field = useRef<HTMLTextAreaElement>(null);
   const { mutate, isPending, error } = useMutation({ ...enrollCluster(), onSuccess: onDone });
+  // The reload can enable the login and end the stream before the result is rendered.
+  useEffect(() => (isPending ? suspendLoginRedirect() : undefined), [isPending]);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     mutate(
