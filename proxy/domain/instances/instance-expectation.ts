@@ -20,6 +20,8 @@ import { unreachableSinceMs } from './unknown-instances.ts';
 export const CONFIRM_STOP_MS = 1500;
 /** A list can show a stop before its event arrives. */
 const LATE_EVENT_MS = 5000;
+/** Changes from one data gap are noticed up to this far apart, in any order. */
+const SAME_POLL_MS = 10_000;
 /** An instance can be in Error briefly while it starts or stops. */
 const CONFIRM_ERROR_MS = 10_000;
 /** LXD reports a virtual machine that reboots from inside as stopped until it has started again. */
@@ -65,9 +67,10 @@ export type InstanceObservation = {
 const RUNNING: ReadonlySet<string> = new Set(['Running', 'Ready', 'Frozen', 'Freezing', 'Thawed']);
 export const isRunningStatus = (status: string): boolean => RUNNING.has(status);
 
-/** The server lists the instances of an offline member as Error. */
+/** The server lists the instances of an offline member as Error. Healing hides that the member is offline. */
 export const isUnreadable = ({ instance: { status }, member }: InstanceObservation): boolean =>
-  status === UNKNOWN || (status === 'Error' && member.status === 'Offline');
+  status === UNKNOWN ||
+  (status === 'Error' && (member.status === 'Offline' || member.evacuatedBy !== undefined));
 
 export function missingResource({ instance, member }: InstanceObservation): InstanceProblem['needs'] {
   const { pools, networks, project } = instance;
@@ -100,6 +103,10 @@ function findWork(absence: Absence, { instance, members }: InstanceObservation):
   // The member failed before its evacuation reached the instance.
   const result = evacuationBehind(home)?.state;
   if (absence.outage !== undefined && (result === 'failed' || result === 'unknown')) return undefined;
+  // An evacuation does not turn an earlier outage into planned downtime.
+  const lost = absence.outage?.since;
+  const workAtMs = home.maintenance?.startedAtMs ?? home.statusSince.atMs;
+  if (lost !== undefined && lost.atMs + (lost.witnessed ? 0 : SAME_POLL_MS) < workAtMs) return undefined;
   // An instance that an evacuation left running can still fail later, which only its event can show.
   const isLater =
     absence.cause === 'exit' &&
@@ -167,9 +174,9 @@ export type Allowances = {
 
 /** Whether the instance cannot be judged now, or is down as planned. */
 export function isExcused(absence: Absence, observed: InstanceObservation): boolean {
-  const { instance, member, members, snapshot } = observed;
+  const { member, members, snapshot } = observed;
   const { work, noticedAtMs, lastRunningAtMs } = absence;
-  if (instance.status === UNKNOWN || member.status === 'Offline' || member.status === 'Blocked') return true;
+  if (isUnreadable(observed) || member.status === 'Offline' || member.status === 'Blocked') return true;
   // A member that only Rollcall cannot reach still reports its instances through the other members.
   if ((unreachableSinceMs(member) ?? -Infinity) >= noticedAtMs) return true;
   if (lastRunningAtMs === null) return member.status !== 'Online' || missingResource(observed) !== undefined;

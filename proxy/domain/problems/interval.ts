@@ -39,7 +39,8 @@ export const isReported = (problem: ProblemRecord): boolean =>
 export function pastClause(problem: ProblemRecord): string {
   const { subject } = problem;
   const predicate = predicateOf(problem, 'past');
-  if (subject.kind === 'member' || subject.member === null) return clauseOf([problem], predicate);
+  const namesMember = subject.kind === 'member' || problem.params['causeMember'] === subject.member;
+  if (namesMember || subject.member === null) return clauseOf([problem], predicate);
   return `${clauseOf([{ ...problem, subject: { ...subject, member: null } }], predicate)} on ${subject.member}`;
 }
 

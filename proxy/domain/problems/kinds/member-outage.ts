@@ -122,7 +122,13 @@ export const offlineYetAnswering: ProblemKind = {
       outageOf(
         member,
         awaitsHeartbeat(member.probe, situation.nowMs)
-          ? { state: 'recovering', since: earliest([member.statusSince, member.probe.since]) }
+          ? {
+              state: 'recovering',
+              since: earliest([
+                member.statusSince,
+                ...(member.probe.since.witnessed ? [member.probe.since] : []),
+              ]),
+            }
           : {},
       ),
     ),
@@ -191,7 +197,9 @@ export const silent: ProblemKind = {
 };
 
 const evacuationLabel = ({ status, evacuatedBy }: Member): string =>
-  `${status.toLowerCase()}${evacuatedBy === undefined ? '' : ' by the cluster itself'}`;
+  evacuatedBy === undefined
+    ? status.toLowerCase()
+    : `${status === 'Evacuating' ? 'being ' : ''}evacuated by the cluster itself`;
 
 const describeUnplanned = (cause: UnplannedDowntime): string =>
   ({

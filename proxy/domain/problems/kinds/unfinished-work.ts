@@ -45,6 +45,14 @@ function isCheckedByRun(
   return !allowsDowntime(run) || leftRunning === undefined;
 }
 
+/** If the evacuation ended before Rollcall started, its instances can have returned in the meantime. */
+function incompleteSince({ maintenance, statusSince }: Member, { snapshot }: Situation): Finding['since'] {
+  const since = seenAt(maintenance?.endedAtMs ?? null) ?? statusSince;
+  return snapshot.problems !== undefined && since.atMs < snapshot.watchedSinceMs
+    ? { atMs: snapshot.watchedSinceMs, witnessed: false }
+    : since;
+}
+
 export const evacuationIncomplete: ProblemKind = {
   detect: (situation) =>
     membersWhere(situation, ({ stale }) => !stale)
@@ -52,7 +60,7 @@ export const evacuationIncomplete: ProblemKind = {
       .map((member) => ({
         subject: subjectOf(member),
         level: 'degraded',
-        since: seenAt(member.maintenance?.endedAtMs ?? null) ?? member.statusSince,
+        since: incompleteSince(member, situation),
         isPlanned: isCheckedByRun(member, situation.snapshot),
       })),
   recovery: (problem, situation) =>

@@ -82,9 +82,15 @@ export const workloadDown: ProblemKind = {
       return [{ subject: { kind: 'member', name: member, member }, level: 'degraded', since, params, state }];
     });
   },
-  recovery({ subject }, { snapshot: { instanceEvidence, rings } }) {
+  recovery({ key, subject }, { snapshot: { instanceEvidence, rings, problems }, nowMs }) {
     if (rings.instances.status === 'refused') return { outcome: 'unmonitored' };
-    if (!instanceEvidence?.workloads) return 'unobserved';
+    if (!instanceEvidence?.workloads) {
+      // After a crash, an incident can list a problem whose record was never stored.
+      const isRecorded = problems?.some((each) => each.key === key && isOpenProblem(each));
+      return isRecorded || !areInstancesLive(rings.instances, nowMs)
+        ? 'unobserved'
+        : { outcome: 'superseded' };
+    }
     const workload = instanceEvidence.workloads.get(subject.member ?? '');
     return workload?.end ? { ...workload.end, params: workload.params } : { outcome: 'unmonitored' };
   },

@@ -204,6 +204,14 @@ function withProgress(
   });
 }
 
+/** A problem gets a new key when its subject is renamed, which must not postpone the notification. */
+function keepingDelay(problem: TrackedProblem, superseded: readonly TrackedProblem[]): TrackedProblem {
+  const old = superseded.find(
+    ({ code, startedAtMs }) => code === problem.code && startedAtMs === problem.startedAtMs,
+  );
+  return old === undefined ? problem : { ...problem, firstSeenMs: old.firstSeenMs };
+}
+
 export function track(
   before: readonly TrackedProblem[],
   records: RecordsByKey,
@@ -214,11 +222,14 @@ export function track(
   const revisions = new Map(before.map(({ key, revision }) => [key, revision]));
   const isChanged = ({ key, revision, follows, change }: TrackedProblem): boolean =>
     revision > (revisions.get(key) ?? 0) && (follows === null || change === 'progressed');
+  const superseded = before.filter(
+    (each) => isPending(each) && records.get(each.key)?.end?.outcome === 'superseded',
+  );
   const added = [...records.values()]
     .filter((record) => !revisions.has(record.key) && isNotified(record))
     .filter(({ state, causedBy }) => state === 'present' || causedBy !== undefined)
     .toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }))
-    .map((record) => fromRecord(record, nowMs));
+    .map((record) => keepingDelay(fromRecord(record, nowMs), superseded));
   const updated = before
     .map((problem) => settle(clampTimes(update(problem, records.get(problem.key), nowMs), nowMs), moment))
     .filter(({ isOpen, clearSeenMs }) => isOpen || clearSeenMs === null || nowMs - clearSeenMs < afterMs);

@@ -144,6 +144,10 @@ function currentState({ open, situation, nowMs }: Report): string {
 const isClosed = (ended: readonly EndedProblem[], situation: Situation | null): boolean =>
   situation === null && ended.every(({ outcome }) => outcome === 'unmonitored');
 
+/** The end of a problem that another one replaced says nothing about the recovery. */
+const lastEnds = (ended: readonly EndedProblem[]): readonly EndedProblem[] =>
+  preferring(ended, isEndNews).filter(({ outcome }) => outcome !== 'superseded');
+
 export function describeResolution(
   incident: Incident,
   ended: readonly EndedProblem[],
@@ -153,7 +157,7 @@ export function describeResolution(
     return 'Closed because the cluster is no longer monitored. Its state is unknown.';
   const duration = formatSpan(incident);
   return sentences(
-    describeEnds(preferring(ended, isEndNews), `Resolved after ${duration}:`, duration),
+    describeEnds(lastEnds(ended), `Resolved after ${duration}:`, duration) || `Resolved after ${duration}.`,
     incident.endedAfterMs === undefined ? '' : 'Rollcall did not observe when it ended.',
     describeEarlier(incident, ended),
   );
@@ -195,11 +199,12 @@ export function wordChanges({ changed, ended }: Changes, report: Report): Wordin
   const { name, incident, open, situation } = report;
   const started = changed.filter((each) => !isConsequence(each));
   if (started.length > 0) return wordStarts({ changed: started, ended }, report);
-  const news = open.length === 0 ? preferring(ended, isEndNews) : ended.filter(isEndNews);
+  const news = open.length === 0 ? lastEnds(ended) : ended.filter(isEndNews);
   if (open.length === 0) {
+    const lead = `${name}: resolved after ${formatSpan(incident)}`;
     const title = isClosed(ended, situation)
       ? sentences(`${name}: no longer monitored`)
-      : titleOf(news, asEnded, `${name}: resolved after ${formatSpan(incident)},`);
+      : titleOf(news, asEnded, `${lead},`) || sentences(lead);
     return { title, text: describeResolution(incident, ended, situation) };
   }
   // The sentence about what a member has left behind already says that the member is back.
