@@ -42,6 +42,8 @@ export type Outage = Span & {
   dueMs: number;
   /** How much later than the truth an observed start or end may be. */
   lagMs: number;
+  /** Set if no observation distinguishes the failure from the planned work around it. */
+  looksPlanned?: boolean;
   /** Set for the kind `instance`. */
   instance?: InstanceSetup;
   cause?: StopCause | 'healed';
@@ -127,7 +129,26 @@ function wasSeenRunning(frames: readonly Frame[], id: string, run: Span): boolea
   return endOfWait(during(frames, run), (frame) => (canRead(frame) ? waitMs : null)) < Infinity;
 }
 
-function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { version }: Setup): Outage[] {
+/** instances.md, Limits. */
+function failureLooksPlanned(
+  frames: readonly Frame[],
+  first: Frame,
+  id: string,
+  access: Setup['access'],
+): boolean {
+  const { stopped, member } = instanceIn(first, id) ?? {};
+  if (stopped === 'died') return memberIn(first, member)?.evacuation === 'running';
+  const isRestore = between(frames, first.atMs - TICK_MS, first.atMs).some(
+    (frame) => memberIn(frame, member)?.evacuation === 'restoring',
+  );
+  return stopped === 'failed-work' && isRestore && (access === 'projects' || first.view === null);
+}
+
+function instanceOutages(
+  frames: readonly Frame[],
+  instance: InstanceSetup,
+  { version, access }: Setup,
+): Outage[] {
   const { id, type } = instance;
   const eventMs =
     type === 'virtual-machine' && version.startsWith('lxd') ? GUEST_REBOOT_MS : INSTANCE_EVENT_MS;
@@ -137,13 +158,14 @@ function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { ve
     const unplanned = firstPart(frames, span, (frame) => isUnplanned(instanceIn(frame, id)?.stopped));
     const [first] = during(frames, unplanned ?? span);
     const state = first && instanceIn(first, id);
-    if (!state?.stopped) return [];
+    if (first === undefined || !state?.stopped) return [];
+    const looksPlanned = failureLooksPlanned(frames, first, id, access);
     const previous = spans[index - 1];
     const isExpected =
       previous === undefined ||
       during(frames, previous).every((frame) => instanceIn(frame, id)?.stopped !== 'requested') ||
       wasSeenRunning(frames, id, { fromMs: previous.toMs, toMs: span.fromMs });
-    const isDue = unplanned !== null && isExpected && isWatched(instance);
+    const isDue = unplanned !== null && isExpected && isWatched(instance) && !looksPlanned;
     return [
       {
         ...span,
@@ -155,6 +177,7 @@ function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { ve
         dueMs: isDue ? instanceDueMs(frames, id, unplanned, state.stopped, eventMs) : Infinity,
         lagMs: INSTANCE_EVENT_MS,
         instance,
+        looksPlanned,
         cause: state.stopped,
       },
     ];

@@ -28,7 +28,11 @@ export function everythingRecovers(evidence: Evidence, assert: Assert): void {
   );
   const problems = open?.problems.filter((problem) => spanOf(problem).toMs > settled.atMs) ?? [];
   const mayStayOpen =
-    problems.length > 0 && problems.every(({ subject, witnessed }) => !witnessed && isExcused(subject));
+    problems.length > 0 &&
+    problems.every(
+      ({ subject, witnessed, cause }) =>
+        (!witnessed || cause === 'instance-not-restarted') && isExcused(subject),
+    );
   assert(open === undefined || mayStayOpen, 'still-open', settled.atMs, `"${open?.title}" is still open`);
 }
 

@@ -30,7 +30,15 @@ export function noFalseAlarm(evidence: Evidence, assert: Assert): void {
   for (const incident of evidence.incidents) {
     const { fromMs, toMs } = spanOf(incident);
     const tag = `needless-incident/${incident.problems[0]?.cause}`;
-    assert(hasFault(evidence, { fromMs: fromMs - AFTERMATH_MS, toMs }), tag, fromMs, incident.title);
+    const awaitsOperator =
+      incident.problems.every(({ cause }) => cause === 'maintenance-failed') &&
+      wasRunDisturbed(evidence, fromMs);
+    assert(
+      awaitsOperator || hasFault(evidence, { fromMs: fromMs - AFTERMATH_MS, toMs }),
+      tag,
+      fromMs,
+      incident.title,
+    );
     for (const problem of incident.problems.filter(({ cause }) => cause === 'member-down')) {
       const span = { ...spanOf(problem), fromMs: problem.startedAtMs - SERVER_STATUS_MS };
       const wasDown = evidence.outages.some(
@@ -88,6 +96,17 @@ function excusedUntilMs({ frames }: Evidence, { instance, unplanned, fromMs, toM
     return canReadMember(frame, member) ? waitMs : null;
   });
 }
+
+/** A run verifies that the same instances run on the member as before, even if a user has changed them. */
+const wasRunDisturbed = ({ log, frames }: Evidence, beforeMs: number): boolean =>
+  log.steps.some(
+    ({ step, fromMs }) =>
+      ['stop', 'delete', 'rename', 'move'].includes(step.kind) &&
+      fromMs < beforeMs &&
+      between(frames, fromMs + FRESH_MS, beforeMs).every(
+        ({ view }) => view === null || view.snapshot.maintenanceRun !== undefined,
+      ),
+  );
 
 const isFaulty = (member: MemberTruth): boolean =>
   member.fullPools.length + member.unavailablePools.length > 0 ||
