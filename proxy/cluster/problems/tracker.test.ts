@@ -103,3 +103,12 @@ it('reports a dead member, but no quorum loss, while the others reject the certi
   const early = track([0, { members, parts: { members: failed('blocked', SECOND) } }]);
   expect(recordOf(early, 'cluster/database')).toBeUndefined();
 });
+
+it('records no planned work while healing is still evacuating a member', () => {
+  const member = evacuated('node-3', SECOND, {
+    status: 'Evacuating',
+    evacuatedBy: 'cluster',
+    probe: silent(),
+  });
+  expect(track([0, third(member)]).problems?.map(({ code }) => code)).toEqual(['healed', 'evacuated-silent']);
+});

@@ -46,7 +46,11 @@ function describeProgress([member]: readonly Member[], verb: string): string {
 
 export const evacuating: ProblemKind = {
   ...notice,
-  detect: (situation) => findRunning(situation, 'evacuate'),
+  // Healing also runs an evacuation, but of a member that has already failed.
+  detect: (situation) =>
+    findRunning(situation, 'evacuate').filter(
+      ({ subject }) => situation.memberNamed(subject.member)?.evacuatedBy === undefined,
+    ),
   label: 'evacuating',
   wording: {
     present: is('being evacuated'),

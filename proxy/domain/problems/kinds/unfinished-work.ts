@@ -163,10 +163,12 @@ export const evacuatedAtShutdown: ProblemKind = {
 export const healed: ProblemKind = {
   ...awaitingRestore('evacuated by healing'),
   detect: (situation) =>
-    evacuatedMembers(situation)
-      .filter(({ evacuatedBy }) => evacuatedBy !== undefined)
+    membersWhere(situation, ({ shape }) => shape === 'evacuated')
+      .filter((member) => member.evacuatedBy !== undefined && runningMaintenance(member) !== 'restore')
       .map(sinceEvacuation),
   causedBy: ({ subject }, others) => others.get(memberDownKey(subject.member)),
   sentence: ({ members }) =>
-    `${namesWithHave(members)} been evacuated by the cluster itself and ${staysEvacuated(members)}.`,
+    members.some((member) => runningMaintenance(member) !== null)
+      ? `The cluster is evacuating ${namesOf(members)} by itself.`
+      : `${namesWithHave(members)} been evacuated by the cluster itself and ${staysEvacuated(members)}.`,
 };
