@@ -112,3 +112,13 @@ it('records no planned work while healing is still evacuating a member', () => {
   });
   expect(track([0, third(member)]).problems?.map(({ code }) => code)).toEqual(['healed', 'evacuated-silent']);
 });
+
+it('stores the removal of a member as a bound if the member list was unreadable', () => {
+  const unreadable = { ...down(2 * MINUTE), parts: { members: failed('untrusted', MINUTE) } };
+  const snapshot = track([0, unreadable], [0, { members: snapshotOf().members.slice(0, 2) }]);
+  expect(recordOf(snapshot, 'member-down/node-3')?.end).toEqual({
+    afterMs: NOW_MS - MINUTE,
+    atMs: NOW_MS,
+    outcome: 'removed',
+  });
+});

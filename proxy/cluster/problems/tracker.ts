@@ -52,17 +52,26 @@ function advance(problem: ProblemRecord, { planned, ...found }: Detected, lastMs
 }
 
 /** Ends a problem that is no longer detected, but only on evidence of its recovery. */
-function conclude(problem: ProblemRecord, situation: Situation, lastMs: number): ProblemRecord {
+function conclude(problem: ProblemRecord, situation: Situation, before: ClusterSnapshot): ProblemRecord {
+  const { observedAtMs: lastMs, parts } = before;
   const recovery = KINDS[problem.code].recovery(problem, situation);
   if (typeof recovery === 'string') return { ...asUnobserved(problem, lastMs), state: recovery };
   const { nowMs } = situation;
   // Only a problem that was first seen during its recovery can have no duration.
   const earliestEndMs = problem.since.atMs + (problem.state === 'recovering' ? 0 : 1);
-  const { awaitsEvidence: _awaitsEvidence, lastPresentAtMs: afterMs, ...rest } = problem;
+  const { awaitsEvidence: _awaitsEvidence, lastPresentAtMs, ...rest } = problem;
+  // Only the member list shows a removal, and probes keep failing while that list is unreadable.
+  const isRemoved = recovery.outcome === 'removed' && problem.subject.kind === 'member';
+  const afterMs =
+    lastPresentAtMs ??
+    (isRemoved ? Math.max(problem.since.atMs, parts.members.observedAtMs ?? 0) : undefined);
   const { atMs, witnessed } =
     recovery.at !== undefined && recovery.at.atMs >= earliestEndMs && recovery.at.atMs <= nowMs
       ? recovery.at
-      : { atMs: Math.max(nowMs, problem.since.atMs), witnessed: problem.state !== 'unobserved' };
+      : {
+          atMs: Math.max(nowMs, problem.since.atMs),
+          witnessed: problem.state !== 'unobserved' && !isRemoved,
+        };
   const isBound = !witnessed && afterMs !== undefined && atMs - afterMs > MIN_GAP_MS;
   return {
     ...rest,
@@ -126,7 +135,7 @@ export function trackProblems(
 
   const next = new Map(known);
   for (const [key, problem] of known)
-    if (isOpenProblem(problem) && !found.has(key)) next.set(key, conclude(problem, situation, lastMs));
+    if (isOpenProblem(problem) && !found.has(key)) next.set(key, conclude(problem, situation, before));
   for (const [key, finding] of found) {
     const problem = known.get(key);
     next.set(
