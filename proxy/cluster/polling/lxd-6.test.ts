@@ -270,7 +270,7 @@ describe('a rolling upgrade of LXD 6', () => {
       missed('node-2'),
       offline('node-2'),
       ONE_DONE,
-      `${ONE_DONE} ${offline('node-3')}`,
+      `${offline('node-3')} ${ONE_DONE}`,
       TWO_DONE,
       LAST_AWAY,
       back('node-1'),
