@@ -1,5 +1,5 @@
 import { type Assert, type Evidence, alertDueMs, describes, incidentsOf } from '../evidence.ts';
-import { type Frame, canReadMember, memberIn, receivesEvents } from '../observability.ts';
+import { type Frame, canReadMember, instanceIn, memberIn, receivesEvents } from '../observability.ts';
 import { type Outage, tagOf } from '../outages.ts';
 import { type RecordedIncident, type RecordedProblem, spanOf } from '../records.ts';
 import { between, endOfWait, overlaps, seconds } from '../spans.ts';
@@ -64,14 +64,17 @@ function matchesTruth(evidence: Evidence, problem: RecordedProblem, assert: Asse
 /** instances.md, Limits: an instance whose stop Rollcall could not see counts from the outage of its member. */
 function countsFromMemberOutage(
   { outages, frames }: Evidence,
-  { kind, member, fromMs }: Outage,
+  { kind, label, fromMs }: Outage,
   startedAtMs: number,
 ): boolean {
   if (kind !== 'instance' || receivesEvents(frames, fromMs)) return false;
+  // Healing can stop and move an instance between two frames.
+  const before = frames.findLast(({ atMs }) => atMs < fromMs);
+  const member = before && instanceIn(before, label)?.member;
   const unseen = between(frames, Math.min(startedAtMs, fromMs), Math.max(startedAtMs, fromMs));
   const readAfterMs = startedAtMs < fromMs ? SERVER_STATUS_MS : INSTANCE_POLL_MS;
   return (
-    endOfWait(unseen, (frame) => (canReadMember(frame, member ?? '') ? readAfterMs : null)) === Infinity &&
+    endOfWait(unseen, (frame) => (canReadMember(frame, member) ? readAfterMs : null)) === Infinity &&
     outages.some(
       (each) =>
         each.kind === 'member' && each.member === member && Math.abs(each.fromMs - startedAtMs) <= each.lagMs,
