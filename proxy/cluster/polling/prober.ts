@@ -42,6 +42,7 @@ type TargetState = {
   isConnected: boolean;
   /** True if the last probe was slow, or was answered only without the client certificate. */
   wasSlow?: boolean;
+  /** Gives the next anonymous request the whole deadline. */
   mayBeSlow?: boolean;
   /** The probe in flight, if any. */
   sent: { origin: string; response: ReadResult<ServerInfo> } | null;

@@ -199,7 +199,7 @@ function withProgress(
     const record = records.get(problem.key);
     if (record === undefined || !(hasNews || isDue)) return problem;
     const next = { ...problem, progressAtMs: null };
-    // A change is no news while the kind has nothing to say.
+    // Skip the notification if the kind renders no sentence for this state.
     return reasonsOf([record], situation).length === 0 ? next : revise(next, 'progressed');
   });
 }

@@ -49,7 +49,7 @@ const isPresent = ({ status }: TrackedProblem): boolean => status === 'present';
 const isHolding = ({ status }: TrackedProblem): boolean => status !== 'clear';
 const isConsequence = ({ follows }: TrackedProblem): boolean => follows !== null;
 
-/** Applies the filter unless that would leave nothing to say. */
+/** Returns the matching items, or all items if none match. */
 const preferring = <T>(items: readonly T[], test: (item: T) => boolean): readonly T[] =>
   items.some(test) ? items.filter(test) : items;
 
@@ -144,7 +144,7 @@ function currentState({ open, situation, nowMs }: Report): string {
 const isClosed = (ended: readonly EndedProblem[], situation: Situation | null): boolean =>
   situation === null && ended.every(({ outcome }) => outcome === 'unmonitored');
 
-/** The end of a problem that another one replaced says nothing about the recovery. */
+/** Omits superseded problems, because their end is not a recovery. */
 const lastEnds = (ended: readonly EndedProblem[]): readonly EndedProblem[] =>
   preferring(ended, isEndNews).filter(({ outcome }) => outcome !== 'superseded');
 
@@ -207,7 +207,7 @@ export function wordChanges({ changed, ended }: Changes, report: Report): Wordin
       : titleOf(news, asEnded, `${lead},`) || sentences(lead);
     return { title, text: describeResolution(incident, ended, situation) };
   }
-  // The sentence about what a member has left behind already says that the member is back.
+  // The workload's sentence already states that the member is back.
   const causes = new Set(
     open.filter((each) => isPresent(each) && each.subject.member !== null).map(({ follows }) => follows),
   );
