@@ -21,6 +21,12 @@ export type MaintenanceCheck = Pick<AlertChannel, 'name' | 'url' | 'login' | 'to
   timeoutMs: number;
 };
 
+/** Overrides the detection of the member or instance that hosts Rollcall. */
+export type RunsOn =
+  | { kind: 'none' }
+  | { kind: 'member'; name: string }
+  | { kind: 'instance'; project: string; name: string };
+
 /**
  * Options that change how a cluster is assessed and shown. They apply without reconnecting. Contains secrets,
  * so never log this object.
@@ -30,6 +36,7 @@ export type MonitoringConfig = {
   watch?: { include: string[]; exclude: string[] };
   thresholds?: Thresholds;
   uiUrl?: string;
+  runsOn?: RunsOn;
   allowWriteAccess?: true;
   /** Whether `cluster.healing_threshold` is set, for servers on which Rollcall cannot read it. */
   healing?: boolean;

@@ -50,6 +50,7 @@ const ClusterSettings = z.strictObject({
   metrics: z.strictObject({ clientCert: text, clientKey: text }).optional(),
   allowWriteAccess: text.optional(),
   uiUrl: text.optional(),
+  runsOn: text.optional(),
   watch: z.strictObject({ include: texts.optional(), exclude: texts.optional() }).optional(),
   thresholds: ThresholdSettings.optional(),
   healing: text.optional(),

@@ -1,7 +1,7 @@
 /** Reads the options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../wire/thresholds.ts';
-import type { ClusterConfig } from './config.ts';
+import type { ClusterConfig, RunsOn } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import type { Files } from './files.ts';
 import { readMaintenanceChecks } from './maintenance-checks.ts';
@@ -17,6 +17,7 @@ export function readMonitoring(section: ClusterSection, files: Files): ClusterCo
   const watch = section.section('watch');
   const thresholds = readThresholds(section);
   const uiUrl = section.read('uiUrl', parseUiUrl);
+  const runsOn = section.read('runsOn', parseRunsOn);
   const allowWriteAccess = section.read('allowWriteAccess', parseBoolean);
   const healing = section.read('healing', parseOnOff);
   const maintenance = section.section('maintenance');
@@ -27,6 +28,7 @@ export function readMonitoring(section: ClusterSection, files: Files): ClusterCo
     }),
     ...(thresholds && { thresholds }),
     ...(uiUrl === undefined ? {} : { uiUrl }),
+    ...(runsOn && { runsOn }),
     ...(allowWriteAccess === true ? { allowWriteAccess } : {}),
     ...(healing === undefined ? {} : { healing }),
     ...(maintenanceWaitMs === undefined ? {} : { maintenanceWaitMs }),
@@ -89,6 +91,18 @@ function parsePattern(text: string): Parsed<string> {
       'use NAME or PROJECT/NAME, such as shop/db-*',
     );
   return { ok: true, value: text.includes('/') ? text : `*/${text}` };
+}
+
+/** The servers reserve the member name `none`, and reject names with a slash. */
+function parseRunsOn(text: string): Parsed<RunsOn> {
+  if (text === 'none') return { ok: true, value: { kind: 'none' } };
+  const [, project, name] = /^(?:([^\s/]+)\/)?([^\s/]+)$/.exec(text) ?? [];
+  if (name === undefined)
+    return invalid(`${quote(text)} is not a member or an instance`, 'use MEMBER, PROJECT/INSTANCE or none');
+  return {
+    ok: true,
+    value: project === undefined ? { kind: 'member', name } : { kind: 'instance', project, name },
+  };
 }
 
 /** Returns the URL without a trailing slash or `/ui`, which the links add. */

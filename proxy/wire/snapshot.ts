@@ -11,6 +11,7 @@ import { Maintenance } from './maintenance.ts';
 import { Recording } from './history-point.ts';
 import { ProblemRecord } from './problem.ts';
 import { Operation } from './operation.ts';
+import { OwnHost } from './own-host.ts';
 import { Trust } from './trust.ts';
 import { MemberMetrics } from './member-metrics.ts';
 import { Warning } from './warning.ts';
@@ -210,6 +211,8 @@ export const ClusterIdentity = z.object({
   uiUrl: z.exactOptional(z.string()),
   /** The operator chose a certificate with write access and turned off the warning about it. */
   allowWriteAccess: z.exactOptional(z.literal(true)),
+  /** Omitted if Rollcall runs outside this cluster, or has not found itself in it. */
+  ownHost: z.exactOptional(OwnHost),
 });
 export type ClusterIdentity = z.infer<typeof ClusterIdentity>;
 

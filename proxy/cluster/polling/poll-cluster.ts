@@ -29,6 +29,7 @@ import { detectAccessChange, detectSilentProject } from './access-change.ts';
 import { withUsagePoll } from './usage-poll.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
 import { withMonitoring } from '../state/monitoring.ts';
+import { withOwnHost } from '../state/own-host.ts';
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -99,8 +100,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     instanceMonitor.onMembers(base);
     const configured = deps.validity();
     const serverNotAfterMs = client.serverNotAfterMs() ?? configured.serverNotAfterMs;
+    const monitoring = deps.monitoring?.();
     const latest = {
-      ...withMonitoring(clusterPolls.markOutdated(base), deps.monitoring?.()),
+      ...withOwnHost(withMonitoring(clusterPolls.markOutdated(base), monitoring), monitoring?.runsOn),
       certificates: { ...configured, serverNotAfterMs },
       trust: trustWatch.trust(),
       observedAtMs: now(),
