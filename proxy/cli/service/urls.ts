@@ -1,0 +1,32 @@
+import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
+import type { Config } from '../../config/config.ts';
+import { formatListen, isLoopback } from '../../config/values.ts';
+
+/** The default names of bridges that lead only to this machine's instances and containers. */
+const PRIVATE_BRIDGE = /^(?:lx[cd]br|lxdfan|incusbr|virbr|docker|podman)\d/;
+const LINK_LOCAL = /^(?:169\.254\.|fe80:)/i;
+
+type Interfaces = NodeJS.Dict<Pick<NetworkInterfaceInfo, 'address' | 'family'>[]>;
+
+/**
+ * Returns the URLs for a browser on another machine, best first, or none if only this machine is served.
+ * They contain addresses, because the other machine may be unable to resolve this one's name.
+ */
+export function remoteUrls(
+  { listen, publicUrl, usesTls }: Pick<Config, 'listen' | 'publicUrl'> & { usesTls: boolean },
+  interfaces: Interfaces = networkInterfaces(),
+): string[] {
+  if (publicUrl !== null) return [publicUrl];
+  return expandWildcard(listen.host, interfaces)
+    .filter((host) => !isLoopback(host))
+    .map((host) => `${usesTls ? 'https' : 'http'}://${formatListen({ host, port: listen.port })}`);
+}
+
+function expandWildcard(host: string, interfaces: Interfaces): string[] {
+  if (host !== '0.0.0.0' && host !== '::') return [host];
+  return Object.entries(interfaces)
+    .flatMap(([name, addresses = []]) => (PRIVATE_BRIDGE.test(name) ? [] : addresses))
+    .filter(({ address, family }) => !LINK_LOCAL.test(address) && (family === 'IPv4' || host === '::'))
+    .toSorted((a, b) => a.family.localeCompare(b.family))
+    .map(({ address }) => address);
+}
