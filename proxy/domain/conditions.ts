@@ -3,6 +3,7 @@ import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { isDownForMaintenance } from './maintenance/maintenance.ts';
 import { probeStatusOf, reportedStatusOf } from './members/member-status.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './database/reachability.ts';
+import { isHidden } from './database/cut-off.ts';
 import { isVoter, quorumOf } from './database/roles.ts';
 import { isStandalone } from './members/standalone.ts';
 import { upgradeOf } from './members/upgrade.ts';
@@ -35,7 +36,7 @@ export function memberCondition(member: Member, snapshot: ClusterSnapshot, nowMs
   if (state === 'answering') return 'up';
   const isListedUp = shape === 'online' || shape === 'attention';
   if (state === 'pending') return isListedUp ? 'up' : 'unknown';
-  if (state === 'unknown') return 'unknown';
+  if (state === 'unknown' || isHidden(member, snapshot, nowMs)) return 'unknown';
   const hasContact = anyServerResponds(snapshot, nowMs);
   if (state === 'wrong') return hasContact ? 'suspect' : 'unknown';
   // A server that rejects Rollcall's certificate also proves that the network works.

@@ -13,6 +13,7 @@ export const ReasonCode = z.enum([
   'not-clustered',
   'list-failing',
   'quorum-lost',
+  'cut-off',
   'electing',
   'database-silent',
   'all-offline',

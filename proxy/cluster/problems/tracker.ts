@@ -2,7 +2,14 @@
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { detectProblems } from '../../domain/problems/detect.ts';
 import type { Detected } from '../../domain/problems/kind.ts';
-import { LEVEL_RANK, STABLE_MS, asUnobserved, atWorst, isOpenProblem } from '../../domain/problems/record.ts';
+import {
+  LEVEL_RANK,
+  STABLE_MS,
+  asUnobserved,
+  atWorst,
+  isOpenProblem,
+  isWithdrawn,
+} from '../../domain/problems/record.ts';
 import { KINDS } from '../../domain/problems/registry.ts';
 import { type Situation, situationOf } from '../../domain/problems/situation.ts';
 import { detectUnrecorded, startKeysOf } from '../../domain/problems/unrecorded.ts';
@@ -19,7 +26,7 @@ const MAX_EARLIER_STARTS = 200;
 
 function begin(found: Detected, previous: ProblemRecord | undefined, first: Since): ProblemRecord {
   const { atMs, witnessed } = found.since ?? first;
-  const previousEndMs = previous?.end?.atMs ?? -Infinity;
+  const previousEndMs = previous?.end && !isWithdrawn(previous) ? previous.end.atMs : -Infinity;
   const isRecurrence =
     previous?.end?.outcome === 'recovered' &&
     !previous.planned &&

@@ -1,5 +1,6 @@
 /** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
 import { quorumWithout, votersOf } from '../conditions.ts';
+import { hiddenMembers } from './cut-off.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
 import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
@@ -66,6 +67,12 @@ export function quorumLostSince(snapshot: ClusterSnapshot): number | null {
   return Math.min(failingSinceMs, Math.max(decisive.atMs, observedAtMs ?? 0));
 }
 
+/** Whether the database fails for lack of voters that may be up on the other side of a partition. */
+export const isCutOff = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  isDatabaseFailing(snapshot, nowMs) &&
+  majoritySince(votingMembers(snapshot)) === undefined &&
+  hiddenMembers(snapshot, nowMs).length > 0;
+
 export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
   const { state: outlook, doubtful: _doubtful, ...counts } = quorumWithout(votersOf(snapshot, nowMs), []);
   const state = stateOf(snapshot, nowMs, counts.voters, outlook === 'lost');
@@ -81,7 +88,7 @@ export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
  * voters may be up, and lost quorum otherwise. LXD itself takes 10 s or more to report lost quorum.
  */
 function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number, tooFew: boolean): Quorum['state'] {
-  if (voters === 0) return 'unknown';
+  if (voters === 0 || isCutOff(snapshot, nowMs)) return 'unknown';
   if (isDatabaseFailing(snapshot, nowMs)) {
     if (tooFew && snapshot.parts.members.failure?.kind !== 'stale-view') return 'lost';
     return electingMs(snapshot, nowMs) > ELECTION_LIMIT_MS ? 'unknown' : 'electing';

@@ -11,7 +11,14 @@ import {
 } from './kinds/access.ts';
 import { memoryFull, poolFull } from './kinds/capacity.ts';
 import { certificateExpiring, certificateMismatch } from './kinds/certificates.ts';
-import { allOffline, databaseSilent, electing, quorumLost, quorumRecovering } from './kinds/database.ts';
+import {
+  allOffline,
+  cutOff,
+  databaseSilent,
+  electing,
+  quorumLost,
+  quorumRecovering,
+} from './kinds/database.ts';
 import {
   instanceError,
   instanceNotRestarted,
@@ -46,6 +53,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   restoring,
   'down-for-maintenance': downForMaintenance,
   'quorum-lost': quorumLost,
+  'cut-off': cutOff,
   'database-silent': databaseSilent,
   'quorum-recovering': quorumRecovering,
   electing,

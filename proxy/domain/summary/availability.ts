@@ -6,7 +6,8 @@ import type { StatusHistory } from '../../wire/series.ts';
 import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
-import { knownUntil, problemsWithin } from '../problems/interval.ts';
+import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
+import { type Timed, isMemberOutage, knownUntil, overlaps, problemsWithin } from '../problems/interval.ts';
 
 /**
  * `unknown` means that no probe result was recorded. `absent` means that the server was not a cluster member
@@ -97,6 +98,24 @@ function levelsOf(history: StatusHistory): StatusHistory['levels'] {
   return levels;
 }
 
+/** Probes that failed while Rollcall's own host may have been cut off count only if an outage confirms them. */
+function withoutHidden(
+  lane: Lane<ProbeClass>,
+  member: string,
+  { problems = [] }: StatusHistory,
+): Lane<ProbeClass> {
+  const hiding = problems.filter((problem) => namesHiddenBy(problem).includes(member));
+  if (hiding.length === 0) return lane;
+  const outages = problems.filter((problem) => isMemberOutage(problem) && problem.subject.member === member);
+  return lane.map((interval) => {
+    const isDuring = (problem: Timed): boolean => overlaps(problem, interval.fromMs, interval.toMs);
+    const isNear = (problem: Timed): boolean =>
+      overlaps(problem, interval.fromMs - SAME_CHANGE_MS, interval.toMs + SAME_CHANGE_MS);
+    const isUnproven = interval.value === 'silent' && hiding.some(isNear) && !outages.some(isDuring);
+    return isUnproven ? { ...interval, value: 'unknown' } : interval;
+  });
+}
+
 function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
   return {
     nowMs: history.nowMs,
@@ -104,7 +123,11 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
       return {
         member,
-        ours: classify(intervals, ({ ours }) => (ours === 'pending' ? 'unknown' : ours)),
+        ours: withoutHidden(
+          classify(intervals, ({ ours }) => (ours === 'pending' ? 'unknown' : ours)),
+          member,
+          history,
+        ),
         lxd: classify(intervals, ({ ours, status }) => (ours === 'absent' ? 'absent' : statusClass(status))),
       };
     }),

@@ -148,6 +148,10 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverri
   'not-clustered': { parts: { members: failed('not-clustered', FOR_MS) } },
   'list-failing': { members: [] },
   'quorum-lost': listFailing('lxd-error', 1, FOR_MS),
+  'cut-off': {
+    ...listFailing('lxd-error', 1, FOR_MS),
+    cluster: { ...snapshotOf().cluster, ownHost: { member: 'node-1' } },
+  },
   electing: listFailing('blocked', 3, 30 * SECOND),
   'quorum-recovering': {
     members: [one, ...[two, three].map((each) => ({ ...each, probe: answering({ forMs: SECOND }) }))],

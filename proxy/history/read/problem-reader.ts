@@ -2,6 +2,7 @@
 import { PROBLEM_CHANGES } from '../../domain/activity/problem-changes.ts';
 import { byStart, endOf, occurrenceId, overlaps } from '../../domain/problems/interval.ts';
 import type { Detected } from '../../domain/problems/kind.ts';
+import { isWithdrawn } from '../../domain/problems/record.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import { detectUnrecorded } from '../../domain/problems/unrecorded.ts';
 import { DAY_MS } from '../../domain/time.ts';
@@ -108,7 +109,7 @@ export function createProblemReader({ store, cluster, lanes, snapshotAt }: Probl
     const isCarriedOver = (old: ProblemRecord): boolean =>
       carriedOver.some(({ key, since }) => key === old.key && since.atMs < endOf(old));
     return [...older.filter((each) => !isCarriedOver(each)), ...recorded]
-      .filter((each) => overlaps(each, fromMs, toMs))
+      .filter((each) => overlaps(each, fromMs, toMs) && !isWithdrawn(each))
       .toSorted(byStart);
   };
 }

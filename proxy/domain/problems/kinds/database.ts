@@ -6,15 +6,27 @@ import { formatDuration } from '../../text/duration.ts';
 import {
   ELECTION_LIMIT_MS,
   electingMs,
+  isCutOff,
   isRegainingQuorum,
   listFailingMs,
   quorumLostSince,
   votersReachable,
 } from '../../database/quorum.ts';
+import { databaseRecord, hiddenMembers, namesHiddenBy, refusesConnections } from '../../database/cut-off.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { usesVoterRole } from '../../database/roles.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
-import { CLUSTER, type Finding, type ProblemKind, did, has, is, was } from '../kind.ts';
+import {
+  CLUSTER,
+  type Described,
+  type Finding,
+  type ProblemKind,
+  did,
+  has,
+  is,
+  textParam,
+  was,
+} from '../kind.ts';
 import { namesWithBe } from '../phrases.ts';
 import { DATABASE_KEY } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
@@ -22,6 +34,7 @@ import { type Situation, membersWhere } from '../situation.ts';
 
 function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | null {
   if (!isDatabaseFailing(snapshot, nowMs)) return null;
+  if (isCutOff(snapshot, nowMs)) return 'cut-off';
   if (quorum.state === 'lost') return 'quorum-lost';
   if (electingMs(snapshot, nowMs) > ELECTION_LIMIT_MS)
     return snapshot.parts.members.failure?.kind === 'stale-view' ? 'all-offline' : 'database-silent';
@@ -51,6 +64,17 @@ const outage: Pick<ProblemKind, 'key' | 'name' | 'recovery' | 'notifies'> = {
   notifies: 'faults',
 };
 
+/** Hosts that shut down refuse connections before they fall silent, which rules out a partition. */
+function wasRefused({ snapshot }: Situation): boolean {
+  const record = databaseRecord(snapshot);
+  const { ownHost } = snapshot.cluster;
+  return (
+    ownHost !== undefined &&
+    ((record?.params['wasRefused'] === true && !record.end) ||
+      snapshot.members.some((member) => member.server_name !== ownHost.member && refusesConnections(member)))
+  );
+}
+
 export const quorumLost: ProblemKind = {
   ...outage,
   detect: (situation) =>
@@ -60,6 +84,7 @@ export const quorumLost: ProblemKind = {
             subject: CLUSTER,
             level: 'critical',
             since: failedAt(situation.snapshot, quorumLostSince(situation.snapshot)),
+            ...(wasRefused(situation) && { params: { wasRefused: true } }),
           },
         ]
       : [],
@@ -68,6 +93,44 @@ export const quorumLost: ProblemKind = {
   wording: { present: is('lost'), past: was('lost'), resolved: did('restored') },
   sentence: (_group, { quorum }) => `Quorum is lost: ${votersReachable(quorum)}, ${quorum.needed} needed.`,
   nextStep: () => 'Start the members that are down.',
+};
+
+function anyHidden(problem: Described): string {
+  const names = namesHiddenBy(problem);
+  return names.length > 2 ? 'any other member' : names.join(' or ');
+}
+
+/** It is critical because quorum may be lost. */
+export const cutOff: ProblemKind = {
+  ...outage,
+  detect(situation) {
+    if (databaseFailure(situation) !== 'cut-off') return [];
+    const { snapshot, nowMs } = situation;
+    const record = databaseRecord(snapshot);
+    const hidden = new Set([
+      ...(record && !record.end ? namesHiddenBy(record) : []),
+      ...hiddenMembers(snapshot, nowMs).map(({ server_name }) => server_name),
+    ]);
+    const host = snapshot.cluster.ownHost?.member ?? '';
+    const since = failedAt(snapshot, quorumLostSince(snapshot));
+    return [
+      { subject: CLUSTER, level: 'critical', since, members: [host], params: { host, hidden: [...hidden] } },
+    ];
+  },
+  label: 'no contact',
+  name: (problem) => `Rollcall's host ${textParam(problem, 'host')}`,
+  wording: {
+    present: (problem) => did(`cannot reach ${anyHidden(problem)}`),
+    past: (problem) => did(`could not reach ${anyHidden(problem)}`),
+    resolved: did('can reach the cluster again'),
+  },
+  sentence({ first }) {
+    const [host, names] = [textParam(first, 'host'), namesHiddenBy(first)];
+    const others = [`${names[0]} is`, 'both are'][names.length - 1] ?? 'all others are';
+    return `Rollcall runs on ${host}, which cannot reach ${anyHidden(first)}. Either ${host} is cut off or ${others} down.`;
+  },
+  nextStep: (problem) =>
+    `Check from another machine whether ${anyHidden(problem)} responds. If so, repair the network connection of ${textParam(problem, 'host')}.`,
 };
 
 export const databaseSilent: ProblemKind = {

@@ -18,6 +18,7 @@ import {
   probeStatusOf,
 } from '../../members/member-status.ts';
 import { statusStart } from '../../members/outage-start.ts';
+import { isHidden } from '../../database/cut-off.ts';
 import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { changedCertificate } from '../../access/trust.ts';
@@ -32,18 +33,21 @@ import {
   namesWithHave,
   singularOrPlural,
 } from '../phrases.ts';
-import { memberDownKey } from '../record.ts';
+import { WITHDRAWN, memberDownKey } from '../record.ts';
 import { RECOVERED, byMember, hasStatuses } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 import { coveredByElection } from './database.ts';
 import { standaloneOutage, standaloneSentence } from './standalone.ts';
 
-export const memberRecovery: ProblemKind['recovery'] = byMember((member, situation, { state }) => {
+export const memberRecovery: ProblemKind['recovery'] = byMember((member, situation, { state, since }) => {
   const { snapshot, nowMs } = situation;
   const { probe, statusSince } = member;
   const condition = memberCondition(member, snapshot, nowMs);
   const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
   if (condition === 'planned') return { outcome: 'maintenance' };
+  // The first probes fail before Rollcall can tell that its own host may be the cause.
+  if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
+    return { outcome: 'superseded', params: WITHDRAWN };
   if (!hasStatuses(situation) || member.status === 'Offline')
     return isResponding ? 'recovering' : 'unobserved';
   if (!isResponding) return condition === 'up' && hasNoRoute(probe) ? RECOVERED : 'unobserved';

@@ -5,7 +5,14 @@ import { areInstancesLive } from '../../freshness.ts';
 import { countOf, namesIn } from '../../instances/instance-evidence.ts';
 import { type Described, type Finding, type Predicate, type ProblemKind, did, is, was } from '../kind.ts';
 import { instanceCount, nameList } from '../phrases.ts';
-import { DATABASE_KEY, UNREACHABLE_KEY, isOpenProblem, memberDownKey } from '../record.ts';
+import {
+  DATABASE_KEY,
+  UNREACHABLE_KEY,
+  atWorst,
+  isOpenProblem,
+  isWithdrawn,
+  memberDownKey,
+} from '../record.ts';
 import type { Situation } from '../situation.ts';
 
 export const workloadKey = (member: string | null): string => `workload/${member}`;
@@ -18,6 +25,7 @@ export const outageBehind = (
 ): ProblemRecord | undefined =>
   [memberDownKey(member), UNREACHABLE_KEY, DATABASE_KEY]
     .flatMap((key) => problems.get(key) ?? [])
+    .filter((problem) => !isWithdrawn(problem) && atWorst(problem).code !== 'cut-off')
     .find(({ planned, end }) => !planned && (end?.atMs ?? Infinity) >= sinceMs);
 
 const recordsOf = ({ snapshot }: Situation): Map<string, ProblemRecord> =>

@@ -1,0 +1,68 @@
+/**
+ * From a member, a failure of its own network looks the same as the simultaneous failure of all other hosts.
+ * Rollcall then knows nothing about those hosts, which may have kept quorum without it.
+ */
+import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { DATABASE_KEY, atWorst } from '../problems/record.ts';
+import { isDatabaseFailing } from './reachability.ts';
+import { isVoter, quorumOf } from './roles.ts';
+
+/** The probes of all members notice one change of the network within this time. */
+export const SAME_CHANGE_MS = 8000;
+
+/** Any other failure, such as a refused connection, is a response from the host. */
+const getsNoReply = ({ probe: { state, failure } }: Member): boolean =>
+  state === 'silent' && (failure?.kind === 'timeout' || failure?.kind === 'unreachable');
+
+export const refusesConnections = ({ probe }: Member): boolean => probe.failure?.kind === 'refused';
+
+export const databaseRecord = ({ problems }: ClusterSnapshot): ProblemRecord | undefined =>
+  problems?.find(({ key }) => key === DATABASE_KEY);
+
+/** Returns the members that the problem hid from Rollcall, or none for any other kind of problem. */
+export function namesHiddenBy(problem: Pick<ProblemRecord, 'code' | 'params' | 'worst'>): string[] {
+  const { code, params } = atWorst(problem);
+  return code === 'cut-off' && Array.isArray(params['hidden']) ? params['hidden'] : [];
+}
+
+/** If these members are too few to keep quorum on their own, it is lost on both sides of a partition. */
+function lostTogether(others: readonly Member[], { members }: ClusterSnapshot): Member[] {
+  if (!others.every((member) => getsNoReply(member) || member.probe.state === 'pending')) return [];
+  const silent = others.filter((member) => getsNoReply(member) && member.status !== 'Offline');
+  const lastMs = Math.max(...silent.map(({ probe }) => probe.since.atMs));
+  const lost = silent.filter(({ probe }) => lastMs - probe.since.atMs < SAME_CHANGE_MS);
+  const votes = (among: readonly Member[]): number => among.filter(({ roles }) => isVoter(roles)).length;
+  return votes(lost) >= quorumOf(votes(members)) ? lost : [];
+}
+
+/** When the network returns, the members respond one by one, as their probes are repeated. */
+function awaitingProbe(others: readonly Member[], record: ProblemRecord): Member[] {
+  const names = new Set(namesHiddenBy(record));
+  const hidden = others.filter(({ server_name }) => names.has(server_name));
+  if (record.state === 'present' && !record.end && hidden.some(refusesConnections)) return [];
+  const contactAtMs = Math.min(
+    record.end?.atMs ?? Infinity,
+    ...others.flatMap(({ probe }) => (probe.state === 'answering' ? probe.since.atMs : [])),
+  );
+  return hidden.filter(
+    (member) =>
+      getsNoReply(member) &&
+      member.status !== 'Offline' &&
+      (member.probe.observedAtMs ?? 0) < contactAtMs + SAME_CHANGE_MS,
+  );
+}
+
+/** Returns the members whose failed probes prove nothing, because Rollcall's own host may be cut off. */
+export function hiddenMembers(snapshot: ClusterSnapshot, nowMs: number): Member[] {
+  const { ownHost } = snapshot.cluster;
+  if (ownHost === undefined) return [];
+  const record = databaseRecord(snapshot);
+  if (record?.params['wasRefused'] === true && !record.end) return [];
+  const others = snapshot.members.filter(({ server_name }) => server_name !== ownHost.member);
+  const lost = isDatabaseFailing(snapshot, nowMs) ? lostTogether(others, snapshot) : [];
+  return lost.length > 0 || record === undefined ? lost : awaitingProbe(others, record);
+}
+
+export const isHidden = (member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  getsNoReply(member) && hiddenMembers(snapshot, nowMs).some(({ url }) => url === member.url);
