@@ -24,6 +24,7 @@ import { warnIfEmptyFile } from './history/location/empty-file.ts';
 import { type Lock, acquireLock } from './history/location/lock.ts';
 import { openInThread } from './history/worker.ts';
 import { escapeLines } from './util/escape-control-characters.ts';
+import { readNetworkIdentity } from './util/network-identity.ts';
 import { INVOCATION } from './util/invocation.ts';
 import { createLog } from './util/log.ts';
 import { err } from './util/result.ts';
@@ -127,6 +128,7 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
         if (place !== null) warnIfEmptyFile(place, log);
         return openInThread(place ?? IN_MEMORY);
       },
+      networkIdentity: readNetworkIdentity,
       now: Date.now,
       random: Math.random,
     });

@@ -16,6 +16,7 @@ import { waitForFreePort } from './free-port.ts';
 import { rejectPlainHttp } from '../http/plugins/errors.ts';
 import { createEndpointCache } from '../cluster/endpoint-cache.ts';
 import type { Enroller } from '../http/enroller.ts';
+import type { NetworkIdentity } from '../util/network-identity.ts';
 import { watchClockJumps } from '../util/steady-clock.ts';
 import { type CertificateReloader, startCertificateReloader } from '../http/tls/reload-certificates.ts';
 import { type TlsServer, createTlsServer } from '../http/tls/server.ts';
@@ -41,6 +42,8 @@ export type ServeDeps = {
   reloadedAtMs?: number | undefined;
   /** A null location selects an in-memory store, for the demo. The service closes the store. */
   openStore(place: StoreLocation | null): Promise<HistoryStore>;
+  /** Without it, Rollcall does not look for its own host in the clusters. */
+  networkIdentity?: () => NetworkIdentity;
   now(): number;
   random(): number;
 };
@@ -93,7 +96,7 @@ export async function serve(deps: ServeDeps): Promise<Service> {
     reloadedAtMs: deps.reloadedAtMs,
     lastChangeId: await lastChangeId(store, now()),
     addresses: demo === null ? endpointCache : null,
-    ...(demo === null ? { pins: createPinStore(config.dataDir) } : {}),
+    ...(demo === null ? { pins: createPinStore(config.dataDir), networkIdentity: deps.networkIdentity } : {}),
     rollCallIntervalMs: config.rollCallIntervalMs,
     probeIntervalMs: config.probeIntervalMs,
     log,

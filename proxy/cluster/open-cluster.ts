@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import { systemClock } from '../util/clock.ts';
+import type { NetworkIdentity } from '../util/network-identity.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/stored-pin.ts';
 import { withoutDismissed } from '../domain/instances/instance-problems.ts';
@@ -36,6 +37,7 @@ import type { RotatedCertificate } from './polling/certificate-rotation.ts';
 import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
 import { createMemberDetails } from './state/member-details.ts';
+import { createOwnHostLocator } from './state/own-host.ts';
 import { shiftTimestamps } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';
 import type { ManagedCluster } from './cluster.ts';
@@ -55,6 +57,7 @@ export type ClusterDeps = {
    * reported again after a restart.
    */
   pins?: PinStore;
+  networkIdentity?: (() => NetworkIdentity) | undefined;
   rollCallIntervalMs: number;
   probeIntervalMs: number;
   log: FastifyBaseLogger;
@@ -104,6 +107,12 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     now,
   });
   let config = configured;
+  const withOwnHost = createOwnHostLocator({
+    runsOn: () => config.monitoring?.runsOn,
+    networkIdentity: deps.networkIdentity,
+    instances: members.instances.lastKnown,
+    warn: (message) => log.warn({ cluster: key }, message),
+  });
   let polling: ClusterPolling | undefined;
   /** True while another proxy polls the cluster and shares its state. */
   let isFollower = false;
@@ -182,6 +191,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       runs: () => actions,
       dismissed: () => dismissed,
       monitoring: () => config.monitoring,
+      withOwnHost,
       publish,
       onFrame: events.publish,
       onLearned: (found) => void addresses?.save(key, found),

@@ -19,6 +19,9 @@ it.each([
   ],
   ['uiUrl: https://lxd.example.org:8443/ui/', { uiUrl: 'https://lxd.example.org:8443' }],
   ['uiUrl: https://example.org/lxd/', { uiUrl: 'https://example.org/lxd' }],
+  ['runsOn: none', { runsOn: { kind: 'none' } }],
+  ['runsOn: h1', { runsOn: { kind: 'member', name: 'h1' } }],
+  ['runsOn: ops/monitor', { runsOn: { kind: 'instance', project: 'ops', name: 'monitor' } }],
   ['allowWriteAccess: true', { allowWriteAccess: true }],
 ])('reads %s', (option, expected) => {
   expect(clusterWith(option)?.monitoring).toEqual(expected);
@@ -56,6 +59,7 @@ it.each([
   ['watch: { exclude: [] }', /watch\.exclude: .*list a pattern/],
   ['uiUrl: "javascript:alert(1)"', /uiUrl: is not an HTTP or HTTPS URL/],
   ['uiUrl: https://admin:secret@example.org', /^(?!.*secret).*uiUrl: is not an HTTP or HTTPS URL/],
+  ['runsOn: ops/', /runsOn: "ops\/" is not a member or an instance/],
   ['allowWriteAccess: maybe', /allowWriteAccess: "maybe"/],
   ['metrics: { clientCert: client.crt }', /metrics\.clientKey/],
 ])('rejects %s with one error', (option, problem) => {

@@ -33,12 +33,19 @@ export type InstancePlacement = z.infer<typeof InstancePlacement>;
  * An instance as proxies store and share it. `placement` is omitted if its devices were never read, or if an
  * older version of Rollcall recorded it.
  */
-export const MonitoredInstance = z.extend(Instance, { placement: z.exactOptional(InstancePlacement) });
+export const MonitoredInstance = z.extend(Instance, {
+  placement: z.exactOptional(InstancePlacement),
+  /** Lowercase MAC addresses, by which Rollcall recognizes the instance that hosts it. */
+  macs: z.exactOptional(z.array(z.string())),
+});
 export type MonitoredInstance = z.infer<typeof MonitoredInstance>;
 
-/** The API omits `placement`, which no page needs and which would add a third to every instance list. */
-export const withoutPlacement = ({ placement: _placement, ...instance }: MonitoredInstance): Instance =>
-  instance;
+/** The API omits `placement` and `macs`, which no page needs and which would add a third to every list. */
+export const withoutPlacement = ({
+  placement: _placement,
+  macs: _macs,
+  ...instance
+}: MonitoredInstance): Instance => instance;
 
 const Options = z.record(z.string(), z.string());
 

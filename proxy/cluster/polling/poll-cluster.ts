@@ -29,7 +29,6 @@ import { detectAccessChange, detectSilentProject } from './access-change.ts';
 import { withUsagePoll } from './usage-poll.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
 import { withMonitoring } from '../state/monitoring.ts';
-import { withOwnHost } from '../state/own-host.ts';
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -47,6 +46,7 @@ export type ClusterPollingDeps = {
   /** Actions that were started from Rollcall. */
   runs?: () => readonly ActionRun[];
   monitoring?: () => MonitoringConfig | undefined;
+  withOwnHost?: (snapshot: ClusterSnapshot) => ClusterSnapshot;
   /** Identifies the instance problems that an operator has dismissed. */
   dismissed?: () => ReadonlySet<string>;
   details: MemberDetails;
@@ -100,9 +100,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     instanceMonitor.onMembers(base);
     const configured = deps.validity();
     const serverNotAfterMs = client.serverNotAfterMs() ?? configured.serverNotAfterMs;
-    const monitoring = deps.monitoring?.();
     const latest = {
-      ...withOwnHost(withMonitoring(clusterPolls.markOutdated(base), monitoring), monitoring?.runsOn),
+      ...withMonitoring(clusterPolls.markOutdated(deps.withOwnHost?.(base) ?? base), deps.monitoring?.()),
       certificates: { ...configured, serverNotAfterMs },
       trust: trustWatch.trust(),
       observedAtMs: now(),

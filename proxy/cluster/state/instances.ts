@@ -30,6 +30,8 @@ export type Instances = {
   on(member: string): Instance[];
   /** Returns the same array until an instance changes. Null if the list has not been loaded. */
   list(): readonly Instance[] | null;
+  /** The instances from history until the list has been loaded. Never show them as current. */
+  lastKnown(): readonly Instance[];
   size(): number;
   /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;
@@ -152,6 +154,7 @@ export function createInstances(): Instances {
     readAtMs: (instance) => (instance === undefined ? listReadAtMs : readAtMsOf(instanceId(instance))),
     on: (member) => (all() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
     list: all,
+    lastKnown: () => saved?.list ?? all() ?? [],
     size: () => readings?.size ?? 0,
     counts: (member) => (readings === null ? null : (counts().get(member) ?? NO_INSTANCES)),
     absences: () => absences,

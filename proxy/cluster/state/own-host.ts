@@ -1,10 +1,94 @@
+/** Finds the member or the instance that hosts this process. */
 import type { RunsOn } from '../../config/config.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { isLoopback } from '../../config/values.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
+import type { NetworkIdentity } from '../../util/network-identity.ts';
+import type { OwnHost } from '../../wire/own-host.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 
-export function withOwnHost(snapshot: ClusterSnapshot, runsOn: RunsOn | undefined): ClusterSnapshot {
-  const { ownHost: _ownHost, ...cluster } = snapshot.cluster;
-  return {
-    ...snapshot,
-    cluster: { ...cluster, ...(runsOn?.kind === 'member' && { ownHost: { member: runsOn.name } }) },
+export type OwnHostDeps = {
+  runsOn(): RunsOn | undefined;
+  /** Without it, only `runsOn` applies. */
+  networkIdentity?: (() => NetworkIdentity) | undefined;
+  /** The last known instances, which come from history until the cluster responds. */
+  instances(): readonly MonitoredInstance[];
+  warn(message: string): void;
+};
+
+/**
+ * Returns a function that sets `cluster.ownHost`. The value that a snapshot already has is not trusted by
+ * itself, because another process that shares the store may have recorded it.
+ */
+export function createOwnHostLocator(deps: OwnHostDeps): (snapshot: ClusterSnapshot) => ClusterSnapshot {
+  // An interface disappears when it loses its link, which is when the location matters most.
+  const addresses = new Set<string>();
+  const macs = new Set<string>();
+  let lastWarning: string | null = null;
+
+  const detect = ({ members, cluster }: ClusterSnapshot): OwnHost | undefined => {
+    const identity = deps.networkIdentity?.();
+    if (identity === undefined) return undefined;
+    for (const address of identity.addresses) if (!isLoopback(address)) addresses.add(address);
+    for (const mac of identity.macs) macs.add(mac);
+    const recorded = cluster.ownHost?.instance === undefined ? cluster.ownHost?.member : undefined;
+    const local = members.filter((member) => addresses.has(addressOf(member)));
+    // Members come first, because a host also has the MAC addresses of its macvlan VMs.
+    if (local.length > 0) {
+      const member = only(local);
+      // Private addresses repeat across sites, so the member must have responded at this one.
+      const isConfirmed = member?.probe.state === 'answering' || member?.server_name === recorded;
+      return member && isConfirmed ? { member: member.server_name } : undefined;
+    }
+    // A stopped instance with the same MAC address is a copy.
+    const instance = only(
+      deps.instances().filter((each) => each.macs?.some((mac) => macs.has(mac)) && !isStopped(each)),
+    );
+    if (instance !== undefined) return hostOf(instance);
+    // After a start without a link, only the host name shows that this machine made the record.
+    return identity.hostname === recorded ? { member: recorded } : undefined;
   };
+
+  return (snapshot) => {
+    const runsOn = deps.runsOn();
+    const found = runsOn === undefined ? detect(snapshot) : configuredHost(runsOn, deps.instances());
+    const ownHost = snapshot.members.some(({ server_name }) => server_name === found?.member)
+      ? found
+      : undefined;
+    const warning = ownHost === undefined ? describeMissing(runsOn, snapshot) : null;
+    if (warning !== null && warning !== lastWarning) deps.warn(warning);
+    lastWarning = warning;
+    const { ownHost: _previous, ...cluster } = snapshot.cluster;
+    return { ...snapshot, cluster: { ...cluster, ...(ownHost && { ownHost }) } };
+  };
+}
+
+const only = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined);
+
+/** The address at which Rollcall reaches the member, without the brackets of IPv6. */
+const addressOf = ({ probe, url }: Member): string =>
+  URL.parse(probe.url ?? url)?.hostname.replaceAll(/[[\]]/g, '') ?? '';
+
+const isStopped = ({ status, lastKnown }: MonitoredInstance): boolean =>
+  (lastKnown?.status ?? status) === 'Stopped';
+
+const hostOf = ({ location, project, name }: MonitoredInstance): OwnHost => ({
+  member: location,
+  instance: { project, name },
+});
+
+function configuredHost(runsOn: RunsOn, instances: readonly MonitoredInstance[]): OwnHost | undefined {
+  if (runsOn.kind === 'none') return undefined;
+  if (runsOn.kind === 'member') return { member: runsOn.name };
+  const instance = instances.find(({ project, name }) => project === runsOn.project && name === runsOn.name);
+  return instance && hostOf(instance);
+}
+
+/** Returns null until the cluster has responded to the request for the list that would contain the name. */
+function describeMissing(runsOn: RunsOn | undefined, { parts, rings }: ClusterSnapshot): string | null {
+  if (runsOn?.kind === 'member' && parts.members.status === 'ok')
+    return `runsOn: there is no member ${runsOn.name}; use the name of a member, PROJECT/INSTANCE or none`;
+  if (runsOn?.kind === 'instance' && ['ok', 'refused'].includes(rings.instances.status))
+    return `runsOn: instance ${instanceId(runsOn)} was not found; correct the name, or let Rollcall read its project`;
+  return null;
 }

@@ -46,5 +46,6 @@ export const InstanceFact = z.object({
   ),
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),
+  macs: z.exactOptional(z.array(z.string())),
   placement: z.exactOptional(StoredPlacement),
 });

@@ -27,6 +27,7 @@ const Device = z.object({
   parent: option,
   path: option,
   source: option,
+  hwaddr: option,
   'ipv4.address': option,
   'ipv6.address': option,
 });
@@ -138,6 +139,7 @@ function optionsOf(
  * and not verified on a server.
  */
 const OVN_ADDRESSES_KEY = /^volatile\..+\.last_state\.ip_addresses$/;
+const MAC_KEY = /^volatile\.[^.]+\.hwaddr$/;
 const ORIGIN_KEY = 'volatile.evacuate.origin';
 const POWER_KEY = 'volatile.last_state.power';
 const GROUP_KEY = 'volatile.cluster.group';
@@ -145,6 +147,9 @@ const VOLATILE_KEYS: ReadonlySet<string> = new Set([ORIGIN_KEY, POWER_KEY, GROUP
 const volatileConfig = z.unknown().transform((config) => ({
   leases: Object.entries(Object(config)).flatMap(([key, value]) =>
     OVN_ADDRESSES_KEY.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
+  ),
+  macs: Object.entries(Object(config)).flatMap(([key, value]) =>
+    MAC_KEY.test(key) ? option.parse(value) : [],
   ),
   origin: option.parse(Object(config)[ORIGIN_KEY]),
   power: option.parse(Object(config)[POWER_KEY]),
@@ -182,6 +187,9 @@ const InstanceSchema = z
       const all = new Set([...expanded_devices.flatMap(addressesOf), ...leases]);
       const pools = distinctNames(expanded_devices.map(poolOf));
       const networks = distinctNames(expanded_devices.map(networkOf));
+      const macs = distinctNames(
+        [...config.macs, ...expanded_devices.map(({ hwaddr }) => hwaddr)].map((mac) => mac.toLowerCase()),
+      );
       const placement = placementOf(expanded_devices, expanded_config, config.group);
       return {
         ...instance,
@@ -193,6 +201,7 @@ const InstanceSchema = z
         ...optionsOf(expanded_config),
         ...(pools.length > 0 && { pools: internNames(pools) }),
         ...(networks.length > 0 && { networks: internNames(networks) }),
+        ...(macs.length > 0 && { macs }),
         ...(placement && { placement }),
       };
     },
@@ -205,7 +214,7 @@ const lastInstances = createResponseCache<Instance[]>('cluster');
 const withoutConfiguration = (instance: unknown): object => {
   const { config, devices: _devices, expanded_config: expanded, ...rest } = Object(instance);
   const entries = Object.entries(Object(config)).filter(
-    ([key]) => VOLATILE_KEYS.has(key) || OVN_ADDRESSES_KEY.test(key),
+    ([key]) => VOLATILE_KEYS.has(key) || MAC_KEY.test(key) || OVN_ADDRESSES_KEY.test(key),
   );
   const options = Object.entries(Object(expanded)).filter(([key]) => OPTION_KEYS.has(key));
   return { ...rest, config: Object.fromEntries(entries), expanded_config: Object.fromEntries(options) };

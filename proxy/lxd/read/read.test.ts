@@ -132,6 +132,18 @@ describe('instances', () => {
     ]);
   });
 
+  it('include generated and configured MAC addresses', async () => {
+    const config = {
+      'volatile.eth0.hwaddr': '00:16:3e:00:00:01',
+      'volatile.eth1.last_state.hwaddr': '02:00:00:00:00:09',
+    };
+    const expanded_devices = { eth1: { type: 'nic', hwaddr: '00:16:3E:00:00:02' } };
+    const { client } = answering([{ ...raw, config, expanded_devices }]);
+    expect(valueOf(await fetchAllInstances(client, ORIGIN, OPTIONS))).toMatchObject([
+      { macs: ['00:16:3e:00:00:01', '00:16:3e:00:00:02'] },
+    ]);
+  });
+
   it('are asked for one by one by name and project, whatever these are', async () => {
     const { client, asked } = answering(raw);
     await fetchInstance(client, ORIGIN, { name: 'a/b?c', project: 'x&y=z' }, OPTIONS);
