@@ -112,10 +112,10 @@ it('keeps the link, mode, owner, byte order mark and line endings of the file', 
   expect(accounts()).toHaveLength(1);
 });
 
-it('does not rewrite a file in another encoding', async () => {
+it('keeps a comment in another encoding', async () => {
   writeFileSync(file, '# Büro\n', 'latin1');
-  expect((await user('add ana')).stderr).toContain('is not valid UTF-8');
-  expect(readFileSync(file, 'latin1')).toBe('# Büro\n');
+  expect((await user('add ana')).exitCode).toBe(0);
+  expect(readFileSync(file, 'latin1')).toContain('# Büro\naccess:\n');
 });
 
 it('reports other problems that keep the change from taking effect', async () => {

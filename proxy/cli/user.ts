@@ -1,5 +1,4 @@
 /** The `rollcall user` commands edit `access.accounts` in the configuration file, which a running server reloads. */
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
   type ListedAccount,
@@ -9,12 +8,12 @@ import {
   withPassword,
   withoutAccount,
 } from '../config/edit-accounts.ts';
+import { saveConfigText } from '../config/edit-file.ts';
 import type { Environment } from '../config/environment.ts';
-import { decodeText, readText, systemFiles } from '../config/files.ts';
+import { readText, systemFiles } from '../config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
 import { type Problem, quote } from '../config/problems.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
-import { systemFileSystem } from '../features/enroll/system-file-system.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import { Role } from '../wire/session.ts';
 import { formatWarnings } from './check.ts';
@@ -53,8 +52,8 @@ export async function userCommand(command: UserCommand, deps: UserDeps): Promise
   }
   if (!edit.ok) return errorOutput(edit.error);
   const { text, message } = edit.value;
-  const failure = save(path, text);
-  if (failure !== null) return errorOutput(failure, EXIT.failed);
+  const saved = saveConfigText(path, text);
+  if (!saved.ok) return errorOutput(saved.error, EXIT.failed);
   const problems = problemsOf(path, text, deps);
   const effect =
     problems.length === 0
@@ -82,8 +81,6 @@ function planEdit(
 ): Result<{ text: string; message: string }, string> {
   if (!file.ok) return file;
   const { path } = file.value;
-  // Saving would replace the undecodable bytes.
-  if (file.value.text.includes('\ufffd')) return err(`${path} is not valid UTF-8; save it as UTF-8 first`);
   const edit = planner(file.value, hash, deps);
   if (!edit.ok) return edit;
   const { text, message } = edit.value;
@@ -161,23 +158,4 @@ function problemsOf(path: string, text: string, { env, cwd }: UserDeps): Problem
   const files = { ...systemFiles, read: (each: string) => (each === path ? text : systemFiles.read(each)) };
   const result = parseConfig({ env, flags: { config: path }, cwd, files, nowMs: Date.now() });
   return result.ok ? [] : result.problems;
-}
-
-/** Returns an error message, or null on success. */
-function save(path: string, text: string): string | null {
-  try {
-    if (existsSync(path)) systemFileSystem.replace(realpathSync(path), inFormatOf(readFileSync(path), text));
-    else systemFileSystem.replace(path, text);
-    return null;
-  } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error';
-    return `${path} could not be written (${code}); check that its directory exists and that you can write to it`;
-  }
-}
-
-/** Restores the byte order mark and the CR line endings that `decodeText` removes. UTF-16 becomes UTF-8. */
-function inFormatOf(old: Buffer, text: string): string {
-  const mark = old.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : '';
-  const usesCr = !old.includes('\n') && decodeText(old).includes('\n');
-  return mark + (usesCr ? text.replaceAll('\n', '\r') : text);
 }

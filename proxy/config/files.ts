@@ -40,7 +40,7 @@ export function decodeText(bytes: Uint8Array): string {
  * Without a BOM, a zero byte in the first character indicates UTF-16, because configuration and PEM files
  * start with ASCII.
  */
-function encodingOf([first, second]: Uint8Array): string {
+export function encodingOf([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
   return 'utf-8';

@@ -11,7 +11,7 @@ import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './fa
 import { findCluster, loadIdentity } from './configured-cluster.ts';
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import type { EnrollFileSystem } from './file-system.ts';
-import { withPin } from './edit-config.ts';
+import { setInCluster } from './edit-config.ts';
 
 export type AcceptRequest = {
   name: string;
@@ -57,8 +57,10 @@ export async function accept(request: AcceptRequest): Promise<Result<AcceptedCer
   const file = cluster.files.serverCert ?? configPath;
   try {
     // Read the configuration again, in case it was edited in the meantime.
-    const text = cluster.files.serverCert === null ? place.read(configPath) : null;
-    place.replace(file, text === null ? certPem : withPin(text, name, fingerprint.value));
+    if (cluster.files.serverCert === null) {
+      const pinned = setInCluster(request, 'serverFingerprint', fingerprint.value);
+      if (!pinned.ok) return err(configFailure(pinned.error, 'then try again'));
+    } else place.replace(file, certPem);
     // Delete any stored fingerprint, so that it cannot override the accepted certificate.
     if (dataDir !== null) place.remove(storedPinFile(dataDir, cluster.id));
   } catch (error) {

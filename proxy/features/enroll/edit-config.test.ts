@@ -1,14 +1,5 @@
-import { expect, it, test } from 'vitest';
-import { parse } from 'yaml';
-import { clustersIn, withCluster } from './edit-config.ts';
-
-const NEW = {
-  name: 'prod',
-  endpoints: ['https://10.0.0.1:8443', 'https://[fd00::1]:8443'],
-  clientCert: 'prod.crt',
-  clientKey: 'prod.key',
-  serverCert: 'prod-cluster.crt',
-};
+import { expect, test } from 'vitest';
+import { clustersIn } from './edit-config.ts';
 
 const OLD = `# Ours; ask before you change it.
 listen: 127.0.0.1:9000 # not the usual one
@@ -23,31 +14,6 @@ clusters:
 history:
   maxSize: 4GiB
 `;
-
-it('makes a file where there is none', () => {
-  for (const nothing of [null, '', '\n']) {
-    const made = withCluster(nothing, NEW);
-    expect(parse(made)).toEqual({ clusters: [NEW] });
-    expect(made).toMatch(/^# Rollcall configuration/);
-  }
-});
-
-it('leaves every line of a file as it is', () => {
-  const made = withCluster(OLD, NEW);
-  expect(parse(made)).toEqual({ ...parse(OLD), clusters: [...parse(OLD).clusters, NEW] });
-  const lines = made.split('\n');
-  for (const line of OLD.split('\n')) expect(lines.map((each) => each.trim())).toContain(line.trim());
-});
-
-it('adds the first cluster to a file that has none, or comments alone', () => {
-  expect(parse(withCluster('listen: 127.0.0.1:1\n', NEW))).toEqual({
-    listen: '127.0.0.1:1',
-    clusters: [NEW],
-  });
-  const commented = withCluster('# listen: 127.0.0.1:1\n', NEW);
-  expect(parse(commented)).toEqual({ clusters: [NEW] });
-  expect(commented).toContain('# listen: 127.0.0.1:1');
-});
 
 test.each([
   [null, { ok: true, value: [] }],

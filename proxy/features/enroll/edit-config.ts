@@ -1,18 +1,9 @@
-/** Reads and edits the clusters in a configuration file, preserving all other content, including comments. */
+/** Reads and edits the clusters in a configuration file. */
 import { type Document, isMap, isSeq, parseDocument, visit } from 'yaml';
 import { idFromName } from '../../config/values.ts';
 import { type Result, err, ok } from '../../util/result.ts';
-
-/** A cluster to add to the configuration file. Its paths are written exactly as given. */
-export type NewCluster = {
-  name: string;
-  endpoints: readonly string[];
-  clientCert: string;
-  clientKey: string;
-  serverCert: string;
-};
-
-const FIRST_LINES = '# Rollcall configuration; see docs/configuration.md.\n';
+import { reasonOf } from './failure.ts';
+import type { EnrollFileSystem } from './file-system.ts';
 
 /** Lists the clusters in the file, or returns an error message if the file cannot be edited. */
 export function clustersIn(text: string | null): Result<Names[], string> {
@@ -22,7 +13,7 @@ export function clustersIn(text: string | null): Result<Names[], string> {
   if (hasUndefinedAlias(document)) return err('has a value that starts with * and must be quoted');
   if (document.contents !== null && !isMap(document.contents)) return err('is not a YAML map');
   const clusters = document.get('clusters');
-  if (clusters === undefined) return ok([]);
+  if (clusters === undefined || clusters === '') return ok([]);
   if (!isSeq(clusters)) return err('has a clusters value that is not a list');
   return ok(
     clusters.items.map((item) => {
@@ -44,6 +35,8 @@ function hasUndefinedAlias(document: Document): boolean {
 
 /** A cluster entry in the file. Missing fields are null. */
 export type ClusterEntry = {
+  /** The position in `clusters`. */
+  index: number;
   id: string;
   endpoints: string[];
   clientCert: string | null;
@@ -78,6 +71,7 @@ export function clusterIn(text: string, name: string): Result<ClusterEntry, stri
   const endpoints = of('endpoints');
   const metrics = of('metrics');
   return ok({
+    index,
     id: cluster.id,
     endpoints: isSeq(endpoints) ? endpoints.items.map(String) : [],
     clientCert: written('clientCert'),
@@ -91,41 +85,17 @@ export function clusterIn(text: string, name: string): Result<ClusterEntry, stri
   });
 }
 
-/** Sets the cluster's fingerprint. `clusterIn` must have found the cluster in `text`. */
-export function withPin(text: string, name: string, fingerprint: string): string {
-  const known = clustersIn(text);
-  const index = known.ok ? indexOf(known.value, name) : -1;
-  const document = parseDocument(text, { schema: 'failsafe' });
-  document.setIn(['clusters', index, 'serverFingerprint'], fingerprint);
-  return written(document, text);
+/** Sets one key of a cluster. The file is read again, in case it was edited in the meantime. */
+export function setInCluster(
+  { place, configPath, name }: { place: EnrollFileSystem; configPath: string; name: string },
+  key: 'actions' | 'metrics' | 'serverFingerprint',
+  value: unknown,
+): Result<unknown, string> {
+  try {
+    const cluster = clusterIn(place.read(configPath) ?? '', name);
+    if (!cluster.ok) return err(`${configPath} ${cluster.error}`);
+    return place.edit(configPath, [{ set: ['clusters', cluster.value.index, key], value }]);
+  } catch (error) {
+    return err(`${configPath} cannot be read: ${reasonOf(error)}`);
+  }
 }
-
-/** Sets the cluster's actions or metrics certificate. `clusterIn` must have found the cluster in `text`. */
-export function withPair(
-  text: string,
-  name: string,
-  section: 'actions' | 'metrics',
-  pair: { clientCert: string; clientKey: string },
-): string {
-  const known = clustersIn(text);
-  const index = known.ok ? indexOf(known.value, name) : -1;
-  const document = parseDocument(text, { schema: 'failsafe' });
-  document.setIn(['clusters', index, section], document.createNode(pair));
-  return written(document, text);
-}
-
-/** Appends a cluster. `text` is null for a new file, and must otherwise have passed `clustersIn`. */
-export function withCluster(text: string | null, cluster: NewCluster): string {
-  const isNew = text === null || text.trim() === '';
-  const document: Document = parseDocument(isNew ? '{}' : text, { schema: 'failsafe' });
-  if (isNew && isMap(document.contents)) document.contents.flow = false;
-  if (document.contents === null) document.contents = document.createNode({});
-  const entry = document.createNode({ ...cluster, endpoints: [...cluster.endpoints] });
-  if (isSeq(document.get('clusters'))) document.addIn(['clusters'], entry);
-  else document.set('clusters', document.createNode([entry]));
-  return `${isNew ? FIRST_LINES : ''}${written(document, text ?? '')}`;
-}
-
-/** Serializes the document in the file's existing bracket style: `[ a, b ]` or `[a, b]`. */
-const written = (document: Document, before: string): string =>
-  document.toString({ lineWidth: 0, flowCollectionPadding: /[[{] /.test(before) });

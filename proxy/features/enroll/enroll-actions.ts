@@ -2,12 +2,12 @@
 import { basename, dirname, join } from 'node:path';
 import { type PermissionReport, mayMaintain, checkPermissions } from '../../lxd/read/permissions.ts';
 import { type Result, err, ok } from '../../util/result.ts';
-import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
+import { type EnrollFailure, serverFailure, configFailure } from './failure.ts';
 import { findCluster } from './configured-cluster.ts';
 import { discoverCluster } from './discover.ts';
 import { remedyAfterAcceptance } from './pki.ts';
 import type { EnrollFileSystem } from './file-system.ts';
-import { clusterIn, withPair } from './edit-config.ts';
+import { clusterIn, setInCluster } from './edit-config.ts';
 import { parseToken } from './token.ts';
 import { becomeTrusted } from './trust.ts';
 
@@ -59,12 +59,10 @@ export async function enrollActions(
     { token: token.value, nowMs, place, filesFor },
     async ({ client, identity, origin, files }) => {
       const pair = { clientCert: basename(files.clientCert), clientKey: basename(files.clientKey) };
-      try {
-        // Read the configuration again, in case it was edited in the meantime.
-        place.replace(configPath, withPair(place.read(configPath) ?? '', name, 'actions', pair));
-      } catch (error) {
+      const added = setInCluster(request, 'actions', pair);
+      if (!added.ok) {
         const remedy = `the certificate is trusted; add it manually to the actions section of ${name}: clientCert ${pair.clientCert}, clientKey ${pair.clientKey}`;
-        return err(configFailure(`${configPath} cannot be written: ${reasonOf(error)}`, remedy));
+        return err(configFailure(added.error, remedy));
       }
       const learned = await discoverCluster(client, origin, identity.clientCertPem, pause);
       if (!learned.ok)

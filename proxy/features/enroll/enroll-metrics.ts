@@ -10,7 +10,7 @@ import { type Result, err, ok } from '../../util/result.ts';
 import { makeClientPair } from './client-pair.ts';
 import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
-import { clusterIn, withPair } from './edit-config.ts';
+import { clusterIn, setInCluster } from './edit-config.ts';
 import { type EnrollFailure, configFailure, reasonOf } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import { REQUEST_OPTIONS, firstResponding } from './first-responding.ts';
@@ -97,12 +97,11 @@ async function createPair(
     for (const path of texts.keys()) place.remove(path);
     return trusted;
   }
-  try {
-    const pair = { clientCert: basename(clientCert), clientKey: basename(clientKey) };
-    place.replace(configPath, withPair(place.read(configPath) ?? '', name, 'metrics', pair));
-  } catch (error) {
+  const pair = { clientCert: basename(clientCert), clientKey: basename(clientKey) };
+  const added = setInCluster({ place, configPath, name }, 'metrics', pair);
+  if (!added.ok) {
     for (const path of texts.keys()) place.remove(path);
-    return err(configFailure(`${configPath} cannot be written: ${reasonOf(error)}`, 'make it writable'));
+    return err(configFailure(added.error, 'then run the command again'));
   }
   return ok([configPath, clientCert, clientKey]);
 }

@@ -9,7 +9,7 @@ import type { EnrollFileSystem } from './file-system.ts';
 import { freeName } from './free-name.ts';
 import { isIncus } from './redeem.ts';
 import { type PermissionReport, checkPermissions } from '../../lxd/read/permissions.ts';
-import { clustersIn, withCluster } from './edit-config.ts';
+import { clustersIn } from './edit-config.ts';
 import { parseToken } from './token.ts';
 import { type TrustedClient, becomeTrusted } from './trust.ts';
 
@@ -110,12 +110,10 @@ async function finishEnrollment(
     clientKey: basename(files.clientKey),
     serverCert: basename(files.serverCert),
   };
-  try {
-    // Read the configuration again, in case it was edited in the meantime.
-    request.place.replace(files.config, withCluster(request.place.read(files.config), cluster));
-  } catch (error) {
+  const added = request.place.edit(files.config, [{ append: ['clusters'], value: cluster }]);
+  if (!added.ok) {
     const remedy = `the certificate is trusted; add the cluster manually: name ${name}, endpoints ${endpoints.join(', ')}`;
-    return err(configFailure(`${files.config} cannot be written: ${reasonOf(error)}`, remedy));
+    return err(configFailure(added.error, remedy));
   }
   if (!learned.ok) {
     const remedy = `the token was accepted and the cluster was added to ${files.config}; Rollcall will retry once started; run rollcall doctor for details`;

@@ -1,3 +1,5 @@
+import type { editConfigFile } from '../../config/edit-file.ts';
+
 /** The file system operations that enrollment needs. They throw `node:fs` errors, which have a `code`. */
 export type EnrollFileSystem = {
   /** Returns null if the file does not exist. */
@@ -6,5 +8,7 @@ export type EnrollFileSystem = {
   create(path: string, text: string, configPath?: string): void;
   /** Replaces the file atomically. */
   replace(path: string, text: string): void;
+  /** Edits the configuration file. It returns errors instead of throwing them. */
+  edit: typeof editConfigFile;
   remove(path: string): void;
 };

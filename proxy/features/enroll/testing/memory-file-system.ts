@@ -1,3 +1,5 @@
+import { editConfigText } from '../../../config/edit-file.ts';
+import { err, ok } from '../../../util/result.ts';
 import type { EnrollFileSystem } from '../file-system.ts';
 
 /** An in-memory file system. Writes to the paths in `full` fail with ENOSPC. */
@@ -23,6 +25,14 @@ export function memoryFileSystem(files: Record<string, string> = {}): MemoryFile
       write(path, text);
     },
     replace: write,
+    edit(path, edits) {
+      if (full.has(path)) return err(`${path} could not be written (ENOSPC)`);
+      const before = contents.get(path) ?? '';
+      const edited = editConfigText(before, edits);
+      if (!edited.ok) return err(`${path} ${edited.error}`);
+      write(path, edited.value);
+      return ok(edited.value !== before);
+    },
     remove: (path) => void contents.delete(path),
   };
 }

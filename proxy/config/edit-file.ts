@@ -1,0 +1,102 @@
+/**
+ * The editor for the configuration file. Only the affected lines change. Every edit is parsed again and compared
+ * with the intended data, so it cannot alter another setting.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { parseDocument, stringify } from 'yaml';
+import { type Result, err, ok } from '../util/result.ts';
+import { followLinks, replaceFile } from '../util/write-file.ts';
+import { encodeLike } from './encoding.ts';
+import { readText, systemFiles } from './files.ts';
+import { type KeyPath, spliceRemove, spliceSet } from './yaml-splice.ts';
+
+/** Missing sections are created. Appending to a single value turns it into a list. Removing nothing is allowed. */
+export type ConfigEdit =
+  | { set: KeyPath; value: unknown }
+  | { append: KeyPath; value: unknown }
+  | { remove: KeyPath };
+
+const NEW_FILE = '# Rollcall configuration; see docs/configuration.md.\n';
+
+/** Applies all edits or none, and creates the file if necessary. Returns whether it changed, or an error message. */
+export function editConfigFile(path: string, edits: readonly ConfigEdit[]): Result<boolean, string> {
+  const file = readText(systemFiles, path, path);
+  if (!file.ok && !file.missing) return err(file.what);
+  const text = file.ok ? file.text : '';
+  const edited = editConfigText(text, edits);
+  if (!edited.ok) return err(`${path} ${edited.error}`);
+  return edited.value === text ? ok(false) : saveConfigText(path, edited.value);
+}
+
+/** Saves the result of `editConfigText`, preserving symbolic links and the file's mode, owner and encoding. */
+export function saveConfigText(path: string, text: string): Result<true, string> {
+  try {
+    const target = followLinks(path);
+    const bytes = encodeLike(existsSync(target) ? readFileSync(target) : Buffer.alloc(0), text);
+    if (bytes === null) return err(`${path} is not valid UTF-8; save it as UTF-8 first`);
+    replaceFile(target, bytes);
+    return ok(true);
+  } catch (error) {
+    const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error';
+    return err(
+      `${path} could not be written (${code}); check that its directory exists and that you can write to it`,
+    );
+  }
+}
+
+/** Returns the edited text, or an error message that follows the file name. */
+export function editConfigText(text: string, edits: readonly ConfigEdit[]): Result<string, string> {
+  return edits.reduce<Result<string, string>>(
+    (last, edit) => (last.ok ? applyEdit(last.value, edit) : last),
+    ok(text),
+  );
+}
+
+/** Returns plain data in which every scalar is a string, or undefined if the text is not valid YAML. */
+export function contentOf(text: string): unknown {
+  const document = parseDocument(text, { schema: 'failsafe', prettyErrors: false });
+  try {
+    return document.errors.length > 0 ? undefined : document.toJS() || {};
+  } catch {
+    // An alias is undefined or expands to too much data.
+    return undefined;
+  }
+}
+
+function applyEdit(text: string, edit: ConfigEdit): Result<string, string> {
+  const content = contentOf(text);
+  if (content === undefined) return err('is not valid YAML');
+  const { path, value } = assignmentOf(content, edit);
+  const parsedValue = value === undefined ? undefined : valueAt(contentOf(stringify([value])), [0]);
+  if (isDeepStrictEqual(valueAt(content, path), parsedValue)) return ok(text);
+  const source = text.trim() === '' ? NEW_FILE : text;
+  const edited = value === undefined ? spliceRemove(source, path) : spliceSet(source, path, value);
+  return edited !== null && isDeepStrictEqual(contentOf(edited), assign(content, path, parsedValue))
+    ? ok(edited)
+    : err(`has a YAML anchor, an alias or an unexpected value at ${path.join('.')}; edit it by hand`);
+}
+
+/** An undefined value stands for removal. */
+function assignmentOf(content: unknown, edit: ConfigEdit): { path: KeyPath; value: unknown } {
+  if ('remove' in edit) return { path: edit.remove, value: undefined };
+  if ('set' in edit) return { path: edit.set, value: edit.value };
+  const old = valueAt(content, edit.append) ?? '';
+  if (Array.isArray(old)) return { path: [...edit.append, old.length], value: edit.value };
+  return { path: edit.append, value: old === '' ? [edit.value] : [old, edit.value] };
+}
+
+const entriesOf = (data: unknown): Map<string, unknown> =>
+  new Map(typeof data === 'object' && data !== null ? Object.entries(data) : []);
+
+const valueAt = (content: unknown, path: KeyPath): unknown =>
+  path.reduce((data, step) => entriesOf(data).get(String(step)), content);
+
+function assign(data: unknown, [step, ...rest]: KeyPath, value: unknown): unknown {
+  if (step === undefined) return value;
+  const entries = entriesOf(data);
+  const child = assign(entries.get(String(step)), rest, value);
+  if (child === undefined) entries.delete(String(step));
+  else entries.set(String(step), child);
+  return typeof step === 'number' ? [...entries.values()] : Object.fromEntries(entries);
+}

@@ -1,0 +1,72 @@
+import {
+  closeSync,
+  fchmodSync,
+  fsyncSync,
+  existsSync,
+  lstatSync,
+  openSync,
+  readlinkSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { inheritOwner } from './ownership.ts';
+
+/** Also applies to a new configuration file, because secrets may be added to it later. */
+const OWNER_ONLY = 0o600;
+const GROUP_READ = 0o040;
+const OTHERS_READ = 0o004;
+
+/** Creates a private file for the owner of `models`. Throws EEXIST if it exists. */
+export function createFile(path: string, text: string, models: readonly string[]): void {
+  write(path, text, (file) => shareLike(file, models));
+}
+
+/** Replaces or creates a file atomically, preserving its mode and, as root, its owner. */
+export function replaceFile(path: string, text: string | Buffer): void {
+  const tempPath = `${path}.${process.pid}.tmp`;
+  const old = statSync(path, { throwIfNoEntry: false });
+  write(tempPath, text, (file) => {
+    if (old === undefined) return shareLike(file, [dirname(path)]);
+    inheritOwner(file, path);
+    fchmodSync(file, old.mode & 0o777);
+  });
+  try {
+    renameSync(tempPath, path);
+  } catch (error) {
+    rmSync(tempPath, { force: true });
+    throw error;
+  }
+}
+
+/** Returns the file that `path` refers to, even if that file does not exist yet. */
+export function followLinks(path: string): string {
+  if (existsSync(path)) return realpathSync(path);
+  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  return isLink ? resolve(realpathSync(dirname(path)), readlinkSync(path)) : path;
+}
+
+/** If root owns the configuration and only its group may read it, the service reads through that group. */
+function shareLike(file: number, models: readonly string[]): void {
+  const owner = inheritOwner(file, ...models);
+  if (owner?.uid === 0 && (owner.mode & (GROUP_READ | OTHERS_READ)) === GROUP_READ)
+    fchmodSync(file, OWNER_ONLY | GROUP_READ);
+}
+
+/** Creates a file, and removes it again if it cannot be completed. */
+function write(path: string, text: string | Buffer, setAccess: (file: number) => void): void {
+  const file = openSync(path, 'wx', OWNER_ONLY);
+  try {
+    setAccess(file);
+    writeFileSync(file, text);
+    fsyncSync(file);
+  } catch (error) {
+    rmSync(path, { force: true });
+    throw error;
+  } finally {
+    closeSync(file);
+  }
+}
