@@ -2,6 +2,7 @@
 import { hashOf, pick, seededRandom } from '../../proxy/sim/random.ts';
 import type { Random } from '../../proxy/sim/random.ts';
 import { versionNames } from '../../proxy/sim/versions.ts';
+import { isVisible } from './check/observability.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
 
 type Kind = Step['kind'];
@@ -41,6 +42,10 @@ const WEIGHTS: Record<Kind, number> = {
 /** The share of steps that act on the scenario's main instance or its member, so that faults interact. */
 const RELATED_SHARE = 0.6;
 
+/** The share of seeds in which Rollcall runs in the cluster, and the share of those with an instance. */
+const OWN_HOST_SHARE = 1 / 3;
+const OWN_INSTANCE_SHARE = 0.25;
+
 const MAX_STEPS = 7;
 
 /** These are possible only after certain other steps, so they get an extra chance in a finished schedule. */
@@ -62,7 +67,10 @@ function oneOf<Choice>(random: Random, choices: readonly Choice[]): Choice {
 const memberNames = (count: number): string[] =>
   Array.from({ length: count }, (_, index) => `node-${index + 1}`);
 
-/** `limits.setup` overrides parts of the setup, and `limits.kinds` lists the permitted steps. */
+/**
+ * `limits.setup` overrides parts of the setup, and leaves Rollcall outside the cluster unless it has `runsOn`.
+ * `limits.kinds` lists the permitted steps.
+ */
 export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   const random = seededRandom(hashOf(`scenario/${seed}`));
   const setup = setupOf(random, limits.setup ?? {});
@@ -87,7 +95,23 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   );
   if (reactions.length > 0 && count < MAX_STEPS && random() < REACTION_SHARE)
     steps.push(oneOf(random, reactions));
-  return { seed, setup, steps: steps.toSorted((one, other) => one.atS - other.atS) };
+  const runsOn = limits.setup === undefined ? ownHostOf(seed, setup, focus) : undefined;
+  return {
+    seed,
+    setup: { ...setup, ...(runsOn !== undefined && { runsOn }) },
+    steps: steps.toSorted((one, other) => one.atS - other.atS),
+  };
+}
+
+/** Has its own random sequence, so that a seed's schedule does not depend on where Rollcall runs. */
+function ownHostOf(seed: number, setup: Setup, focus: InstanceSetup | undefined): string | undefined {
+  const random = seededRandom(hashOf(`own-host/${seed}`));
+  if (random() >= OWN_HOST_SHARE) return undefined;
+  const member = focus && random() < RELATED_SHARE ? focus.member : oneOf(random, memberNames(setup.members));
+  const instance = setup.instances.find(
+    (each) => each.member === member && each.autostart !== false && isVisible(setup, each),
+  );
+  return instance && random() < OWN_INSTANCE_SHARE ? `${instance.project}/${instance.id}` : member;
 }
 
 function setupOf(random: Random, given: Partial<Setup>): Setup {

@@ -22,9 +22,9 @@ export const violationLines = (seed: number, result: RunResult, invariant: strin
   );
 
 export function scenarioLines({ setup, steps }: Scenario): string[] {
-  const { version, access, members, instances, healing } = setup;
+  const { version, access, members, instances, healing, runsOn = 'none' } = setup;
   return [
-    `Setup: ${version} access=${access} members=${members} instances=${instances.length} healing=${healing}`,
+    `Setup: ${version} access=${access} members=${members} instances=${instances.length} healing=${healing} runsOn=${runsOn}`,
     'Schedule:',
     ...steps.map((step) => `${`${step.atS} s`.padStart(8)}  ${describeStep(step)}`),
   ];

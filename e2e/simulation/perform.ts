@@ -4,11 +4,13 @@ import type { RunLog } from './checker.ts';
 import { acknowledge, attendMaintenance, silence, startMaintenance } from './operator.ts';
 import type { Rollcall } from './rollcall.ts';
 import type { Step } from './scenario.ts';
+import type { Supervisor } from './supervisor.ts';
 import type { TestedCluster } from './truth.ts';
 
 export type RunContext = {
   cluster: TestedCluster;
   rollcall: Rollcall;
+  supervisor: Supervisor;
   receiver: { isUp: boolean };
   log: RunLog;
   startedAtMs: number;
@@ -34,7 +36,7 @@ export async function perform(step: Step, context: RunContext): Promise<boolean>
 }
 
 async function begin(step: Step, context: RunContext): Promise<Finish | null> {
-  const { cluster, rollcall, receiver, startedAtMs, signal } = context;
+  const { cluster, rollcall, supervisor, receiver, startedAtMs, signal } = context;
   const { api } = rollcall;
   if (step.kind === 'silence') return (await silence(api, step)) ? NOTHING : null;
   if (step.kind === 'acknowledge') return (await acknowledge(api)) ? NOTHING : null;
@@ -53,10 +55,8 @@ async function begin(step: Step, context: RunContext): Promise<Finish | null> {
       receiver.isUp = true;
     };
   }
-  if (step.kind === 'restart-rollcall') {
-    if (!rollcall.isRunning) return null;
-    await (step.clean ? rollcall.stop() : rollcall.kill());
-    return () => rollcall.start();
-  }
-  return cluster.apply(step);
+  if (step.kind === 'restart-rollcall') return rollcall.isRunning ? supervisor.suspend(step.clean) : null;
+  // Rollcall must stop before it can observe the failure of its own host.
+  const [undo] = await Promise.all([cluster.apply(step), supervisor.followHost()]);
+  return undo;
 }

@@ -14,6 +14,7 @@ import type { PemPair } from '../../proxy/sim/sim.ts';
 import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
 import { VERSION } from '../../proxy/util/version.ts';
 import { type Api, CLUSTER } from './checker.ts';
+import type { Scenario } from './scenario.ts';
 
 /** `actions` must differ from `client`. Null disables actions. */
 export type Connection = {
@@ -31,8 +32,8 @@ export class Rollcall {
   /** True while a killed service closes. Its notifications must be discarded. */
   isBeingKilled = false;
 
-  constructor(connection: Connection, webhookUrl: string, seed: number) {
-    this.#config = configure(this.#directory, connection, webhookUrl);
+  constructor(connection: Connection, webhookUrl: string, { seed, setup }: Scenario) {
+    this.#config = configure(this.#directory, connection, webhookUrl, setup.runsOn);
     this.#random = seededRandom(seed);
   }
 
@@ -97,7 +98,7 @@ export class Rollcall {
   }
 }
 
-function configure(cwd: string, connection: Connection, url: string): Config {
+function configure(cwd: string, connection: Connection, url: string, runsOn: string | undefined): Config {
   const { endpoints, serverCertPem, client, actions } = connection;
   const write = (name: string, text: string): string => {
     writeFileSync(join(cwd, name), text, { mode: 0o600 });
@@ -110,6 +111,7 @@ function configure(cwd: string, connection: Connection, url: string): Config {
   const cluster = {
     name: CLUSTER,
     endpoints,
+    runsOn,
     serverCert: write('cluster.crt', serverCertPem),
     ...writePair('client', client),
     ...(actions !== null && { actions: { ...writePair('actions', actions), withoutLogIn: true } }),

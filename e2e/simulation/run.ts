@@ -8,7 +8,8 @@ import { type RunContext, perform } from './perform.ts';
 import { startReceiver } from './receiver.ts';
 import { type Connection, Rollcall } from './rollcall.ts';
 import type { Scenario } from './scenario.ts';
-import type { TestedCluster } from './truth.ts';
+import { Supervisor } from './supervisor.ts';
+import { type TestedCluster, isCutOff } from './truth.ts';
 
 export type RunResult = CheckResult & { log: RunLog; startedAtMs: number; endedAtMs: number };
 
@@ -16,6 +17,8 @@ const TICK_MS = 1000;
 const STARTUP_TIMEOUT_MS = 120_000;
 /** The time between the end of the last step and the repair, in which a partial recovery is visible. */
 const REPAIR_DELAY_MS = 45_000;
+/** A maintenance run cannot end while Rollcall's instance stays stopped, so the operator then repairs early. */
+const STRANDED_MS = 600_000;
 /** Only catches hangs. */
 const WAIT_TIMEOUT_MS = 2 * 3_600_000;
 
@@ -26,8 +29,11 @@ export async function runScenario(
 ): Promise<RunResult> {
   const log: RunLog = { steps: [], messages: [], repairedAtMs: Infinity };
   const receiver = { isUp: true };
-  const webhook = await startReceiver(log.messages, (): boolean => receiver.isUp && !rollcall.isBeingKilled);
-  const rollcall = new Rollcall(connection, webhook.url, scenario.seed);
+  const webhook = await startReceiver(
+    log.messages,
+    (): boolean => receiver.isUp && !rollcall.isBeingKilled && !isCutOff(cluster.truth()),
+  );
+  const rollcall = new Rollcall(connection, webhook.url, scenario);
   const ended = new AbortController();
   const { signal } = ended;
   setMaxListeners(0, signal);
@@ -35,7 +41,16 @@ export async function runScenario(
     await rollcall.start();
     await waitUntilHealthy(rollcall.api);
     const startedAtMs = Date.now();
-    const checked = await play(scenario, { cluster, rollcall, receiver, log, startedAtMs, signal });
+    const supervisor = new Supervisor(rollcall, cluster);
+    const checked = await play(scenario, {
+      cluster,
+      rollcall,
+      supervisor,
+      receiver,
+      log,
+      startedAtMs,
+      signal,
+    });
     return { ...checked, log, startedAtMs, endedAtMs: Date.now() };
   } finally {
     ended.abort();
@@ -55,10 +70,11 @@ async function waitUntilHealthy(api: Api): Promise<void> {
 }
 
 async function play(scenario: Scenario, context: RunContext): Promise<CheckResult> {
-  const { cluster, rollcall, receiver, log, startedAtMs } = context;
+  const { cluster, rollcall, supervisor, receiver, log, startedAtMs } = context;
   const checker = createChecker(scenario);
   const errors: unknown[] = [];
   let activeTasks = 0;
+  let runningAtMs = startedAtMs;
   const inBackground = async (task: Promise<unknown>): Promise<void> => {
     activeTasks++;
     await task.catch((error: unknown) => errors.push(error));
@@ -70,7 +86,15 @@ async function play(scenario: Scenario, context: RunContext): Promise<CheckResul
       if (Date.now() > deadlineMs) throw new Error(`timed out while waiting for ${goal}`);
       await sleep(TICK_MS - (Date.now() % TICK_MS));
       const api = rollcall.isRunning ? rollcall.api : null;
-      await checker.observe({ atMs: Date.now(), truth: cluster.truth(), api, isReceiverUp: receiver.isUp });
+      const truth = cluster.truth();
+      await checker.observe({
+        atMs: Date.now(),
+        truth,
+        api,
+        isReceiverUp: receiver.isUp && !isCutOff(truth),
+      });
+      if (api !== null) runningAtMs = Date.now();
+      supervisor.followHost().catch((error: unknown) => errors.push(error));
       if (errors.length > 0) throw errors[0];
     }
   };
@@ -80,6 +104,8 @@ async function play(scenario: Scenario, context: RunContext): Promise<CheckResul
     await observeUntil('the next step', () => Date.now() >= startedAtMs + step.atS * 1000);
     void inBackground(perform(step, context));
   }
+  await observeUntil('the last step', () => activeTasks === 0 || Date.now() > runningAtMs + STRANDED_MS);
+  if (activeTasks > 0) void inBackground(cluster.repair());
   await observeUntil('the end of the steps', () => activeTasks === 0);
   const repairAtMs = Date.now() + REPAIR_DELAY_MS;
   await observeUntil('the start of the repair', () => Date.now() >= repairAtMs);

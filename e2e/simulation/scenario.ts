@@ -24,6 +24,8 @@ export type Setup = {
   members: number;
   instances: InstanceSetup[];
   healing: boolean;
+  /** The `MEMBER` or `PROJECT/INSTANCE` that hosts Rollcall. Omitted if it runs outside the cluster. */
+  runsOn?: string;
 };
 
 /** Steps with `forS` are undone after that many seconds. */

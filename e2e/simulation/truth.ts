@@ -37,6 +37,15 @@ export type InstanceTruth = {
   stopped: StopCause | null;
 };
 
+/** The member, or the instance on it, that hosts Rollcall. */
+export type OwnHostTruth = {
+  member: string;
+  instance?: string;
+  /** Set from the start of a shutdown until the next boot. */
+  stopped: 'cleanly' | 'abruptly' | null;
+  bootedAtMs: number;
+};
+
 /** Removed members and deleted instances are omitted. */
 export type Truth = {
   database: 'ready' | 'electing' | 'lost';
@@ -45,7 +54,12 @@ export type Truth = {
   areEventsLost: boolean;
   areResponsesSlow: boolean;
   isCertificateRejected: boolean;
+  ownHost?: OwnHostTruth;
 };
+
+/** Whether Rollcall's own host is partitioned, so that Rollcall reaches nothing else. */
+export const isCutOff = ({ members, ownHost }: Truth): boolean =>
+  members.some(({ name, isPartitioned }) => isPartitioned && name === ownHost?.member);
 
 /** A simulated or real cluster. Its promises can take time on the run's clock. */
 export type TestedCluster = {

@@ -30,5 +30,5 @@ export async function prepareCluster({ control }: Sim, setup: Setup): Promise<Te
   const startedAtMs = clock.nowMs() - HOUR_MS;
   for (const instance of instances.list())
     instances.update(instance, { createdAtMs: startedAtMs, lastUsedAtMs: startedAtMs });
-  return new SimulatedCluster(control);
+  return new SimulatedCluster(control, setup.runsOn);
 }

@@ -1,5 +1,6 @@
 import type { SimControl } from '../../../proxy/sim/control.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
+import type { OwnHostTruth } from '../truth.ts';
 
 export type Undo = () => Promise<void>;
 
@@ -12,9 +13,14 @@ export class Hosts {
   readonly #faults = new Map<Member, Undo>();
   /** Members that are shutting down or starting, which the simulator cannot interrupt. */
   readonly #changing = new Set<Member>();
+  readonly #stopped = new Map<Member, OwnHostTruth['stopped']>();
 
   constructor(control: SimControl) {
     this.#control = control;
+  }
+
+  howStopped(member: Member): OwnHostTruth['stopped'] {
+    return this.#stopped.get(member) ?? null;
   }
 
   async takeDown(member: Member, fault: HostFault): Promise<Undo | null> {
@@ -23,6 +29,8 @@ export class Hosts {
       if (this.#faults.get(member) === undo) await this.bringUp(member);
     };
     this.#faults.set(member, undo);
+    if (fault === 'reboot') this.#stopped.set(member, 'cleanly');
+    if (fault === 'power-loss') this.#stopped.set(member, 'abruptly');
     const { kill, stop, freeze, shutdown, cutPower } = this.#control;
     const actions = {
       crash: [kill],
@@ -38,6 +46,7 @@ export class Hosts {
   /** A member that was removed by force stays down. */
   async bringUp(member: Member): Promise<void> {
     this.#faults.delete(member);
+    this.#stopped.delete(member);
     if (!member.removed)
       await this.#change(member, [member.frozen ? this.#control.thaw : this.#control.start]);
   }

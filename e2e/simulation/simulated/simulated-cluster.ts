@@ -6,10 +6,11 @@ import type { Instance } from '../../../proxy/sim/instances/instance.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
 import type { Cluster } from '../../../proxy/sim/request.ts';
 import type { ClusterStep } from '../scenario.ts';
-import type { TestedCluster, Truth } from '../truth.ts';
+import type { OwnHostTruth, TestedCluster, Truth } from '../truth.ts';
 import { Hosts } from './hosts.ts';
 import type { Undo } from './hosts.ts';
 import { Operator } from './operator.ts';
+import { readOwnHost, removesOwnHost } from './own-host.ts';
 import { idOf, readTruth } from './read-truth.ts';
 
 type InstanceStep = Extract<ClusterStep, { instance: string }>;
@@ -30,27 +31,34 @@ export class SimulatedCluster implements TestedCluster {
   readonly #cluster: Cluster;
   readonly #hosts: Hosts;
   readonly #operator: Operator;
+  readonly #runsOn: string | undefined;
   /** The active faults that are either on or off, by kind and subject. */
   readonly #switches = new Map<string, Undo>();
   /** Steps that are being applied or undone. A repair waits for them. */
   readonly #changes: Promise<unknown>[] = [];
 
-  constructor(control: SimControl) {
+  constructor(control: SimControl, runsOn?: string) {
+    this.#runsOn = runsOn;
     this.#control = control;
     this.#cluster = control.state();
     this.#hosts = new Hosts(control);
     this.#operator = new Operator(this.#cluster);
+    if (this.#ownHost()?.instance !== undefined) this.#followOwnInstance();
   }
 
   truth(): Truth {
+    const ownHost = this.#ownHost();
     return {
       ...readTruth(this.#cluster),
       areEventsLost: this.#switches.has('lose-events'),
       areResponsesSlow: this.#switches.has('slow-responses'),
+      ...(ownHost && { ownHost }),
     };
   }
 
   async apply(step: ClusterStep): Promise<Undo | null> {
+    const ownHost = this.#ownHost();
+    if (ownHost && removesOwnHost(step, ownHost)) return null;
     const undo = await this.#track(this.#apply(step));
     return undo && (() => this.#track(undo()));
   }
@@ -70,6 +78,26 @@ export class SimulatedCluster implements TestedCluster {
       await Promise.all(instances.list().map((instance) => this.#recover(idOf(instance))));
     }
     for (const { name } of world.members()) warnings.resolve(name, 'Failed to autostart instance');
+  }
+
+  #ownHost(): OwnHostTruth | undefined {
+    return this.#runsOn === undefined ? undefined : readOwnHost(this.#runsOn, this.#cluster, this.#hosts);
+  }
+
+  /** Inside the cluster, Rollcall always reaches its own host and shares that host's side of a partition. */
+  async #updatePaths(): Promise<void> {
+    const own = this.#member(this.#ownHost()?.member ?? '');
+    for (const member of this.#cluster.world.members()) {
+      const isSeparated = own !== undefined && (own.isPartitioned || member.isPartitioned);
+      const isBlocked = member !== own && (isSeparated || this.#switches.has(`block/${member.name}`));
+      if (isBlocked !== member.isPathBlocked) await this.#control.blockPath(member.name, isBlocked);
+    }
+  }
+
+  /** An evacuation or healing can move the instance at any time. */
+  #followOwnInstance(): void {
+    void this.#track(this.#updatePaths());
+    this.#cluster.clock.setTimeout(() => this.#followOwnInstance(), 1000);
   }
 
   #isRepaired(): boolean {
@@ -133,9 +161,12 @@ export class SimulatedCluster implements TestedCluster {
         return this.#hosts.takeDown(member, step.kind);
       case 'partition':
         if (!world.members().some((other) => other !== member && other.role === 'voter')) return null;
-        return this.#switchOn(key, (on) => control.partition(member.name, on));
+        return this.#switchOn(key, async (on) => {
+          await control.partition(member.name, on);
+          await this.#updatePaths();
+        });
       case 'block':
-        return this.#switchOn(key, (on) => control.blockPath(member.name, on));
+        return this.#switchOn(key, () => this.#updatePaths());
       case 'pool-fills':
         return this.#switchOn(key, (on) => control.fillPool(member.name, 'local', on ? 0.98 : null));
       case 'pool-unavailable':
