@@ -26,5 +26,5 @@ export function fallbackHtml(clusters: readonly ClusterSummary[], nowMs: number)
   return `<p>At ${time} UTC:</p><ul>${items.join('')}</ul>`;
 }
 
-const escapeHtml = (text: string): string =>
+export const escapeHtml = (text: string): string =>
   text.replaceAll(/[&<>"']/g, (character) => `&#${character.codePointAt(0)};`);

@@ -66,3 +66,15 @@ it('what is meant for another host gets no answer but that', async () => {
   expect((await ask('/api/clusters', `${'x'.repeat(5000)}.example`)).body.length).toBeLessThan(400);
   await app.close();
 });
+
+it('shows browsers a page with the fix, and keeps JSON for API paths and malformed names', async () => {
+  const app = await makeApp({ hosts: ['secret-name'] });
+  const open = (url: string, host: string) => app.inject({ url, headers: { host, accept: 'text/html,*/*' } });
+  const page = await open('/wall', 'H1.example.:8484');
+  expect([page.statusCode, page.headers['content-type']]).toEqual([421, 'text/html; charset=utf-8']);
+  expect(page.body).toContain('hosts: [&#34;h1.example&#34;]');
+  expect(page.body).not.toContain('secret-name');
+  expect((await open('/api/clusters', 'h1')).json()).toMatchObject({ code: 'foreign-host' });
+  expect((await open('/', '<b>')).json()).toMatchObject({ code: 'foreign-host' });
+  await app.close();
+});

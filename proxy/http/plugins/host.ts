@@ -2,7 +2,8 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
-import { apiError, sendError } from './errors.ts';
+import { UNKNOWN_HOST_HEADERS, unknownHostPage } from '../page/unknown-host.ts';
+import { apiError, isPagePath, sendError } from './errors.ts';
 
 /** With duplicate Host headers, a reverse proxy and Rollcall could each use a different one. */
 export function hasSingleHost({ rawHeaders, httpVersion }: IncomingMessage): boolean {
@@ -16,11 +17,16 @@ export function hasSingleHost({ rawHeaders, httpVersion }: IncomingMessage): boo
 /** Matches a host name, an IPv4 address or a bracketed IPv6 address, with an optional port. */
 const HOST = /^(?:\[([0-9a-f:.]+)\]|([a-z0-9._-]+))(?::\d{1,5})?$/;
 
+/** `name` is empty if the header is malformed or contains an IPv6 address. */
+function parseHost(host: string): { address: string | undefined; name: string } {
+  const [, address, word = ''] = HOST.exec(host.toLowerCase()) ?? [];
+  return { address, name: word.replace(/\.$/, '') };
+}
+
 /** `names` contains the configured host names in lowercase. */
 export function isAllowedHost(host: string, names: ReadonlySet<string>): boolean {
-  const [, address, word = ''] = HOST.exec(host.toLowerCase()) ?? [];
+  const { address, name } = parseHost(host);
   if (address !== undefined) return isIPv6(address);
-  const name = word.replace(/\.$/, '');
   // Safe from DNS rebinding: browsers do not use DNS for localhost names (RFC 6761, 6.3) or IP addresses.
   return isIPv4(name) || name === 'localhost' || name.endsWith('.localhost') || names.has(name);
 }
@@ -50,6 +56,9 @@ export function registerHost(app: FastifyInstance, names: ReadonlySet<string>): 
     }
     const { host } = request.headers;
     if (host === undefined || isAllowedHost(host, names)) return undefined;
+    const { name } = parseHost(host);
+    if (name !== '' && isPagePath(request) && request.headers.accept?.includes('text/html') === true)
+      return reply.code(MISDIRECTED).headers(UNKNOWN_HOST_HEADERS).send(unknownHostPage(name));
     return sendError(request, reply, MISDIRECTED, apiError('foreign-host', unknownHostMessage(host), REMEDY));
   });
 }
