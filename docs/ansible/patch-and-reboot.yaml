@@ -1,5 +1,7 @@
 # The tasks that rolling-maintenance.yaml runs on each evacuated member, for Debian and Ubuntu.
-# Hold the LXD or Incus packages first (apt-mark hold): an upgraded member blocks until all are upgraded.
+# Hold LXD or Incus on every member first, because an upgraded member blocks until all are upgraded:
+#   snap:     snap refresh --hold lxd
+#   packages: apt-mark hold lxd, or apt-mark hold incus incus-base
 - name: Upgrade the packages
   ansible.builtin.apt:
     update_cache: true
@@ -10,6 +12,7 @@
 - name: Check that the member is still ready
   ansible.builtin.command: '{{ rollcall }} maintenance wait {{ rollcall_options }} {{ ready.stdout | quote }}'
   delegate_to: localhost
+  vars: { ansible_become: false }
   changed_when: false
 
 - name: Reboot

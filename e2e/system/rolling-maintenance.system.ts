@@ -115,8 +115,11 @@ async function driveWithPlaybook({ cluster, dir, url, token, restartDaemon }: Ro
   await writeFile(join(dir, 'inventory.ini'), inventory.join('\n'));
   const uri = `http://127.0.0.1:${port}/{{ target.stdout }}`;
   const tasks = [
-    { 'ansible.builtin.command': 'printenv MEMBER', register: 'target' },
-    { 'ansible.builtin.uri': { url: uri, timeout: 240, use_proxy: false, return_content: true } },
+    { 'ansible.builtin.command': 'printenv MEMBER', register: 'target', become: false },
+    {
+      'ansible.builtin.uri': { url: uri, timeout: 240, use_proxy: false, return_content: true },
+      become: false,
+    },
   ];
   await writeFile(join(dir, 'restart.json'), JSON.stringify(tasks));
   const variables = {
@@ -131,7 +134,14 @@ async function driveWithPlaybook({ cluster, dir, url, token, restartDaemon }: Ro
     ROLLCALL_URL: url,
     ROLLCALL_TOKEN: token,
   };
-  const args = ['--inventory', 'inventory.ini', '--extra-vars', JSON.stringify(variables), playbook];
+  const args = [
+    '--become',
+    '--inventory',
+    'inventory.ini',
+    '--extra-vars',
+    JSON.stringify(variables),
+    playbook,
+  ];
   const running = promisify(execFile)('ansible-playbook', args, { cwd: dir, env });
   onTestFinished(() => void running.child.kill());
   // Ansible prints the errors of tasks to standard output.
