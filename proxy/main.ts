@@ -222,14 +222,15 @@ function closeOnSignal(running: Pick<Service, 'close'>): void {
 
 /** Commands are imported on demand so that they use no memory in a long-running server. */
 async function runCommand({ command, given: typed }: Extract<CommandLine, { kind: 'run' }>): Promise<void> {
-  const [{ env, pid }, cwd] = [process, process.cwd()];
+  const [{ pid }, cwd] = [process, process.cwd()];
   const installation = readInstallation(ROOT);
-  const context = enterServiceContext({ command, given: typed, env, cwd }, installation);
+  const context = enterServiceContext({ command, given: typed, env: process.env, cwd }, installation);
   if (!context.ok) {
     print(errorOutput(context.error, EXIT.failed));
     return;
   }
-  const { given, configCwd } = context.value;
+  const { given, configCwd, env, warning } = context.value;
+  process.stderr.write(escapeLines(warning));
   const readSettings = (files = systemFiles): ConfigResult =>
     parseConfig({
       env,

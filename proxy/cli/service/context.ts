@@ -7,28 +7,42 @@ import { DEFAULT_FILE } from '../../config/parse-config.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { COMMANDS, type CommandInfo, type CommandName } from '../commands.ts';
+import { adoptEnvironment, readServiceEnvironment } from './environment.ts';
 import { type Installation, providesService } from './installation.ts';
-import { CONFIG_DIR, CONFIG_FILE, DATA_DIR, USER } from './unit.ts';
+import { CONFIG_DIR, CONFIG_FILE, DATA_DIR, USER, restartNotice } from './unit.ts';
 
 export type CommandRequest = { command: CommandName; given: CommandArgs; env: Environment; cwd: string };
 
 /** The arguments to run the command with, and the directory that the configuration's defaults refer to. */
-export type CommandContext = { given: CommandArgs; configCwd: string };
+export type CommandContext = {
+  given: CommandArgs;
+  configCwd: string;
+  env: Environment;
+  /** Text for standard error, or an empty string. */
+  warning: string;
+};
 
-/** Selects the service's configuration if the command is meant for it, and switches root to the service user. */
+/** Selects the service's configuration and environment if the command is meant for it, and switches root to the service user. */
 export function enterServiceContext(
   request: CommandRequest,
   installation: Installation,
 ): Result<CommandContext, string> {
   const { command, given, cwd } = request;
   if (!targetsService(request, existsSync) || !providesService(installation))
-    return ok({ given, configCwd: cwd });
+    return ok({ given, configCwd: cwd, env: request.env, warning: '' });
   if (!canEnter(CONFIG_DIR))
     return err(
       `${CONFIG_FILE} belongs to the service and is not readable by this user; run the command with sudo, or pass --config FILE`,
     );
+  const { configured, pending } = readServiceEnvironment();
+  const env = adoptEnvironment(configured, process);
   if (installation.uid === 0 && !needsRoot(command, given)) becomeServiceUser();
-  return ok({ given: { ...given, values: { ...given.values, config: CONFIG_FILE } }, configCwd: CONFIG_DIR });
+  return ok({
+    given: { ...given, values: { ...given.values, config: CONFIG_FILE } },
+    configCwd: CONFIG_DIR,
+    env,
+    warning: restartNotice(pending),
+  });
 }
 
 /** False if the options, the environment or the working directory describe another Rollcall. */

@@ -1,7 +1,8 @@
 /** Finds the addresses that a process listens on, using Linux's /proc. */
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync, readlinkSync } from 'node:fs';
 import { endianness } from 'node:os';
 import type { ListenAddress } from '../../config/config.ts';
+import { readOptionalFile } from './optional-file.ts';
 
 const TCP_LISTEN = '0A';
 
@@ -9,7 +10,7 @@ export function listeningAddresses(pid: number): ListenAddress[] {
   const descriptors = orElse(() => readdirSync(`/proc/${pid}/fd`), []);
   const open = new Set(descriptors.map((fd) => orElse(() => readlinkSync(`/proc/${pid}/fd/${fd}`), '')));
   return ['tcp', 'tcp6']
-    .flatMap((table) => orElse(() => readFileSync(`/proc/${pid}/net/${table}`, 'utf8'), '').split('\n'))
+    .flatMap((table) => readOptionalFile(`/proc/${pid}/net/${table}`).split('\n'))
     .flatMap((line) => {
       const { 1: local = '', 3: state, 9: inode } = line.trim().split(/\s+/);
       return state === TCP_LISTEN && open.has(`socket:[${inode}]`) ? [parseAddress(local)] : [];
@@ -28,7 +29,7 @@ function parseAddress(text: string): ListenAddress {
   return { host, port: Number.parseInt(port, 16) };
 }
 
-/** The process can exit or close a descriptor at any time, and IPv6 may be disabled. */
+/** The process can exit or close a descriptor at any time. */
 function orElse<T>(read: () => T, fallback: T): T {
   try {
     return read();

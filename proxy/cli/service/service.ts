@@ -4,8 +4,9 @@ import type { CommandName } from '../commands.ts';
 import { EXIT, type Output, successOutput, errorOutput } from '../output.ts';
 import { EXAMPLE_CONFIG } from './example-config.ts';
 import { type Installation, adminCommand } from './installation.ts';
+import { describeService } from './report.ts';
 import { ServiceError, run } from './run-program.ts';
-import { waitUntilServing } from './status.ts';
+import { waitForService } from './status.ts';
 import {
   CONFIG_DIR,
   CONFIG_FILE,
@@ -55,9 +56,9 @@ export function checkPreconditions(
 }
 
 async function status(details: string): Promise<Output> {
-  const url = await waitUntilServing();
-  if (url.ok) return successOutput(`Rollcall is running as a service at ${url.value}\n${details}`);
-  const { reason, log } = url.error;
+  const service = await waitForService();
+  if (service.ok) return successOutput((await describeService(service.value)) + details);
+  const { reason, log } = service.error;
   const { stderr, ...output } = errorOutput(`${reason}; see journalctl --unit rollcall`, EXIT.failed);
   return { ...output, stderr: stderr + log.replaceAll(/^(?=.)/gm, '  ') };
 }
@@ -94,5 +95,5 @@ async function remove(): Promise<string> {
   await run('systemctl', 'disable', '--quiet', '--now', 'rollcall');
   rmSync(UNIT_FILE);
   await run('systemctl', 'daemon-reload');
-  return `Removed the service. The configuration in ${CONFIG_DIR} and the data in ${DATA_DIR} were not deleted.\n`;
+  return `Removed the service. The configuration in ${CONFIG_DIR} and the data in ${DATA_DIR} were not deleted.\nEnrolled clusters still trust Rollcall. To revoke its access, run rollcall unenroll --config ${CONFIG_FILE}\n`;
 }

@@ -1,5 +1,6 @@
 /** Checks that the service is serving. systemd only knows that its process was started. */
 import { setTimeout as pause } from 'node:timers/promises';
+import type { ListenAddress } from '../../config/config.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import { probeHealth } from '../health.ts';
 import { listeningAddresses } from './listening.ts';
@@ -12,8 +13,15 @@ const LOG_LINES = 15;
 /** `log` contains the service's most recent output. */
 export type NotServing = { reason: string; log: string };
 
-/** Waits for a starting service and returns its URL. */
+export type RunningService = { pid: number; listen: ListenAddress; localUrl: string };
+
+/** Waits for a starting service and returns its URL on this machine. */
 export async function waitUntilServing(): Promise<Result<string, NotServing>> {
+  const service = await waitForService();
+  return service.ok ? ok(service.value.localUrl) : service;
+}
+
+export async function waitForService(): Promise<Result<RunningService, NotServing>> {
   const deadline = performance.now() + TIMEOUT_MS;
   for (;;) {
     const unit = await readUnit();
@@ -21,11 +29,12 @@ export async function waitUntilServing(): Promise<Result<string, NotServing>> {
     if (unit.get('LoadState') === 'not-found') return fail('the service is not installed');
     if (unit.get('ActiveState') === 'inactive') return fail('the service is stopped');
     if (unit.get('ActiveState') === 'failed') return fail('the service failed');
+    const pid = Number(unit.get('MainPID'));
     // The process's own sockets are used because unit overrides can change the address, and because another
     // Rollcall may be responding at the configured one.
-    for (const address of listeningAddresses(Number(unit.get('MainPID')))) {
+    for (const address of listeningAddresses(pid)) {
       const url = await probeHealth(address, true);
-      if (url.ok) return ok(url.value);
+      if (url.ok) return ok({ pid, listen: address, localUrl: url.value });
     }
     if (performance.now() > deadline) return fail(`the service is not serving after ${TIMEOUT_MS / 1000} s`);
     await pause(CHECK_INTERVAL_MS);

@@ -2,6 +2,8 @@ export const USER = 'rollcall';
 export const CONFIG_DIR = '/etc/rollcall';
 export const CONFIG_FILE = `${CONFIG_DIR}/rollcall.yaml`;
 export const DATA_DIR = '/var/lib/rollcall';
+/** Root reads this file, so it must be outside the directories that the service can write to. */
+export const ENVIRONMENT_FILE = '/etc/default/rollcall';
 /** Written by `service install`. It takes precedence over the unit of the Debian package. */
 export const UNIT_FILE = '/etc/systemd/system/rollcall.service';
 /** The service user, in the format of sysusers.d(5). */
@@ -28,6 +30,7 @@ After=network-online.target
 Type=exec
 ExecStart=${quoteArgument(node)} --disable-sigusr1 ${quoteArgument(program)} start
 Environment=${quote(`ROLLCALL_COMMAND=${command}`)}
+EnvironmentFile=-${ENVIRONMENT_FILE}
 User=${USER}
 Group=${USER}
 WorkingDirectory=${CONFIG_DIR}
@@ -70,6 +73,12 @@ SystemCallErrorNumber=EPERM
 [Install]
 WantedBy=multi-user.target
 `;
+
+/** `changes` contains names of options and variables. Returns an empty string if there are none. */
+export const restartNotice = (changes: readonly string[]): string =>
+  changes.length === 0
+    ? ''
+    : `The service has not applied the changes to ${changes.join(', ')}. Run: sudo systemctl restart rollcall\n`;
 
 /** Escapes the characters that are special in a unit file. */
 const quote = (text: string): string =>
