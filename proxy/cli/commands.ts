@@ -115,7 +115,7 @@ export const COMMANDS = [
     summary: 'add a cluster with --local, --remote NAME or a trust token',
     details:
       '--local (on a member) and --remote NAME (with a configured client) run lxc or incus to create a read-only identity\n' +
-      'and its token. Rollcall then connects over HTTPS with its own key. Both options also work with --renew.\n' +
+      'and its token. Rollcall then connects over HTTPS with its own key. Both options also work with --renew and --actions.\n' +
       '\n' +
       'Without a client, create a TOKEN on a cluster member with one of these commands:\n' +
       '\n' +

@@ -1,6 +1,7 @@
 /** Success messages of `rollcall enroll`. */
 import { X509Certificate } from 'node:crypto';
 import { toDay } from '../config/certificates.ts';
+import { DEFAULT_FILE } from '../config/parse-config.ts';
 import { idFromName } from '../config/values.ts';
 import type { AcceptedCertificate } from '../features/enroll/accept.ts';
 import type { ActionsEnrolled } from '../features/enroll/enroll-actions.ts';
@@ -11,10 +12,13 @@ import type { Enrolled } from '../features/enroll/enroll.ts';
 import type { RenewedCertificate } from '../features/enroll/renew.ts';
 import { adviceFor, listOf } from '../features/enroll/advice.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
-import { describeGrant, metricsCommand } from '../domain/access/grant.ts';
-import type { Output } from './output.ts';
+import { describeGrant, metricsCommand, scriptletUpdateAdvice } from '../domain/access/grant.ts';
+import { shellArg } from '../domain/text/shell.ts';
+import { INVOCATION } from '../util/invocation.ts';
+import { EXIT, type Output, errorOutput } from './output.ts';
+import { CONFIG_FILE } from './service/unit.ts';
 
-export type CommandText = Pick<Output, 'stdout' | 'stderr'>;
+export type CommandText = Pick<Output, 'stdout' | 'stderr'> & { exitCode?: number };
 type PathFormatter = (path: string) => string;
 
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
@@ -41,10 +45,18 @@ export function formatEnrolled(
       ...details,
       ...(advice.better === null ? [] : ['', advice.better]),
       '',
-      'If Rollcall is running, the cluster appears within seconds. If not, start it: rollcall start',
+      `If Rollcall is running, the cluster appears within seconds. If not, ${startAdvice(files.config, displayPath)}`,
     ),
     stderr: advice.warning === null ? '' : `rollcall: warning: ${escapeControlCharacters(advice.warning)}\n`,
   };
+}
+
+/** `rollcall start` ignores the service's configuration, and would serve the demo instead. */
+export function startAdvice(configPath: string, displayPath: PathFormatter): string {
+  if (INVOCATION.supervisor === 'container') return 'start its container.';
+  if (configPath === CONFIG_FILE) return 'start it: sudo systemctl start rollcall';
+  const shown = displayPath(configPath);
+  return `start it: rollcall start${shown === DEFAULT_FILE ? '' : ` --config ${shellArg(shown, 'FILE')}`}`;
 }
 
 export function formatClientEnrolled(enrolled: ClientEnrolled, displayPath: PathFormatter): CommandText {
@@ -65,14 +77,21 @@ export function formatClientEnrolled(enrolled: ClientEnrolled, displayPath: Path
 }
 
 export function formatActionsEnrolled(
-  { name, rights, mayMaintain, files }: ActionsEnrolled,
+  { name, id, rights, mayMaintain, scriptlet, files }: ActionsEnrolled,
   displayPath: PathFormatter,
 ): CommandText {
+  if (scriptlet === 'denies') {
+    const what = `the actions certificate was added to ${name}, but the authorization scriptlet denies it`;
+    return errorOutput(`${what}; ${scriptletUpdateAdvice(id)}`, EXIT.failed);
+  }
   const changes = listOf(rights.writes, 'allowed');
   return {
     stdout: lines(
-      `Logged-in operators can now run actions on ${name}.`,
+      changes === 'nothing'
+        ? `Added an actions certificate to ${name}.`
+        : `Logged-in operators can now run actions on ${name}.`,
       `can change   ${changes}`,
+      ...(scriptlet === 'updated' ? ['scriptlet    updated to allow this certificate'] : []),
       `written      ${Object.values(files).map(displayPath).join(', ')}`,
       '',
       'If Rollcall is running, this takes effect within seconds.',

@@ -14,6 +14,7 @@ import { memoryFileSystem } from '../features/enroll/testing/memory-file-system.
 import { mockAdmin } from '../testing/mock-admin.ts';
 import { scene } from '../testing/enrollment.ts';
 import { parseCommandLine } from './command-line.ts';
+import { startAdvice } from './enroll-messages.ts';
 import { enrollCommand } from './enroll.ts';
 import type { Output } from './output.ts';
 
@@ -39,10 +40,19 @@ function enroll(args: string[], script = '', place: EnrollFileSystem = memoryFil
 it.each([
   [['--local', '--remote', 'site'], 'either --local or --remote'],
   [['--local', 'TOKEN'], 'take no token'],
-  [['--local', '--actions'], 'cannot be combined'],
+  [['--local', '--metrics'], 'cannot be combined'],
+  [['--local', '--actions', '--renew', 'prod'], 'cannot be combined'],
   [['TOKEN'], '--client requires'],
 ])('rejects %j', async (args, message) => {
   expect(await enroll(args)).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(message) });
+});
+
+it.each([
+  ['/etc/rollcall/rollcall.yaml', 'sudo systemctl start rollcall'],
+  ['rollcall.yaml', 'rollcall start'],
+  ['/srv/lab.yaml', 'rollcall start --config /srv/lab.yaml'],
+])('advises the start command that reads %s', (path, command) => {
+  expect(startAdvice(path, String)).toBe(`start it: ${command}`);
 });
 
 it('--local enrolls an identity without exposing its token', async () => {

@@ -8,7 +8,11 @@ import { accept } from '../features/enroll/accept.ts';
 import { SNAP_DIRECTORIES, findAdminClient } from '../features/enroll/admin/client.ts';
 import { enrollActions } from '../features/enroll/enroll-actions.ts';
 import { enrollMetrics } from '../features/enroll/enroll-metrics.ts';
-import { enrollWithClient, renewWithClient } from '../features/enroll/enroll-with-client.ts';
+import {
+  enrollActionsWithClient,
+  enrollWithClient,
+  renewWithClient,
+} from '../features/enroll/enroll-with-client.ts';
 import { enroll } from '../features/enroll/enroll.ts';
 import type { EnrollFailure } from '../features/enroll/failure.ts';
 import type { EnrollFileSystem } from '../features/enroll/file-system.ts';
@@ -26,7 +30,7 @@ import {
   formatRenewed,
   formatScriptlet,
 } from './enroll-messages.ts';
-import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
+import { EXIT, type Output, errorOutput } from './output.ts';
 
 export type EnrollCommand = {
   given: CommandArgs;
@@ -75,11 +79,13 @@ export async function enrollCommand({
   const { switches } = commandArgs;
   const hasOtherMode = token !== null || accepted !== undefined || switches.has('actions');
   const { remote = null, client = null } = commandArgs.values;
+  if (switches.has('actions') && (renewed ?? accepted) !== undefined)
+    return errorOutput('--actions cannot be combined with --renew or --accept');
   if (switches.has('local') || remote !== null) {
     if (switches.has('local') && remote !== null) return errorOutput('use either --local or --remote NAME');
-    if (hasOtherMode || switches.has('scriptlet') || switches.has('metrics'))
+    if (token !== null || accepted !== undefined || switches.has('scriptlet') || switches.has('metrics'))
       return errorOutput(
-        '--local and --remote take no token, and cannot be combined with a mode other than --renew',
+        '--local and --remote take no token, and cannot be combined with a mode other than --renew or --actions',
       );
     if (renewed !== undefined && name !== undefined) return errorOutput(RENEW_WITH_NAME);
     const admin = await findAdminClient({ remote, client, env, fallbacks: SNAP_DIRECTORIES });
@@ -88,6 +94,10 @@ export async function enrollCommand({
     if (renewed !== undefined) {
       const outcome = await renewWithClient(admin.value, { ...request, name: renewed });
       return outputOf(outcome, (value) => formatRenewed(value, displayPath));
+    }
+    if (switches.has('actions')) {
+      const outcome = await enrollActionsWithClient(admin.value, { ...request, name: name ?? null });
+      return outputOf(outcome, (value) => formatActionsEnrolled(value, displayPath));
     }
     const outcome = await enrollWithClient(admin.value, { ...request, name: name ?? null });
     return outputOf(outcome, (value) => formatClientEnrolled(value, displayPath));
@@ -129,8 +139,7 @@ export async function enrollCommand({
 
 function outputOf<T>(outcome: Result<T, EnrollFailure>, format: (value: T) => CommandText): Output {
   if (!outcome.ok) return failureOutput(outcome.error);
-  const { stdout, stderr } = format(outcome.value);
-  return successOutput(stdout, stderr);
+  return { exitCode: EXIT.ok, ...format(outcome.value) };
 }
 
 function failureOutput({ kind, what, remedy }: EnrollFailure): Output {

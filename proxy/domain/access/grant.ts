@@ -19,6 +19,8 @@ export const SCRIPTLET_EXTENSION = 'authorization_scriptlet';
 /** `id` is a cluster ID, which needs no quoting. */
 export const scriptletCommand = (id: string): string =>
   `rollcall enroll --scriptlet --name ${id} > rollcall-access.sh`;
+export const scriptletUpdateAdvice = (id: string): string =>
+  `run "${scriptletCommand(id)}", then "sh rollcall-access.sh" on a member; if you wrote the scriptlet yourself, allow the certificate there`;
 export const metricsCommand = (id: string): string => `rollcall enroll --metrics --name ${id}`;
 
 /** The way to see more than a restricted certificate does, without write access. */

@@ -1,16 +1,23 @@
 /** Checks the permissions of the actions certificate. */
 import type { ClusterConfig } from '../../config/config.ts';
+import { scriptletUpdateAdvice } from '../../domain/access/grant.ts';
 import { shellArg } from '../../domain/text/shell.ts';
 import { createLxdClient } from '../../lxd/client.ts';
-import { mayMaintain, labelsWithResult, checkPermissions } from '../../lxd/read/permissions.ts';
+import {
+  isDeniedByScriptlet,
+  mayMaintain,
+  labelsWithResult,
+  checkPermissions,
+} from '../../lxd/read/permissions.ts';
 import { fetchServer } from '../../lxd/read/cluster.ts';
+import { fetchGrant } from '../../lxd/read/grant.ts';
 import { within } from './collect.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import type { DoctorContext } from './context.ts';
 
 /** `origin` must be a reachable server of the cluster. */
 export async function examineActions(
-  { name, actions, serverFingerprint }: ClusterConfig,
+  { key, name, actions, serverFingerprint }: ClusterConfig,
   origin: string,
   { timeouts, signal }: Pick<DoctorContext, 'timeouts' | 'signal'>,
 ): Promise<Finding[]> {
@@ -25,7 +32,7 @@ export async function examineActions(
         reporter.problem(
           'actions',
           what,
-          `enroll a new actions certificate: rollcall enroll --actions TOKEN --name ${shellArg(name, 'NAME')}`,
+          `remove the "actions" section and its files, then enroll a new actions certificate: rollcall enroll --actions TOKEN --name ${shellArg(name, 'NAME')}`,
         ),
       ];
     }
@@ -39,6 +46,13 @@ export async function examineActions(
       ];
     const what = `operators can change ${labelsWithResult('allowed', rights.writes).join(', ') || 'nothing'}`;
     if (mayMaintain(rights)) return [reporter.ok('actions', what)];
+    const own = { fingerprint: client.clientFingerprint(), extensions: server.value.value.apiExtensions };
+    const grant = await fetchGrant(client, origin, own, { deadlineMs: timeouts.responseMs, signal });
+    if (grant.ok && isDeniedByScriptlet(rights, grant.value.value, own.extensions)) {
+      const denied =
+        'operators cannot run actions: the authorization scriptlet denies the actions certificate';
+      return [reporter.problem('actions', denied, scriptletUpdateAdvice(key))];
+    }
     const remedy = 'to evacuate members, use an unrestricted actions certificate (docs/actions.md)';
     return [reporter.warning('actions', what, remedy)];
   } finally {

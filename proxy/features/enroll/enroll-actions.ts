@@ -1,6 +1,11 @@
 /** Redeems a token for a separate actions certificate, and adds it to the configuration. */
 import { basename, dirname, join } from 'node:path';
-import { type PermissionReport, mayMaintain, checkPermissions } from '../../lxd/read/permissions.ts';
+import {
+  type PermissionReport,
+  isDeniedByScriptlet,
+  mayMaintain,
+  checkPermissions,
+} from '../../lxd/read/permissions.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { type EnrollFailure, serverFailure, configFailure } from './failure.ts';
 import { findCluster } from './configured-cluster.ts';
@@ -22,13 +27,18 @@ export type EnrollActionsRequest = {
   nowMs: number;
   place: EnrollFileSystem;
   pause(ms: number): Promise<void>;
+  /** Adds the trusted certificate to the scriptlet, and returns whether the scriptlet changed. */
+  admit?: (fingerprint: string) => Promise<Result<boolean, EnrollFailure>>;
 };
 
 export type ActionsEnrolled = {
   name: string;
+  id: string;
   rights: PermissionReport;
   /** Whether the certificate can evacuate and restore members. */
   mayMaintain: boolean;
+  /** With `denies`, the certificate is trusted and configured, but unusable until the scriptlet is updated. */
+  scriptlet: 'denies' | 'updated' | null;
   /** Absolute paths of the files that were written. */
   files: { config: string; clientCert: string; clientKey: string };
 };
@@ -64,6 +74,8 @@ export async function enrollActions(
         const remedy = `the certificate is trusted; add it manually to the actions section of ${name}: clientCert ${pair.clientCert}, clientKey ${pair.clientKey}`;
         return err(configFailure(added.error, remedy));
       }
+      // If this fails, the permission check reports the denial.
+      const admitted = await request.admit?.(client.clientFingerprint());
       const learned = await discoverCluster(client, origin, identity.clientCertPem, pause);
       if (!learned.ok)
         return err(
@@ -76,7 +88,18 @@ export async function enrollActions(
           ),
         );
       const rights = await checkPermissions(client, origin, learned.value.extensions);
-      return ok({ name, rights, mayMaintain: mayMaintain(rights), files: { config: configPath, ...files } });
+      const change = admitted?.ok === true && admitted.value ? 'updated' : null;
+      const scriptlet = isDeniedByScriptlet(rights, learned.value.grant, learned.value.extensions)
+        ? 'denies'
+        : change;
+      return ok({
+        name,
+        id: cluster.value.id,
+        scriptlet,
+        rights,
+        mayMaintain: mayMaintain(rights),
+        files: { config: configPath, ...files },
+      });
     },
   );
 }

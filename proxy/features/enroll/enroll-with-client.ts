@@ -2,10 +2,12 @@
 import { shellArg } from '../../domain/text/shell.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { AdminClient } from './admin/client.ts';
-import { inspectServer } from './admin/server.ts';
+import { admitToScriptlet } from './admin/installed-scriptlet.ts';
+import { type AdminServer, inspectServer } from './admin/server.ts';
 import { trustMetricsCertificate } from './admin/trust-store.ts';
 import { withToken } from './admin/with-token.ts';
-import { findCluster } from './configured-cluster.ts';
+import { type ConfiguredCluster, findCluster } from './configured-cluster.ts';
+import { type ActionsEnrolled, type EnrollActionsRequest, enrollActions } from './enroll-actions.ts';
 import { type MetricsEnrolled, enrollMetrics } from './enroll-metrics.ts';
 import { type EnrollRequest, type Enrolled, enroll, readConfig } from './enroll.ts';
 import { type EnrollFailure, configFailure } from './failure.ts';
@@ -24,15 +26,12 @@ export async function enrollWithClient(
   client: AdminClient,
   request: ClientEnrollRequest,
 ): Promise<Result<ClientEnrolled, EnrollFailure>> {
-  const { place, configPath, dataDir } = request;
+  const { configPath } = request;
   const config = readConfig(request);
   if (!config.ok) return config;
   const server = await inspectServer(client);
   if (!server.ok) return server;
-  const existing = config.value.ids.find((id) => {
-    const cluster = findCluster(place, configPath, id, dataDir);
-    return cluster.ok && cluster.value.pin === server.value.fingerprint;
-  });
+  const existing = idOfServer(server.value, config.value.ids, request);
   if (existing !== undefined) {
     const remedy = `to replace its certificate, run the same command with --renew ${shellArg(existing, 'NAME')}`;
     return err(configFailure(`${configPath} already has this cluster as "${existing}"`, remedy));
@@ -56,15 +55,65 @@ export async function renewWithClient(
   client: AdminClient,
   request: Omit<RenewRequest, 'token'>,
 ): Promise<Result<RenewedCertificate, EnrollFailure>> {
-  const { place, configPath, name, dataDir = null } = request;
-  const cluster = findCluster(place, configPath, name, dataDir);
-  if (!cluster.ok) return cluster;
+  const reached = await reachCluster(client, request);
+  if (!reached.ok) return reached;
+  return withToken(client, reached.value.server, (token) => renew({ ...request, token }));
+}
+
+export async function enrollActionsWithClient(
+  client: AdminClient,
+  request: Omit<EnrollActionsRequest, 'token' | 'name'> & ClusterChoice,
+): Promise<Result<ActionsEnrolled, EnrollFailure>> {
+  const reached = await reachCluster(client, request);
+  if (!reached.ok) return reached;
+  const { server, cluster } = reached.value;
+  const admit: EnrollActionsRequest['admit'] = (fingerprint) => admitToScriptlet(client, fingerprint);
+  return withToken(
+    client,
+    server,
+    (token) => enrollActions({ ...request, name: cluster.name, token, admit }),
+    'actions',
+  );
+}
+
+/** A null `name` selects the configured cluster that the client reaches. */
+export type ClusterChoice = Pick<EnrollRequest, 'place' | 'configPath' | 'name'> & {
+  dataDir?: string | null;
+};
+
+/** Verifies that the client reaches the chosen cluster. */
+export async function reachCluster(
+  client: AdminClient,
+  choice: ClusterChoice,
+): Promise<Result<{ server: AdminServer; cluster: ConfiguredCluster }, EnrollFailure>> {
+  const { place, configPath, dataDir = null } = choice;
+  const config = readConfig({ ...choice, name: null });
+  if (!config.ok) return config;
   const server = await inspectServer(client);
   if (!server.ok) return server;
+  const name = choice.name ?? idOfServer(server.value, config.value.ids, choice);
+  if (name === undefined) {
+    const what = `the server that ${client.name} reached is not enrolled in ${configPath}`;
+    return err(
+      configFailure(what, 'select another server with --remote NAME, or another file with --config FILE'),
+    );
+  }
+  const cluster = findCluster(place, configPath, name, dataDir);
+  if (!cluster.ok) return cluster;
   if (server.value.fingerprint !== cluster.value.pin) {
     const what = `the server that ${client.name} reached does not have the pinned certificate of ${name}`;
-    const remedy = `select a member of ${name}, or accept its new certificate with --accept FINGERPRINT first`;
+    const remedy = `select a member of ${name}, or accept its new certificate with rollcall enroll --accept FINGERPRINT first`;
     return err(configFailure(what, remedy));
   }
-  return withToken(client, server.value, (token) => renew({ ...request, token }));
+  return ok({ server: server.value, cluster: cluster.value });
 }
+
+const idOfServer = (
+  server: AdminServer,
+  ids: readonly string[],
+  { place, configPath, dataDir = null }: ClusterChoice,
+): string | undefined =>
+  ids.find((id) => {
+    const cluster = findCluster(place, configPath, id, dataDir);
+    return cluster.ok && cluster.value.pin === server.fingerprint;
+  });

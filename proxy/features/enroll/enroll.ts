@@ -55,7 +55,10 @@ export function readConfig({
   configPath,
   name,
   place,
-}: Omit<EnrollRequest, 'token'>): Result<{ text: string | null; ids: string[] }, EnrollFailure> {
+}: Pick<EnrollRequest, 'configPath' | 'name' | 'place'>): Result<
+  { text: string | null; ids: string[] },
+  EnrollFailure
+> {
   const named = name === null ? null : parseClusterName(name);
   if (named?.ok === false) return err(configFailure(`--name: ${named.what}`, named.remedy));
   let text: string | null;

@@ -1,11 +1,12 @@
 // Runs the installer against a stub of `incus`. The system tests run it on real servers.
 import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { scriptletInstaller } from './scriptlet-installer.ts';
-import { type ScriptletOptions, scriptletSource } from './scriptlet-source.ts';
+import { type ScriptletOptions, scriptletOwner, scriptletSource } from './scriptlet-source.ts';
 
 const OWN = 'a'.repeat(64);
 const OTHER = 'b'.repeat(64);
@@ -57,6 +58,28 @@ it.each<[string, Parameters<typeof install>]>([
   ['the embedded trust store lacks a certificate', [{}, {}, [OWN, OTHER]]],
 ])('changes nothing if %s', (_title, args) => {
   expect(install(...args)).toEqual({ status: 1, set: [] });
+});
+
+const earlier = (fingerprint: string): string =>
+  `${scriptletSource({ fingerprint, trustStore: [entry(OTHER, ['shop'])], hasRouting: false })}\n\nINHERITED = {}\nINHERITED["shop"] = ["image", ]`;
+
+it.each([
+  ['replaces its own earlier scriptlet', earlier(OWN), OWN, 0],
+  ['replaces the scriptlet of a certificate that was renewed', earlier('c'.repeat(64)), 'c'.repeat(64), 0],
+  ['keeps the scriptlet of another Rollcall', earlier(OTHER), OTHER, 1],
+  ['keeps a scriptlet with edited rules', earlier(OWN).replace('return True', 'return False'), null, 1],
+])('%s', (_title, current, owner, status) => {
+  const options = { trustStore: [entry(OWN), entry(OTHER)] };
+  expect(install(options, { 'authorization.scriptlet': current }, [OWN, OTHER]).status).toBe(status);
+  expect(scriptletOwner(current)).toBe(owner);
+});
+
+// Scriptlets are recognized by their rules. If the rules change, the released ones must still be recognized.
+it('generates the rules of the release d0e21adf', () => {
+  const source = scriptletSource({ fingerprint: OWN, trustStore: [], hasRouting: false });
+  expect(createHash('sha256').update(source).digest('hex')).toBe(
+    '2726e60ab1727a98b6af40b2148ef3496dd0ff7be02bdb1177ea7c347f79c22b',
+  );
 });
 
 it('escapes project names, so that they cannot end a string or the here-document', () => {

@@ -1,7 +1,7 @@
 /** Generates the shell script that installs the authorization scriptlet on an Incus member. */
-import { type ScriptletOptions, literal, scriptletSource } from './scriptlet-source.ts';
+import { DATA_LINE, type ScriptletOptions, literal, scriptletSource } from './scriptlet-source.ts';
 
-const ROUTE = 'authorization.client.tls-restricted';
+export const ROUTE = 'authorization.client.tls-restricted';
 
 /** The script checks every precondition before it changes anything. */
 export function scriptletInstaller(options: ScriptletOptions): string {
@@ -31,7 +31,14 @@ esac
 known="${trustStore.map((each) => each.fingerprint).join('\n')}"
 ${CHECK_TRUST_STORE}${hasRouting ? CHECK_ROUTES : CHECK_OPENFGA}${ADD_INHERITED}${projects.map((name) => `add_inherited ${shellWord(name)} ${shellWord(literal(name))}\n`).join('')}
 current=$(incus config get authorization.scriptlet)
-if [ -n "$current" ] && [ "$current" != "$scriptlet" ]; then
+# Rollcall's own scriptlet has the same rules, and names this certificate or one that is no longer trusted.
+rules() { printf '%s\\n' "$1" | grep -Ev -e '${DATA_LINE.source}'${hasRouting ? " -e '^ALLOW_OIDC = (True|False)$'" : ''}; }
+is_own() {
+  [ "$(rules "$current")" = "$(rules "$scriptlet")" ] || return 1
+  owner=$(printf '%s\\n' "$current" | sed -n 's/^ROLLCALL = "\\(.*\\)"$/\\1/p')
+  case "$trusted" in *"$owner"*) [ "$owner" = ${fingerprint} ] ;; esac
+}
+if [ -n "$current" ] && ! is_own; then
   [ "\${1:-}" = --replace ] ||
     fail "This server has a different authorization scriptlet. Review it with 'incus config get authorization.scriptlet', then merge the two or pass --replace."
   backup=$(mktemp ./authorization-scriptlet.XXXXXX)

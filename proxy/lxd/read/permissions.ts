@@ -1,6 +1,8 @@
 /** Tests a certificate's read and write permissions on the cluster, using requests that change no data. */
 import { randomBytes } from 'node:crypto';
+import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
 import { ok } from '../../util/result.ts';
+import type { Grant } from '../../wire/grant.ts';
 import type { LxdClient } from '../client.ts';
 import { IDENTITIES_EXTENSION, type Permission, fetchPermissions } from './grant.ts';
 import { fetchProjects } from './projects.ts';
@@ -22,6 +24,16 @@ export const labelsWithResult = (right: PermissionResult, checks: readonly Permi
 const CLUSTER_WIDE: ReadonlySet<string> = new Set(['cluster members', 'the cluster']);
 export const mayMaintain = ({ writes }: PermissionReport): boolean =>
   labelsWithResult('allowed', writes).some((what) => CLUSTER_WIDE.has(what));
+
+/** The built-in authorizer never denies an unrestricted certificate. */
+export const isDeniedByScriptlet = (
+  { writes }: PermissionReport,
+  grant: Grant | null,
+  extensions: ReadonlySet<string>,
+): boolean =>
+  extensions.has(SCRIPTLET_EXTENSION) &&
+  grant?.kind === 'unrestricted' &&
+  writes.every(({ right }) => right === 'refused');
 
 /**
  * The read checks. If the server has the API extension named by `listedByProject`, it filters that list by

@@ -7,7 +7,7 @@ import { type RunAs, type Variables, findProgram, runProgram, sudoUser } from '.
 const CLIENT_NAMES = ['lxc', 'incus'] as const;
 type ClientName = (typeof CLIENT_NAMES)[number];
 
-export type AdminRequest = { method: 'GET' | 'POST' | 'DELETE'; path: string; body?: object };
+export type AdminRequest = { method: 'GET' | 'POST' | 'PATCH' | 'DELETE'; path: string; body?: object };
 
 export type AdminClient = {
   name: ClientName;

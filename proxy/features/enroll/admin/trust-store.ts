@@ -18,7 +18,7 @@ const TokenFields = z.looseObject({
 });
 type TokenFields = z.infer<typeof TokenFields>;
 
-/** A kind of read-only client that the server can issue tokens for. */
+/** A kind of client that the server can issue tokens for. */
 export type TrustMethod = {
   list(client: AdminClient): TrustStoreResult<TrustEntry[]>;
   issue(client: AdminClient, name: string): TrustStoreResult<TokenFields>;
@@ -34,8 +34,7 @@ const Operation = z.object({ id: z.string(), class: z.string(), metadata: z.unkn
 const Operations = z.object({ running: listOf(Operation) }).nullable();
 const TokenMetadata = z.object({ request: Named });
 
-/** A restricted certificate with no projects. */
-export const restrictedCertificate: TrustMethod = {
+const certificateMethod = (restricted: boolean): TrustMethod => ({
   async list(client) {
     const certificates = await get(client, '/1.0/certificates', listOf(Named));
     if (!certificates.ok) return certificates;
@@ -49,7 +48,7 @@ export const restrictedCertificate: TrustMethod = {
     return ok([...certificates.value.map(({ name }) => ({ name, revokePath: null })), ...pending]);
   },
   async issue(client, name) {
-    const body = { name, type: 'client', token: true, restricted: true, projects: [] };
+    const body = { name, type: 'client', token: true, restricted, projects: [] };
     const request = { method: 'POST', path: '/1.0/certificates', body } as const;
     const operation = await query(client, request, z.object({ metadata: TokenFields }));
     if (!operation.ok) return operation;
@@ -57,7 +56,11 @@ export const restrictedCertificate: TrustMethod = {
     return ok({ client_name: name, secret, fingerprint, addresses });
   },
   revokeArguments: (remote, name) => `config trust revoke-token ${remote}${name}`,
-};
+});
+
+/** It has no projects. */
+export const restrictedCertificate = certificateMethod(true);
+export const unrestrictedCertificate = certificateMethod(false);
 
 const IDENTITIES = '/1.0/auth/identities/tls';
 const Identity = Named.extend({ id: z.string(), type: z.string() });

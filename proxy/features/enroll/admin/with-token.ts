@@ -1,11 +1,16 @@
-/** Creates a read-only token for one use, and revokes it if it was not used. */
+/** Creates a token for one use, and revokes it if it was not used. */
 import { shellArg } from '../../../domain/text/shell.ts';
 import { type Result, err } from '../../../util/result.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';
 import type { AdminClient } from './client.ts';
 import type { AdminServer } from './server.ts';
-import { type TrustMethod, restrictedCertificate, viewerIdentity } from './trust-store.ts';
+import {
+  type TrustMethod,
+  restrictedCertificate,
+  unrestrictedCertificate,
+  viewerIdentity,
+} from './trust-store.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
@@ -14,12 +19,14 @@ export async function withToken<T>(
   client: AdminClient,
   server: AdminServer,
   redeem: (token: string, trustName: string) => Promise<Result<T, EnrollFailure>>,
+  purpose: 'monitoring' | 'actions' = 'monitoring',
 ): Promise<Result<T, EnrollFailure>> {
-  const method = server.hasIdentities ? viewerIdentity : restrictedCertificate;
+  const readOnly = server.hasIdentities ? viewerIdentity : restrictedCertificate;
+  const method = purpose === 'actions' ? unrestrictedCertificate : readOnly;
   const entries = await method.list(client);
   if (!entries.ok) return entries;
   const taken = entries.value.map((entry) => entry.name);
-  const name = freeName('rollcall', taken);
+  const name = freeName(purpose === 'actions' ? 'rollcall-actions' : 'rollcall', taken);
 
   const issuing = method.issue(client, name);
   const revoke = (): Promise<boolean> => issuing.then(() => revokePending(client, method, name));
