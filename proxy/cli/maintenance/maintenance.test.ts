@@ -294,6 +294,14 @@ describe('commands', () => {
   });
 
   test.each([
+    [['continue', 'node-1'], 0],
+    [['skip', 'node-1'], 1],
+  ])('%j exits with %i if Rollcall is still starting', async (args, exitCode) => {
+    const { env } = await serve({ [COMMANDS]: ['reset', { status: 503 }, { json: runAt('returning') }] });
+    expect(await run(args, env)).toMatchObject({ exitCode });
+  });
+
+  test.each([
     ['restoring', 'running', 0],
     ['evacuating', 'running', 1],
     ['returning', 'aborted', 1],

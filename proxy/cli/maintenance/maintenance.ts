@@ -1,7 +1,8 @@
 /** `rollcall maintenance`: controls rolling maintenance through the HTTP API. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
 import { isLoopback, parseDuration } from '../../config/values.ts';
-import { DAY_MS, SECOND_MS } from '../../domain/time.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Result } from '../../util/result.ts';
 import {
   type MaintenanceCommand,
@@ -18,6 +19,9 @@ import { formatJson, formatLines, formatRun } from './format.ts';
 import { findRun, readRun } from './runs-client.ts';
 import { startRun } from './start.ts';
 import { type WaitOptions, waitForRun } from './wait.ts';
+
+/** Scripts send `continue` as soon as a host is back, when a Rollcall on that host is still starting. */
+const CONTINUE_RETRY_MS = 2 * MINUTE_MS;
 
 const PREFIX = 'maintenance ';
 type MaintenanceCliCommand = Extract<CommandName, `${typeof PREFIX}${string}`>;
@@ -45,12 +49,24 @@ export async function maintenanceCommand(
     return waitForRun(connection.value, { given, timeoutMs: timeout.value, pollIntervalMs, onProgress });
   const api = createApiClient(connection.value);
   if (command === 'maintenance start') return startRun(api, given, splitList(given.values.members));
-  const path = await findRun(api, given.values);
-  if (!path.ok) return errorOutput(path.error.message, EXIT.failed);
-  const run =
-    command === 'maintenance status'
-      ? await readRun(api, path.value)
-      : await sendCommand(api, path.value, requestOf(command, given));
+  const attempt = async (): Promise<Result<MaintenanceRun, ApiFailure>> => {
+    const path = await findRun(api, given.values);
+    if (!path.ok) return path;
+    return command === 'maintenance status'
+      ? readRun(api, path.value)
+      : sendCommand(api, path.value, requestOf(command, given));
+  };
+  const deadlineMs = performance.now() + (command === 'maintenance continue' ? CONTINUE_RETRY_MS : 0);
+  let run = await attempt();
+  for (
+    let isFirst = true;
+    !run.ok && run.error.kind === 'unavailable' && performance.now() < deadlineMs;
+    isFirst = false
+  ) {
+    if (isFirst) onProgress(formatLines([`${run.error.message}; retrying`]));
+    await sleep(pollIntervalMs);
+    run = await attempt();
+  }
   if (!run.ok) return errorOutput(run.error.message, EXIT.failed);
   return successOutput((given.switches.has('json') ? formatJson : formatRun)(run.value));
 }
