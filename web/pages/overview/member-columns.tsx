@@ -21,7 +21,12 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
     label: 'Name',
     track: 'minmax(6rem,1fr)',
     narrow: 'max-md:flex-[1_1_4rem]',
-    cell: ({ member }) => <RowLink name={member.server_name} />,
+    cell: ({ member, hostsRollcall }) => (
+      <>
+        <RowLink name={member.server_name} />
+        {hostsRollcall && <span className="text-xs font-normal text-soft"> runs Rollcall</span>}
+      </>
+    ),
   },
   status: {
     label: 'Status',

@@ -28,6 +28,7 @@ export type MemberRow = {
   /** The status of the low-frequency polls that fetch the metrics. */
   rings: SlowPolls;
   thresholds: SnapshotFrame['thresholds'];
+  hostsRollcall: boolean;
   /** True if the member changed in the last few seconds. */
   changed: boolean;
   /** True if the member is down or fails its probe, so that its last values no longer describe it. */
@@ -48,6 +49,7 @@ export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, chang
     contradiction: describeStatusConflict(member, frame, nowMs),
     rings: frame.rings,
     thresholds: frame.thresholds,
+    hostsRollcall: frame.cluster.ownHost?.member === member.server_name,
     changed,
     unreachable: isUnreachable(member, frame, nowMs),
   };

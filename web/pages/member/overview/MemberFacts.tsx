@@ -1,3 +1,4 @@
+import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -8,6 +9,7 @@ import { useMember } from '../member-context.tsx';
 export function MemberFacts() {
   const { member, view } = useMember();
   const { snapshot } = view;
+  const { ownHost } = snapshot.cluster;
   return (
     <Panel title="Details">
       <FactList>
@@ -15,6 +17,14 @@ export function MemberFacts() {
         <TextFact label="URL" text={member.url} />
         <TextFact label="Version" text={member.probe.version} />
         <TextFact label="Architecture" text={member.architecture} />
+        {ownHost?.member === member.server_name && (
+          <TextFact
+            label="Rollcall"
+            text={
+              ownHost.instance ? `Runs in instance ${qualifiedName(ownHost.instance)}` : 'Runs on this host'
+            }
+          />
+        )}
         {!isStandalone(snapshot) && <PlacementFacts />}
       </FactList>
     </Panel>
