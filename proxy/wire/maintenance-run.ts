@@ -8,7 +8,7 @@ const names = z.array(name).check(z.minLength(1), z.maxLength(1000));
 
 /** A condition that must be true before a member is evacuated, or while it is ready. */
 export const Gate = z.object({
-  /** `incident`, `quorum`, `capacity`, `operations`, or `check:NAME` for a configured HTTP check. */
+  /** `incident`, `quorum`, `capacity`, `operations`, `rollcall`, or `check:NAME` for a configured HTTP check. */
   id: z.string(),
   label: z.string(),
   state: z.enum(['passed', 'failed', 'unknown', 'overridden']),
@@ -35,6 +35,8 @@ export const MaintenancePlan = z.object({
       /** True if the run would wait for the gates that did not pass, instead of pausing. */
       wouldWait: z.exactOptional(z.boolean()),
       evacuation: ActionPreview,
+      /** Set if this member's turn interrupts Rollcall itself. */
+      warning: z.exactOptional(z.string()),
     }),
   ),
 });

@@ -1,4 +1,4 @@
-/** Names the running instances that a maintenance plan interrupts. */
+/** Names what a maintenance plan interrupts: running instances, and Rollcall itself. */
 import type { InstanceOutcome } from '../../wire/instance-plan.ts';
 import type { MaintenancePlan } from '../../wire/maintenance-run.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
@@ -14,9 +14,13 @@ const GROUPS: readonly { label: string; outcomes: readonly InstanceOutcome[]; ma
 
 export function plannedInterruptions(members: MaintenancePlan['members']): { label: string; text: string }[] {
   const running = members.flatMap(({ evacuation }) => evacuation.instances).filter(isRunning);
-  return GROUPS.flatMap(({ label, outcomes, maxNames }) => {
+  const instances = GROUPS.flatMap(({ label, outcomes, maxNames }) => {
     const names = running.filter(({ outcome }) => outcomes.includes(outcome)).map(qualifiedName);
     const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : '';
     return names.length === 0 ? [] : { label, text: `${names.slice(0, maxNames).join(', ')}${more}` };
   });
+  const own = members.flatMap(({ warning }) =>
+    warning === undefined ? [] : { label: 'Monitoring is interrupted', text: warning },
+  );
+  return [...instances, ...own];
 }

@@ -101,4 +101,9 @@ it('tells a restart from an older store, a moved store and a copied data directo
       return open('copy').isRestored('prod', stored);
     })
     .toBe(true);
+
+  open('data').note('prod', stored, true);
+  cpSync(scratch.path('data'), scratch.path('migrated'), { recursive: true });
+  expect(open('migrated').isRestored('prod', stored)).toBe(false);
+  expect(open('migrated').isRestored('prod', { ...stored, revision: 4 })).toBe(true);
 });

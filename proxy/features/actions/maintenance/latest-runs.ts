@@ -6,6 +6,7 @@ import { SECOND_MS } from '../../../domain/time.ts';
 import type { StoreResult } from '../../../history/store.ts';
 import { err, ok } from '../../../util/result.ts';
 import { computeDowntime } from './checks/downtime.ts';
+import { movesOwnInstance } from './own-move.ts';
 import type { RevisionMarks } from './revision-marks.ts';
 import { type RollingRun, currentMember } from './run.ts';
 import type { Latest, RollingStore } from './store.ts';
@@ -166,7 +167,7 @@ export function createLatestRuns({ store, marks, clusters, log, now }: LatestRun
         return written;
       }
       failedWrites.delete(key);
-      marks.note(key, written.value);
+      marks.note(key, written.value, movesOwnInstance(written.value.run, clusters.get(key)));
       imposed.set(key, imposed.get(key)?.slice(included.length) ?? []);
       cache(key, written.value);
       publish();

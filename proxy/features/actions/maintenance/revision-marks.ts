@@ -11,7 +11,8 @@ import type { Latest } from './store.ts';
 
 export type RevisionMarks = {
   isRestored(cluster: string, stored: Latest): boolean;
-  note(cluster: string, stored: Latest): void;
+  /** With `expectsCopy`, the mark of this revision is also valid in a copy of the data directory. */
+  note(cluster: string, stored: Latest, expectsCopy?: boolean): void;
 };
 
 type RevisionMarksDeps = {
@@ -20,6 +21,7 @@ type RevisionMarksDeps = {
   log: Pick<FastifyBaseLogger, 'warn'>;
 };
 
+const ANY_STAMP = 'any';
 const stampOf = (path: string): string => String(statSync(`${path}.stamp`, { bigint: true }).ctimeNs);
 
 export function createRevisionMarks({ config, storeLocation, log }: RevisionMarksDeps): RevisionMarks {
@@ -32,7 +34,7 @@ export function createRevisionMarks({ config, storeLocation, log }: RevisionMark
   const read = (cluster: string): number | null => {
     try {
       const [revision, stamp] = readFileSync(`${pathOf(cluster)}.revision`, 'utf8').split(' ');
-      return stamp === stampOf(pathOf(cluster)) ? Number(revision) : null;
+      return stamp === ANY_STAMP || stamp === stampOf(pathOf(cluster)) ? Number(revision) : null;
     } catch {
       return null;
     }
@@ -45,7 +47,7 @@ export function createRevisionMarks({ config, storeLocation, log }: RevisionMark
       // Earlier versions wrote no mark, and a new proxy of a shared database has none.
       return mark === null ? typeof storeLocation === 'string' && run.drivenAtMs !== null : revision < mark;
     },
-    note(cluster, { revision }) {
+    note(cluster, { revision }, expectsCopy = false) {
       if (typeof revision !== 'number' || known.get(cluster) === revision) return;
       known.set(cluster, revision);
       if (storeLocation === null) return;
@@ -53,7 +55,9 @@ export function createRevisionMarks({ config, storeLocation, log }: RevisionMark
       try {
         mkdirSync(directory, { recursive: true, mode: 0o700 });
         writeFileSync(`${path}.stamp`, String(revision), { mode: 0o600 });
-        writeFileSync(`${path}.revision`, `${revision} ${stampOf(path)}`, { mode: 0o600 });
+        writeFileSync(`${path}.revision`, `${revision} ${expectsCopy ? ANY_STAMP : stampOf(path)}`, {
+          mode: 0o600,
+        });
       } catch (error) {
         if (!hasWarned)
           log.warn({ err: error, directory }, 'the revision of a maintenance run could not be saved');

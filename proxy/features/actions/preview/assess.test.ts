@@ -19,6 +19,7 @@ import {
 import { serverFacts } from '../../../testing/server-facts.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Operation } from '../../../wire/operation.ts';
+import type { OwnHost } from '../../../wire/own-host.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { assess } from './assess.ts';
 import type { Context } from './findings.ts';
@@ -362,4 +363,38 @@ it('quotes the project in the command that prevents a crash', () => {
   expect(
     previewIn(EVACUATE, { instances: [instance('files', { project: 'r&d', devices })] }).refusal,
   ).toMatch(/--project 'r&d'$/);
+});
+
+describe('the effect on Rollcall itself', () => {
+  const healthy = snapshotOf({ members: threeHealthy() });
+  const hostedBy = (ownHost: OwnHost) => ({ ...healthy, cluster: { ...healthy.cluster, ownHost } });
+  const snapshot = hostedBy({ member: 'node-3', instance: { project: 'default', name: 'web' } });
+  const devices = { page: { type: 'proxy' } };
+  const bound = instance('web', { devices });
+  const movable = instance('web', { devices, config: { 'cluster.evacuate': 'migrate' } });
+  const moved = instance('web', { config: { 'volatile.evacuate.origin': 'node-1' } });
+
+  it('warns only about the member that hosts Rollcall', () => {
+    expect(assessIn(EVACUATE, { snapshot: hostedBy({ member: 'node-3' }) }).ownHost?.weight).toBe('warning');
+    expect(assessIn(EVACUATE, { snapshot: hostedBy({ member: 'node-1' }) }).ownHost).toBeUndefined();
+  });
+
+  it.each<[Action, string, PlacementInstance]>([
+    [EVACUATE, 'lxc config set web cluster.evacuate=migrate --project default', bound],
+    [{ ...EVACUATE, mode: 'stop' }, 'Choose another mode', movable],
+    [STOP, 'lxc start web --project default', movable],
+    [{ ...STOP, change: 'freeze' }, 'lxc start web --project default', movable],
+    [{ kind: 'move-back', member: 'node-1' }, 'Move it from a terminal', moved],
+  ])('reports that %j stops Rollcall, with the fix', (action, fix, own) => {
+    expect(lossesIn(action, { snapshot, instances: [own] })).toContain(fix);
+  });
+
+  it('only warns if the instance moves', () => {
+    expect(assessIn(EVACUATE, { snapshot, instances: [movable] }).ownHost?.weight).toBe('warning');
+  });
+
+  it('ignores an instance with the same name in another project', () => {
+    const instances = [{ ...bound, project: 'shop' }];
+    expect(assessIn(EVACUATE, { snapshot, instances }).ownHost).toBeUndefined();
+  });
 });

@@ -6,13 +6,20 @@ import { blockingMaintenance, describeMaintenance, operationsOnInstances } from 
 import type { Blocker, Context, Effect, Findings } from './findings.ts';
 import { previewInstanceAction } from './instance-actions.ts';
 import { previewMaintenance } from './maintenance.ts';
+import { ownHostEffect } from './own-host.ts';
 import { effectsOfPlan, rowsOf } from './plan-effects.ts';
 import { previewRemoval } from './removal.ts';
 import { risksOf } from './risks.ts';
 import { previewSettings } from './settings.ts';
 
 /** `plan` is the prediction behind the preview, if the action affects instances. */
-export type Assessment = { preview: ActionPreview; blocker: Blocker | null; plan?: Plan };
+export type Assessment = {
+  preview: ActionPreview;
+  blocker: Blocker | null;
+  plan?: Plan;
+  /** The effect on Rollcall itself, which the preview also lists. */
+  ownHost?: Effect;
+};
 
 const WEIGHTS: readonly Effect['weight'][] = ['loss', 'warning', 'plain'];
 
@@ -26,7 +33,8 @@ export function assess(action: Action, context: Context): Assessment {
           ...effectsOfPlan(plan, context.state, action.kind === 'change-instances'),
           ...operationsOnInstances(plan, context),
         ];
-  const effects = [...own, ...planned].toSorted(
+  const ownHost = refusal === null ? ownHostEffect(action, plan, context) : null;
+  const effects = [...(ownHost ? [ownHost] : []), ...own, ...planned].toSorted(
     (a, b) => WEIGHTS.indexOf(a.weight) - WEIGHTS.indexOf(b.weight),
   );
   const needsConfirmation =
@@ -45,6 +53,7 @@ export function assess(action: Action, context: Context): Assessment {
     },
     blocker,
     ...(plan && { plan }),
+    ...(ownHost && { ownHost }),
   };
 }
 

@@ -44,6 +44,14 @@ export function Plan({ members }: { members: readonly string[] }) {
             <Message text={plan.refusal} />
           </Notice>
         )}
+        {plan.members.map(
+          ({ name, warning }) =>
+            warning !== undefined && (
+              <Notice key={name} shape="attention" title="Monitoring is interrupted.">
+                <UntrustedText text={warning} full />
+              </Notice>
+            ),
+        )}
       </div>
       <ol
         aria-label="Order"

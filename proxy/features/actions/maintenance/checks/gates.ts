@@ -18,7 +18,7 @@ type Survey = {
   refusal: string | null;
   /** The error, if no member responded. */
   failure: Failure | null;
-  assessMember(name: string): { gates: GateResult[]; evacuation: ActionPreview };
+  assessMember(name: string): { gates: GateResult[]; evacuation: ActionPreview; warning?: string };
 };
 
 export async function evaluateGates(
@@ -91,6 +91,9 @@ export async function surveyCluster(
       return {
         gates: [incident(name), ...predicted, ...checks],
         evacuation: { ...assessment.preview, fixed: assessed.value.preview.fixed },
+        ...(assessment.ownHost?.weight === 'warning' && {
+          warning: `${assessment.ownHost.text} The run then continues.`,
+        }),
       };
     },
   };

@@ -36,14 +36,14 @@ export async function buildPlan(
   const refusal = survey.refusal ?? validateSelection(names, survey.members);
   if (refusal !== null) return refused(refusal);
   const members = leaderLast(names, survey.members).map((name) => {
-    const { gates, evacuation } = survey.assessMember(name);
+    const { gates, ...prediction } = survey.assessMember(name);
     const blocking = gates.filter(({ state }) => state !== 'passed');
     return {
       name,
       isLeader: name === leaderOf(survey.members),
       gates: gates.map(({ isTransient: _isTransient, ...gate }) => gate),
       wouldWait: blocking.length > 0 && blocking.every(clearsByItself),
-      evacuation,
+      ...prediction,
     };
   });
   return ok({ observedAtMs: now(), refusal: null, members });

@@ -1,4 +1,4 @@
-/** The gates that follow from the evacuation preview: quorum, capacity and operations. */
+/** The gates that follow from the evacuation preview: quorum, capacity, operations and Rollcall's own host. */
 import { instanceLabel } from '../../../../domain/instances/instance.ts';
 import { isFinal } from '../../../../domain/activity/operation.ts';
 import { isRunning } from '../../../../domain/placement/instance.ts';
@@ -20,6 +20,7 @@ type Finding = Omit<GateResult, 'id' | 'label'>;
 const QUORUM = { id: 'quorum', label: 'Quorum survives' };
 const CAPACITY = { id: 'capacity', label: 'Instances fit' };
 const OPERATIONS = { id: 'operations', label: 'No other operation' };
+const OWN_HOST = { id: 'rollcall', label: 'Rollcall survives' };
 
 const passed = (message: string): Finding => ({ state: 'passed', message });
 const failed = (message: string): Finding => ({ state: 'failed', message });
@@ -30,6 +31,7 @@ export const previewGates = (member: string, assessment: Assessment, context: Co
   { ...QUORUM, ...checkQuorum(member, context) },
   { ...CAPACITY, ...checkCapacity(member, assessment, context) },
   { ...OPERATIONS, ...checkOperations(context) },
+  ...(assessment.ownHost?.weight === 'loss' ? [{ ...OWN_HOST, ...failed(assessment.ownHost.text) }] : []),
 ];
 
 export const unknownPreviewGates = (reason: string): GateResult[] =>
