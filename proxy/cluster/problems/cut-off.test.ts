@@ -49,9 +49,26 @@ it('withdraws the outage of the member whose probe failed first', () => {
   expect(snapshot.problems?.filter(isWithdrawn)).toMatchObject([{ key: 'member-down/h2' }]);
 });
 
+it("withdraws the downtime of that member's instances too", () => {
+  const workloads = new Map([['h2', { since: dark.since, params: { pendingCount: 1, unknownCount: 1 } }]]);
+  const instanceEvidence = { ends: new Map(), workloads };
+  const first = { ...seenFromH1(dark, answering(), ok()), instanceEvidence };
+  const both = { ...seenFromH1(dark, dark), instanceEvidence };
+  expect(open(track(first, first))).toEqual(['h2', 'h2']);
+  expect(open(track(first, first, both, both))).toEqual(['cut-off']);
+});
+
 it.each([
   ['a host refuses connections', [seenFromH1(dark, dark), seenFromH1(refusing, dark)]],
   ['the hosts refused connections first', [seenFromH1(refusing, refusing), seenFromH1(dark, dark)]],
+  [
+    'the database responded in between',
+    [
+      seenFromH1(refusing, dark),
+      seenFromH1(dark, dark, failed('stale-view', MINUTE)),
+      seenFromH1(dark, dark),
+    ],
+  ],
   ['a voter had failed earlier', [seenFromH1(silent({ forMs: 5 * MINUTE }), dark)]],
 ])('reports lost quorum if %s', (_title, snapshots) => {
   expect(open(track(...snapshots))).toEqual(['quorum-lost', 'h2', 'h3']);

@@ -20,6 +20,10 @@ export const refusesConnections = ({ probe }: Member): boolean => probe.failure?
 export const databaseRecord = ({ problems }: ClusterSnapshot): ProblemRecord | undefined =>
   problems?.find(({ key }) => key === DATABASE_KEY);
 
+/** Whether another host has refused a connection during this outage of the database. */
+export const rulesOutPartition = (record: ProblemRecord | undefined): boolean =>
+  record !== undefined && !record.end && atWorst(record).params['wasRefused'] === true;
+
 /** Returns the members that the problem hid from Rollcall, or none for any other kind of problem. */
 export function namesHiddenBy(problem: Pick<ProblemRecord, 'code' | 'params' | 'worst'>): string[] {
   const { code, params } = atWorst(problem);
@@ -58,7 +62,7 @@ export function hiddenMembers(snapshot: ClusterSnapshot, nowMs: number): Member[
   const { ownHost } = snapshot.cluster;
   if (ownHost === undefined) return [];
   const record = databaseRecord(snapshot);
-  if (record?.params['wasRefused'] === true && !record.end) return [];
+  if (rulesOutPartition(record)) return [];
   const others = snapshot.members.filter(({ server_name }) => server_name !== ownHost.member);
   const lost = isDatabaseFailing(snapshot, nowMs) ? lostTogether(others, snapshot) : [];
   return lost.length > 0 || record === undefined ? lost : awaitingProbe(others, record);

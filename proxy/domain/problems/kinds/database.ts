@@ -12,7 +12,13 @@ import {
   quorumLostSince,
   votersReachable,
 } from '../../database/quorum.ts';
-import { databaseRecord, hiddenMembers, namesHiddenBy, refusesConnections } from '../../database/cut-off.ts';
+import {
+  databaseRecord,
+  hiddenMembers,
+  namesHiddenBy,
+  refusesConnections,
+  rulesOutPartition,
+} from '../../database/cut-off.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { usesVoterRole } from '../../database/roles.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
@@ -66,11 +72,10 @@ const outage: Pick<ProblemKind, 'key' | 'name' | 'recovery' | 'notifies'> = {
 
 /** Hosts that shut down refuse connections before they fall silent, which rules out a partition. */
 function wasRefused({ snapshot }: Situation): boolean {
-  const record = databaseRecord(snapshot);
   const { ownHost } = snapshot.cluster;
   return (
     ownHost !== undefined &&
-    ((record?.params['wasRefused'] === true && !record.end) ||
+    (rulesOutPartition(databaseRecord(snapshot)) ||
       snapshot.members.some((member) => member.server_name !== ownHost.member && refusesConnections(member)))
   );
 }

@@ -1,6 +1,7 @@
 /** A member's outage lasts until the instances that it ran are back. */
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import { formatDuration } from '../../text/duration.ts';
+import { isHidden } from '../../database/cut-off.ts';
 import { areInstancesLive } from '../../freshness.ts';
 import { countOf, namesIn } from '../../instances/instance-evidence.ts';
 import { type Described, type Finding, type Predicate, type ProblemKind, did, is, was } from '../kind.ts';
@@ -8,6 +9,7 @@ import { instanceCount, nameList } from '../phrases.ts';
 import {
   DATABASE_KEY,
   UNREACHABLE_KEY,
+  WITHDRAWN,
   atWorst,
   isOpenProblem,
   isWithdrawn,
@@ -30,6 +32,15 @@ export const outageBehind = (
 
 const recordsOf = ({ snapshot }: Situation): Map<string, ProblemRecord> =>
   new Map(snapshot.problems?.map((problem) => [problem.key, problem]));
+
+/** Whether the member's outage, which was the only evidence of this problem, has been withdrawn. */
+function hasLostItsCause(record: ProblemRecord | undefined, situation: Situation): boolean {
+  if (record === undefined || !isOpenProblem(record)) return false;
+  const member = situation.memberNamed(record.subject.member);
+  return (
+    member?.probe.since.atMs === record.since.atMs && isHidden(member, situation.snapshot, situation.nowMs)
+  );
+}
 
 function listed(problem: Described, list: string): string {
   const [names, count] = [namesIn(problem, list), countOf(problem, list)];
@@ -86,11 +97,15 @@ export const workloadDown: ProblemKind = {
         countOf({ params }, 'pending') > countOf({ params }, 'unknown') ||
         (known !== undefined && isOpenProblem(known)) ||
         outageBehind(member, since.atMs, records) !== undefined;
-      if (end !== undefined || !isOutage) return [];
+      if (end !== undefined || !isOutage || hasLostItsCause(known, situation)) return [];
       return [{ subject: { kind: 'member', name: member, member }, level: 'degraded', since, params, state }];
     });
   },
-  recovery({ key, subject }, { snapshot: { instanceEvidence, rings, problems }, nowMs }) {
+  recovery({ key, subject }, situation) {
+    const { snapshot, nowMs } = situation;
+    const { instanceEvidence, rings, problems } = snapshot;
+    if (hasLostItsCause(recordsOf(situation).get(key), situation))
+      return { outcome: 'superseded', params: WITHDRAWN };
     if (rings.instances.status === 'refused') return { outcome: 'unmonitored' };
     if (!instanceEvidence?.workloads) {
       // After a crash, an incident can list a problem whose record was never stored.
