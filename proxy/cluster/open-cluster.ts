@@ -8,6 +8,7 @@ import { withPin } from '../config/stored-pin.ts';
 import { withoutDismissed } from '../domain/instances/instance-problems.ts';
 import { endedRunOf } from '../domain/maintenance/maintenance-history.ts';
 import { DAY_MS } from '../domain/time.ts';
+import { wasKilled } from '../history/resume/resume-state.ts';
 import { savedInstances } from '../history/resume/saved-instances.ts';
 import {
   type SavedClusterState,
@@ -174,10 +175,11 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     polling = undefined;
     generation += 1;
   };
-  const poll = (from: ClusterSnapshot): void => {
+  const poll = (from: ClusterSnapshot, saved?: SavedClusterState): void => {
     polling = pollCluster({
       cluster: watched,
       first: from,
+      wasKilled: wasKilled(saved?.resumeState ?? null),
       recording: () => recording.state() ?? view().snapshot.recording,
       client,
       endpoints,
@@ -235,7 +237,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       views.resume(from, { ...latest, judged: lastVerdict(latest.resumeState) });
     }
     recording.start(next, latest);
-    poll(from);
+    poll(from, latest);
   };
 
   return {
@@ -281,8 +283,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     config: () => config,
     start() {
       recording.start(run, recalled);
+      poll(view().snapshot, recalled);
       recalled = undefined;
-      poll(view().snapshot);
     },
     takeOver(next, canRead) {
       isFollower = false;

@@ -54,6 +54,8 @@ export const ReasonCode = z.enum([
   'checking-resources',
   'maintenance-failed',
   'healed',
+  'rebooted',
+  'cluster-down',
   'recording',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;

@@ -11,7 +11,9 @@ import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
 import { createMemberConditions } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
+import { detectMissedHealing } from '../state/missed-healing.ts';
 import { createOperations } from '../state/operations.ts';
+import { createRebootTracker } from '../state/reboot-tracker.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { createAvailabilityPoll } from './availability-poll.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
@@ -34,6 +36,8 @@ export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
   /** The initial snapshot. */
   first: ClusterSnapshot;
+  /** Whether the process that recorded `first` ended without shutting down. */
+  wasKilled?: boolean;
   client: LxdClient;
   /** Returns the client of the metrics certificate, or null if none is configured. */
   metricsClient?: () => LxdClient | null;
@@ -96,6 +100,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     signal,
   });
 
+  const withMissedHealing = detectMissedHealing(deps.first, deps.wasKilled ?? false);
+  const withReboots = createRebootTracker(deps.first, deps.wasKilled ?? false, details.instances);
+
   const enrich = (base: ClusterSnapshot): ClusterSnapshot => {
     instanceMonitor.onMembers(base);
     const configured = deps.validity();
@@ -109,7 +116,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       recording: deps.recording(),
     };
     return withDeniedLists(
-      withUnsupportedPolls(latest, monitor.extensionsOf, now()),
+      withUnsupportedPolls(withMissedHealing(latest), monitor.extensionsOf, now()),
       listPoll.extensions(),
       now(),
     );
@@ -145,7 +152,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       const published = availabilityPoll.markUnchecked(
         instanceMonitor.apply(conditions.apply(polled, received)),
       );
-      deps.publish(published, received);
+      deps.publish(withReboots(published), received);
       availabilityPoll.onPublish(published, received);
       clusterPolls.onPublish(published);
       checkAccess(published);

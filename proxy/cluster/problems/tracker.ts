@@ -1,6 +1,7 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
-import { detectProblems } from '../../domain/problems/detect.ts';
+import { detectPastProblems, detectProblems } from '../../domain/problems/detect.ts';
+import { isRetrospective } from '../../domain/problems/interval.ts';
 import type { Detected } from '../../domain/problems/kind.ts';
 import {
   LEVEL_RANK,
@@ -119,7 +120,7 @@ function startTimesOf(
 /** Returns `observed` with its problems. `before` is the previous result, or the last stored snapshot. */
 export function trackProblems(
   before: ClusterSnapshot,
-  { instanceEvidence, ...observed }: ObservedSnapshot,
+  { instanceEvidence, reboots = [], ...observed }: ObservedSnapshot,
 ): ClusterSnapshot {
   const { problems: recorded, began, observedAtMs: lastMs } = before;
   const snapshot = { ...observed, began, ...(recorded && { problems: recorded }) };
@@ -127,12 +128,18 @@ export function trackProblems(
   if (snapshot.parts.members.status === 'pending') return snapshot;
 
   const { observedAtMs: nowMs } = snapshot;
-  const situation = situationOf({ ...snapshot, ...(instanceEvidence && { instanceEvidence }) }, nowMs);
+  const situation = situationOf(
+    { ...snapshot, reboots, ...(instanceEvidence && { instanceEvidence }) },
+    nowMs,
+  );
   const detected = detectProblems(situation);
   const found = recorded === undefined ? detectUnrecorded(situation) : detected;
   const known = new Map(
     recorded
-      ?.filter(({ end }) => Math.abs(nowMs - (end?.atMs ?? nowMs)) < STABLE_MS)
+      ?.filter(
+        (each) =>
+          Math.abs(nowMs - (isRetrospective(each) ? each.seenAtMs : (each.end?.atMs ?? nowMs))) < STABLE_MS,
+      )
       .map((problem) => [problem.key, problem]),
   );
   let earlier: Situation | undefined;
@@ -152,6 +159,7 @@ export function trackProblems(
         : begin(finding, problem, { atMs: nowMs, witnessed: wasObservable(finding) }),
     );
   }
+  for (const problem of detectPastProblems(situation)) next.set(problem.key, problem);
   // The store returns records in the order of their keys, and a past verdict must equal the live one.
   const problems = [...next.values()]
     .map((problem) => withCause(problem, next, nowMs))

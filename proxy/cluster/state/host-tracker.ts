@@ -1,4 +1,6 @@
 /** Tracks the daemon process, kernel and boot time of one member. */
+import os from 'node:os';
+import { bootedAtMs } from '../../domain/instances/instance-expectation.ts';
 import type { ServerFacts } from '../../wire/detail.ts';
 import type { HostIdentity } from '../../wire/host.ts';
 import type { Member, SnapshotFrame } from '../../wire/snapshot.ts';
@@ -15,6 +17,15 @@ export type HostTracker = (
   frame: SnapshotFrame,
 ) => HostIdentity | undefined;
 
+/** Returns null unless Rollcall runs directly on `member`, because an instance has an uptime of its own. */
+export const machineBootAtMs = (
+  member: Member,
+  { cluster: { ownHost }, observedAtMs }: SnapshotFrame,
+): number | null =>
+  ownHost?.member === member.server_name && ownHost.instance === undefined
+    ? Math.round(observedAtMs - os.uptime() * 1000)
+    : null;
+
 /** `stored` is the member as history last recorded it. The result is the same object until it changes. */
 export function createHostTracker(stored?: Member): HostTracker {
   let host = stored?.host;
@@ -23,10 +34,12 @@ export function createHostTracker(stored?: Member): HostTracker {
     (stored?.probe.state === 'answering' ? stored.probe.observedAtMs : stored?.probe.since.atMs) ?? 0;
   let noticedAtMs: number | undefined;
 
-  return ({ vitals: { stateAtMs, uptimeS } }, { value: server, part }, frame) => {
+  return (member, { value: server, part }, frame) => {
     if (server === null || part.observedAtMs === null) return host;
     const { server_pid: pid, kernel_version: kernel } = server;
-    const bootAtMs = stateAtMs === null || uptimeS === null ? null : Math.round(stateAtMs - uptimeS * 1000);
+    const { stateAtMs } = member.vitals;
+    const hasUptime = frame.rings.state.status !== 'unsupported';
+    const bootAtMs = hasUptime ? bootedAtMs(member) : machineBootAtMs(member, frame);
     host ??= { pid, kernel, bootAtMs };
 
     // A paused virtual machine also moves the computed boot time, but not past the previous observation.
@@ -36,7 +49,6 @@ export function createHostTracker(stored?: Member): HostTracker {
       bootAtMs > host.bootAtMs + BOOT_TOLERANCE_MS &&
       bootAtMs > confirmedAtMs - BOOT_TOLERANCE_MS;
     const hasRestarted = pid !== host.pid || kernel !== host.kernel;
-    const hasUptime = frame.rings.state.status !== 'unsupported';
 
     if (!hasRebooted && !hasRestarted) {
       if (host.bootAtMs === null && bootAtMs !== null) host = { ...host, bootAtMs };

@@ -1,18 +1,17 @@
 /** Sums up what became of the instances that a member ran when it became unreachable. */
 import {
   type InstanceProblemEnd,
+  MAX_LISTED_NAMES,
   type Workload,
   countOf,
   namesIn,
 } from '../../domain/instances/instance-evidence.ts';
 import { type Absence, bootedAtMs } from '../../domain/instances/instance-expectation.ts';
 import { qualifiedName } from '../../domain/instances/instance-name.ts';
+import { DETECTION_MS } from '../../domain/members/reboot.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 
-const MAX_NAMES = 20;
-/** A host can boot before a probe notices that it was down. */
-const DETECTION_MS = 10_000;
 const RESULTS = ['restarted', 'keptRunning', 'healed', 'removed', 'failed'] as const;
 type WorkloadResult = (typeof RESULTS)[number];
 
@@ -29,7 +28,7 @@ type Tally = Workload & { pending: string[]; unknownCount: number; lastStart?: S
 
 function add(tally: Tally, list: string, name: string): void {
   tally.params[`${list}Count`] = countOf(tally, list) + 1;
-  tally.params[list] = [...namesIn(tally, list), name].toSorted().slice(0, MAX_NAMES);
+  tally.params[list] = [...namesIn(tally, list), name].toSorted().slice(0, MAX_LISTED_NAMES);
 }
 
 function hasRebooted(tally: Tally, member: Member | undefined): boolean | null {
@@ -87,7 +86,7 @@ export function createWorkloads(recorded: readonly ProblemRecord[]): Workloads {
       for (const [name, tally] of tallies) {
         const { since, params, pending, unknownCount } = tally;
         Object.assign(params, {
-          pending: pending.toSorted().slice(0, MAX_NAMES),
+          pending: pending.toSorted().slice(0, MAX_LISTED_NAMES),
           pendingCount: pending.length,
           unknownCount,
           hostRebooted: params['hostRebooted'] === true || hasRebooted(tally, members.get(name)),

@@ -1,6 +1,7 @@
 /** What the comparison of expected and observed instances passes to the problem tracker. It is not published. */
 import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
+import type { Reboot } from '../members/reboot.ts';
 
 export type InstanceProblemEnd = { outcome: ProblemEnd['outcome']; at?: Since };
 
@@ -14,7 +15,12 @@ export type InstanceEvidence = {
   workloads: ReadonlyMap<string, Workload> | null;
 };
 
-export type ObservedSnapshot = ClusterSnapshot & { instanceEvidence?: InstanceEvidence };
+export type ObservedSnapshot = ClusterSnapshot & {
+  instanceEvidence?: InstanceEvidence;
+  reboots?: readonly Reboot[];
+};
+
+export const MAX_LISTED_NAMES = 20;
 
 export function namesIn({ params }: Pick<Workload, 'params'>, list: string): string[] {
   const names = params[list];

@@ -1,4 +1,5 @@
 /** Runs the detection of every kind of problem on one snapshot. */
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Detected, Finding } from './kind.ts';
@@ -28,6 +29,17 @@ export function identify(code: ReasonCode, finding: Finding): Detected {
     ...(isPlanned === true && { planned: true }),
   };
 }
+
+export const detectPastProblems = (situation: Situation): ProblemRecord[] =>
+  CODES.flatMap((code) =>
+    (KINDS[code].detectPast?.(situation) ?? []).map(({ since, end, causedBy, ...finding }) => ({
+      ...identify(code, finding),
+      since,
+      seenAtMs: situation.nowMs,
+      end,
+      ...(causedBy !== undefined && { causedBy }),
+    })),
+  );
 
 /** If several kinds report the same key, the first in the registry applies. */
 export function detectProblems(situation: Situation): Map<string, Detected> {

@@ -24,6 +24,9 @@ export const problemsWithin = (
 export const isMemberOutage = ({ key, subject }: ProblemRecord): boolean =>
   key === memberDownKey(subject.member);
 
+/** Whether the problem was already over when it was recorded. It can lie in a data gap. */
+export const isRetrospective = ({ code }: ProblemRecord): boolean => 'detectPast' in KINDS[code];
+
 /** Whether the problem can open an incident, as opposed to planned work, a notice or a side effect. */
 export function isFault({ code, level, planned, causedBy }: ProblemRecord): boolean {
   const { notifies } = KINDS[code];
@@ -55,6 +58,7 @@ export const knownDuration = (problem: Timed, nowMs: number): number =>
 export function formatLength(problem: Timed, nowMs: number): string {
   const { since, end } = problem;
   const known = formatPreciseDuration(knownDuration(problem, nowMs));
+  if (!since.witnessed && end?.afterMs === since.atMs) return 'an unknown time';
   if (!since.witnessed || end === undefined) return `at least ${known}`;
   if (end.afterMs === undefined) return known;
   return `at least ${known} and at most ${formatPreciseDuration(end.atMs - since.atMs)}`;

@@ -17,6 +17,9 @@ export type Finding = Pick<ProblemRecord, 'subject' | 'level'> & {
   isPlanned?: boolean;
 };
 
+/** The evidence of a problem that is already over. */
+export type PastFinding = Finding & { since: Since; end: ProblemEnd; causedBy?: string };
+
 /** The parts of a problem that sentences can use, also after it has ended. */
 export type Described = Pick<ProblemRecord, 'code' | 'subject' | 'params'>;
 
@@ -42,6 +45,8 @@ export type Tense = 'present' | 'past' | 'resolved';
 
 export type ProblemKind = {
   detect(situation: Situation): Finding[];
+  /** For problems that show only afterwards. Each is returned once, and notified however short it was. */
+  detectPast?(situation: Situation): PastFinding[];
   /** Decides what it means that the problem is no longer detected. */
   recovery(problem: Detected, situation: Situation): Recovery;
   /** Kinds that replace each other during one outage share a key. Defaults to the code and the subject. */

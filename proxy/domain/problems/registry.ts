@@ -35,6 +35,7 @@ import {
 } from './kinds/member-outage.ts';
 import { downForMaintenance, evacuated, evacuating, restoring } from './kinds/planned-work.ts';
 import { outOfReach, probeStale, slow } from './kinds/probes.ts';
+import { clusterDown, rebooted } from './kinds/reboots.ts';
 import { recording } from './kinds/recording.ts';
 import { failureDomain, fewVoters, leaderChanged, noLeader } from './kinds/roles.ts';
 import { networkUnavailable, poolUnavailable } from './kinds/unavailable.ts';
@@ -76,6 +77,8 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'network-unavailable': networkUnavailable,
   'checking-resources': checkingResources,
   'workload-down': workloadDown,
+  'cluster-down': clusterDown,
+  rebooted,
   healed,
   'evacuation-incomplete': evacuationIncomplete,
   'maintenance-failed': maintenanceFailed,

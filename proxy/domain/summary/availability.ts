@@ -1,13 +1,22 @@
 /**
- * Computes member and cluster availability over a time range. Unrecorded time counts as neither up nor down.
+ * Computes member and cluster availability over a time range. Unrecorded time counts as neither up nor down,
+ * unless the uptimes show an outage in it.
  */
 import { formatPreciseDuration } from '../text/duration.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { StatusHistory } from '../../wire/series.ts';
 import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
-import { type Timed, isMemberOutage, knownUntil, overlaps, problemsWithin } from '../problems/interval.ts';
+import {
+  type Timed,
+  isMemberOutage,
+  isRetrospective,
+  knownUntil,
+  overlaps,
+  problemsWithin,
+} from '../problems/interval.ts';
 
 /**
  * `unknown` means that no probe result was recorded. `absent` means that the server was not a cluster member
@@ -116,22 +125,49 @@ function withoutHidden(
   });
 }
 
+/** Fills in the unrecorded time that `outages` are known to have lasted. */
+function withOutages<Class extends string>(
+  lane: Lane<Class>,
+  outages: readonly ProblemRecord[],
+  value: Class,
+): Lane<Class> {
+  const fill = (interval: TimeInterval<Class>, outage: ProblemRecord): Lane<Class> => {
+    const [fromMs, toMs] = [Math.max(interval.fromMs, outage.since.atMs), knownUntil(outage, interval.toMs)];
+    if (interval.value !== null || toMs <= fromMs) return [interval];
+    return [
+      { ...interval, toMs: fromMs },
+      { fromMs, toMs, value },
+      { ...interval, fromMs: toMs },
+    ];
+  };
+  return outages.reduce((filled, outage) => filled.flatMap((interval) => fill(interval, outage)), lane);
+}
+
 function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
+  const outages = problemsWithin(history, fromMs, toMs).filter(isRetrospective);
   return {
     nowMs: history.nowMs,
     members: Object.entries(history.members).map(([member, spans]) => {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
       return {
         member,
-        ours: withoutHidden(
-          classify(intervals, ({ ours }) => (ours === 'pending' ? 'unknown' : ours)),
-          member,
-          history,
+        ours: withOutages(
+          withoutHidden(
+            classify(intervals, ({ ours }) => (ours === 'pending' ? 'unknown' : ours)),
+            member,
+            history,
+          ),
+          outages.filter(({ subject }) => subject.member === member),
+          'silent',
         ),
         lxd: classify(intervals, ({ ours, status }) => (ours === 'absent' ? 'absent' : statusClass(status))),
       };
     }),
-    levels: classify(intervalsOf(levelsOf(history), history, fromMs, toMs), ({ level }) => level),
+    levels: withOutages(
+      classify(intervalsOf(levelsOf(history), history, fromMs, toMs), ({ level }) => level),
+      outages.filter(({ level }) => level === 'critical'),
+      'critical',
+    ),
   };
 }
 

@@ -238,6 +238,8 @@ type NoticeCode =
   | 'mixed-versions'
   | 'leader-changed'
   | 'recording'
+  | 'rebooted'
+  | 'cluster-down'
   | 'groups-failing';
 
 type AgedSnapshot = readonly [agoMs: number, scene: SnapshotOverrides];

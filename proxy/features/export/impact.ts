@@ -55,23 +55,29 @@ export async function readMemberImpact(
   const snapshots = new Map<number, ClusterSnapshot>();
   const impacts: MemberImpact[] = [];
   const byKey = Map.groupBy(problems, ({ key }) => key);
-  const workloads = records.filter(({ code }) => code === 'workload-down');
+  const workloads = records.filter(({ code }) => code === 'workload-down' || code === 'rebooted');
   // If all members fail together, only their workloads are recorded by member.
   const ofCluster = workloads.filter((each) =>
     byKey
       .get(each.causedBy ?? '')
       ?.some((cause) => !isMemberOutage(cause) && overlaps(each, cause.since.atMs, endOf(cause))),
   );
-  const outages = [...problems.filter(isMemberOutage), ...ofCluster];
+  const outages = [
+    ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),
+    ...ofCluster,
+  ];
   for (const [member, own] of Map.groupBy(outages, ({ subject }) => subject.member ?? '')) {
     const outage =
       own.find(({ end }) => end?.outcome === 'removed') ??
       own.reduce((a, b) => (knownDuration(b, nowMs) > knownDuration(a, nowMs) ? b : a));
     const downtime = { member, fromMs: outage.since.atMs, toMs: knownUntil(outage, nowMs) };
-    const { params = {} } =
-      workloads.findLast(
-        (each) => each.subject.member === member && overlaps(each, downtime.fromMs, endOf(outage)),
-      ) ?? {};
+    const related = workloads.filter(
+      (each) => each.subject.member === member && overlaps(each, downtime.fromMs, endOf(outage)),
+    );
+    const workload = related.findLast(({ code }) => code === 'workload-down');
+    const reboot = related.findLast(({ code }) => code === 'rebooted');
+    // After a data gap, the workload lacks the instances that were back before Rollcall was.
+    const params = { ...workload?.params, ...(!workload?.since.witnessed && reboot?.params) };
     const hostRebooted = typeof params['hostRebooted'] === 'boolean' ? params['hostRebooted'] : null;
     const causes = new Set<UnreachableCause>();
     for (const atMs of hostRebooted === true ? [] : sampleTimes(downtime)) {

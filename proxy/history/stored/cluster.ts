@@ -98,3 +98,6 @@ export const WatchFact = z.union([
   }),
 ]);
 export type WatchFact = z.infer<typeof WatchFact>;
+
+/** Stored with kind `shutdown` when recording stops in order, which a power failure does not allow. */
+export const ShutdownFact = z.object({});

@@ -78,6 +78,8 @@ export const IncidentState = z.object({
   droppedProblems: z.number(),
   /** The interval until the next reminder counts from this time. */
   remindFromMs: z.number(),
+  /** The recent outages that an incident has covered, so that their reboots are not reported again. */
+  reported: z.exactOptional(z.array(z.string())),
   /** The IDs of the latest messages about maintenance runs. */
   announced: z.exactOptional(z.array(z.string())),
 });

@@ -11,7 +11,7 @@ import {
   StoredMessage,
   StoredSilence,
 } from '../stored/alert-records.ts';
-import { FrameFact, SlowPollsFact, WatchFact } from '../stored/cluster.ts';
+import { FrameFact, ShutdownFact, SlowPollsFact, WatchFact } from '../stored/cluster.ts';
 import { HardwareFact } from '../stored/hardware.ts';
 import {
   ALIAS_KIND,
@@ -44,6 +44,7 @@ const FACTS = new Map<string, z.ZodMiniType>([
   ['frame', FrameFact],
   ['rings', SlowPollsFact],
   ['watch', WatchFact],
+  ['shutdown', ShutdownFact],
   ['member', MemberFact],
   ['host', HostFact],
   ['pools', PoolsFact],

@@ -303,8 +303,14 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       stopped = true;
       clearInterval(ticking);
       clearTimeout(readTimer);
-      if (isSynced && snapshot !== null && hasStarted())
-        hold.add(snapshot.observedAtMs, { samples: sampler.drainAll() });
+      if (isSynced && snapshot !== null && hasStarted()) {
+        const {
+          observedAtMs: fromMs,
+          cluster: { ownHost },
+        } = snapshot;
+        const facts = ownHost === undefined ? [] : [{ kind: 'shutdown', name: '', fromMs, value: {} }];
+        hold.add(fromMs, { facts, samples: sampler.drainAll() });
+      }
       if (isSynced) hold.release();
       await journal.flush();
       journal.stop();

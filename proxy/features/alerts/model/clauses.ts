@@ -38,7 +38,7 @@ export function continued(lead: string, text: string, subject: ProblemSubject): 
 }
 
 /** Includes the date unless it is the date of the message. */
-function formatTime(atMs: number, nowMs: number): string {
+export function formatTime(atMs: number, nowMs: number): string {
   const [time, now] = [new Date(atMs).toISOString(), new Date(nowMs).toISOString()];
   return `${time.slice(0, 10) === now.slice(0, 10) ? '' : `${time.slice(0, 10)} `}${time.slice(11, 19)} UTC`;
 }

@@ -26,6 +26,7 @@ import {
   notifyStatus,
   withWebhookLinks,
 } from './notifications.ts';
+import { describePastOutages, findPastOutages, notifyPastOutages, pastOutageId } from './past-outages.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
 import { type Changes, isNotified, track } from './tracking.ts';
@@ -204,6 +205,44 @@ function advance(
   return apply(before, joinCauses({ ...state, problems }, changes.ended), changes, situation, context);
 }
 
+/** An outage that is already over joins the open incident, or else is an incident that is resolved at once. */
+function withPastOutages(
+  outcome: IncidentTransition,
+  { problems: records = [], parts }: ClusterSnapshot,
+  context: Context,
+): IncidentTransition {
+  if (parts.members.status === 'pending') return outcome;
+  const { nowMs, silences } = context;
+  const { due, reported } = findPastOutages(outcome.state, records, nowMs);
+  if (isDeepStrictEqual(reported, outcome.state.reported ?? [])) return outcome;
+  // The messages of one transition are all listed on one incident.
+  if (due.length > 0 && outcome.incidents.length > 0) return outcome;
+  const state = { ...outcome.state, reported };
+  const ended = markSilenced(due, silences, state.cluster, nowMs);
+  const open = state.problems.filter(({ isOpen }) => isOpen);
+  const record = due.length === 0 ? null : updateRecord(state, open, { changed: [], ended }, null, nowMs);
+  if (record === null) return { ...outcome, state, changed: true };
+
+  const { id = pastOutageId(state.cluster, ended), history = [] } = state.incident ?? {};
+  const incident = withEntry(
+    { ...record.incident, id, history },
+    {
+      atMs: nowMs,
+      kind: open.length === 0 ? 'resolved' : 'updated',
+      text: describePastOutages(ended, nowMs),
+    },
+  );
+  const dispatch = dispatchOf(state, incident, null, context);
+  const { alerts, messages } = notifyPastOutages(ended, dispatch);
+  return {
+    state: open.length === 0 ? state : { ...state, incident, droppedProblems: record.droppedProblems },
+    changed: true,
+    incidents: [incident],
+    alerts: [...outcome.alerts, ...alerts],
+    messages: [...outcome.messages, ...withWebhookLinks(messages, dispatch)],
+  };
+}
+
 /** Advances the state with the cluster's latest snapshot. Call it about once a second. */
 export function step(before: IncidentState, snapshot: ClusterSnapshot, context: Context): IncidentTransition {
   const { nowMs, settings, publicUrl } = context;
@@ -213,7 +252,8 @@ export function step(before: IncidentState, snapshot: ClusterSnapshot, context: 
     name: snapshot.cluster.name,
     ...(news && { announced: news.announced }),
   };
-  const outcome = advance(before, state, withCurrentProblems(snapshot, nowMs), context);
+  const current = withCurrentProblems(snapshot, nowMs);
+  const outcome = withPastOutages(advance(before, state, current, context), current, context);
   return news === null ? outcome : { ...outcome, messages: [...outcome.messages, ...news.messages] };
 }
 

@@ -19,14 +19,14 @@ export type Dispatch = Report & {
   publicUrl: string | null;
 };
 
-const membersOf = (problems: readonly TrackedProblem[]): string[] => [
+export const membersOf = (problems: readonly TrackedProblem[]): string[] => [
   ...new Set(problems.flatMap(({ subject }) => subject.member ?? [])),
 ];
 
 const toAlert = ({ keys: _keys, channels: _channels, lastEndMs: _lastEndMs, ...alert }: OpenAlert): Alert =>
   alert;
 
-function createMessage(
+export function createMessage(
   id: string,
   kind: AlertMessage['kind'],
   wording: Wording,
@@ -86,7 +86,7 @@ const isHosted = ({ subject }: TrackedProblem): boolean =>
   subject.kind !== 'cluster' && subject.kind !== 'member';
 
 /** Without `incident`, PagerDuty and Alertmanager identify the message by its alert. */
-function addressAlert({ name, type }: Recipient, message: AlertMessage): Addressed {
+export function addressAlert({ name, type }: Recipient, message: AlertMessage): Addressed {
   const { incident: _incident, ...withoutIncident } = message;
   return { channel: name, message: type === 'webhook' ? message : withoutIncident };
 }

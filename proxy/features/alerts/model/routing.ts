@@ -43,12 +43,12 @@ export function wantsAnnouncement(channel: Recipient, cluster: string, member: s
 }
 
 /** A member's silence also covers what its problems have caused. A quorum loss has no single cause. */
-export function markSilenced(
-  problems: readonly TrackedProblem[],
+export function markSilenced<T extends TrackedProblem>(
+  problems: readonly T[],
   silences: readonly Silence[],
   cluster: string,
   nowMs: number,
-): TrackedProblem[] {
+): T[] {
   const active = silences.filter(
     (each) => each.fromMs <= nowMs && nowMs < each.toMs && (each.cluster ?? cluster) === cluster,
   );

@@ -91,10 +91,10 @@ function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowM
     : next;
 }
 
-const fromRecord = (record: ProblemRecord, nowMs: number): TrackedProblem =>
+export const fromRecord = (record: ProblemRecord, nowMs: number): TrackedProblem =>
   update(createProblem(descriptionOf(record), severityOf(record), record.since, nowMs), record, nowMs);
 
-const isPending = ({ isOpen, status }: TrackedProblem): boolean => !isOpen && status === 'present';
+export const isPending = ({ isOpen, status }: TrackedProblem): boolean => !isOpen && status === 'present';
 
 const openByKey = (problems: readonly TrackedProblem[]): Map<string | null | undefined, TrackedProblem> =>
   new Map(problems.filter(({ isOpen }) => isOpen).map((problem) => [problem.key, problem]));

@@ -1,0 +1,112 @@
+/** Outages that the uptimes reveal afterwards. They are recorded with their end, so no verdict lists them. */
+import type { ProblemRecord } from '../../../wire/problem.ts';
+import { isVoter, quorumOf } from '../../database/roles.ts';
+import { MAX_LISTED_NAMES } from '../../instances/instance-evidence.ts';
+import { DETECTION_MS, type Reboot } from '../../members/reboot.ts';
+import { CLUSTER, type Described, type PastFinding, type ProblemKind, did, is, was } from '../kind.ts';
+import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
+import { atOnce } from '../recovery.ts';
+import type { Situation } from '../situation.ts';
+
+const CLUSTER_DOWN_KEY = 'cluster/down';
+
+const retrospective: Pick<ProblemKind, 'detect' | 'recovery' | 'notifies' | 'sentence'> = {
+  detect: () => [],
+  recovery: atOnce,
+  notifies: 'uncaused',
+  sentence: () => null,
+};
+
+function findClusterOutage({ snapshot: { members, reboots = [] } }: Situation): PastFinding[] {
+  const together = reboots.filter(({ isWithRollcall }) => isWithRollcall);
+  if (together.every(({ isPlanned }) => isPlanned)) return [];
+  const voters = members.filter(({ roles }) => isVoter(roles));
+  const down = together.filter(({ member }) => voters.some(({ server_name }) => server_name === member));
+  const survivors = voters.filter(
+    ({ server_name, probe }) =>
+      probe.state !== 'silent' && down.every(({ member }) => member !== server_name),
+  );
+  // Quorum cannot have returned before this voter booted.
+  const deciding = down.toSorted((a, b) => a.bootAtMs - b.bootAtMs)[
+    quorumOf(voters.length) - survivors.length - 1
+  ];
+  if (deciding === undefined || members.length === 1) return [];
+  return [
+    {
+      subject: CLUSTER,
+      level: 'critical',
+      members: together.map(({ member }) => member),
+      since: { atMs: deciding.lastSeenAtMs, witnessed: true },
+      end: { afterMs: deciding.bootAtMs, atMs: deciding.backAtMs, outcome: 'recovered' },
+    },
+  ];
+}
+
+export const clusterDown: ProblemKind = {
+  ...retrospective,
+  detectPast: findClusterOutage,
+  key: () => CLUSTER_DOWN_KEY,
+  label: 'down',
+  wording: { present: did('went down'), past: was('down'), resolved: is('back') },
+  nextStep: () => 'Check the power supply that the hosts share.',
+};
+
+/** Whether `outage` was already recorded for the downtime of a reboot that began at `sinceMs`. */
+export const coversReboot = (
+  { key, since, end }: ProblemRecord,
+  member: string | null,
+  sinceMs: number,
+): boolean =>
+  (key === memberDownKey(member) || key === UNREACHABLE_KEY) &&
+  since.atMs <= sinceMs + DETECTION_MS &&
+  (end?.atMs ?? Infinity) >= sinceMs;
+
+function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boolean): PastFinding {
+  const { member, bootAtMs, lastSeenAtMs, downAtMs, backAtMs, isUnclean, restarted, healed } = reboot;
+  const since = { atMs: downAtMs ?? bootAtMs, witnessed: downAtMs !== null };
+  const causedBy =
+    isClusterDown && reboot.isWithRollcall
+      ? CLUSTER_DOWN_KEY
+      : snapshot.problems?.find((each) => coversReboot(each, member, since.atMs))?.key;
+  const isEndSeen = downAtMs !== null && bootAtMs >= snapshot.watchedSinceMs;
+  return {
+    subject: { kind: 'member', name: member, member },
+    level: snapshot.members.length === 1 && causedBy === undefined ? 'critical' : 'degraded',
+    params: {
+      hostRebooted: true,
+      isUnclean,
+      lastSeenAtMs: Math.min(lastSeenAtMs, bootAtMs),
+      bootAtMs,
+      restarted: restarted.slice(0, MAX_LISTED_NAMES),
+      restartedCount: restarted.length,
+      healed: healed.slice(0, MAX_LISTED_NAMES),
+      healedCount: healed.length,
+    },
+    since,
+    end: { atMs: backAtMs, ...(!isEndSeen && { afterMs: bootAtMs }), outcome: 'recovered' },
+    ...(causedBy !== undefined && { causedBy }),
+  };
+}
+
+const describeReboot = ({ params }: Described): string =>
+  params['isUnclean'] === true ? 'rebooted without a clean shutdown' : 'rebooted';
+
+export const rebooted: ProblemKind = {
+  ...retrospective,
+  detectPast(situation) {
+    const isClusterDown = findClusterOutage(situation).length > 0;
+    return (situation.snapshot.reboots ?? [])
+      .filter(({ isPlanned }) => !isPlanned)
+      .map((reboot) => findingOf(reboot, situation, isClusterDown));
+  },
+  label: 'rebooted',
+  wording: {
+    present: (problem) => did(describeReboot(problem)),
+    past: (problem) => [
+      `${describeReboot(problem)} and was down`,
+      `${describeReboot(problem)} and were down`,
+    ],
+    resolved: is('back'),
+  },
+  nextStep: ({ subject }) => `To find the cause, run "journalctl -b -1 -e" on ${subject.member}.`,
+};

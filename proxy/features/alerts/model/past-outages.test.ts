@@ -1,0 +1,154 @@
+import os from 'node:os';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { trackProblems } from '../../../cluster/problems/tracker.ts';
+import { createInstances } from '../../../cluster/state/instances.ts';
+import { detectMissedHealing } from '../../../cluster/state/missed-healing.ts';
+import { createRebootTracker } from '../../../cluster/state/reboot-tracker.ts';
+import { availability } from '../../../domain/summary/availability.ts';
+import { NOW_MS, instance, vitals } from '../../../domain/testing/snapshots.ts';
+import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
+
+const NAMES = ['node-1', 'node-2', 'node-3'];
+
+/** Rollcall runs on node-1, and each member runs one instance. */
+class Hosts extends Scenario {
+  readonly boots = new Map<string, number>();
+  hasUptime = true;
+  last = this.#read();
+  readonly #instances = createInstances();
+  #withReboots = createRebootTracker(this.last, false, this.#instances);
+  #withHealing = detectMissedHealing(this.last, false);
+
+  constructor(type: Parameters<typeof channel>[0] = 'slack') {
+    super({ channels: [channel(type)] }, NAMES.length);
+    this.run(2);
+  }
+
+  #read(): ClusterSnapshot {
+    const { problems: _problems, ...snapshot } = super.snapshot();
+    const members = snapshot.members.map((member) => {
+      const bootAtMs = this.boots.get(member.server_name) ?? 0;
+      const uptimeS = this.hasUptime ? (this.nowMs - bootAtMs) / 1000 : null;
+      return {
+        ...member,
+        host: { pid: 1, kernel: '6.1', bootAtMs },
+        vitals: vitals({ stateAtMs: this.nowMs, uptimeS }),
+      };
+    });
+    return { ...snapshot, members, cluster: { ...snapshot.cluster, ownHost: { member: 'node-1' } } };
+  }
+
+  override snapshot(): ClusterSnapshot {
+    this.#instances.replace(
+      NAMES.map((name, index) => instance(`web-${index + 1}`, name)),
+      this.nowMs,
+    );
+    this.last = trackProblems(this.last, this.#withReboots(this.#withHealing(this.#read())));
+    return this.last;
+  }
+
+  reboot(name: string, seconds: number): ReturnType<Scenario['run']> {
+    const during = this.stop(name).run(seconds);
+    this.boots.set(name, this.nowMs - 2000);
+    return [...during, ...this.start(name).run(40)];
+  }
+
+  /** Rollcall is away for 75 s, and the hosts boot after 70 s. */
+  gap(wasKilled: boolean, ...rebooted: string[]): ReturnType<Scenario['run']> {
+    this.nowMs = this.last.observedAtMs + 75_000;
+    for (const name of rebooted) this.boots.set(name, this.nowMs - 5000);
+    this.#withReboots = createRebootTracker(this.last, wasKilled, this.#instances);
+    this.#withHealing = detectMissedHealing(this.last, wasKilled);
+    return this.restart().run(20);
+  }
+
+  downtime(): { cluster: number; members: number[] } {
+    const {
+      nowMs,
+      last: { problems = [] },
+    } = this;
+    const lanes = { members: Object.fromEntries(NAMES.map((name) => [name, []])), levels: [], leaders: [] };
+    const history = { ...lanes, nowMs, fromMs: NOW_MS, toMs: nowMs, firstMs: null, blind: [], problems };
+    const { cluster, members } = availability(history, NOW_MS, nowMs);
+    return { cluster: cluster.levels.critical, members: members.map(({ ours }) => ours.silent) };
+  }
+}
+
+describe('a reboot that Rollcall observes', () => {
+  test('is notified once with its instances if it is faster than the delay', () => {
+    const hosts = new Hosts();
+    expect(hosts.reboot('node-2', 8)).toMatchObject([
+      { text: expect.stringMatching(/^node-2 rebooted\. .* 8 s, .* 1 instance restarted: web-2\./) },
+    ]);
+    expect(hosts.restart().run(5)).toEqual([]);
+  });
+
+  test('ends the alert of a webhook', () => {
+    expect(new Hosts('webhook').reboot('node-2', 8).map(({ kind }) => kind)).toEqual(['began', 'ended']);
+  });
+
+  test('adds nothing to an outage that was notified', () => {
+    expect(new Hosts().reboot('node-2', 30).map(({ kind }) => kind)).toEqual(['began', 'ended']);
+  });
+
+  test('is recorded but not notified during a silence', () => {
+    const hosts = new Hosts().silence(600, { member: 'node-2' });
+    expect(hosts.reboot('node-2', 8)).toEqual([]);
+    expect(hosts.incidents.size).toBe(1);
+  });
+});
+
+describe('a data gap', () => {
+  test.each([true, false])('is no incident without a reboot (killed: %s)', (wasKilled) => {
+    const hosts = new Hosts();
+    expect(hosts.gap(wasKilled)).toEqual([]);
+    expect(hosts.downtime()).toEqual({ cluster: 0, members: [0, 0, 0] });
+  });
+
+  test("is an outage of Rollcall's host if that lost power", () => {
+    const hosts = new Hosts();
+    expect(hosts.gap(true, 'node-1')).toMatchObject([
+      { title: expect.stringContaining('node-1 rebooted without a clean shutdown') },
+    ]);
+    expect([...hosts.incidents.values()]).toMatchObject([
+      { startedAtMs: NOW_MS + 1000, endedAfterMs: NOW_MS + 71_000, endedAtMs: NOW_MS + 76_000 },
+    ]);
+    expect(hosts.downtime()).toEqual({ cluster: 0, members: [70_000, 0, 0] });
+  });
+
+  test('is an outage of the cluster if all hosts lost power', () => {
+    const hosts = new Hosts();
+    expect(hosts.gap(true, ...NAMES)).toMatchObject([{ alert: { level: 'critical', members: NAMES } }]);
+    expect(hosts.downtime()).toEqual({ cluster: 70_000, members: [70_000, 70_000, 70_000] });
+  });
+
+  test('proves only the reboots if Rollcall shut down', () => {
+    const hosts = new Hosts();
+    expect(hosts.gap(false, ...NAMES)).toMatchObject([{ title: expect.stringMatching(/node-3 rebooted$/) }]);
+    expect(hosts.downtime()).toEqual({ cluster: 0, members: [0, 0, 0] });
+  });
+
+  test("is planned if Rollcall's host was evacuated before it", () => {
+    const hosts = new Hosts();
+    hosts.memberOverrides = {
+      'node-1': { status: 'Evacuated', statusSince: { atMs: NOW_MS, witnessed: false } },
+    };
+    expect([...hosts.run(2), ...hosts.gap(false, 'node-1')]).toEqual([]);
+  });
+
+  test.each([
+    { hasUptime: true, rebooted: ['node-1'], code: 'healed' },
+    { hasUptime: false, rebooted: ['node-1'], code: 'healed' },
+    { hasUptime: true, rebooted: [], code: 'evacuated' },
+  ])('explains an evacuation as $code (uptime: $hasUptime)', ({ hasUptime, rebooted, code }) => {
+    const uptime = vi.spyOn(os, 'uptime').mockReturnValue(5);
+    onTestFinished(() => uptime.mockRestore());
+    const hosts = Object.assign(new Hosts(), { hasUptime });
+    hosts.memberOverrides = {
+      'node-1': { status: 'Evacuated', statusSince: { atMs: NOW_MS, witnessed: false } },
+    };
+    hosts.gap(true, ...rebooted);
+    expect(hosts.last.problems).toContainEqual(expect.objectContaining({ code, seenAtMs: NOW_MS + 76_000 }));
+  });
+});
