@@ -22,7 +22,12 @@ export function readServiceEnvironment(): ServiceEnvironment {
   const { status, stdout } = spawnSync('systemctl', args, { encoding: 'utf8' });
   if (status !== 0)
     return { configured: parseEnvironmentFile(readOptionalFile(ENVIRONMENT_FILE)), pending: [] };
-  const configured = unitEnvironment(stdout, readOptionalFile);
+  // Every service inherits the variables of systemd itself, such as a proxy in DefaultEnvironment=.
+  const manager = spawnSync('systemctl', ['show', '--property=Environment'], { encoding: 'utf8' }).stdout;
+  const configured = {
+    ...unitEnvironment(manager, readOptionalFile),
+    ...unitEnvironment(stdout, readOptionalFile),
+  };
   const running = readOptionalFile(`/proc/${/^MainPID=(\d+)$/m.exec(stdout)?.[1] ?? 0}/environ`);
   if (running === '') return { configured, pending: [] };
   const pending = differences(configured, fromAssignments(running.split('\0')), [PROXY, RUNTIME, SETTING]);

@@ -15,12 +15,7 @@ export type NotServing = { reason: string; log: string };
 
 export type RunningService = { pid: number; listen: ListenAddress; localUrl: string };
 
-/** Waits for a starting service and returns its URL on this machine. */
-export async function waitUntilServing(): Promise<Result<string, NotServing>> {
-  const service = await waitForService();
-  return service.ok ? ok(service.value.localUrl) : service;
-}
-
+/** Waits until a starting service responds. */
 export async function waitForService(): Promise<Result<RunningService, NotServing>> {
   const deadline = performance.now() + TIMEOUT_MS;
   for (;;) {
