@@ -20,6 +20,7 @@ import { limitProblems, problemId, withInstanceProblems } from '../../domain/ins
 import { type WatchPatterns, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import { runningMaintenance } from '../../domain/maintenance/maintenance.ts';
+import { DETECTION_MS } from '../../domain/members/reboot.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
@@ -169,11 +170,15 @@ export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): 
       absence.cause === 'unobserved' ? 0 : (startedAtMs ?? absence.noticedAtMs + CONFIRM_STOP_MS);
     if (instances.readAtMs(absence) < dueAtMs) return read(tracked, dueAtMs, nowMs);
     const at = startOf(tracked, observed);
+    // An outage that Rollcall found at its start includes a reboot during the data gap.
+    const { since } = absence.outage ?? {};
+    const isFromGap = since?.witnessed === false && since.atMs < first.watchedSinceMs + DETECTION_MS;
+    const upAtMs = Math.min(absence.lastRunningAtMs ?? 0, isFromGap ? first.observedAtMs : Infinity);
     const hasKeptRunning =
       location === absence.member &&
       lastUsedAtMs === absence.lastUsedAtMs &&
       seenDownAtMs === undefined &&
-      (bootedAtMs(member) ?? 0) < (absence.lastRunningAtMs ?? 0);
+      (bootedAtMs(member) ?? 0) < upAtMs;
     const isHealed = location !== absence.member && members.get(absence.member)?.evacuatedBy !== undefined;
     if (isAwaited(id, absence)) {
       const result = hasKeptRunning ? 'keptRunning' : isHealed ? 'healed' : 'restarted';

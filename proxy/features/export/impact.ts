@@ -1,5 +1,6 @@
 /** Finds the instances that an outage or an incident affected. */
 import { instanceKey } from '../../domain/instances/instance-events.ts';
+import { DETECTION_MS } from '../../domain/members/reboot.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import { type UnreachableCause, diagnoseUnreachable } from '../../domain/members/unreachable.ts';
 import type { HistoryReader } from '../../history/history.ts';
@@ -71,8 +72,10 @@ export async function readMemberImpact(
       own.find(({ end }) => end?.outcome === 'removed') ??
       own.reduce((a, b) => (knownDuration(b, nowMs) > knownDuration(a, nowMs) ? b : a));
     const downtime = { member, fromMs: outage.since.atMs, toMs: knownUntil(outage, nowMs) };
+    // The instances of a host that rebooted in a data gap are first read after its return.
+    const untilMs = endOf(outage) + (outage.code === 'rebooted' ? DETECTION_MS : 0);
     const related = workloads.filter(
-      (each) => each.subject.member === member && overlaps(each, downtime.fromMs, endOf(outage)),
+      (each) => each.subject.member === member && overlaps(each, downtime.fromMs, untilMs),
     );
     const workload = related.findLast(({ code }) => code === 'workload-down');
     const reboot = related.findLast(({ code }) => code === 'rebooted');

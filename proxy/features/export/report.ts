@@ -70,7 +70,7 @@ export function summaryOf({ happenings, fromMs, toMs, incident }: Report): Summa
   const listed = new Set(
     incident?.problems
       .filter(({ subject }) => ['member', 'cluster'].includes(subject.kind))
-      .map(({ key }) => key),
+      .flatMap(({ key, cause, causedBy }) => (cause === 'rebooted' ? [key, causedBy] : key)),
   );
   const problems = trails.problems?.filter(({ key }) => !listed.has(key)) ?? [];
   return summarize({ ...happenings, trails: { ...trails, problems } }, fromMs, toMs);

@@ -37,6 +37,8 @@ export type JournalDeps = {
   store: Pick<HistoryStore, 'write'>;
   cluster: string;
   run: string;
+  /** Overrides the interval of empty batches. */
+  heartbeatMs?: () => number | undefined;
   /** Called after a successful write. The history is complete up to `atMs`. */
   onWritten(atMs: number): void;
   onFailure(failure: StoreFailure): void;
@@ -125,7 +127,7 @@ export function createJournal(deps: JournalDeps): Journal {
     clearTimeout(timer);
     writing ??= write().finally(() => {
       writing = null;
-      schedule(failing ? RETRY_MS : isEmpty() ? HEARTBEAT_MS : BATCH_DELAY_MS);
+      schedule(failing ? RETRY_MS : isEmpty() ? (deps.heartbeatMs?.() ?? HEARTBEAT_MS) : BATCH_DELAY_MS);
     });
     return writing;
   };

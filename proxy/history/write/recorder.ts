@@ -14,6 +14,7 @@ import type { HistoryStore, StoreFailure } from '../store.ts';
 import { type UsageSource, createUsageSampler } from './usage-sampler.ts';
 
 const TICK_MS = 1000;
+const OWN_HOST_HEARTBEAT_MS = 1000;
 const FLUSH_TIMEOUT_MS = 500;
 const SAMPLE_FLUSH_INTERVAL_MS = 60_000;
 /**
@@ -163,6 +164,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     store,
     cluster,
     run,
+    // The last write is the only evidence of when Rollcall's own host lost power.
+    heartbeatMs: () => (snapshot?.cluster.ownHost === undefined ? undefined : OWN_HOST_HEARTBEAT_MS),
     onWritten(atMs) {
       firstMs = Math.min(firstMs ?? atMs, atMs);
       recover();

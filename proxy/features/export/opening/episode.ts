@@ -48,6 +48,7 @@ export function describeEpisode(
   const headline = headlineOf(episode, time, nowMs);
   const others = problems
     .filter((each) => each !== worst && !isMemberOutage(each) && each.code !== 'workload-down')
+    .filter(({ code }) => code !== 'rebooted' || worst.code !== 'cluster-down')
     .toSorted(worstFirst(nowMs));
   const acknowledged = (incident?.acknowledgment ? [incident.acknowledgment] : []).map(({ atMs, by }) => ({
     atMs,
@@ -55,7 +56,7 @@ export function describeEpisode(
   }));
   const sentences = [
     ...describeStart(episode, findings, time),
-    ...describeImpact(findings),
+    ...describeImpact(findings, [worst, ...others]),
     ...(problems.some(({ key }) => key === UNREACHABLE_KEY)
       ? ['While the cluster was unreachable, the state of its members and instances was unknown.']
       : []),

@@ -52,7 +52,10 @@ const FATES: Readonly<Record<(typeof OUTCOMES)[number], (count: number) => strin
   removed: (count) => `${wasOrWere(count)} lost with the removal of`,
 };
 
-export function describeImpact({ impacts, dependents, instanceAccess }: Findings): string[] {
+export function describeImpact(
+  { impacts, dependents, instanceAccess }: Findings,
+  stated: readonly EpisodeProblem[],
+): string[] {
   const labels = (some: readonly AffectedInstance[]): string =>
     listOf(some.map((each) => instanceLabel(each, some)));
   const count = (some: readonly AffectedInstance[]): string => counted(some.length, 'instance');
@@ -65,7 +68,10 @@ export function describeImpact({ impacts, dependents, instanceAccess }: Findings
   const unknown = running.filter(({ effect }) => effect === 'unknown');
   const their = running.length === 1 ? 'its' : 'their';
   const sentences: string[] = [];
-  for (const [rebooted, hosts] of Map.groupBy(impacts, ({ hostRebooted }) => hostRebooted)) {
+  const unstated = impacts.filter(
+    ({ member }) => !stated.some(({ code, subject }) => code === 'rebooted' && subject.member === member),
+  );
+  for (const [rebooted, hosts] of Map.groupBy(unstated, ({ hostRebooted }) => hostRebooted)) {
     const subject = `The ${hosts.length === 1 ? 'host' : 'hosts'} of ${namesOf(hosts)}`;
     if (rebooted !== null) sentences.push(`${subject} ${rebooted ? 'rebooted' : 'did not reboot'}.`);
   }
