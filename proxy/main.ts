@@ -250,6 +250,10 @@ async function runCommand({ command, given: typed }: Extract<CommandLine, { kind
     print(await enrollCommand({ given, env, cwd, stdin, place: systemPlace, nowMs: Date.now(), pause }));
     return;
   }
+  if (command === 'setup') {
+    print(await commands.setupCommand({ given, env, cwd, configCwd, installation, streams: process }));
+    return;
+  }
   if (command === 'passwd') {
     print(await commands.passwdCommand({ stdin: process.stdin, prompt: process.stderr }));
     return;

@@ -110,6 +110,7 @@ export const AREAS: readonly Area[] = [
       'proxy/features/enroll/',
       'e2e/system/enroll',
       'e2e/system/renew',
+      'e2e/system/setup',
       'e2e/system/read-only',
       `${PAGES}enrol`,
     ],

@@ -14,5 +14,6 @@ export { isMaintenanceCommand, maintenanceCommand } from './maintenance/maintena
 export { restoreDataOwnership } from './service/data-ownership.ts';
 export { passwdCommand } from './passwd.ts';
 export { isServiceCommand as isOfService, runService } from './service/service.ts';
+export { setupCommand } from './setup/setup.ts';
 export { isTokenCommand as isOfTokens, token } from './token.ts';
 export { isUserCommand, userCommand } from './user.ts';

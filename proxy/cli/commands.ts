@@ -32,6 +32,27 @@ export const VALUES = {
   },
   timeout: { placeholder: 'TIME', help: 'maximum time to wait, such as 30m (default: 1h)' },
   gates: { placeholder: 'A,B', help: 'IDs of the gates to override, such as capacity or check:ceph' },
+  'trust-token-file': { placeholder: 'FILE', help: 'file that contains a trust token of the cluster' },
+  'instance-access': {
+    placeholder: 'METHOD',
+    help: 'scriptlet, unrestricted or none, if the server has no viewer identities (default: none)',
+  },
+  watch: { placeholder: 'SET', help: 'instances that raise alerts: all or autostart (default: all)' },
+  operator: { placeholder: 'NAME', help: 'user name of the operator (default: admin)' },
+  'operator-password-file': { placeholder: 'FILE', help: "file that contains the new operator's password" },
+  listen: { placeholder: 'HOST:PORT', help: 'address to listen on (default: 0.0.0.0:8484)' },
+  'public-url': { placeholder: 'URL', help: "URL for browsers and alerts (default: this host's address)" },
+  hosts: { placeholder: 'A,B', help: 'additional host names that browsers use' },
+  'tls-cert': { placeholder: 'FILE', help: 'certificate for HTTPS (default: a self-signed one)' },
+  'tls-key': { placeholder: 'FILE', help: 'private key of that certificate' },
+  'actions-token-file': { placeholder: 'FILE', help: 'file that contains a trust token for actions' },
+  'alert-type': { placeholder: 'TYPE', help: 'type of the alert channel, such as email, slack or webhook' },
+  'alert-url': { placeholder: 'URL', help: 'URL of the alert channel' },
+  'alert-url-file': { placeholder: 'FILE', help: 'file that contains the URL of the alert channel' },
+  'alert-token-file': { placeholder: 'FILE', help: 'file that contains the token of the alert channel' },
+  'alert-to': { placeholder: 'A,B', help: 'email recipients, or a Telegram chat' },
+  'alive-url': { placeholder: 'URL', help: 'heartbeat URL of an external monitor' },
+  'alive-url-file': { placeholder: 'FILE', help: 'file that contains the heartbeat URL' },
 } as const;
 
 /** Boolean options. */
@@ -46,7 +67,8 @@ export const SWITCHES = {
   force: { help: 'replace FILE if it exists' },
   'with-tokens': { help: 'include API tokens and display links' },
   'keep-damaged': { help: 'import damaged rows as they are instead of failing' },
-  'dry-run': { help: 'print the plan without starting a run' },
+  'dry-run': { help: 'print the plan without changing anything' },
+  yes: { help: 'ask no questions' },
 } as const;
 
 export type ValueName = keyof typeof VALUES;
@@ -76,6 +98,42 @@ const MAINTENANCE_OPTIONS = ['cluster', 'run', 'json', 'url', 'token-file', 'ca-
 
 /** All `rollcall` commands. Add a new command here and to `main.ts`, which runs it. */
 export const COMMANDS = [
+  {
+    name: 'setup',
+    summary: 'set up a cluster, login, HTTPS, actions and alerts',
+    details:
+      'Asks a few questions, shows the changes, applies them, and prints the URL and what is monitored. Running it again\n' +
+      'adds only what is missing. With --yes or without a terminal, it takes the options and defaults instead of asking.\n' +
+      'See docs/setup.md.',
+    options: [
+      'config',
+      'local',
+      'remote',
+      'trust-token-file',
+      'client',
+      'name',
+      'instance-access',
+      'watch',
+      'operator',
+      'operator-password-file',
+      'listen',
+      'public-url',
+      'hosts',
+      'tls-cert',
+      'tls-key',
+      'actions',
+      'actions-token-file',
+      'alert-type',
+      'alert-url',
+      'alert-url-file',
+      'alert-token-file',
+      'alert-to',
+      'alive-url',
+      'alive-url-file',
+      'yes',
+      'dry-run',
+    ],
+  },
   {
     name: 'start',
     summary: 'serve the dashboard',

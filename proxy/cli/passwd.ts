@@ -2,6 +2,7 @@ import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { MAX_PASSWORD } from '../auth/account.ts';
 import { hashPassword } from '../auth/password-hash.ts';
+import { type Parsed, invalid } from '../config/values.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
 import { type Terminal, promptHidden, isTerminal } from './secret-prompt.ts';
@@ -29,20 +30,19 @@ export async function readPasswordHash({
 }: PasswordInput): Promise<Result<string, string>> {
   const input = isTerminal(stdin) ? await promptTwice(stdin, prompt) : ok(oneLine(await text(stdin)));
   if (!input.ok) return input;
-  const problem = validatePassword(input.value);
-  return problem === null ? ok(await hash(input.value)) : err(problem);
+  const password = parsePassword(input.value);
+  return password.ok ? ok(await hash(password.value)) : err(`${password.what}; ${password.remedy}`);
 }
 
-/** Returns an error message, or null if the password is acceptable. */
-function validatePassword(password: string): string | null {
+export function parsePassword(password: string): Parsed<string> {
   const length = Array.from(password).length;
   if (length < MIN_PASSWORD_LENGTH)
-    return `the password has ${length} characters; choose one of at least ${MIN_PASSWORD_LENGTH}`;
+    return invalid(`the password has ${length} characters`, `choose one of at least ${MIN_PASSWORD_LENGTH}`);
   if (password.length > MAX_PASSWORD)
-    return `the password has ${length} characters; choose one of at most ${MAX_PASSWORD}`;
+    return invalid(`the password has ${length} characters`, `choose one of at most ${MAX_PASSWORD}`);
   return /\p{Cc}/u.test(password)
-    ? 'the password contains a line break or another control character; enter it on one line'
-    : null;
+    ? invalid('the password contains a line break or another control character', 'enter it on one line')
+    : { ok: true, value: password };
 }
 
 /** Removes the trailing newline that `echo` and text files add. */

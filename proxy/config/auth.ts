@@ -70,7 +70,7 @@ function readAccounts(access: AccessSection, clusters: readonly string[]): Accou
   });
 }
 
-function parseAccountName(text: string): Parsed<string> {
+export function parseAccountName(text: string): Parsed<string> {
   const name = text.normalize('NFC');
   if (name.length <= MAX_USER_NAME_LENGTH && !/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(name))
     return { ok: true, value: name };

@@ -1,6 +1,7 @@
 /** Creates self-signed certificates like those of LXD and Incus daemons and clients. */
 import 'reflect-metadata';
 import { X509Certificate, webcrypto } from 'node:crypto';
+import { isIP } from 'node:net';
 import {
   BasicConstraintsExtension,
   ExtendedKeyUsage,
@@ -73,17 +74,24 @@ type SelfSignedOptions = Pick<CertificateFields, 'commonName' | 'organization' |
   usage: 'server' | 'client';
   fromMs: number;
   years: number;
+  /** The host names and IP addresses of a server certificate. */
+  hosts?: readonly string[];
 };
 
 /**
  * Creates a certificate like those that the daemons and their clients generate. A real server certificate
  * never contains the member's address, so 127.0.0.1 is omitted to make host name checks fail here too.
  */
-export function selfSigned({ usage, fromMs, years, ...named }: SelfSignedOptions): Promise<CertifiedKey> {
-  const names = new SubjectAlternativeNameExtension([
-    { type: 'dns', value: 'sim' },
-    { type: 'ip', value: '::1' },
-  ]);
+export function selfSigned({
+  usage,
+  fromMs,
+  years,
+  hosts = ['sim', '::1'],
+  ...named
+}: SelfSignedOptions): Promise<CertifiedKey> {
+  const names = new SubjectAlternativeNameExtension(
+    hosts.map((value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value })),
+  );
   const purpose = usage === 'server' ? ExtendedKeyUsage.serverAuth : ExtendedKeyUsage.clientAuth;
   return createCertificate({
     ...named,

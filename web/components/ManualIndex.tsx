@@ -22,6 +22,7 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
     title: 'Setup',
     pages: [
       ['install', 'Packages, containers and upgrades'],
+      ['setup', 'One command for cluster, login and alerts'],
       ['enrollment', 'Tokens, certificates and permissions'],
       ['standalone', 'Servers that are not clustered'],
       ['configuration', 'Every option of rollcall.yaml'],

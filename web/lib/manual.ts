@@ -25,6 +25,7 @@ const TITLES = {
   'reverse-proxy': 'Reverse proxy',
   scale: 'High availability',
   security: 'Security model',
+  setup: 'Setup',
   standalone: 'Standalone servers',
   troubleshooting: 'Troubleshooting',
   wall: 'Wall display',

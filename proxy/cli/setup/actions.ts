@@ -1,0 +1,46 @@
+/** Plans the separate certificate for actions. */
+import { enrollActions } from '../../features/enroll/enroll-actions.ts';
+import { enrollActionsWithClient } from '../../features/enroll/enroll-with-client.ts';
+import type { Change } from './changes.ts';
+import { type Setup, readOptionFile } from './context.ts';
+import { ask } from './dialog.ts';
+import { SetupError, orThrow } from './error.ts';
+import { type Target, enrollRequest, enrolled, findEnrolled, parseTrustToken } from './target.ts';
+
+const QUESTION =
+  'Let operators run actions, such as evacuating a member? This stores a key with write access.';
+
+export async function planActions(setup: Setup, target: Target): Promise<Change[]> {
+  const { given, dialog } = setup;
+  if (findEnrolled(setup, target)?.actions !== undefined) return [];
+  const token = readOptionFile(setup, 'actions-token-file');
+  if (token === undefined && !given.switches.has('actions') && !(await dialog.confirm(QUESTION, false)))
+    return [];
+  const source =
+    token === undefined && target.admin !== null
+      ? target.admin
+      : await ask(dialog, token, {
+          message: 'Trust token for actions (see docs/actions.md)',
+          flag: '--actions-token-file',
+          isSecret: true,
+          parse: parseTrustToken,
+        });
+  return [
+    {
+      target: 'cluster',
+      description: 'Trust a separate certificate with write access, for actions',
+      async apply() {
+        const request = enrollRequest(setup, enrolled(setup, target).name);
+        const { mayMaintain } = orThrow(
+          await ('client' in source
+            ? enrollActionsWithClient(source.client, request)
+            : enrollActions({ ...request, token: source.token })),
+        );
+        if (mayMaintain) return 'Enabled actions.';
+        throw new SetupError(
+          'the actions certificate cannot evacuate members; run rollcall doctor for details',
+        );
+      },
+    },
+  ];
+}

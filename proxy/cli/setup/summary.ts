@@ -1,0 +1,64 @@
+/** The final report of `rollcall setup`. It describes what was observed, not what was requested. */
+import { toDay, toFingerprint } from '../../config/certificates.ts';
+import type { ClusterConfig, Config, TlsConfig } from '../../config/config.ts';
+import { SCRIPTLET_EXTENSION, isLimitedToProjects, readOnlyAdvice } from '../../domain/access/grant.ts';
+import { isWatched } from '../../domain/instances/instance-watch.ts';
+import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
+import { labelsWithResult } from '../../lxd/read/permissions.ts';
+import type { Coverage } from './coverage.ts';
+
+export type Summary = { monitored: string[]; missing: string[] };
+
+export function summarize(
+  { alerts }: Config,
+  cluster: ClusterConfig,
+  coverage: Coverage,
+  hasClient: boolean,
+): Summary {
+  const { server, memberCount, grant, instances, rights } = coverage;
+  const product = `${server.product === 'lxd' ? 'LXD' : 'Incus'} ${server.version}`;
+  const monitored = [
+    `Cluster: ${cluster.name} (${product})`,
+    ...(memberCount === null ? [] : [`Members: ${memberCount}`]),
+  ];
+  const missing: string[] = [];
+
+  if (instances !== null) {
+    const watched = instances.filter((instance) => isWatched(instance, cluster.monitoring?.watch)).length;
+    monitored.push(`Instances: ${watched} of ${instances.length} watched`);
+    if (watched < instances.length)
+      missing.push('Unwatched instances raise no alerts of their own. See docs/instances.md.');
+  }
+  if (instances === null || isLimitedToProjects(grant)) {
+    const what =
+      instances === null
+        ? 'Instances: 0 watched, because Rollcall cannot see them.'
+        : 'Instances of other projects.';
+    missing.push(`${what} ${accessAdvice(cluster, coverage, hasClient)}`);
+  }
+  const refused = labelsWithResult('refused', rights.reads);
+  if (refused.length > 0) missing.push(`The certificate cannot read ${refused.join(', ')}.`);
+
+  if (alerts.channels.length > 0)
+    monitored.push(`Alerts: ${alerts.channels.map(({ name }) => name).join(', ')}`);
+  else missing.push('No alerts are sent. Add a channel with --alert-type.');
+  if (alerts.aliveUrl === null) missing.push('Nobody is notified while this host is down. Add --alive-url.');
+  else monitored.push(`This host: heartbeat to ${new URL(alerts.aliveUrl).host}`);
+  monitored.push(`Actions: ${cluster.actions === undefined ? 'off' : 'enabled'}`);
+  return { monitored, missing };
+}
+
+function accessAdvice({ key, name }: ClusterConfig, { server }: Coverage, hasClient: boolean): string {
+  const hasIdentities = server.apiExtensions.has(IDENTITIES_EXTENSION);
+  if (hasIdentities || !hasClient) return `On ${name}, ${readOnlyAdvice({ ...server, hasIdentities }, key)}`;
+  const method = server.apiExtensions.has(SCRIPTLET_EXTENSION) ? 'scriptlet' : 'unrestricted';
+  return `Read docs/enrollment.md#which-token, then add --instance-access ${method}.`;
+}
+
+export function describeSelfSigned({ pair }: TlsConfig): string[] {
+  return [
+    'Your browser will show a warning. Compare this SHA-256 fingerprint:',
+    toFingerprint(pair.certificate),
+    `It expires on ${toDay(pair.notAfterMs)}. To renew it, run setup in its last 30 days.`,
+  ];
+}
