@@ -15,7 +15,7 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   // Only a running server needs the build.
   const serves = args[0] === 'start' && !args.includes('--help') && !args.includes('-h');
   // These commands read a token or password from stdin.
-  const readsStdin = ['enroll', 'passwd', 'setup', 'user'].includes(args[0]);
+  const readsStdin = ['enroll', 'passwd', 'setup', 'unenroll', 'user'].includes(args[0]);
   process.exitCode = await launch({
     dependencies: 'production',
     builds: serves,

@@ -258,6 +258,11 @@ async function runCommand({ command, given: typed }: Extract<CommandLine, { kind
     print(await commands.passwdCommand({ stdin: process.stdin, prompt: process.stderr }));
     return;
   }
+  if (command === 'unenroll') {
+    const { stdin, stdout } = process;
+    print(await commands.unenrollCommand({ given, env, cwd, stdin, stdout, readSettings }));
+    return;
+  }
   if (commands.isUserCommand(command)) {
     const { stdin, stderr: prompt } = process;
     print(await commands.userCommand(command, { given, env, cwd, stdin, prompt }));

@@ -10,6 +10,7 @@ import { findLxd } from '../clusters/lxd.ts';
 import { run } from '../clusters/software.ts';
 import { type StandaloneServer, startStandalone } from '../clusters/standalone.ts';
 import { type ProcessResult, runProxy } from '../proxy-process.ts';
+import { clientEnvironment } from './client-environment.ts';
 
 const Certificates = z.array(
   z.object({ name: z.string(), type: z.string(), restricted: z.boolean(), projects: z.array(z.string()) }),
@@ -29,18 +30,7 @@ for (const [label, software] of products) {
 
     beforeAll(async () => {
       server = await startStandalone(software);
-      const [bin, unused] = [join(server.dir, 'bin'), join(server.dir, 'unused')];
-      await mkdir(bin);
-      const command = software.client.map((word) => `'${word}'`).join(' ');
-      const script = `#!/bin/sh\nPATH='${process.env['PATH']}' exec ${command} "$@"\n`;
-      await writeFile(join(bin, program), script, { mode: 0o755 });
-      env = {
-        PATH: bin,
-        HOME: unused,
-        ...{ LXD_DIR: unused, LXD_CONF: unused, INCUS_DIR: unused, INCUS_CONF: unused },
-        [software.dirVariable]: server.member.dir,
-        [software.clientDirVariable]: `${server.member.dir}.client`,
-      };
+      env = await clientEnvironment(software, server);
     });
     afterAll(() => server?.close());
 

@@ -16,4 +16,5 @@ export { passwdCommand } from './passwd.ts';
 export { isServiceCommand as isOfService, runService } from './service/service.ts';
 export { setupCommand } from './setup/setup.ts';
 export { isTokenCommand as isOfTokens, token } from './token.ts';
+export { unenrollCommand } from './unenroll.ts';
 export { isUserCommand, userCommand } from './user.ts';

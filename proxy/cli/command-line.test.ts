@@ -28,7 +28,7 @@ test.each([
   [['strat'], 'unknown command strat; did you mean start?'],
   [
     ['evacuate'],
-    'unknown command evacuate; use setup, start, check, doctor, health, enroll, passwd or history, or see rollcall --help',
+    'unknown command evacuate; use setup, start, check, doctor, health, enroll, unenroll, passwd or history, or see rollcall --help',
   ],
   [
     ['service'],

@@ -6,7 +6,7 @@ export const VALUES = {
   },
   cluster: { placeholder: 'NAME', help: 'use only the cluster NAME' },
   name: { placeholder: 'NAME', help: 'cluster name, also used in URLs (default: lxd or incus)' },
-  remote: { placeholder: 'NAME', help: 'create the token through the lxc or incus remote NAME' },
+  remote: { placeholder: 'NAME', help: 'use the lxc or incus remote NAME' },
   client: { placeholder: 'PROGRAM', help: 'lxc or incus, if both match --local or --remote' },
   renew: { placeholder: 'NAME', help: 'create a new key and certificate for the cluster NAME' },
   role: { placeholder: 'ROLE', help: 'viewer (read-only) or operator (read and write) (default: viewer)' },
@@ -57,7 +57,7 @@ export const VALUES = {
 
 /** Boolean options. */
 export const SWITCHES = {
-  local: { help: 'create the token through the lxc or incus client of this cluster member' },
+  local: { help: 'use the lxc or incus client of this cluster member' },
   actions: { help: 'create an actions certificate for the cluster given by --name' },
   metrics: { help: 'create a metrics certificate for the cluster given by --name' },
   scriptlet: { help: 'print a script that gives read access to the Incus cluster given by --name' },
@@ -217,6 +217,16 @@ export const COMMANDS = [
       required: true,
       unless: ['local', 'remote', 'renew', 'accept', 'scriptlet', 'metrics'],
     },
+  },
+  {
+    name: 'unenroll',
+    summary: 'remove a cluster and what Rollcall added to it',
+    details:
+      'Runs lxc or incus to remove the certificates, identities, group, pending tokens and scriptlet of Rollcall from a\n' +
+      'cluster, then removes the cluster from the configuration file and deletes its keys. The history is kept. It lists\n' +
+      'the changes and asks first. NAME defaults to the cluster of this member, or to the one that --remote reaches.',
+    options: ['config', 'local', 'remote', 'client', 'yes'],
+    operand: { name: 'NAME', required: false },
   },
   {
     name: 'user add',

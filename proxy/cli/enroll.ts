@@ -89,7 +89,7 @@ export async function enrollCommand({
       );
     if (renewed !== undefined && name !== undefined) return errorOutput(RENEW_WITH_NAME);
     const admin = await findAdminClient({ remote, client, env, fallbacks: SNAP_DIRECTORIES });
-    if (!admin.ok) return failureOutput(admin.error);
+    if (!admin.ok) return enrollFailureOutput(admin.error);
     const request = { ...deps, configPath, dataDir };
     if (renewed !== undefined) {
       const outcome = await renewWithClient(admin.value, { ...request, name: renewed });
@@ -138,10 +138,10 @@ export async function enrollCommand({
 }
 
 function outputOf<T>(outcome: Result<T, EnrollFailure>, format: (value: T) => CommandText): Output {
-  if (!outcome.ok) return failureOutput(outcome.error);
+  if (!outcome.ok) return enrollFailureOutput(outcome.error);
   return { exitCode: EXIT.ok, ...format(outcome.value) };
 }
 
-function failureOutput({ kind, what, remedy }: EnrollFailure): Output {
+export function enrollFailureOutput({ kind, what, remedy }: EnrollFailure): Output {
   return errorOutput(`${what}; ${remedy}`, kind === 'settings' ? EXIT.wrongSettings : EXIT.failed);
 }

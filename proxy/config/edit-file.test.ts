@@ -28,7 +28,8 @@ describe.each(['\n', '\r\n'])('with the line ending %j', (ending) => {
     ['a:\n  -\n    b: x\n  - y\n', { remove: ['a', 0] }, 'a:\n  - y\n'],
     ['a:\n  - b: x\n    c: y\n', { remove: ['a', 0, 'b'] }, 'a:\n  - c: y\n'],
     ['a: # c\n  - x\nb: y\n', { remove: ['a', 0] }, 'a: [] # c\nb: y\n'],
-    ['# c\na: x\n', { remove: ['a'] }, '# c\n'],
+    ['# c\na: x\n', { remove: ['a'] }, '# c\n{}\n'],
+    ['# c\n{}\n', APPEND, '# c\n\na:\n  - z\n'],
     ['a: x\n', { remove: ['b', 'c'] }, 'a: x\n'],
   ])('edits %j with %j', (before, edit, after) => {
     const value = after.replaceAll('\n', ending);

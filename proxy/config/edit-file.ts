@@ -89,7 +89,7 @@ function assignmentOf(content: unknown, edit: ConfigEdit): { path: KeyPath; valu
 const entriesOf = (data: unknown): Map<string, unknown> =>
   new Map(typeof data === 'object' && data !== null ? Object.entries(data) : []);
 
-const valueAt = (content: unknown, path: KeyPath): unknown =>
+export const valueAt = (content: unknown, path: KeyPath): unknown =>
   path.reduce((data, step) => entriesOf(data).get(String(step)), content);
 
 function assign(data: unknown, [step, ...rest]: KeyPath, value: unknown): unknown {

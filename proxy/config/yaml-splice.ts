@@ -27,7 +27,8 @@ export function spliceSet(text: string, path: KeyPath, value: unknown): string |
   );
   if (missing.length > 0 && isCollection(node)) {
     // An empty list such as `clusters: []` becomes a block, which is easier to read.
-    if (node.items.length > 0 || slot === null) return addEntry(text, node, nested);
+    if (node.items.length > 0) return addEntry(text, node, nested);
+    if (slot === null) return spliceSet(splice(text, startOf(node), endOf(node), ''), path, value);
   } else if (missing.length > 0 && startOf(node) !== endOf(node)) return null;
   return slot === null ? insertBlock(text, documentEnd(text), 0, nested) : replaceValue(text, slot, nested);
 }
@@ -40,7 +41,8 @@ export function spliceRemove(text: string, path: KeyPath): string | null {
   const [previous, item, next] = [index - 1, index, index + 1].map((each) => parent.items[each]);
   if (parent.items.length === 1) {
     if (path.length > 1) return spliceSet(text, path.slice(0, -1), isSeq(parent) ? [] : {});
-    if (parent.flow === true) return splice(text, startOf(parent), endOf(parent), '{}');
+    // A configuration file must not be empty.
+    return splice(text, startOf(parent), endOf(parent), '{}');
   }
   if (parent.flow === true)
     return next === undefined

@@ -26,6 +26,7 @@ const IDENTITIES = '/1.0/auth/identities/tls';
  */
 export function mockAdmin({ sim, ask, place }: Scene): MockAdmin {
   async function forward({ method, path, body }: AdminRequest): Promise<Result<unknown, string>> {
+    if (method === 'PATCH') return err('not implemented');
     const { error, metadata } = Envelope.parse((await ask(sim.admin, method, path, body)).json);
     return error === '' ? ok(metadata ?? null) : err(error);
   }

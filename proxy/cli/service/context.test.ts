@@ -28,6 +28,7 @@ test.runIf(process.platform !== 'win32').each([
 
 test.each([
   ['enroll --local', true],
+  ['unenroll', true],
   ['user add ann', true],
   ['history backup copy.db', true],
   ['history export', false],

@@ -67,7 +67,7 @@ export function targetsService(
  * client. A file named by the administrator may be accessible only to root.
  */
 export function needsRoot(command: CommandName, { operand, values }: CommandArgs): boolean {
-  if (command === 'enroll' || command === 'setup' || command.startsWith('user ')) return true;
+  if (['enroll', 'unenroll', 'setup'].includes(command) || command.startsWith('user ')) return true;
   if ('password-file' in values || 'token-file' in values) return true;
   return infoOf(command).operand?.name === 'FILE' && operand !== null;
 }

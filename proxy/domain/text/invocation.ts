@@ -4,7 +4,7 @@ export const PLAIN_INVOCATION = 'rollcall';
 
 /** `user`, `token` and `service` need their subcommand, because "the rollcall user" is not a command. */
 const COMMAND_NAMES = [
-  'setup|start|check|doctor|enroll|passwd|history|health|completion|help|--help|--version|COMMAND',
+  'setup|start|check|doctor|enroll|unenroll|passwd|history|health|completion|help|--help|--version|COMMAND',
   'user (?:add|list|remove|passwd)',
   'token (?:create|list|revoke)',
   'service (?:install|status|remove)',

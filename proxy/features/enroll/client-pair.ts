@@ -5,6 +5,17 @@ import type { CertifiedKey } from '../../util/self-signed.ts';
 /** Returns the SHA-256 fingerprint in LXD's format: 64 lowercase hex digits. */
 export const fingerprintOf = (certPem: string): string => toFingerprint(new X509Certificate(certPem));
 
+const ORGANIZATION = 'Rollcall';
+
+/** Whether `makeClientPair` created the certificate. */
+export function isCreatedByRollcall(certPem: string): boolean {
+  try {
+    return new X509Certificate(certPem).issuer.split('\n').includes(`O=${ORGANIZATION}`);
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Creates a client certificate. `name` is its common name, which is visible in the cluster's trust store. It
  * is valid for 10 years, like the certificates of the LXD and Incus clients, so an unattended display does
@@ -15,7 +26,7 @@ export async function makeClientPair(name: string, nowMs: number): Promise<Certi
   const { selfSigned } = await import('../../util/self-signed.ts');
   return selfSigned({
     commonName: name,
-    organization: 'Rollcall',
+    organization: ORGANIZATION,
     usage: 'client',
     fromMs: nowMs,
     years: 10,

@@ -84,7 +84,7 @@ function certificatePin(place: EnrollFileSystem, path: string): string | null {
   }
 }
 
-function readRequired(place: EnrollFileSystem, path: string): Result<string, EnrollFailure> {
+export function readRequired(place: EnrollFileSystem, path: string): Result<string, EnrollFailure> {
   try {
     const text = place.read(path);
     return text === null ? err(configFailure(`${path} does not exist`, 'check the path')) : ok(text);

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, read, strings } from './read.ts';
 
-const TrustedCertificate = z.object({
+export const TrustedCertificate = z.object({
   fingerprint: z.string().regex(/^[0-9a-f]{64}$/),
   type: z.string(),
   restricted: z.boolean(),

@@ -25,6 +25,8 @@ export type ClientChoice = {
   env: Variables;
   /** Directories to search after `PATH`. */
   fallbacks: readonly string[];
+  /** The advice if no client is installed. */
+  withoutClient?: string;
 };
 
 /** sudo often replaces `PATH` with one that lacks the snap directory. */
@@ -42,7 +44,9 @@ export async function findAdminClient(choice: ClientChoice): Promise<Result<Admi
     return path === null ? [] : [{ name, path }];
   });
   if (programs.length === 0) {
-    const remedy = 'run this on a cluster member, or create a token there and run: rollcall enroll TOKEN';
+    const remedy =
+      choice.withoutClient ??
+      'run this on a cluster member, or create a token there and run: rollcall enroll TOKEN';
     return err(configFailure(`no ${names.join(' or ')} client is installed on this machine`, remedy));
   }
   const remote = choice.remote?.replace(/:$/, '') ?? 'local';

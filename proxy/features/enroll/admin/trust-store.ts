@@ -9,7 +9,7 @@ import { type AdminClient, listOf, query } from './client.ts';
 type TrustStoreResult<T> = Promise<Result<T, EnrollFailure>>;
 
 /** `revokePath` is set while the client has a token that it has not used. */
-type TrustEntry = { name: string; revokePath: string | null };
+export type TrustEntry = { name: string; revokePath: string | null };
 
 const TokenFields = z.looseObject({
   secret: z.string(),
@@ -26,7 +26,7 @@ export type TrustMethod = {
   revokeArguments(remote: string, name: string): string;
 };
 
-const get = <T>(client: AdminClient, path: string, schema: z.ZodType<T>): TrustStoreResult<T> =>
+export const get = <T>(client: AdminClient, path: string, schema: z.ZodType<T>): TrustStoreResult<T> =>
   query(client, { method: 'GET', path: `${path}?recursion=1` }, schema);
 
 const Named = z.object({ name: z.string() });
@@ -62,8 +62,9 @@ const certificateMethod = (restricted: boolean): TrustMethod => ({
 export const restrictedCertificate = certificateMethod(true);
 export const unrestrictedCertificate = certificateMethod(false);
 
-const IDENTITIES = '/1.0/auth/identities/tls';
-const Identity = Named.extend({ id: z.string(), type: z.string() });
+export const IDENTITIES = '/1.0/auth/identities/tls';
+export const PENDING_IDENTITY = 'Client certificate (pending)';
+export const Identity = Named.extend({ id: z.string(), type: z.string() });
 
 /** A TLS identity in a group that can only view the server. */
 export const viewerIdentity: TrustMethod = {
@@ -73,8 +74,7 @@ export const viewerIdentity: TrustMethod = {
     return ok(
       identities.value.map(({ name, id, type }) => ({
         name,
-        revokePath:
-          type === 'Client certificate (pending)' ? `${IDENTITIES}/${encodeURIComponent(id)}` : null,
+        revokePath: type === PENDING_IDENTITY ? `${IDENTITIES}/${encodeURIComponent(id)}` : null,
       })),
     );
   },
@@ -87,14 +87,16 @@ export const viewerIdentity: TrustMethod = {
   revokeArguments: (remote, name) => `auth identity delete ${remote}tls/${name}`,
 };
 
-const GROUPS = '/1.0/auth/groups';
+export const GROUPS = '/1.0/auth/groups';
+/** Identifies the groups that `unenroll` may remove. */
+export const GROUP_DESCRIPTION = 'Read-only access, created by Rollcall';
 const VIEWER = { entity_type: 'server', url: '/1.0', entitlement: 'viewer' };
-const Group = Named.extend({
+export const Group = Named.extend({
   permissions: listOf(z.object({ entity_type: z.string(), entitlement: z.string() })),
 });
 const OWN_GROUP_NAME = /^(?:viewers|rollcall-viewers(?:-\d+)?)$/;
 
-const isViewerOnly = ({ permissions }: z.infer<typeof Group>): boolean =>
+export const isViewerOnly = ({ permissions }: z.infer<typeof Group>): boolean =>
   permissions.length > 0 &&
   permissions.every(
     (each) => each.entity_type === VIEWER.entity_type && each.entitlement === VIEWER.entitlement,
@@ -108,7 +110,7 @@ async function ensureViewerGroup(client: AdminClient): TrustStoreResult<string> 
   if (usable !== undefined) return ok(usable.name);
   const taken = groups.value.map(({ name }) => name);
   const name = taken.includes('viewers') ? freeName('rollcall-viewers', taken) : 'viewers';
-  const body = { name, description: 'Read-only access, created by Rollcall', permissions: [VIEWER] };
+  const body = { name, description: GROUP_DESCRIPTION, permissions: [VIEWER] };
   const created = await query(client, { method: 'POST', path: GROUPS, body }, z.unknown());
   return created.ok ? ok(name) : created;
 }

@@ -1,0 +1,92 @@
+import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { Environment } from '../config/environment.ts';
+import { type Files, systemFiles } from '../config/files.ts';
+import { type ConfigResult, DEFAULT_FILE } from '../config/parse-config.ts';
+import { formatProblem } from '../config/problems.ts';
+import { SNAP_DIRECTORIES, findAdminClient } from '../features/enroll/admin/client.ts';
+import { systemFileSystem } from '../features/enroll/system-file-system.ts';
+import { type UnenrollPlan, applyUnenroll, planUnenroll } from '../features/enroll/unenroll/unenroll.ts';
+import { escapeControlCharacters } from '../util/escape-control-characters.ts';
+import type { CommandArgs } from './command-line.ts';
+import { enrollFailureOutput } from './enroll.ts';
+import { EXIT, type Output, errorOutput, successOutput } from './output.ts';
+
+type UnenrollCommand = {
+  given: CommandArgs;
+  env: Environment;
+  cwd: string;
+  stdin: NodeJS.ReadStream;
+  stdout: NodeJS.WriteStream;
+  readSettings: (files?: Files) => ConfigResult;
+};
+
+/** Runs `rollcall unenroll`: prints the plan, asks, and applies it. */
+export async function unenrollCommand({
+  given,
+  env,
+  cwd,
+  stdin,
+  stdout,
+  readSettings,
+}: UnenrollCommand): Promise<Output> {
+  const { remote = null, client = null, config = DEFAULT_FILE } = given.values;
+  if (given.switches.has('local') && remote !== null)
+    return errorOutput('use either --local or --remote NAME');
+  const withoutClient = 'install one and use --remote NAME, or see "Remove a cluster" in docs/enrollment.md';
+  const admin = await findAdminClient({ remote, client, env, fallbacks: SNAP_DIRECTORIES, withoutClient });
+  if (!admin.ok) return enrollFailureOutput(admin.error);
+  const settings = readSettings();
+  const { dataDir } = settings.ok ? settings.config : settings.partial;
+  const configPath = resolve(cwd, config);
+  const choice = { place: systemFileSystem, configPath, dataDir, name: given.operand };
+  const planned = await planUnenroll(admin.value, choice);
+  if (!planned.ok) return enrollFailureOutput(planned.error);
+  const plan = planned.value;
+  const after = readSettings({
+    ...systemFiles,
+    read: (path) => (path === configPath ? plan.config.text : systemFiles.read(path)),
+  });
+  if (settings.ok && !after.ok)
+    return errorOutput(
+      `nothing was changed, because the configuration would be invalid without ${plan.name}: ${after.problems.map(formatProblem).join('; ')}`,
+    );
+
+  stdout.write(formatPlan(plan, configPath));
+  if (!given.switches.has('yes')) {
+    if (!stdin.isTTY || !stdout.isTTY) return errorOutput('nothing was changed; to remove these, pass --yes');
+    const { confirm } = await import('@clack/prompts');
+    const answer = await confirm({
+      message: 'Remove these?',
+      initialValue: false,
+      input: stdin,
+      output: stdout,
+    });
+    if (answer !== true) return errorOutput('nothing was changed', EXIT.failed);
+    if (!isDeepStrictEqual(await planUnenroll(admin.value, choice), planned))
+      return errorOutput(
+        'the cluster or the configuration changed in the meantime, so nothing was removed; run the command again',
+        EXIT.failed,
+      );
+  }
+  const applied = await applyUnenroll(admin.value, choice, plan);
+  if (!applied.ok) return enrollFailureOutput(applied.error);
+  const demo = plan.config.isLastCluster ? ' No cluster is left, so Rollcall shows the demo.' : '';
+  return successOutput(`Removed ${plan.name}. Its history was not deleted.${demo}\n`);
+}
+
+function formatPlan({ name, removals, config, files, kept }: UnenrollPlan, configPath: string): string {
+  const section = (title: string, items: readonly string[]): string[] =>
+    items.length === 0 ? [] : [`${title}:`, ...items.map((item) => `  ${item}`)];
+  return [
+    ...section(
+      `Remove from the cluster ${name}`,
+      removals.map(({ label }) => label),
+    ),
+    ...section(`Remove from ${configPath}`, config.labels),
+    ...section('Delete', files),
+    ...section('Keep', kept),
+  ]
+    .map((line) => `${escapeControlCharacters(line)}\n`)
+    .join('');
+}

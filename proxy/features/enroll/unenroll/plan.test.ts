@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import { GROUP_DESCRIPTION, PENDING_IDENTITY } from '../admin/trust-store.ts';
+import { scriptletSource } from '../scriptlet-source.ts';
+import { planConfig } from './config-plan.ts';
+import type { TrustInventory } from './inventory.ts';
+import { planServer } from './server-plan.ts';
+
+const [OWN, OTHER] = ['a'.repeat(64), 'b'.repeat(64)] as const;
+const other = (name: string, restricted: boolean): TrustInventory['certificates'] => [
+  { name, fingerprint: OTHER, type: 'client', restricted, projects: [], certificate: '' },
+];
+const sourceFor = (fingerprint: string): string =>
+  scriptletSource({ fingerprint, trustStore: [], hasRouting: false });
+
+function removed(inventory: Partial<TrustInventory>, source = ''): string[] {
+  const empty = {
+    certificates: [],
+    identities: [],
+    tokens: [],
+    groups: [],
+    scriptlet: { source, hasRouting: false, routes: [] },
+  };
+  return planServer({ ...empty, ...inventory }, new Set([OWN])).removals.map(({ label }) => label);
+}
+
+it.each([
+  ['was edited', `${sourceFor(OWN)}\n# edited`, []],
+  ['belongs to another Rollcall', sourceFor(OTHER), other('rollcall', true)],
+  ['limits the certificate of another Rollcall', sourceFor(OWN), other('rollcall-actions-2', false)],
+])('keeps a scriptlet that %s', (_, source, certificates) => {
+  expect(removed({ certificates }, source)).toEqual([]);
+});
+
+it('names the clients whose access changes without the scriptlet', () => {
+  expect(removed({ certificates: other('laptop', false) }, sourceFor(OWN))).toEqual([
+    expect.stringContaining('scriptlet (laptop'),
+  ]);
+});
+
+it.each([
+  [{}, ['group viewers']],
+  [{ description: '' }, []],
+  [{ identities: { tls: [OWN], oidc: ['ana'] } }, []],
+  [{ identity_provider_groups: ['staff'] }, []],
+  [{ permissions: [] }, []],
+])('removes only its own identities and unused group, given %j', (change, expected) => {
+  const identities = [
+    { name: 'renamed', id: OWN, type: 'Client certificate' },
+    { name: 'rollcall', id: OTHER, type: 'Client certificate' },
+    { name: 'rollcall-2', id: '1', type: PENDING_IDENTITY },
+    { name: 'ana', id: '2', type: PENDING_IDENTITY },
+  ];
+  const group = {
+    name: 'viewers',
+    description: GROUP_DESCRIPTION,
+    permissions: [{ entity_type: 'server', entitlement: 'viewer' }],
+    identities: { tls: [OWN, '1'] },
+    identity_provider_groups: [],
+  };
+  expect(removed({ identities, groups: [{ ...group, ...change }] })).toEqual([
+    'identity renamed (aaaaaaaaaaaa)',
+    'pending token rollcall-2',
+    ...expected,
+  ]);
+});
+
+const CONFIG =
+  'clusters:\n  - name: prod\n  - name: lab\naccess:\n  accounts:\n    - {name: ana, clusters: prod}\n';
+
+it('removes an account that is limited to the cluster instead of widening it', () => {
+  expect(planConfig(`${CONFIG}    - {name: ben, clusters: [prod, lab]}\n`, 'prod')).toMatchObject({
+    value: { text: 'clusters:\n  - name: lab\naccess:\n  accounts:\n    - {name: ben, clusters: ["lab"]}\n' },
+  });
+});
+
+it('does not disable login by removing the last account', () => {
+  expect(planConfig(CONFIG, 'prod')).toEqual({ ok: false, error: expect.stringContaining('user add') });
+});
+
+it('removes the alerts section with its last channel', () => {
+  const text =
+    'clusters:\n  - name: prod\nalerts:\n  channels:\n    - {type: slack, clusters: [prod]}\ndata: x\n';
+  expect(planConfig(text, 'prod')).toMatchObject({ value: { text: 'data: x\n' } });
+});
