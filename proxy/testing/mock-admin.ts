@@ -38,6 +38,7 @@ export function mockAdmin({ sim, ask, place }: Scene): MockAdmin {
     writes: [],
     config: { 'core.https_address': new URL(sim.endpoints[0] ?? '').host },
     fails: () => false,
+    runScript: () => Promise.resolve(err('the mock has no shell')),
     async send(request) {
       if (admin.fails(request)) return err('not authorized');
       const route = `${request.method} ${request.path.replace('?recursion=1', '')}`;

@@ -1,6 +1,5 @@
 /** Reads what Rollcall's own certificate can see on a cluster. */
 import type { ClusterConfig } from '../../config/config.ts';
-import { findCluster } from '../../features/enroll/configured-cluster.ts';
 import { ENROLL_CLIENT_OPTIONS } from '../../features/enroll/discover.ts';
 import { REQUEST_OPTIONS, firstResponding } from '../../features/enroll/first-responding.ts';
 import { createLxdClient } from '../../lxd/client.ts';
@@ -11,9 +10,7 @@ import { type PermissionReport, checkPermissions } from '../../lxd/read/permissi
 import type { ReadResult } from '../../lxd/read/read.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Instance } from '../../wire/instance.ts';
-import type { Setup } from './context.ts';
 import { SetupError, orThrow } from './error.ts';
-import { enrollRequest } from './target.ts';
 
 /** `grant` and `instances` are null if the certificate may not read them. */
 export type Coverage = {
@@ -25,9 +22,7 @@ export type Coverage = {
   rights: PermissionReport;
 };
 
-export async function readCoverage(setup: Setup, cluster: ClusterConfig): Promise<Coverage> {
-  const { place, configPath, name, dataDir } = enrollRequest(setup, cluster.name);
-  const configured = orThrow(findCluster(place, configPath, name, dataDir));
+export async function readCoverage(cluster: ClusterConfig): Promise<Coverage> {
   const client = createLxdClient(cluster, ENROLL_CLIENT_OPTIONS);
   async function unlessDenied<T>(request: ReadResult<T>): Promise<T | null> {
     const response = await request;
@@ -37,7 +32,7 @@ export async function readCoverage(setup: Setup, cluster: ClusterConfig): Promis
     throw new SetupError(`${cluster.name} cannot be read: ${message}; run rollcall doctor for details`);
   }
   try {
-    const { origin, server } = orThrow(await firstResponding(client, configured));
+    const { origin, server } = orThrow(await firstResponding(client, cluster));
     const identity = { fingerprint: client.clientFingerprint(), extensions: server.apiExtensions };
     const members = server.clustered
       ? await unlessDenied(fetchMembers(client, origin, REQUEST_OPTIONS))

@@ -1,21 +1,7 @@
-/** The addresses and names under which other machines can reach this one. */
-import { hostname, networkInterfaces } from 'node:os';
+/** The names under which other machines can reach this one. */
+import { hostname } from 'node:os';
 import { hostNameOf } from '../../config/addresses.ts';
-import { readText, systemFiles } from '../../config/files.ts';
-
-/** Only instances on this host can reach the addresses of these bridges. */
-const PRIVATE_BRIDGE = /^(?:lxdbr|lxdfan|lxcbr|incusbr|virbr|docker|podman)/;
-
-/** The first address is the most likely to work: IPv4, on the interface of the default route. */
-export function ownAddresses(): string[] {
-  const defaultInterface = rowsOf('/proc/net/route').find((row) => row[1] === '00000000')?.[0];
-  return Object.entries(networkInterfaces())
-    .filter(([name]) => name === defaultInterface || !PRIVATE_BRIDGE.test(name))
-    .toSorted(([a], [b]) => Number(b === defaultInterface) - Number(a === defaultInterface))
-    .flatMap(([, addresses = []]) => addresses.filter(({ internal, scopeid }) => !internal && !scopeid))
-    .toSorted((a, b) => a.family.localeCompare(b.family))
-    .map(({ address }) => address);
-}
+import { readOptionalFile } from '../service/optional-file.ts';
 
 /** The host name, its aliases in /etc/hosts, and its forms in the DNS search domains. */
 export function ownNames(): string[] {
@@ -27,6 +13,7 @@ export function ownNames(): string[] {
 }
 
 function rowsOf(path: string): string[][] {
-  const file = readText(systemFiles, path, path);
-  return (file.ok ? file.text.split('\n') : []).map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  return readOptionalFile(path)
+    .split('\n')
+    .map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
 }

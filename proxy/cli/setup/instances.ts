@@ -1,7 +1,7 @@
 /** Plans Rollcall's access to instances, and which of them it watches. */
 import { z } from 'zod';
 import { oneOf } from '../../config/values.ts';
-import { SCRIPTLET_EXTENSION, isLimitedToProjects } from '../../domain/access/grant.ts';
+import { isLimitedToProjects } from '../../domain/access/grant.ts';
 import { type AdminClient, query } from '../../features/enroll/admin/client.ts';
 import { trustMetricsCertificate } from '../../features/enroll/admin/trust-store.ts';
 import { fingerprintOf } from '../../features/enroll/client-pair.ts';
@@ -45,7 +45,7 @@ export async function planInstances(setup: Setup, target: Target): Promise<Chang
   const chosen = written && parseAnswer({ flag: '--instance-access', parse: parseMethod }, written);
   const { admin } = target;
   const cluster = findEnrolled(setup, target);
-  const coverage = cluster && (await readCoverage(setup, cluster));
+  const coverage = cluster && (await readCoverage(cluster));
   const hasAccess = coverage ? !isLimitedToProjects(coverage.grant) : admin?.server.hasIdentities === true;
   if (coverage?.grant?.scriptlet && admin !== null)
     return [
@@ -60,14 +60,7 @@ export async function planInstances(setup: Setup, target: Target): Promise<Chang
   // The summary explains how to replace an earlier restricted certificate with an identity.
   if (admin.server.hasIdentities && chosen === undefined) return planWatch(setup, target, false);
 
-  const server = orThrow(
-    await query(
-      admin.client,
-      { method: 'GET', path: '/1.0' },
-      z.object({ api_extensions: z.array(z.string()) }),
-    ),
-  );
-  const best = server.api_extensions.includes(SCRIPTLET_EXTENSION) ? 'scriptlet' : 'unrestricted';
+  const best = admin.server.hasScriptlets ? 'scriptlet' : 'unrestricted';
   if (chosen === 'scriptlet' && best !== 'scriptlet')
     throw usageError(
       '--instance-access: this server does not support scriptlets',

@@ -16,12 +16,13 @@ import {
   parseListen,
 } from '../../config/values.ts';
 import { reasonOf } from '../../features/enroll/failure.ts';
+import { ownAddresses } from '../service/urls.ts';
 import { SELF_SIGNED, givenCertificate, planSelfSigned, usesSelfSigned } from './certificate.ts';
 import type { Change } from './changes.ts';
 import { type Setup, configText, editConfig, readConfig } from './context.ts';
 import { ask, parseAnswer } from './dialog.ts';
 import { SetupError, usageError } from './error.ts';
-import { ownAddresses, ownNames } from './host-names.ts';
+import { ownNames } from './host-names.ts';
 import { restartService } from './service.ts';
 
 type NetworkSettings = { listen?: string; publicUrl?: string; hosts?: string[]; tls?: object };

@@ -104,7 +104,7 @@ async function report(setup: Setup, target: Target): Promise<void> {
   const { monitored, missing } = summarize(
     config,
     cluster,
-    await readCoverage(setup, cluster),
+    await readCoverage(cluster),
     target.admin !== null,
   );
   dialog.section('Monitored', monitored);

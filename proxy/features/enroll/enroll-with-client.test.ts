@@ -90,7 +90,7 @@ it('revokes the token before a signal ends the process', async () => {
     return true;
   });
   onTestFinished(() => kill.mockRestore());
-  const server = { fingerprint: '', hasIdentities: true, preferredAddresses: [] };
+  const server = { fingerprint: '', hasIdentities: true, hasScriptlets: false, preferredAddresses: [] };
   const outcome = await withToken(admin, server, async () => {
     const before = admin.trusted.length;
     process.emit('SIGHUP', 'SIGHUP');

@@ -9,7 +9,7 @@ export const REQUEST_OPTIONS = { deadlineMs: 10_000 };
 
 export async function firstResponding(
   client: LxdClient,
-  { name, endpoints }: ConfiguredCluster,
+  { name, endpoints }: Pick<ConfiguredCluster, 'name' | 'endpoints'>,
 ): Promise<Result<{ origin: string; server: ServerInfo }, EnrollFailure>> {
   let reason = '';
   for (const origin of endpoints) {

@@ -1,4 +1,5 @@
 /** Sends API requests through the administrator's `lxc` or `incus` client. Used only during enrollment. */
+import { delimiter, dirname } from 'node:path';
 import { z } from 'zod';
 import { type Result, err, ok } from '../../../util/result.ts';
 import { type EnrollFailure, configFailure, serverFailure } from '../failure.ts';
@@ -15,6 +16,8 @@ export type AdminClient = {
   remote: { name: string; url: string } | null;
   /** Returns the response's metadata or an error message. `body` is a process argument, so it must be public. */
   send(request: AdminRequest): Promise<Result<unknown, string>>;
+  /** Runs a shell script in which `incus` reaches the same server. The script must be public, like `body`. */
+  runScript(script: string): Promise<Result<string, string>>;
 };
 
 export type ClientChoice = {
@@ -113,6 +116,11 @@ function clientOf({ name, path: program }: Program, remote: AdminClient['remote'
   return {
     name,
     remote,
+    runScript(script) {
+      const PATH = [dirname(program), '/usr/bin', '/bin'].join(delimiter);
+      const env = { ...user.env, PATH, INCUS_REMOTE: remote?.name ?? 'local' };
+      return runProgram('/bin/sh', ['-c', script], { ...user, env });
+    },
     async send({ method, path, body }) {
       const args = [
         'query',

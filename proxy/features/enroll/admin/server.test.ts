@@ -7,6 +7,7 @@ const inspect = (server: object, remote: AdminClient['remote'] = null): ReturnTy
   inspectServer({
     name: 'incus',
     remote,
+    runScript: () => Promise.resolve(ok('')),
     send: () => Promise.resolve(ok({ auth: 'trusted', environment: {}, ...server })),
   });
 

@@ -1,5 +1,6 @@
 /** Checks through the administrator's client that a server can be enrolled. */
 import { z } from 'zod';
+import { SCRIPTLET_EXTENSION } from '../../../domain/access/grant.ts';
 import { shellArg } from '../../../domain/text/shell.ts';
 import { IDENTITIES_EXTENSION } from '../../../lxd/read/grant.ts';
 import { type Result, err, ok } from '../../../util/result.ts';
@@ -9,6 +10,7 @@ import { type AdminClient, listOf, query } from './client.ts';
 export type AdminServer = {
   fingerprint: string;
   hasIdentities: boolean;
+  hasScriptlets: boolean;
   /** Addresses (`host:port`) to try before those in the token. */
   preferredAddresses: string[];
 };
@@ -36,6 +38,7 @@ export async function inspectServer(client: AdminClient): Promise<Result<AdminSe
   const server = {
     fingerprint: environment.certificate_fingerprint,
     hasIdentities: extensions.includes(IDENTITIES_EXTENSION),
+    hasScriptlets: extensions.includes(SCRIPTLET_EXTENSION),
   };
   // The remote's address is known to work from here, whereas the server's own may be behind NAT.
   const url = URL.parse(client.remote?.url ?? '');
