@@ -10,6 +10,7 @@ import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
 import type { EventFrames, RecentFrames } from './event-frames.ts';
 import type { MemberDetails, SharedDetail } from './state/member-details.ts';
+import type { OwnHostLocator } from './state/own-host.ts';
 
 /** The interface that features use to read a cluster's state and send it requests. */
 export type Cluster = Pick<ClusterCalls, 'get'> & {
@@ -34,6 +35,7 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   view(): ClusterView;
   /** Per-member data, such as hardware and instances, that `view()` does not include. */
   members: MemberDetails;
+  findOwnHost: OwnHostLocator['find'];
   history: HistoryReader;
   events: EventFrames;
   /** Request counts since startup, by result. */

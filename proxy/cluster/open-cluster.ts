@@ -108,7 +108,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     now,
   });
   let config = configured;
-  const withOwnHost = createOwnHostLocator({
+  const ownHost = createOwnHostLocator({
     runsOn: () => config.monitoring?.runsOn,
     networkIdentity: deps.networkIdentity,
     instances: members.instances.lastKnown,
@@ -193,7 +193,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       runs: () => actions,
       dismissed: () => dismissed,
       monitoring: () => config.monitoring,
-      withOwnHost,
+      withOwnHost: ownHost.apply,
       publish,
       onFrame: events.publish,
       onLearned: (found) => void addresses?.save(key, found),
@@ -246,6 +246,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     monitoring: () => config.monitoring,
     view,
     members,
+    findOwnHost: ownHost.find,
     history: recording.history,
     events,
     get: createClusterCalls({ ...routing, client }).get,

@@ -54,6 +54,7 @@ export function createTestClusters(
       showActions: () => {},
       showIncident: () => {},
       showMaintenance: () => {},
+      findOwnHost: () => undefined,
       showMaintenanceEnd: () => {},
       dismissProblems: () => {},
       ...partsOf(key),

@@ -38,7 +38,7 @@ function setUp(overrides: Partial<NetworkIdentity>, runsOn?: RunsOn) {
   const identity: NetworkIdentity = { hostname: 'other', addresses: [], macs: [], ...overrides };
   const instances = [monitorOn('h2')];
   const warn = vi.fn<(message: string) => void>();
-  const apply = createOwnHostLocator({
+  const { apply } = createOwnHostLocator({
     runsOn: () => runsOn,
     networkIdentity: () => identity,
     instances: () => instances,

@@ -16,17 +16,25 @@ export type OwnHostDeps = {
   warn(message: string): void;
 };
 
-/**
- * Returns a function that sets `cluster.ownHost`. The value that a snapshot already has is not trusted by
- * itself, because another process that shares the store may have recorded it.
- */
-export function createOwnHostLocator(deps: OwnHostDeps): (snapshot: ClusterSnapshot) => ClusterSnapshot {
+type Candidate = Pick<MonitoredInstance, 'project' | 'name' | 'location' | 'status' | 'lastKnown' | 'macs'>;
+
+export type OwnHostLocator = {
+  /**
+   * Sets `cluster.ownHost`. The value that the snapshot already has is not trusted by itself, because another
+   * process that shares the store may have recorded it.
+   */
+  apply(snapshot: ClusterSnapshot): ClusterSnapshot;
+  /** Searches the given instances instead of the monitored ones. */
+  find(snapshot: ClusterSnapshot, instances: readonly Candidate[]): OwnHost | undefined;
+};
+
+export function createOwnHostLocator(deps: OwnHostDeps): OwnHostLocator {
   // An interface disappears when it loses its link, which is when the location matters most.
   const addresses = new Set<string>();
   const macs = new Set<string>();
   let lastWarning: string | null = null;
 
-  const detect = ({ members, cluster }: ClusterSnapshot): OwnHost | undefined => {
+  const detect: OwnHostLocator['find'] = ({ members, cluster }, instances) => {
     const identity = deps.networkIdentity?.();
     if (identity === undefined) return undefined;
     for (const address of identity.addresses) if (!isLoopback(address)) addresses.add(address);
@@ -42,25 +50,29 @@ export function createOwnHostLocator(deps: OwnHostDeps): (snapshot: ClusterSnaps
     }
     // A stopped instance with the same MAC address is a copy.
     const instance = only(
-      deps.instances().filter((each) => each.macs?.some((mac) => macs.has(mac)) && !isStopped(each)),
+      instances.filter((each) => each.macs?.some((mac) => macs.has(mac)) && !isStopped(each)),
     );
     if (instance !== undefined) return hostOf(instance);
     // After a start without a link, only the host name shows that this machine made the record.
     return identity.hostname === recorded ? { member: recorded } : undefined;
   };
 
-  return (snapshot) => {
+  const find: OwnHostLocator['find'] = (snapshot, instances) => {
     const runsOn = deps.runsOn();
-    const found = runsOn === undefined ? detect(snapshot) : configuredHost(runsOn, deps.instances());
-    const ownHost = snapshot.members.some(({ server_name }) => server_name === found?.member)
-      ? found
-      : undefined;
-    const warning = ownHost === undefined ? describeMissing(runsOn, snapshot) : null;
+    const found = runsOn === undefined ? detect(snapshot, instances) : configuredHost(runsOn, instances);
+    return snapshot.members.some(({ server_name }) => server_name === found?.member) ? found : undefined;
+  };
+
+  const apply: OwnHostLocator['apply'] = (snapshot) => {
+    const ownHost = find(snapshot, deps.instances());
+    const warning = ownHost === undefined ? describeMissing(deps.runsOn(), snapshot) : null;
     if (warning !== null && warning !== lastWarning) deps.warn(warning);
     lastWarning = warning;
     const { ownHost: _previous, ...cluster } = snapshot.cluster;
     return { ...snapshot, cluster: { ...cluster, ...(ownHost && { ownHost }) } };
   };
+
+  return { apply, find };
 }
 
 const only = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined);
@@ -69,15 +81,14 @@ const only = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? it
 const addressOf = ({ probe, url }: Member): string =>
   URL.parse(probe.url ?? url)?.hostname.replaceAll(/[[\]]/g, '') ?? '';
 
-const isStopped = ({ status, lastKnown }: MonitoredInstance): boolean =>
-  (lastKnown?.status ?? status) === 'Stopped';
+const isStopped = ({ status, lastKnown }: Candidate): boolean => (lastKnown?.status ?? status) === 'Stopped';
 
-const hostOf = ({ location, project, name }: MonitoredInstance): OwnHost => ({
+const hostOf = ({ location, project, name }: Candidate): OwnHost => ({
   member: location,
   instance: { project, name },
 });
 
-function configuredHost(runsOn: RunsOn, instances: readonly MonitoredInstance[]): OwnHost | undefined {
+function configuredHost(runsOn: RunsOn, instances: readonly Candidate[]): OwnHost | undefined {
   if (runsOn.kind === 'none') return undefined;
   if (runsOn.kind === 'member') return { member: runsOn.name };
   const instance = instances.find(({ project, name }) => project === runsOn.project && name === runsOn.name);

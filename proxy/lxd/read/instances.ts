@@ -148,13 +148,21 @@ const volatileConfig = z.unknown().transform((config) => ({
   leases: Object.entries(Object(config)).flatMap(([key, value]) =>
     OVN_ADDRESSES_KEY.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
   ),
-  macs: Object.entries(Object(config)).flatMap(([key, value]) =>
-    MAC_KEY.test(key) ? option.parse(value) : [],
-  ),
+  all: Object(config),
   origin: option.parse(Object(config)[ORIGIN_KEY]),
   power: option.parse(Object(config)[POWER_KEY]),
   group: option.parse(Object(config)[GROUP_KEY]),
 }));
+
+/** Returns the generated and the configured MAC addresses of an instance, in lowercase. */
+export function macsOf(config: object, all: readonly { hwaddr?: string }[]): string[] {
+  const generated = Object.entries(config).flatMap(([key, value]) =>
+    MAC_KEY.test(key) ? option.parse(value) : [],
+  );
+  return distinctNames(
+    [...generated, ...all.map(({ hwaddr = '' }) => hwaddr)].map((mac) => mac.toLowerCase()),
+  );
+}
 
 const InstanceSchema = z
   .object({
@@ -187,9 +195,7 @@ const InstanceSchema = z
       const all = new Set([...expanded_devices.flatMap(addressesOf), ...leases]);
       const pools = distinctNames(expanded_devices.map(poolOf));
       const networks = distinctNames(expanded_devices.map(networkOf));
-      const macs = distinctNames(
-        [...config.macs, ...expanded_devices.map(({ hwaddr }) => hwaddr)].map((mac) => mac.toLowerCase()),
-      );
+      const macs = macsOf(config.all, expanded_devices);
       const placement = placementOf(expanded_devices, expanded_config, config.group);
       return {
         ...instance,

@@ -5,16 +5,17 @@ import { buildPlan } from './checks/plan.ts';
 import { movesOwnInstance } from './own-move.ts';
 import { type RollingRun, newRun } from './run.ts';
 
-async function startInInstance(evacuate: string) {
+async function startInInstance(evacuate: string, reader: 'admin' | 'restricted' = 'admin') {
   const runsOn = { kind: 'instance', project: 'default', name: 'monitor' } as const;
-  const { sim, cluster } = await startCluster({ reader: 'admin', monitoring: { runsOn } });
+  const { sim, cluster } = await startCluster({ reader, monitoring: { runsOn } });
   await sim.control.createInstance({
     name: 'monitor',
     member: 'node-3',
     status: 'Running',
     config: { 'cluster.evacuate': evacuate },
   });
-  await waitFor(async () => expect(cluster.view().snapshot.cluster.ownHost?.member).toBe('node-3'));
+  if (reader === 'admin')
+    await waitFor(async () => expect(cluster.view().snapshot.cluster.ownHost?.member).toBe('node-3'));
   const plan = await buildPlan(cluster, ['node-2', 'node-3'], Date.now);
   return { cluster, members: plan.ok ? plan.value.members : [] };
 }
@@ -29,13 +30,16 @@ function runAt(name: string, step: 'evacuating' | 'ready' | 'restoring'): Rollin
   return { ...run, members: run.members.map((member) => ({ ...member, step })) };
 }
 
-it('fails a gate for the member whose evacuation would stop Rollcall', async () => {
-  const { members } = await startInInstance('stop');
-  expect(members.map(({ gates }) => gates.find(({ id }) => id === 'rollcall')?.state)).toEqual([
-    undefined,
-    'failed',
-  ]);
-});
+it.each(['admin', 'restricted'] as const)(
+  'fails a gate if Rollcall would stop (%s reader)',
+  async (reader) => {
+    const { members } = await startInInstance('stop', reader);
+    expect(members.map(({ gates }) => gates.find(({ id }) => id === 'rollcall')?.state)).toEqual([
+      undefined,
+      'failed',
+    ]);
+  },
+);
 
 it('warns about the move of its instance, and expects a copy only during that step', async () => {
   const { cluster, members } = await startInInstance('migrate');

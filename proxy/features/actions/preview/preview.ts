@@ -4,6 +4,7 @@ import { withMembers } from '../../../cluster/state/snapshot.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
 import { productName } from '../../../domain/members/member-status.ts';
 import { isStandalone } from '../../../domain/members/standalone.ts';
+import { macsOf } from '../../../lxd/read/instances.ts';
 import { type Result, err, ok } from '../../../util/result.ts';
 import type { Action, ActionPreview } from '../../../wire/action.ts';
 import type { ClusterSnapshot, Failure } from '../../../wire/snapshot.ts';
@@ -69,10 +70,11 @@ export async function assessAction(
   const listed = withMembers(polled, members.value, polled.cluster.answeringMember, now());
   const snapshot = withUnavailable(listed, polled);
   const isEdit = action.kind === 'edit-member' || action.kind === 'edit-group';
-  const [context, current] = await Promise.all([
+  const [read, current] = await Promise.all([
     readContext(acting, action, { snapshot, server, nowMs: now() }, otherMembers),
     isEdit ? readCurrentSettings(acting, action, server) : ok(null),
   ]);
+  const context = withOwnHost(read, cluster);
   const { preview, ...assessment } = assess(action, context);
   if (!current.ok && preview.refusal === null)
     return refused(`The current settings could not be read: ${current.error.message}`);
@@ -81,6 +83,22 @@ export async function assessAction(
     context,
     preview: { ...preview, fixed, current: current.ok ? current.value : null },
   });
+}
+
+/** The certificate for actions may see Rollcall's instance where the one for monitoring does not. */
+function withOwnHost(context: Context, cluster: Cluster): Context {
+  const { snapshot, state } = context;
+  if (snapshot.cluster.ownHost !== undefined) return context;
+  const ownHost = cluster.findOwnHost(
+    snapshot,
+    state.instances.map((each) => ({
+      ...each,
+      macs: macsOf(each.config, Object.values(each.expanded_devices)),
+    })),
+  );
+  return ownHost === undefined
+    ? context
+    : { ...context, snapshot: { ...snapshot, cluster: { ...snapshot.cluster, ownHost } } };
 }
 
 /** A new member list does not include the unavailable pools and networks, which are polled separately. */

@@ -72,6 +72,9 @@ export async function surveyCluster(
     return { members, refusal, failure: assessed.ok ? null : assessed.error, assessMember };
   }
   const context = withProbes(read, failures);
+  // Unless polling sees the instance, its moved data directory looks like a restored backup.
+  const afterward =
+    polled.cluster.ownHost === undefined ? 'You may then have to resume the run.' : 'The run then continues.';
   return {
     members,
     refusal: null,
@@ -92,7 +95,7 @@ export async function surveyCluster(
         gates: [incident(name), ...predicted, ...checks],
         evacuation: { ...assessment.preview, fixed: assessed.value.preview.fixed },
         ...(assessment.ownHost?.weight === 'warning' && {
-          warning: `${assessment.ownHost.text} The run then continues.`,
+          warning: `${assessment.ownHost.text} ${afterward}`,
         }),
       };
     },
