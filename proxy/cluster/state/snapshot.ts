@@ -132,10 +132,14 @@ export function withMembers(
   const members = listed.map((member): Member => {
     const known = predecessor(member);
     const since = { atMs: nowMs, witnessed };
+    const probe = known?.url === member.url ? known.probe : unprobed(nowMs);
+    // A member that went Offline while Rollcall was stopped cannot be assumed to have responded throughout.
+    const hasFailedUnseen =
+      list.status === 'pending' && member.status === 'Offline' && known?.status === 'Online';
     return {
       ...member,
       statusSince: known !== undefined && known.status === member.status ? known.statusSince : since,
-      probe: known?.url === member.url ? known.probe : unprobed(nowMs),
+      probe: hasFailedUnseen && probe.state === 'answering' ? { ...probe, since } : probe,
       vitals: known?.vitals ?? NO_METRICS,
       ...(known !== undefined &&
         isHealed(known, member.status, snapshot.operations) && { evacuatedBy: 'cluster' }),

@@ -85,12 +85,22 @@ export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
  */
 export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
 
+/** After a restart, the member list can arrive while the probe result is still the one from history. */
+const awaitsFirstProbe = ({ state, observedAtMs }: Probe, frame: SnapshotFrame, nowMs: number): boolean =>
+  state === 'answering' &&
+  (observedAtMs ?? 0) < frame.watchedSinceMs &&
+  frame.parts.members.status !== 'pending' &&
+  isProbeFresh({ observedAtMs: frame.watchedSinceMs }, frame, nowMs);
+
 export function probeStatusOf(probe: Probe, frame: SnapshotFrame, nowMs: number): ProbeStatus {
   const noRoute = hasNoRoute(probe);
   const pending = probe.state === 'pending';
   // A probe that has been pending for too long is treated as stale.
   const dated = pending && !noRoute ? { observedAtMs: probe.since.atMs } : probe;
-  if (!isProbeFresh(dated, frame, nowMs)) return { state: 'unknown', word: 'unknown' };
+  if (!isProbeFresh(dated, frame, nowMs))
+    return awaitsFirstProbe(probe, frame, nowMs)
+      ? { state: 'pending', word: 'not probed yet' }
+      : { state: 'unknown', word: 'unknown' };
   if (noRoute) return { state: 'pending', word: 'no route from here' };
   if (pending) return { state: 'pending', word: 'not probed yet' };
   if (probe.state === 'answering')

@@ -5,7 +5,14 @@ import { createInstances } from '../../../cluster/state/instances.ts';
 import { detectMissedHealing } from '../../../cluster/state/missed-healing.ts';
 import { createRebootTracker } from '../../../cluster/state/reboot-tracker.ts';
 import { availability } from '../../../domain/summary/availability.ts';
-import { NOW_MS, instance, vitals } from '../../../domain/testing/snapshots.ts';
+import {
+  NOW_MS,
+  answering,
+  instance,
+  online,
+  snapshotOf,
+  vitals,
+} from '../../../domain/testing/snapshots.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 
@@ -100,6 +107,17 @@ describe('a reboot that Rollcall observes', () => {
 });
 
 describe('a data gap', () => {
+  test.each([
+    [500, false],
+    [60_000, true],
+  ])('leaves time for the first probe (%i ms, stale: %s)', (runningMs, isStale) => {
+    const members = [online('node-1'), online('node-2', [], { probe: answering({ ageMs: 90_000 }) })];
+    const snapshot = snapshotOf({ members, watchedSinceMs: NOW_MS - runningMs });
+    expect(trackProblems(snapshot, snapshot).problems?.some(({ code }) => code === 'probe-stale')).toBe(
+      isStale,
+    );
+  });
+
   test.each([true, false])('is no incident without a reboot (killed: %s)', (wasKilled) => {
     const hosts = new Hosts();
     expect(hosts.gap(wasKilled)).toEqual([]);
