@@ -1,5 +1,6 @@
 /** The contract between a run and the checker, which sees only what users see. */
 import type { AlertMessage } from '../../proxy/wire/alerts.ts';
+import type { MaintenancePlan } from '../../proxy/wire/maintenance-run.ts';
 import type { Scenario, Step } from './scenario.ts';
 import type { Truth } from './truth.ts';
 
@@ -19,6 +20,8 @@ export type RunLog = {
   steps: { step: Step; fromMs: number; toMs: number | null }[];
   /** What the webhook received. It subscribes to every kind of message. */
   messages: { receivedAtMs: number; message: AlertMessage }[];
+  /** What the operator saw before starting each maintenance run. */
+  plans: MaintenancePlan[];
   repairedAtMs: number;
 };
 

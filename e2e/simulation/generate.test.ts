@@ -24,3 +24,9 @@ it('uses only the permitted members and kinds of step', () => {
   );
   expect(JSON.stringify(scenarios)).not.toMatch(/node-[3-7]|remote/);
 });
+
+it('runs Rollcall on a member or in an instance without changing the schedule', () => {
+  const inside = seeds.map((seed) => scenarioOf(seed)).filter(({ setup }) => setup.runsOn !== undefined);
+  expect(new Set(inside.map(({ setup }) => setup.runsOn?.includes('/')))).toEqual(new Set([true, false]));
+  for (const { seed, steps } of inside) expect(steps).toEqual(scenarioOf(seed, { setup: {} }).steps);
+});

@@ -2,7 +2,11 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { IncidentsResponse } from '../../proxy/wire/incident.ts';
-import { type MaintenanceCommand, MaintenanceRuns } from '../../proxy/wire/maintenance-run.ts';
+import {
+  type MaintenanceCommand,
+  MaintenancePlan,
+  MaintenanceRuns,
+} from '../../proxy/wire/maintenance-run.ts';
 import { type Api, CLUSTER } from './checker.ts';
 import type { DashboardStep } from './scenario.ts';
 
@@ -30,6 +34,15 @@ export async function acknowledge(api: Api): Promise<boolean> {
   const { status, text } = await api('/api/incidents?state=open');
   const [open] = status === 200 ? IncidentsResponse.parse(JSON.parse(text)).items : [];
   return open !== undefined && post(api, `/api/incidents/${encodeURIComponent(open.id)}/acknowledge`, {});
+}
+
+/** Returns null if Rollcall rejects the request. */
+export async function planMaintenance(
+  api: Api,
+  { members }: StepOf<'maintenance'>,
+): Promise<MaintenancePlan | null> {
+  const { status, text } = await api(`${MAINTENANCE}/plan`, { method: 'POST', body: { members } });
+  return status === 200 ? MaintenancePlan.parse(JSON.parse(text)) : null;
 }
 
 /** Returns the ID of the run, or null if Rollcall rejects it. */

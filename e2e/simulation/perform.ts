@@ -1,7 +1,7 @@
 /** Performs the steps of a scenario and logs those that were possible. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RunLog } from './checker.ts';
-import { acknowledge, attendMaintenance, silence, startMaintenance } from './operator.ts';
+import { acknowledge, attendMaintenance, planMaintenance, silence, startMaintenance } from './operator.ts';
 import type { Rollcall } from './rollcall.ts';
 import type { Step } from './scenario.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -41,6 +41,8 @@ async function begin(step: Step, context: RunContext): Promise<Finish | null> {
   if (step.kind === 'silence') return (await silence(api, step)) ? NOTHING : null;
   if (step.kind === 'acknowledge') return (await acknowledge(api)) ? NOTHING : null;
   if (step.kind === 'maintenance') {
+    const plan = cluster.truth().ownHost && (await planMaintenance(api, step));
+    if (plan?.refusal === null) context.log.plans.push(plan);
     const id = await startMaintenance(api, step);
     const reboot = (member: string): Promise<boolean> => {
       const atS = Math.round((Date.now() - startedAtMs) / 1000);

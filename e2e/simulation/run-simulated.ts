@@ -1,3 +1,4 @@
+import os from 'node:os';
 import { startSim } from '../../proxy/sim/sim.ts';
 import { type RunResult, runScenario } from './run.ts';
 import type { Scenario } from './scenario.ts';
@@ -10,6 +11,8 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
     const client = { admin, viewer, projects, restricted }[scenario.setup.access];
     const actions = await sim.addAdmin('rollcall-actions');
     const cluster = await prepareCluster(sim, scenario.setup);
+    // Rollcall reads the uptime of its own machine if the server reports none.
+    os.uptime = () => (Date.now() - (cluster.truth().ownHost?.bootedAtMs ?? 0)) / 1000;
     return await runScenario(scenario, cluster, { endpoints, serverCertPem, client, actions });
   } finally {
     await sim.close();

@@ -27,7 +27,7 @@ export async function runScenario(
   cluster: TestedCluster,
   connection: Connection,
 ): Promise<RunResult> {
-  const log: RunLog = { steps: [], messages: [], repairedAtMs: Infinity };
+  const log: RunLog = { steps: [], messages: [], plans: [], repairedAtMs: Infinity };
   const receiver = { isUp: true };
   const webhook = await startReceiver(
     log.messages,

@@ -37,7 +37,7 @@ export class Runner {
           { invariant: RUN_COMPLETES, applied: 1, violations: [{ atMs: 0, message: inspect(error) }] },
         ],
         timeline: [],
-        log: { steps: [], messages: [], repairedAtMs: 0 },
+        log: { steps: [], messages: [], plans: [], repairedAtMs: 0 },
         startedAtMs: 0,
         endedAtMs: 0,
       };

@@ -3,11 +3,14 @@ import type { AlertsResponse } from '../../../proxy/wire/alerts.ts';
 import type { CreateChecker, InvariantResult, Violation } from '../checker.ts';
 import type { Evidence, Invariant } from './evidence.ts';
 import { adviceIsSafe } from './invariants/advice-is-safe.ts';
+import { cutOffBlamesNobody } from './invariants/cut-off-blames-nobody.ts';
 import { everyNotificationArrives } from './invariants/every-notification-arrives.ts';
 import { everythingRecovers } from './invariants/everything-recovers.ts';
+import { maintenanceSparesRollcall } from './invariants/maintenance-spares-rollcall.ts';
 import { noFalseAlarm } from './invariants/no-false-alarm.ts';
 import { noFalseGreen } from './invariants/no-false-green.ts';
 import { oneOutageIsOneIncident } from './invariants/one-outage-one-incident.ts';
+import { rebootsAreReported } from './invariants/reboots-are-reported.ts';
 import { resolvedMeansRecovered } from './invariants/resolved-means-recovered.ts';
 import { viewsAgree } from './invariants/views-agree.ts';
 import type { Frame } from './observability.ts';
@@ -25,6 +28,9 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'every-notification-arrives': everyNotificationArrives,
   'views-agree': viewsAgree,
   'advice-is-safe': adviceIsSafe,
+  'reboots-are-reported': rebootsAreReported,
+  'cut-off-blames-nobody': cutOffBlamesNobody,
+  'maintenance-spares-rollcall': maintenanceSparesRollcall,
   'everything-recovers': everythingRecovers,
 };
 

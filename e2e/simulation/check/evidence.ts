@@ -79,3 +79,12 @@ export function alertDueMs(
 
 export const isFlapping = ({ problems }: RecordedIncident): boolean =>
   problems.some(({ flaps }) => flaps !== undefined);
+
+export const isSilenced = ({ steps }: RunLog, { member }: Pick<Outage, 'member'>, atMs: number): boolean =>
+  steps.some(
+    ({ step, fromMs }) =>
+      step.kind === 'silence' &&
+      (step.member === null || step.member === member) &&
+      atMs >= fromMs &&
+      atMs <= fromMs + step.forS * 1000,
+  );

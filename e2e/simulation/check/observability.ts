@@ -18,6 +18,8 @@ export const isInService = (member: MemberTruth): boolean => member.isDaemonUp &
 
 export const isHealthy = (member: MemberTruth): boolean => isInService(member) && !member.isBlocked;
 
+export const isHostDown = (frame: Frame, name: string): boolean => memberIn(frame, name)?.isHostUp === false;
+
 export const isVisible = ({ access }: Setup, { project }: { project: string }): boolean =>
   access !== 'restricted' && (access !== 'projects' || project === 'default');
 

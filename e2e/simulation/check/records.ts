@@ -30,6 +30,12 @@ export const spanOf = ({ startedAtMs, endedAtMs }: RecordedProblem | RecordedInc
   toMs: endedAtMs ?? Infinity,
 });
 
+/** The downtime that the availability counts for a member, or for the cluster if `member` is null. */
+export function downtimeMs({ ranges: [day] }: Uptime, member: string | null): number {
+  const share = member === null ? day?.cluster : day?.members[member];
+  return (1 - (share?.up ?? 1)) * (share?.recorded ?? 0) * 86_400_000;
+}
+
 const iso = (ms: number): string => new Date(ms).toISOString();
 
 /** Selects both ends of each period with one verdict, one view away from the change. */

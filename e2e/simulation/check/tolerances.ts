@@ -14,6 +14,8 @@ export const SERVER_STATUS_MS = 30_000 + FRESH_MS;
 export const ELECTION_MS = 60_000;
 /** incidents.md, Problems: elections and role changes can follow an outage for a minute. */
 export const AFTERMATH_MS = 60_000;
+/** The data gap of a killed process starts with its last record. */
+export const LAST_RECORD_MS = 10_000 + POLL_MS;
 
 /** instances.md, Problems: `instance-stopped`. */
 export const INSTANCE_EVENT_MS = 2000 + FRESH_MS;

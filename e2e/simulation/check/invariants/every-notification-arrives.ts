@@ -1,6 +1,5 @@
-import type { RunLog } from '../../checker.ts';
-import { type Assert, type Evidence, alertDueMs, describes, isFlapping } from '../evidence.ts';
-import { type Outage, tagOf } from '../outages.ts';
+import { type Assert, type Evidence, alertDueMs, describes, isFlapping, isSilenced } from '../evidence.ts';
+import { tagOf } from '../outages.ts';
 import { spanOf } from '../records.ts';
 import { overlaps } from '../spans.ts';
 
@@ -39,12 +38,3 @@ export function everyNotificationArrives(evidence: Evidence, assert: Assert): vo
     }
   }
 }
-
-const isSilenced = ({ steps }: RunLog, { member }: Outage, atMs: number): boolean =>
-  steps.some(
-    ({ step, fromMs }) =>
-      step.kind === 'silence' &&
-      (step.member === null || step.member === member) &&
-      atMs >= fromMs &&
-      atMs <= fromMs + step.forS * 1000,
-  );

@@ -1,8 +1,8 @@
 import { type Assert, type Evidence, isFlapping } from '../evidence.ts';
-import { receivesEvents } from '../observability.ts';
-import { spanOf } from '../records.ts';
-import { between, overlaps, seconds, spansWhere } from '../spans.ts';
-import { ALERT_MS, FRESH_MS, INSTANCE_EVENT_MS, TICK_MS } from '../tolerances.ts';
+import { type Frame, isHostDown, receivesEvents } from '../observability.ts';
+import { downtimeMs, spanOf } from '../records.ts';
+import { type Span, between, overlaps, seconds, spansWhere } from '../spans.ts';
+import { ALERT_MS, FRESH_MS, INSTANCE_EVENT_MS, LAST_RECORD_MS, TICK_MS } from '../tolerances.ts';
 import { type View, digestOf, isSameState, valuesOf } from '../views.ts';
 
 /** All views give the same subjects and times, and `?at=` returns what was shown live. */
@@ -84,8 +84,21 @@ function reportMatchesIncidents({ incidents, report }: Evidence, assert: Assert)
   }
 }
 
+/** problems.md, `cut-off`: these failed probes count only if an outage is confirmed later. */
+const unprovenMs = (frames: readonly Frame[], unreachable: readonly Span[]): number =>
+  unreachable
+    .map(({ fromMs, toMs }) => between(frames, fromMs, toMs))
+    .filter((part) => part.some(({ view }) => view?.verdict.reasons.some(({ code }) => code === 'cut-off')))
+    .flat().length * TICK_MS;
+
+/** problems.md, Reboots: a host that was down in a data gap can count from the last record to its boot. */
+const inferredMs = (frames: readonly Frame[], name: string): number =>
+  spansWhere(frames, ({ view }) => view === null).reduce((sum, { fromMs, toMs }) => {
+    const last = between(frames, fromMs, toMs).findLast((frame) => isHostDown(frame, name));
+    return last === undefined ? sum : sum + last.atMs - fromMs + LAST_RECORD_MS;
+  }, 0);
+
 function availabilityMatchesProbes({ frames, uptime, report }: Evidence, assert: Assert): void {
-  const [day] = uptime.ranges;
   const stops = report.trails.blind.filter(({ cause }) => cause !== 'unanswered');
   const recorded = frames.filter(
     ({ atMs }) => !stops.some((gap) => gap.fromMs <= atMs && atMs < (gap.toMs ?? Infinity)),
@@ -100,15 +113,13 @@ function availabilityMatchesProbes({ frames, uptime, report }: Evidence, assert:
     );
     const spans = spansWhere(frames, (frame) => down.has(frame));
     const liveMs = spans.reduce((sum, { fromMs, toMs }) => sum + Math.min(toMs, uptime.nowMs) - fromMs, 0);
-    const share = day?.members[name];
-    const downMs = (1 - (share?.up ?? 1)) * (share?.recorded ?? 0) * 86_400_000;
-    const detail = `${name} was unreachable for ${seconds(liveMs)} live, and ${seconds(downMs)} in its availability`;
-    assert(
-      Math.abs(downMs - liveMs) <= FRESH_MS * Math.max(1, spans.length),
-      'availability',
-      uptime.nowMs,
-      detail,
+    const downMs = downtimeMs(uptime, name);
+    const errorMs = Math.max(
+      liveMs - unprovenMs(frames, spans) - downMs,
+      downMs - liveMs - inferredMs(frames, name),
     );
+    const detail = `${name} was unreachable for ${seconds(liveMs)} live, and ${seconds(downMs)} in its availability`;
+    assert(errorMs <= FRESH_MS * Math.max(1, spans.length), 'availability', uptime.nowMs, detail);
   }
 }
 

@@ -1,0 +1,105 @@
+import { type Assert, type Evidence, isSilenced } from '../evidence.ts';
+import { type Frame, canReadMember, isHealthy, isHostDown, isVisible, memberIn } from '../observability.ts';
+import { type RecordedProblem, downtimeMs, spanOf } from '../records.ts';
+import { type Span, between, endOfWait, overlaps, seconds, spansWhere } from '../spans.ts';
+import {
+  AFTERMATH_MS,
+  ALERT_MS,
+  FRESH_MS,
+  LAST_RECORD_MS,
+  SERVER_STATUS_MS,
+  TICK_MS,
+} from '../tolerances.ts';
+
+/** From the failure of a host to its boot. `before` is the last frame in which it was up. */
+type Reboot = Span & { member: string; before: Frame };
+
+/** An unplanned reboot is recorded and notified, even if it was short or took Rollcall with it. */
+export function rebootsAreReported(evidence: Evidence, assert: Assert): void {
+  const { frames, incidents, log } = evidence;
+  for (const reboot of detectableReboots(evidence)) {
+    const { member, fromMs, toMs, before } = reboot;
+    const span = { fromMs, toMs: toMs + FRESH_MS };
+    const isAbout = (problem: RecordedProblem): boolean =>
+      (problem.subject.name === member || problem.subject.kind === 'cluster') &&
+      overlaps(spanOf(problem), span);
+    const ids = incidents.filter(({ problems }) => problems.some(isAbout)).map(({ id }) => id);
+    assert(ids.length > 0, 'no-incident', toMs, `no incident has the reboot of ${member}`);
+    if (ids.length === 0) continue;
+    if (!between(frames, fromMs, toMs + AFTERMATH_MS).some(({ atMs }) => isSilenced(log, reboot, atMs))) {
+      const isNotified = log.messages.some(({ message }) => ids.includes(message.incident?.id ?? ''));
+      assert(isNotified, 'not-notified', toMs, `no message about the reboot of ${member}`);
+    }
+    const { ownHost } = frames.find(({ atMs }) => atMs === fromMs)?.truth ?? {};
+    if (ownHost?.member === member && ownHost.stopped === 'abruptly' && before.view !== null)
+      powerLossIsMeasured(evidence, reboot, assert);
+    else if (log.steps.length === 1 && toMs - fromMs < ALERT_MS - 2 * FRESH_MS)
+      isNotifiedOnce(evidence, reboot, assert);
+  }
+  for (const problem of incidents.flatMap(({ problems }) => problems)) {
+    if (problem.cause !== 'rebooted') continue;
+    const { fromMs, toMs } = spanOf(problem);
+    const name = problem.subject.name ?? '';
+    const wasDown = between(frames, fromMs - FRESH_MS, toMs + TICK_MS).some((frame) =>
+      isHostDown(frame, name),
+    );
+    assert(wasDown, 'false-reboot', fromMs, `${name} did not reboot`);
+  }
+}
+
+/** problems.md, Reboots. An uptime shows only the latest boot, so it must be read before the next one. */
+function detectableReboots({ setup, frames }: Evidence): Reboot[] {
+  const members = frames.at(-1)?.truth.members.map(({ name }) => name) ?? [];
+  return members
+    .filter((member) => setup.version !== 'lxd-5.0' || member === setup.runsOn)
+    .flatMap((member) =>
+      spansWhere(frames, (frame) => isHostDown(frame, member)).flatMap((span, index, spans) => {
+        const before = frames.findLast(({ atMs }) => atMs < span.fromMs);
+        const after = between(frames, span.toMs, spans[index + 1]?.fromMs ?? Infinity);
+        const readAtMs = endOfWait(after, (frame) =>
+          canReadMember(frame, member) ? SERVER_STATUS_MS : null,
+        );
+        const isUnplanned = before !== undefined && memberIn(before, member)?.evacuation === 'none';
+        return isUnplanned && readAtMs < Infinity ? { ...span, member, before } : [];
+      }),
+    );
+}
+
+/** The data gap and the uptimes give the length of the outage, for the host and for the whole cluster. */
+function powerLossIsMeasured({ frames, incidents, uptime }: Evidence, reboot: Reboot, assert: Assert): void {
+  const { member, fromMs, toMs, before } = reboot;
+  // Otherwise the outage continues an earlier one, or Rollcall has moved and observes the rest of it.
+  const down = between(frames, fromMs, toMs);
+  if (!before.truth.members.every(isHealthy) || down.some(({ view }) => view !== null)) return;
+  const problems = incidents.flatMap((incident) => incident.problems);
+  const check = (cause: string, name: string | null, endMs: number): void => {
+    const isBounded = problems.some(
+      (problem) =>
+        problem.cause === cause &&
+        (name === null || problem.subject.name === name) &&
+        Math.abs(problem.startedAtMs - fromMs) <= LAST_RECORD_MS &&
+        (problem.endedAfterMs ?? Infinity) <= endMs + FRESH_MS &&
+        spanOf(problem).toMs >= endMs - FRESH_MS,
+    );
+    const outage = `${name ?? 'the cluster'} had no power for ${seconds(endMs - fromMs)}`;
+    assert(isBounded, `bounds/${cause}`, toMs, `${outage}, and no problem has these bounds`);
+    const countedMs = downtimeMs(uptime, name);
+    const detail = `${outage}, and its availability counts ${seconds(countedMs)}`;
+    assert(countedMs >= endMs - fromMs - FRESH_MS, `availability/${cause}`, toMs, detail);
+  };
+  check('rebooted', member, toMs);
+  const hasUptimes = before.view?.snapshot.rings.state.status === 'ok';
+  const isTotal = down.every(({ truth }) => truth.members.every(({ isHostUp }) => !isHostUp));
+  if (hasUptimes && isTotal && before.truth.members.length > 1) check('cluster-down', null, toMs);
+}
+
+/** Applies to a short reboot without other faults, whose messages could not be told apart from its own. */
+function isNotifiedOnce({ setup, log }: Evidence, { member, toMs }: Reboot, assert: Assert): void {
+  const starts = log.messages.filter(({ message }) => message.kind !== 'ended');
+  assert(starts.length === 1, 'not-once', toMs, `${starts.length} messages about the reboot of ${member}`);
+  for (const instance of setup.instances) {
+    if (instance.member !== member || instance.autostart === false || !isVisible(setup, instance)) continue;
+    const isListed = starts.some(({ message }) => message.text.includes(instance.id));
+    assert(isListed, 'instance-omitted', toMs, `the message omits the restart of ${instance.id}`);
+  }
+}
