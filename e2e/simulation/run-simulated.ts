@@ -1,20 +1,34 @@
 import os from 'node:os';
-import { startSim } from '../../proxy/sim/sim.ts';
+import { type Sim, startSim } from '../../proxy/sim/sim.ts';
 import { type RunResult, runScenario } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import { prepareCluster, simOptionsOf } from './simulated/cluster.ts';
+import { dropPacketsTo } from './virtual/network.ts';
+
+/** Inside the cluster, it matters that a frozen daemon accepts connections and an unreachable host does not. */
+function isUnreachable({ endpoints, control }: Sim, port: number): boolean {
+  const index = endpoints.findIndex((url) => url.endsWith(`:${port}`));
+  const member = control.state().world.find(`node-${index + 1}`);
+  return member !== undefined && (member.isHostOff || member.isPathBlocked);
+}
 
 export async function runSimulated(scenario: Scenario): Promise<RunResult> {
   const sim = await startSim(simOptionsOf(scenario));
+  const { uptime } = os;
   try {
     const { endpoints, serverCertPem, admin, viewer, restricted, restrictedWithProjects: projects } = sim;
     const client = { admin, viewer, projects, restricted }[scenario.setup.access];
     const actions = await sim.addAdmin('rollcall-actions');
     const cluster = await prepareCluster(sim, scenario.setup);
     // Rollcall reads the uptime of its own machine if the server reports none.
-    os.uptime = () => (Date.now() - (cluster.truth().ownHost?.bootedAtMs ?? 0)) / 1000;
+    os.uptime = () => {
+      const host = cluster.truth().ownHost;
+      return host ? (Date.now() - host.bootedAtMs) / 1000 : uptime();
+    };
+    if (scenario.setup.runsOn !== undefined) dropPacketsTo((port) => isUnreachable(sim, port));
     return await runScenario(scenario, cluster, { endpoints, serverCertPem, client, actions });
   } finally {
+    os.uptime = uptime;
     await sim.close();
   }
 }

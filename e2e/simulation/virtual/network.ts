@@ -10,6 +10,7 @@ import type { Scheduler } from './scheduler.ts';
 import { LATENCY_MS, MemorySocket, type OnRead } from './socket.ts';
 
 const FIRST_PORT = 20_000;
+const SYN_RETRY_MS = 1000;
 
 type Context = { certificate: X509Certificate | undefined };
 type ConnectOptions = { host: string; port: number | string; onread?: OnRead; secureContext?: Context };
@@ -21,6 +22,13 @@ const contextOf = ({ cert }: { cert?: string }): Context => ({
   certificate: cert === undefined ? undefined : new X509Certificate(cert),
 });
 
+let isDropped: ((port: number) => boolean) | undefined;
+
+/** Connections to these ports hang before the TCP handshake, which a real listener cannot simulate. */
+export function dropPacketsTo(test: (port: number) => boolean): void {
+  isDropped = test;
+}
+
 /** Returns a function that resets the network. */
 export function installNetwork(scheduler: Scheduler): () => void {
   const listeners = new Map<EventEmitter, net.AddressInfo>();
@@ -29,8 +37,12 @@ export function installNetwork(scheduler: Scheduler): () => void {
   const connect = ({ host, port, onread }: ConnectOptions): MemorySocket => {
     const client = new MemorySocket(scheduler, nextPort++, onread);
     client.connecting = true;
-    scheduler.add(LATENCY_MS, () => {
+    const attempt = (): void => {
       if (client.destroyed) return;
+      if (isDropped?.(Number(port))) {
+        scheduler.add(SYN_RETRY_MS, attempt);
+        return;
+      }
       const [server] = [...listeners].find(([, at]) => at.address === host && at.port === Number(port)) ?? [];
       if (server === undefined) {
         client.destroy(systemError('connect', 'ECONNREFUSED', `${host}:${port}`));
@@ -41,7 +53,8 @@ export function installNetwork(scheduler: Scheduler): () => void {
       client.connecting = false;
       server.emit('connection', client.peer);
       client.emit('connect');
-    });
+    };
+    scheduler.add(LATENCY_MS, attempt);
     return client;
   };
 
@@ -64,6 +77,7 @@ export function installNetwork(scheduler: Scheduler): () => void {
   });
   installTls(scheduler, connect);
   return () => {
+    isDropped = undefined;
     listeners.clear();
     nextPort = FIRST_PORT;
   };
