@@ -33,8 +33,10 @@ export function assess(action: Action, context: Context): Assessment {
           ...effectsOfPlan(plan, context.state, action.kind === 'change-instances'),
           ...operationsOnInstances(plan, context),
         ];
-  const ownHost = refusal === null ? ownHostEffect(action, plan, context) : null;
-  const effects = [...(ownHost ? [ownHost] : []), ...own, ...planned].toSorted(
+  // A maintenance run can outlast a refusal, and a member's warning needs no prediction.
+  const isPredictable = refusal === null || context.snapshot.cluster.ownHost?.instance === undefined;
+  const ownHost = isPredictable ? ownHostEffect(action, plan, context) : null;
+  const effects = [...(ownHost && refusal === null ? [ownHost] : []), ...own, ...planned].toSorted(
     (a, b) => WEIGHTS.indexOf(a.weight) - WEIGHTS.indexOf(b.weight),
   );
   const needsConfirmation =
