@@ -52,7 +52,11 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
     return isResponding ? 'recovering' : 'unobserved';
   if (!isResponding) return condition === 'up' && hasNoRoute(probe) ? RECOVERED : 'unobserved';
   // The outage ended with the first response, unless the member stayed Offline for longer than a heartbeat.
-  if (awaitsHeartbeat(probe, statusSince.atMs)) return { outcome: 'recovered', at: probe.since };
+  if (awaitsHeartbeat(probe, statusSince.atMs)) {
+    // After a data gap, the first response can precede the status that revealed the outage.
+    const wasOver = state === 'recovering' && since !== undefined && since.atMs > probe.since.atMs;
+    return { outcome: 'recovered', at: wasOver ? since : probe.since };
+  }
   // Healing hides the status of a partitioned member, which responds to probes throughout.
   if (member.evacuatedBy !== undefined) return 'unobserved';
   return {

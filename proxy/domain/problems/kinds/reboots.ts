@@ -17,14 +17,18 @@ const retrospective: Pick<ProblemKind, 'detect' | 'recovery' | 'notifies' | 'sen
   sentence: () => null,
 };
 
-function findClusterOutage({ snapshot: { members, reboots = [] } }: Situation): PastFinding[] {
+function findClusterOutage({
+  snapshot: { members, watchedSinceMs, reboots = [] },
+}: Situation): PastFinding[] {
   const together = reboots.filter(({ isWithRollcall }) => isWithRollcall);
   if (together.every(({ isPlanned }) => isPlanned)) return [];
   const voters = members.filter(({ roles }) => isVoter(roles));
   const down = together.filter(({ member }) => voters.some(({ server_name }) => server_name === member));
+  // A member that was seen to fail after the data gap did not go down in it.
   const survivors = voters.filter(
     ({ server_name, probe }) =>
-      probe.state !== 'silent' && down.every(({ member }) => member !== server_name),
+      (probe.state !== 'silent' || (probe.since.witnessed && probe.since.atMs > watchedSinceMs)) &&
+      down.every(({ member }) => member !== server_name),
   );
   // Quorum cannot have returned before this voter booted.
   const deciding = down.toSorted((a, b) => a.bootAtMs - b.bootAtMs)[
