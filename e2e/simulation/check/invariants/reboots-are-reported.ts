@@ -78,7 +78,7 @@ function powerLossIsMeasured({ frames, incidents, uptime }: Evidence, reboot: Re
         problem.cause === cause &&
         (name === null || problem.subject.name === name) &&
         Math.abs(problem.startedAtMs - fromMs) <= LAST_RECORD_MS &&
-        (problem.endedAfterMs ?? Infinity) <= endMs + FRESH_MS &&
+        (problem.endedAfterMs ?? spanOf(problem).toMs) <= endMs + FRESH_MS &&
         spanOf(problem).toMs >= endMs - FRESH_MS,
     );
     const outage = `${name ?? 'the cluster'} had no power for ${seconds(endMs - fromMs)}`;
