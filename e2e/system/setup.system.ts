@@ -70,7 +70,7 @@ for (const [label, software, program, access] of products) {
       );
     const read = (name: string): Promise<string> => readFile(join(cwd, name), 'utf8');
     const state = async (): Promise<string[]> =>
-      Promise.all([server.member.client(['query', '/1.0/certificates']), ...(await readdir(cwd)).map(read)]);
+      Promise.all([server.member.client(['config', 'trust', 'list']), ...(await readdir(cwd)).map(read)]);
 
     it.for([
       { options: ['--dry-run'], code: 0 },

@@ -1,6 +1,7 @@
 /** Plans the separate certificate for actions. */
 import { enrollActions } from '../../features/enroll/enroll-actions.ts';
 import { enrollActionsWithClient } from '../../features/enroll/enroll-with-client.ts';
+import { labelsWithResult } from '../../lxd/read/permissions.ts';
 import type { Change } from './changes.ts';
 import { type Setup, readOptionFile } from './context.ts';
 import { ask } from './dialog.ts';
@@ -31,14 +32,17 @@ export async function planActions(setup: Setup, target: Target): Promise<Change[
       description: 'Trust a separate certificate with write access, for actions',
       async apply() {
         const request = enrollRequest(setup, enrolled(setup, target).name);
-        const { mayMaintain } = orThrow(
+        const { mayMaintain, rights } = orThrow(
           await ('client' in source
             ? enrollActionsWithClient(source.client, request)
             : enrollActions({ ...request, token: source.token })),
         );
         if (mayMaintain) return 'Enabled actions.';
+        // A standalone server has no members to evacuate.
+        if (labelsWithResult('allowed', rights.writes).includes('instances'))
+          return 'Enabled actions on instances.';
         throw new SetupError(
-          'the actions certificate cannot evacuate members; run rollcall doctor for details',
+          'the actions certificate can change neither members nor instances; run rollcall doctor for details',
         );
       },
     },
