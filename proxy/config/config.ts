@@ -3,6 +3,7 @@ import type { Account } from '../auth/account.ts';
 import type { SessionLimits } from '../auth/session.ts';
 import type { OidcSettings } from '../auth/oidc/settings.ts';
 import type { HeaderAuthConfig } from '../auth/trusted-header.ts';
+import type { SensedCode } from '../domain/problems/sensed.ts';
 import type { PostgresLocation } from '../history/location/location.ts';
 import type { Retention } from '../history/store.ts';
 import type { Thresholds } from '../wire/thresholds.ts';
@@ -35,6 +36,8 @@ export type MonitoringConfig = {
   /** `PROJECT/NAME` patterns, with `*` and `?`, that widen or narrow the set of watched instances. */
   watch?: { include: string[]; exclude: string[] };
   thresholds?: Thresholds;
+  /** The kinds of problem that are turned off. */
+  ignore?: SensedCode[];
   uiUrl?: string;
   runsOn?: RunsOn;
   allowWriteAccess?: true;

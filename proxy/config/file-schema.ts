@@ -49,6 +49,7 @@ const ClusterSettings = z.strictObject({
   actions: ActionsSettings.optional(),
   metrics: z.strictObject({ clientCert: text, clientKey: text }).optional(),
   allowWriteAccess: text.optional(),
+  ignore: texts.optional(),
   uiUrl: text.optional(),
   runsOn: text.optional(),
   watch: z.strictObject({ include: texts.optional(), exclude: texts.optional() }).optional(),

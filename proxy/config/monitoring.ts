@@ -1,4 +1,5 @@
 /** Reads the options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
+import { SENSED_CODES, type SensedCode } from '../domain/problems/sensed.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../wire/thresholds.ts';
 import type { ClusterConfig, RunsOn } from './config.ts';
@@ -16,6 +17,7 @@ type LimitsSection = Section<{ notice?: string | undefined; degraded?: string | 
 export function readMonitoring(section: ClusterSection, files: Files): ClusterConfig['monitoring'] {
   const watch = section.section('watch');
   const thresholds = readThresholds(section);
+  const ignore = section.list('ignore', parseSensedCode);
   const uiUrl = section.read('uiUrl', parseUiUrl);
   const runsOn = section.read('runsOn', parseRunsOn);
   const allowWriteAccess = section.read('allowWriteAccess', parseBoolean);
@@ -27,6 +29,7 @@ export function readMonitoring(section: ClusterSection, files: Files): ClusterCo
       watch: { include: watch.list('include', parsePattern), exclude: watch.list('exclude', parsePattern) },
     }),
     ...(thresholds && { thresholds }),
+    ...(ignore.length > 0 && { ignore }),
     ...(uiUrl === undefined ? {} : { uiUrl }),
     ...(runsOn && { runsOn }),
     ...(allowWriteAccess === true ? { allowWriteAccess } : {}),
@@ -91,6 +94,16 @@ function parsePattern(text: string): Parsed<string> {
       'use NAME or PROJECT/NAME, such as shop/db-*',
     );
   return { ok: true, value: text.includes('/') ? text : `*/${text}` };
+}
+
+function parseSensedCode(text: string): Parsed<SensedCode> {
+  const code = SENSED_CODES.find((each) => each === text);
+  return code === undefined
+    ? invalid(
+        `${quote(text)} is not a problem that can be turned off`,
+        `use one of ${SENSED_CODES.join(', ')}`,
+      )
+    : { ok: true, value: code };
 }
 
 /** The servers reserve the member name `none`, and reject names with a slash. */

@@ -31,6 +31,8 @@ import { detectAccessChange, detectSilentProject } from './access-change.ts';
 import { withUsagePoll } from './usage-poll.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
 import { withMonitoring } from '../state/monitoring.ts';
+import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
+import { type Sensors, readSensors } from '../sensors/sensor.ts';
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -45,7 +47,7 @@ export type ClusterPollingDeps = {
   /** Expiry times of the configured certificates, in Unix ms. Null if unknown. */
   validity(): ClusterSnapshot['certificates'];
   /** Publishes a snapshot with the events received since the previous call, oldest first. */
-  publish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
+  publish(snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]): void;
   recording(): Recording;
   /** Actions that were started from Rollcall. */
   runs?: () => readonly ActionRun[];
@@ -152,7 +154,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       const published = availabilityPoll.markUnchecked(
         instanceMonitor.apply(conditions.apply(polled, received)),
       );
-      deps.publish(withReboots(published), received);
+      const readings = readSensors(sensors, published, deps.monitoring?.());
+      deps.publish({ ...withReboots(published), readings }, received);
       availabilityPoll.onPublish(published, received);
       clusterPolls.onPublish(published);
       checkAccess(published);
@@ -242,6 +245,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       events.retryNow();
     },
   });
+
+  const sensors: Sensors = {};
 
   publisher.publish();
   scheduler.start();

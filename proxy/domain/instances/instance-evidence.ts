@@ -2,6 +2,7 @@
 import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
 import type { Reboot } from '../members/reboot.ts';
+import type { SensorReadings } from '../problems/sensed.ts';
 
 export type InstanceProblemEnd = { outcome: ProblemEnd['outcome']; at?: Since };
 
@@ -18,6 +19,7 @@ export type InstanceEvidence = {
 export type ObservedSnapshot = ClusterSnapshot & {
   instanceEvidence?: InstanceEvidence;
   reboots?: readonly Reboot[];
+  readings?: SensorReadings;
 };
 
 export const MAX_LISTED_NAMES = 20;

@@ -1,0 +1,28 @@
+import type { MonitoringConfig } from '../../config/config.ts';
+import {
+  SENSED_CODES,
+  type SensedCode,
+  type SensorReading,
+  type SensorReadings,
+} from '../../domain/problems/sensed.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+
+/** Runs before every snapshot is published, so it must reuse its result while its input is unchanged. */
+export type Sensor = (snapshot: ClusterSnapshot, config: MonitoringConfig) => SensorReading;
+
+export type Sensors = Partial<Record<SensedCode, Sensor>>;
+
+const DEFAULTS: MonitoringConfig = {};
+
+export function readSensors(
+  sensors: Sensors,
+  snapshot: ClusterSnapshot,
+  config: MonitoringConfig = DEFAULTS,
+): SensorReadings {
+  const readings: SensorReadings = {};
+  for (const code of SENSED_CODES) {
+    const sensor = sensors[code];
+    if (sensor && !config.ignore?.includes(code)) readings[code] = sensor(snapshot, config);
+  }
+  return readings;
+}

@@ -1,0 +1,64 @@
+/**
+ * Kinds of problem whose evidence is too large for a snapshot, or builds up over time. A sensor in
+ * `cluster/sensors/` collects it.
+ */
+import { qualifiedName } from '../instances/instance-name.ts';
+import type { Described, Finding, ProblemKind, Recovery } from './kind.ts';
+import { isOpenProblem } from './record.ts';
+
+/** The codes that a cluster's `ignore` option can turn off. */
+export const SENSED_CODES = [
+  'snapshot-overdue',
+  'oom-kills',
+  'instance-memory-full',
+  'instance-disk-full',
+  'check-failing',
+  'operation-stuck',
+  'clock-skew',
+] as const;
+export type SensedCode = (typeof SENSED_CODES)[number];
+
+/**
+ * An unconfirmed symptom keeps a problem open, but does not open one. That provides both the delay and the
+ * hysteresis, and lets a problem survive a restart of Rollcall.
+ */
+export type Symptom = Finding & { isConfirmed: boolean };
+
+export type SensorReading = {
+  symptoms: readonly Symptom[];
+  /** Decides what it means that an open problem has no symptom. */
+  recovery(problem: Described): Recovery;
+};
+
+export type SensorReadings = Partial<Record<SensedCode, SensorReading>>;
+
+/** `params.id` separates several problems of one subject. An instance keeps its key when it moves. */
+export function sensed(code: SensedCode): Pick<ProblemKind, 'detect' | 'recovery' | 'key'> {
+  const key = ({
+    subject: { name, project = 'default' },
+    params,
+  }: Pick<Finding, 'subject' | 'params'>): string =>
+    [code, name && qualifiedName({ name, project }), params?.['id']].filter(Boolean).join('/');
+  return {
+    key,
+    detect({ snapshot: { readings, problems = [] } }) {
+      const open = problems.filter((problem) => problem.code === code && isOpenProblem(problem));
+      // A snapshot that is published again has no readings, so its records still apply.
+      if (readings === undefined)
+        return open.flatMap((each) =>
+          each.awaitsEvidence ? [] : { ...each, isPlanned: each.planned === true },
+        );
+      const keys = new Set(open.map(key));
+      return readings[code]?.symptoms.filter((each) => each.isConfirmed || keys.has(key(each))) ?? [];
+    },
+    recovery(problem, { snapshot: { readings } }) {
+      if (readings === undefined) return problem.state === 'recovering' ? 'recovering' : 'unobserved';
+      const reading = readings[code];
+      if (reading === undefined) return { outcome: 'unmonitored' };
+      // A notice has its own record, so a change of the level ends the previous one.
+      const symptom = reading.symptoms.find((each) => key(each) === key(problem));
+      if (symptom === undefined) return reading.recovery(problem);
+      return { outcome: symptom.level === 'notice' ? 'unmonitored' : 'superseded' };
+    },
+  };
+}
