@@ -17,6 +17,7 @@ import {
   overlaps,
   problemsWithin,
 } from '../problems/interval.ts';
+import { atWorst } from '../problems/record.ts';
 
 /**
  * `unknown` means that no probe result was recorded. `absent` means that the server was not a cluster member
@@ -115,7 +116,13 @@ function withoutHidden(
 ): Lane<ProbeClass> {
   const hiding = problems.filter((problem) => namesHiddenBy(problem).includes(member));
   if (hiding.length === 0) return lane;
-  const outages = problems.filter((problem) => isMemberOutage(problem) && problem.subject.member === member);
+  // Every member is checked after failed probes, so that phase alone confirms nothing.
+  const outages = problems.filter(
+    (problem) =>
+      isMemberOutage(problem) &&
+      problem.subject.member === member &&
+      atWorst(problem).code !== 'checking-resources',
+  );
   return lane.map((interval) => {
     const isDuring = (problem: Timed): boolean => overlaps(problem, interval.fromMs, interval.toMs);
     const isNear = (problem: Timed): boolean =>
