@@ -5,7 +5,7 @@
  */
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
-import { HostIdentity } from './host.ts';
+import { HostIdentity, PendingReboot } from './host.ts';
 import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
 import { Maintenance } from './maintenance.ts';
 import { Recording } from './history-point.ts';
@@ -136,6 +136,7 @@ export const Member = z.extend(LxdMember, {
   leftRunning: z.exactOptional(z.number()),
   /** Omitted until the member has responded. */
   host: z.exactOptional(HostIdentity),
+  pendingReboot: z.exactOptional(PendingReboot),
   /** Set if the member evacuated itself when its host shut down. Nothing restores it automatically. */
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),
   /** The pools and networks that were unavailable when the member was last checked. Omitted if none were. */

@@ -100,6 +100,7 @@ export function createMemberConditions(
     if (output.unavailable !== undefined) delete output.unavailable;
     if (output.evacuatedAtShutdown !== undefined) delete output.evacuatedAtShutdown;
     if (output.awaitsCheck !== undefined) delete output.awaitsCheck;
+    if (output.pendingReboot !== undefined) delete output.pendingReboot;
     if (host !== undefined) output.host = host;
     if (unavailable !== undefined) output.unavailable = unavailable;
     if (evacuatedAtShutdown !== undefined) output.evacuatedAtShutdown = evacuatedAtShutdown;

@@ -1,16 +1,20 @@
 /** Collects the evidence of each reboot, including those that happened while Rollcall was not running. */
+import { isVoter } from '../../domain/database/roles.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { isRunningStatus } from '../../domain/instances/instance-expectation.ts';
 import { qualifiedName } from '../../domain/instances/instance-name.ts';
 import { isEvacuatedByOperator, runningMaintenance } from '../../domain/maintenance/maintenance.ts';
 import { DETECTION_MS, type Reboot } from '../../domain/members/reboot.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
+import type { PendingReboot } from '../../wire/host.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Instances } from './instances.ts';
 
 /** How long a reboot is withheld while instances start and the uptimes of other members are read. */
 const MAX_WAIT_MS = 90_000;
+/** The record of a reboot replaces that of the member's previous one, which alerts must have read by then. */
+const HOLD_MS = 10_000;
 /** Hosts that get their power back together boot this far apart, depending on their firmware. */
 const BOOT_SPREAD_MS = 2 * MINUTE_MS;
 
@@ -21,13 +25,17 @@ type Tracked = { member: Member; interruption?: Interruption | undefined };
 
 type Noticed = Required<Interruption> & Pick<Reboot, 'member' | 'bootAtMs'> & { noticedAtMs: number };
 
+type ByMember = ReadonlyMap<string, PendingReboot>;
+
 const isResponding = ({ probe }: Member): boolean => probe.state === 'answering';
 
 const isOutOfService = (member: Member): boolean =>
   isEvacuatedByOperator(member) && runningMaintenance(member) === null;
 
 const interruptionOf = (member: Member, lastSeenAtMs: number): Interruption => ({
-  lastSeenAtMs: isResponding(member) ? lastSeenAtMs : member.probe.since.atMs,
+  // An unexpected response, such as a rejected certificate, also shows that the host is up.
+  lastSeenAtMs:
+    isResponding(member) || member.probe.state === 'wrong' ? lastSeenAtMs : member.probe.since.atMs,
   downAtMs: member.probe.state === 'silent' && member.probe.since.witnessed ? member.probe.since.atMs : null,
   isPlanned: isOutOfService(member),
 });
@@ -78,6 +86,29 @@ function areInstancesSettled(
   );
 }
 
+function withPending(snapshot: ObservedSnapshot, reboots: ByMember): ObservedSnapshot {
+  if (reboots.size === 0) return snapshot;
+  const members = snapshot.members.map((member) => {
+    const pendingReboot = reboots.get(member.server_name);
+    return pendingReboot ? { ...member, pendingReboot } : member;
+  });
+  return { ...snapshot, members };
+}
+
+const complete = (reboots: ByMember, { members }: ClusterSnapshot, instances: Instances): Reboot[] =>
+  [...reboots].map(([name, reboot]) => {
+    const member = members.find(({ server_name }) => server_name === name);
+    const running = (list: readonly Instance[]): string[] =>
+      list
+        .filter((each) => isRunningStatus(each.status) && instances.readAtMs(each) > reboot.bootAtMs)
+        .filter(({ createdAtMs, location }) => location !== name || (createdAtMs ?? 0) < reboot.bootAtMs)
+        .map(qualifiedName);
+    const moved = (member?.evacuatedBy === undefined ? null : instances.list())?.filter(
+      ({ evacuatedFrom, location }) => evacuatedFrom === name && location !== name,
+    );
+    return { ...reboot, member: name, restarted: running(instances.on(name)), healed: running(moved ?? []) };
+  });
+
 /** `first` is the state from history. `wasKilled` means that the process that wrote it did not shut down. */
 export function createRebootTracker(
   first: ClusterSnapshot,
@@ -91,39 +122,37 @@ export function createRebootTracker(
   let noticed: Noticed[] = [];
   /** The boot of Rollcall's host, if the failure of that host began the data gap. */
   let ownBootAtMs = Infinity;
+  /** The reboots that the previous process noticed but did not record. */
+  let inherited: ByMember = new Map(
+    first.members.flatMap(({ server_name, pendingReboot }) =>
+      pendingReboot ? [[server_name, pendingReboot]] : [],
+    ),
+  );
+  let heldUntilMs = 0;
+  const voters = first.members.filter(({ roles }) => isVoter(roles)).map(({ server_name }) => server_name);
 
-  const complete = (
-    { noticedAtMs: _noticedAtMs, ...reboot }: Noticed,
+  const explain = (
+    { noticedAtMs: _noticedAtMs, member: name, ...reboot }: Noticed,
     { members }: ClusterSnapshot,
-  ): Reboot => {
-    const { member: name, bootAtMs, lastSeenAtMs } = reboot;
+  ): PendingReboot => {
     const member = members.find(({ server_name }) => server_name === name);
-    const isInGap = lastSeenAtMs === gapStartMs;
-    const isWithRollcall = isInGap && bootAtMs >= ownBootAtMs - BOOT_SPREAD_MS;
-    const running = (list: readonly Instance[]): string[] =>
-      list
-        .filter((each) => isRunningStatus(each.status) && instances.readAtMs(each) > bootAtMs)
-        .filter(({ createdAtMs, location }) => location !== name || (createdAtMs ?? 0) < bootAtMs)
-        .map(qualifiedName);
-    const moved = (member?.evacuatedBy === undefined ? null : instances.list())?.filter(
-      ({ evacuatedFrom, location }) => evacuatedFrom === name && location !== name,
-    );
+    const isInGap = reboot.lastSeenAtMs === gapStartMs;
+    const isWithRollcall = isInGap && reboot.bootAtMs >= Math.max(gapStartMs, ownBootAtMs - BOOT_SPREAD_MS);
     return {
       ...reboot,
       downAtMs: isWithRollcall ? gapStartMs : reboot.downAtMs,
       isWithRollcall,
+      voters: isWithRollcall ? voters : [],
       isUnclean: isWithRollcall && name === cluster.ownHost?.member,
       // An operator can also have evacuated the member while Rollcall was stopped.
       isPlanned:
         reboot.isPlanned || (isInGap && !isWithRollcall && member !== undefined && isOutOfService(member)),
-      restarted: running(instances.on(name)),
-      healed: running(moved ?? []),
     };
   };
 
   return (snapshot) => {
     const { members, parts, observedAtMs: nowMs } = snapshot;
-    if (parts.members.status === 'pending') return snapshot;
+    if (parts.members.status === 'pending') return withPending(snapshot, inherited);
     const before = tracked;
     tracked = new Map();
     for (const member of members) {
@@ -136,15 +165,22 @@ export function createRebootTracker(
         ownBootAtMs = reboot.bootAtMs;
     }
 
+    const pending = new Map(noticed.map((each) => [each.member, explain(each, snapshot)]));
+    if (inherited.size > 0) {
+      const reboots = complete(inherited, snapshot, instances);
+      inherited = new Map();
+      heldUntilMs = nowMs + HOLD_MS;
+      return { ...withPending(snapshot, pending), reboots };
+    }
     const [oldest] = noticed;
     if (oldest === undefined) return snapshot;
     const isComplete =
+      nowMs >= heldUntilMs &&
       parts.members.status === 'ok' &&
       [...tracked.values()].every(({ interruption }) => interruption?.backAtMs === undefined) &&
       noticed.every((each) => areInstancesSettled(each, snapshot, instances));
-    if (!isComplete && nowMs - oldest.noticedAtMs < MAX_WAIT_MS) return snapshot;
-    const reboots = noticed.map((each) => complete(each, snapshot));
+    if (!isComplete && nowMs - oldest.noticedAtMs < MAX_WAIT_MS) return withPending(snapshot, pending);
     noticed = [];
-    return { ...snapshot, reboots };
+    return { ...snapshot, reboots: complete(pending, snapshot, instances) };
   };
 }

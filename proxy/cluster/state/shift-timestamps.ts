@@ -65,6 +65,15 @@ export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: 
       }),
       // The boot time is computed from the uptime, so it is read again with the corrected clock.
       ...(member.host && { host: { ...member.host, bootAtMs: null } }),
+      ...(member.pendingReboot && {
+        pendingReboot: {
+          ...member.pendingReboot,
+          bootAtMs: move(member.pendingReboot.bootAtMs),
+          lastSeenAtMs: move(member.pendingReboot.lastSeenAtMs),
+          downAtMs: moveAny(member.pendingReboot.downAtMs),
+          backAtMs: move(member.pendingReboot.backAtMs),
+        },
+      }),
       ...(member.unavailable && {
         unavailable: member.unavailable.map((each) => ({ ...each, since: moveSince(each.since) })),
       }),

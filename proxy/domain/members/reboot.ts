@@ -1,17 +1,8 @@
+import type { PendingReboot } from '../../wire/host.ts';
+
 /** The evidence of a reboot, which exists only once the host is back. It is not published. */
-export type Reboot = {
+export type Reboot = PendingReboot & {
   member: string;
-  bootAtMs: number;
-  /** The last response before the reboot. */
-  lastSeenAtMs: number;
-  /** When the host went down, or null if that can have been at any time before the boot. */
-  downAtMs: number | null;
-  /** The first response after the reboot. */
-  backAtMs: number;
-  /** Whether the host went down together with Rollcall, which did not get to shut down. */
-  isWithRollcall: boolean;
-  isUnclean: boolean;
-  isPlanned: boolean;
   /** The instances that run again, on the member and elsewhere. */
   restarted: string[];
   healed: string[];

@@ -26,6 +26,7 @@ const LISTED_FIELDS: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ 
   leftRunning: (member) => member.leftRunning,
   evacuatedAtShutdown: (member) => member.evacuatedAtShutdown,
   host: (member) => member.host,
+  pendingReboot: (member) => member.pendingReboot,
   unavailable: (member) => member.unavailable,
   awaitsCheck: (member) => member.awaitsCheck,
 } satisfies Record<Exclude<keyof Member, 'probe' | 'vitals'>, (member: Member) => unknown>);

@@ -45,6 +45,18 @@ export const MemberFact = z.object({
       changedAfterMs: z.exactOptional(number),
     }),
   ),
+  pendingReboot: z.exactOptional(
+    z.object({
+      bootAtMs: number,
+      lastSeenAtMs: number,
+      downAtMs: numberOrNull,
+      backAtMs: number,
+      isWithRollcall: z.boolean(),
+      voters: texts,
+      isUnclean: z.boolean(),
+      isPlanned: z.boolean(),
+    }),
+  ),
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),
   awaitsCheck: z.exactOptional(z.literal(true)),
   unavailable: z.exactOptional(

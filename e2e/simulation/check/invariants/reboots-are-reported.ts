@@ -36,14 +36,20 @@ export function rebootsAreReported(evidence: Evidence, assert: Assert): void {
     else if (log.steps.length === 1 && toMs - fromMs < ALERT_MS - 2 * FRESH_MS)
       isNotifiedOnce(evidence, reboot, assert);
   }
-  for (const problem of incidents.flatMap(({ problems }) => problems)) {
-    if (problem.cause !== 'rebooted') continue;
-    const { fromMs, toMs } = spanOf(problem);
+  for (const problem of incidents.flatMap(({ problems }) => problems))
+    reallyHappened(evidence, problem, assert);
+}
+
+function reallyHappened({ frames }: Evidence, problem: RecordedProblem, assert: Assert): void {
+  const { fromMs, toMs } = spanOf(problem);
+  const during = between(frames, fromMs - FRESH_MS, toMs + TICK_MS);
+  if (problem.cause === 'rebooted') {
     const name = problem.subject.name ?? '';
-    const wasDown = between(frames, fromMs - FRESH_MS, toMs + TICK_MS).some((frame) =>
-      isHostDown(frame, name),
-    );
+    const wasDown = during.some((frame) => isHostDown(frame, name));
     assert(wasDown, 'false-reboot', fromMs, `${name} did not reboot`);
+  } else if (problem.cause === 'cluster-down') {
+    const wasDown = during.some(({ truth }) => truth.database === 'lost');
+    assert(wasDown, 'false-cluster-down', fromMs, 'the cluster kept quorum');
   }
 }
 

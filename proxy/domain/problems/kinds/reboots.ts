@@ -1,6 +1,7 @@
 /** Outages that the uptimes reveal afterwards. They are recorded with their end, so no verdict lists them. */
 import type { ProblemRecord } from '../../../wire/problem.ts';
-import { isVoter, quorumOf } from '../../database/roles.ts';
+import type { Member } from '../../../wire/snapshot.ts';
+import { quorumOf } from '../../database/roles.ts';
 import { MAX_LISTED_NAMES } from '../../instances/instance-evidence.ts';
 import { DETECTION_MS, type Reboot } from '../../members/reboot.ts';
 import { CLUSTER, type Described, type PastFinding, type ProblemKind, did, is, was } from '../kind.ts';
@@ -21,14 +22,21 @@ function findClusterOutage({
   snapshot: { members, watchedSinceMs, reboots = [] },
 }: Situation): PastFinding[] {
   const together = reboots.filter(({ isWithRollcall }) => isWithRollcall);
-  if (together.every(({ isPlanned }) => isPlanned)) return [];
-  const voters = members.filter(({ roles }) => isVoter(roles));
-  const down = together.filter(({ member }) => voters.some(({ server_name }) => server_name === member));
-  // A member that was seen to fail after the data gap did not go down in it.
+  const unplanned = together.find(({ isPlanned }) => !isPlanned);
+  if (unplanned === undefined) return [];
+  const { voters, lastSeenAtMs: gapStartMs } = unplanned;
+  const down = together.filter(({ member }) => voters.includes(member));
+  const isSharedFailure = together.some(({ isUnclean }) => !isUnclean);
+  // A failed probe can be a fault of the network, so the cluster must confirm it. A member that failed unseen
+  // can have done so at any time, unless the failure is known to have reached beyond Rollcall's host.
+  const isStillDown = ({ status, probe: { state, since } }: Member): boolean =>
+    state === 'silent' &&
+    status !== 'Online' &&
+    (since.atMs <= gapStartMs || (isSharedFailure && !(since.witnessed && since.atMs > watchedSinceMs)));
   const survivors = voters.filter(
-    ({ server_name, probe }) =>
-      (probe.state !== 'silent' || (probe.since.witnessed && probe.since.atMs > watchedSinceMs)) &&
-      down.every(({ member }) => member !== server_name),
+    (name) =>
+      down.every(({ member }) => member !== name) &&
+      !members.some((member) => member.server_name === name && isStillDown(member)),
   );
   // Quorum cannot have returned before this voter booted.
   const deciding = down.toSorted((a, b) => a.bootAtMs - b.bootAtMs)[

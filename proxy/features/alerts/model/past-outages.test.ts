@@ -22,6 +22,7 @@ const NAMES = ['node-1', 'node-2', 'node-3'];
 class Hosts extends Scenario {
   readonly boots = new Map<string, number>();
   hasUptime = true;
+  canListInstances = true;
   last = this.#read();
   readonly #instances = createInstances();
   #withReboots = createRebootTracker(this.last, false, this.#instances);
@@ -47,10 +48,11 @@ class Hosts extends Scenario {
   }
 
   override snapshot(): ClusterSnapshot {
-    this.#instances.replace(
-      NAMES.map((name, index) => instance(`web-${index + 1}`, name)),
-      this.nowMs,
-    );
+    if (this.canListInstances)
+      this.#instances.replace(
+        NAMES.map((name, index) => instance(`web-${index + 1}`, name)),
+        this.nowMs,
+      );
     this.last = trackProblems(this.last, this.#withReboots(this.#withHealing(this.#read())));
     return this.last;
   }
@@ -139,6 +141,18 @@ describe('a data gap', () => {
     const hosts = new Hosts();
     expect(hosts.gap(true, ...NAMES)).toMatchObject([{ alert: { level: 'critical', members: NAMES } }]);
     expect(hosts.downtime()).toEqual({ cluster: 70_000, members: [70_000, 70_000, 70_000] });
+  });
+
+  test('keeps the outage of the cluster if Rollcall loses power again before it is recorded', () => {
+    const hosts = Object.assign(new Hosts(), { canListInstances: false });
+    expect(hosts.gap(true, ...NAMES)).toEqual([]);
+    hosts.canListInstances = true;
+    expect(hosts.gap(true, 'node-1')).toMatchObject([
+      { alert: { level: 'critical', members: NAMES } },
+      { alert: { level: 'degraded', members: ['node-1'] } },
+    ]);
+    expect(hosts.downtime().cluster).toBe(70_000);
+    expect(hosts.gap(true)).toEqual([]);
   });
 
   test('proves only the reboots if Rollcall shut down', () => {
