@@ -11,8 +11,9 @@ it('derives the same scenario from a seed, as plain JSON', () => {
 it('covers all cluster sizes, schedule lengths and kinds of step in 200 seeds', () => {
   const scenarios = seeds.map((seed) => scenarioOf(seed));
   expect(new Set(scenarios.map(({ setup }) => setup.members))).toEqual(new Set([1, 2, 3, 4, 5, 6, 7]));
-  expect(new Set(scenarios.map(({ steps }) => steps.length))).toEqual(new Set([2, 3, 4, 5, 6, 7]));
-  expect(new Set(scenarios.flatMap(({ steps }) => steps.map(({ kind }) => kind))).size).toBe(27);
+  const schedules = scenarios.map(({ steps }) => steps.filter(({ kind }) => kind !== 'quiet'));
+  expect(new Set(schedules.map((steps) => steps.length))).toEqual(new Set([2, 3, 4, 5, 6, 7]));
+  expect(new Set(schedules.flat().map(({ kind }) => kind)).size).toBe(27);
 });
 
 it('uses only the permitted members and kinds of step', () => {

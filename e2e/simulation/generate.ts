@@ -3,9 +3,10 @@ import { hashOf, pick, seededRandom } from '../../proxy/sim/random.ts';
 import type { Random } from '../../proxy/sim/random.ts';
 import { versionNames } from '../../proxy/sim/versions.ts';
 import { isVisible } from './check/observability.ts';
+import { quietStepsOf } from './quiet/step.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
 
-type Kind = Step['kind'];
+export type Kind = Exclude<Step['kind'], 'quiet'>;
 type Limits = { setup?: Partial<Setup>; kinds?: readonly Kind[] };
 
 /** The relative frequency of each kind of step. */
@@ -95,6 +96,7 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   );
   if (reactions.length > 0 && count < MAX_STEPS && random() < REACTION_SHARE)
     steps.push(oneOf(random, reactions));
+  if (limits.kinds === undefined) steps.push(...quietStepsOf(seed, setup));
   const runsOn = limits.setup === undefined ? ownHostOf(seed, setup, focus) : undefined;
   return {
     seed,

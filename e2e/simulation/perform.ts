@@ -2,6 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RunLog } from './checker.ts';
 import { acknowledge, attendMaintenance, planMaintenance, silence, startMaintenance } from './operator.ts';
+import type { PreparedFault } from './quiet/fault.ts';
+import { QUIET_FAULTS } from './quiet/faults.ts';
 import type { Rollcall } from './rollcall.ts';
 import type { Step } from './scenario.ts';
 import type { Supervisor } from './supervisor.ts';
@@ -9,6 +11,7 @@ import type { TestedCluster } from './truth.ts';
 
 export type RunContext = {
   cluster: TestedCluster;
+  quiet: PreparedFault | undefined;
   rollcall: Rollcall;
   supervisor: Supervisor;
   receiver: { isUp: boolean };
@@ -32,11 +35,13 @@ export async function perform(step: Step, context: RunContext): Promise<boolean>
   else if (step.kind !== 'maintenance') return true;
   await finish();
   entry.toMs = Date.now();
+  // Hysteresis can outlast the time that a run allows for its recovery.
+  if (step.kind === 'quiet') await sleep(QUIET_FAULTS[step.code]?.resolvedWithinMs, undefined, { signal });
   return true;
 }
 
 async function begin(step: Step, context: RunContext): Promise<Finish | null> {
-  const { cluster, rollcall, supervisor, receiver, startedAtMs, signal } = context;
+  const { cluster, quiet, rollcall, supervisor, receiver, startedAtMs, signal } = context;
   const { api } = rollcall;
   if (step.kind === 'silence') return (await silence(api, step)) ? NOTHING : null;
   if (step.kind === 'acknowledge') return (await acknowledge(api)) ? NOTHING : null;
@@ -49,6 +54,11 @@ async function begin(step: Step, context: RunContext): Promise<Finish | null> {
       return perform({ kind: 'reboot', member, forS: step.rebootS, atS }, context);
     };
     return id === null ? null : () => attendMaintenance(api, id, reboot, signal);
+  }
+  if (step.kind === 'quiet') {
+    if (!quiet) return null;
+    await quiet.set(true);
+    return async () => quiet.set(false);
   }
   if (step.kind === 'receiver-down') {
     if (!receiver.isUp) return null;

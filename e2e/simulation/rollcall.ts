@@ -22,6 +22,8 @@ export type Connection = {
   serverCertPem: string;
   client: PemPair;
   actions: PemPair | null;
+  /** Further options of the cluster. */
+  options?: object | undefined;
 };
 
 export class Rollcall {
@@ -112,6 +114,7 @@ function configure(cwd: string, connection: Connection, url: string, runsOn: str
     name: CLUSTER,
     endpoints,
     runsOn,
+    ...connection.options,
     serverCert: write('cluster.crt', serverCertPem),
     ...writePair('client', client),
     ...(actions !== null && { actions: { ...writePair('actions', actions), withoutLogIn: true } }),

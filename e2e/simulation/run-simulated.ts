@@ -1,5 +1,7 @@
 import os from 'node:os';
 import { type Sim, startSim } from '../../proxy/sim/sim.ts';
+import type { PreparedFault } from './quiet/fault.ts';
+import { QUIET_FAULTS } from './quiet/faults.ts';
 import { type RunResult, runScenario } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import { prepareCluster, simOptionsOf } from './simulated/cluster.ts';
@@ -15,6 +17,7 @@ function isUnreachable({ endpoints, control }: Sim, port: number): boolean {
 export async function runSimulated(scenario: Scenario): Promise<RunResult> {
   const sim = await startSim(simOptionsOf(scenario));
   const { uptime } = os;
+  let quiet: PreparedFault | undefined;
   try {
     const { endpoints, serverCertPem, admin, viewer, restricted, restrictedWithProjects: projects } = sim;
     const client = { admin, viewer, projects, restricted }[scenario.setup.access];
@@ -26,9 +29,13 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
       return host ? (Date.now() - host.bootedAtMs) / 1000 : uptime();
     };
     if (scenario.setup.runsOn !== undefined) dropPacketsTo((port) => isUnreachable(sim, port));
-    return await runScenario(scenario, cluster, { endpoints, serverCertPem, client, actions });
+    const step = scenario.steps.find((each) => each.kind === 'quiet');
+    quiet = step && (await QUIET_FAULTS[step.code]?.prepare(sim, step));
+    const connection = { endpoints, serverCertPem, client, actions, options: quiet?.options };
+    return await runScenario(scenario, cluster, connection, quiet);
   } finally {
     os.uptime = uptime;
+    quiet?.close?.();
     await sim.close();
   }
 }

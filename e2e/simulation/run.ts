@@ -5,6 +5,7 @@ import { ClustersResponse } from '../../proxy/wire/api.ts';
 import { createChecker } from './check/create-checker.ts';
 import type { Api, CheckResult, RunLog } from './checker.ts';
 import { type RunContext, perform } from './perform.ts';
+import type { PreparedFault } from './quiet/fault.ts';
 import { startReceiver } from './receiver.ts';
 import { type Connection, Rollcall } from './rollcall.ts';
 import type { Scenario } from './scenario.ts';
@@ -26,6 +27,7 @@ export async function runScenario(
   scenario: Scenario,
   cluster: TestedCluster,
   connection: Connection,
+  quiet?: PreparedFault,
 ): Promise<RunResult> {
   const log: RunLog = { steps: [], messages: [], plans: [], repairedAtMs: Infinity };
   const receiver = { isUp: true };
@@ -44,6 +46,7 @@ export async function runScenario(
     const supervisor = new Supervisor(rollcall, cluster);
     const checked = await play(scenario, {
       cluster,
+      quiet,
       rollcall,
       supervisor,
       receiver,

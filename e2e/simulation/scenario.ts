@@ -1,4 +1,5 @@
 /** The input of a simulation run. It is plain JSON, so a shrunk scenario can be saved as a regression test. */
+import type { SensedCode } from '../../proxy/domain/problems/sensed.ts';
 
 export type ServerVersion = 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'incus-6' | 'incus-7';
 
@@ -56,10 +57,13 @@ export type ProcessStep =
   | { kind: 'receiver-down'; forS: number }
   | { kind: 'restart-rollcall'; clean: boolean; forS: number };
 
+/** A fault from `quiet/faults.ts`. A scenario has at most one. */
+export type QuietStep = { kind: 'quiet'; code: SensedCode; instance: string; member: string; forS: number };
+
 export type ClusterStep = HostStep | WorkloadStep | OperatorStep | ConnectionStep;
 
 /** `atS` counts from the time at which Rollcall first reports the healthy cluster. */
-export type Step = (ClusterStep | DashboardStep | ProcessStep) & { atS: number };
+export type Step = (ClusterStep | DashboardStep | ProcessStep | QuietStep) & { atS: number };
 
 /** Any subset of the steps is valid, because a step that is not possible at its time is skipped. */
 export type Scenario = { seed: number; setup: Setup; steps: Step[] };

@@ -37,7 +37,7 @@ test('gives the same result in a new thread and in a used one', async () => {
   };
   const first = await runner.run(scenario);
   expect(first.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(scenario.steps));
-  expect(first.invariants).toHaveLength(12);
+  expect(first.invariants).toHaveLength(13);
   expect(await runner.run(scenario)).toEqual(first);
 });
 

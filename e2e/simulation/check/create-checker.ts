@@ -10,6 +10,7 @@ import { maintenanceSparesRollcall } from './invariants/maintenance-spares-rollc
 import { noFalseAlarm } from './invariants/no-false-alarm.ts';
 import { noFalseGreen } from './invariants/no-false-green.ts';
 import { oneOutageIsOneIncident } from './invariants/one-outage-one-incident.ts';
+import { quietFailuresAreReported } from './invariants/quiet-failures-are-reported.ts';
 import { rebootsAreReported } from './invariants/reboots-are-reported.ts';
 import { resolvedMeansRecovered } from './invariants/resolved-means-recovered.ts';
 import { viewsAgree } from './invariants/views-agree.ts';
@@ -31,6 +32,7 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'reboots-are-reported': rebootsAreReported,
   'cut-off-blames-nobody': cutOffBlamesNobody,
   'maintenance-spares-rollcall': maintenanceSparesRollcall,
+  'quiet-failures-are-reported': quietFailuresAreReported,
   'everything-recovers': everythingRecovers,
 };
 

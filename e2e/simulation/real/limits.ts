@@ -1,8 +1,8 @@
 /** Limits the generator to what a cluster on loopback addresses can do. */
-import { scenarioOf } from '../generate.ts';
+import { type Kind, scenarioOf } from '../generate.ts';
 import type { InstanceSetup, Scenario, ServerVersion, Step } from '../scenario.ts';
 
-const KINDS: readonly Step['kind'][] = [
+const KINDS: readonly Kind[] = [
   'crash',
   'restart',
   'freeze',

@@ -33,8 +33,12 @@ export function noFalseAlarm(evidence: Evidence, assert: Assert): void {
     const awaitsOperator =
       incident.problems.every(({ cause }) => cause === 'maintenance-failed') &&
       wasRunDisturbed(evidence, fromMs);
+    // `quiet-failures-are-reported` checks the times and the subject of these.
+    const isQuietFailure = evidence.log.steps.some(
+      ({ step }) => step.kind === 'quiet' && incident.problems.every(({ cause }) => cause === step.code),
+    );
     assert(
-      awaitsOperator || hasFault(evidence, { fromMs: fromMs - AFTERMATH_MS, toMs }),
+      awaitsOperator || isQuietFailure || hasFault(evidence, { fromMs: fromMs - AFTERMATH_MS, toMs }),
       tag,
       fromMs,
       incident.title,

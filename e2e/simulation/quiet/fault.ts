@@ -1,0 +1,23 @@
+import type { Sim } from '../../../proxy/sim/sim.ts';
+import type { QuietStep, Setup } from '../scenario.ts';
+
+export type PreparedFault = {
+  /** Options of the cluster in Rollcall's configuration. */
+  options?: object;
+  /** Starts or ends the fault. Other steps may have stopped, renamed or removed its subject. */
+  set(isOn: boolean): Promise<void> | void;
+  close?(): void;
+};
+
+/** The times are those that the manual promises, including the interval of the poll. */
+export type QuietFault = {
+  /** Selects the field of the step that the problem must name. */
+  subject: 'instance' | 'member';
+  earliestMs: number;
+  reportedWithinMs: number;
+  resolvedWithinMs: number;
+  /** Whether the server and Rollcall's access can show the fault. Defaults to true. */
+  isObservable?(setup: Setup): boolean;
+  /** Runs before Rollcall starts. */
+  prepare(sim: Sim, step: QuietStep): Promise<PreparedFault> | PreparedFault;
+};

@@ -1,0 +1,26 @@
+import { SENSED_CODES } from '../../../proxy/domain/problems/sensed.ts';
+import { hashOf, pick, seededRandom } from '../../../proxy/sim/random.ts';
+import { isVisible } from '../check/observability.ts';
+import type { Setup, Step } from '../scenario.ts';
+import { QUIET_FAULTS } from './faults.ts';
+
+/** These runs are long, so each fault gets one seed in 50: 40, 90 and so on for the first code. */
+const FIRST_SEED = 40;
+const SEED_PERIOD = 50;
+/** Most other steps have ended by then. */
+const OTHER_STEPS_S = 400;
+const BRIEF_SHARE = 0.2;
+
+/** Has its own random sequence, so that the other steps of a seed do not depend on it. */
+export function quietStepsOf(seed: number, setup: Setup): Step[] {
+  const random = seededRandom(hashOf(`quiet/${seed}`));
+  const code = SENSED_CODES[(seed % SEED_PERIOD) - FIRST_SEED];
+  const fault = code && QUIET_FAULTS[code];
+  if (!code || !fault || fault.isObservable?.(setup) === false) return [];
+  const candidates = setup.instances.filter((each) => fault.subject === 'member' || isVisible(setup, each));
+  const target = pick(random, candidates);
+  if (!target) return [];
+  const forS =
+    random() < BRIEF_SHARE ? fault.earliestMs / 2000 : fault.reportedWithinMs / 1000 + OTHER_STEPS_S;
+  return [{ kind: 'quiet', atS: 1, code, instance: target.id, member: target.member, forS: Math.ceil(forS) }];
+}
