@@ -6,7 +6,7 @@ import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
 import { run } from '../clusters/software.ts';
 import { startStandalone } from '../clusters/standalone.ts';
-import { type ProcessResult, runProxy } from '../proxy-process.ts';
+import { type ProcessResult, runProxy, startProxy } from '../proxy-process.ts';
 import { clientEnvironment } from './client-environment.ts';
 
 const products = { LXD: await findLxd(), 'Incus 6': await findIncus(6), 'Incus 7': await findIncus(7) };
@@ -72,7 +72,20 @@ for (const [label, software] of Object.entries(products)) {
       expect((await client('config show')).includes('scriptlet')).toBe(isIncus);
       expect(await client('config trust list')).toContain('rollcall-actions');
 
-      await rollcall('first', `unenroll prod ${remote} --yes`);
+      // Unsetting the scriptlet would deadlock Incus 6.0 while this Rollcall follows its events.
+      const proxy = await startProxy({
+        cwd: join(server.dir, 'first'),
+        env: { ROLLCALL_DATA: join(server.dir, 'data') },
+      });
+      context.onTestFinished(async () => void (await proxy.stop()));
+      await expect
+        .poll(async () => (await fetch(`${proxy.url}/readyz`)).status, { timeout: 30_000 })
+        .toBe(200);
+      const { stdout } = await rollcall('first', `unenroll prod ${remote} --yes`);
+      expect(stdout.includes('incus config unset authorization.scriptlet')).toBe(label === 'Incus 6');
+      expect((await client('config show')).includes('authorization.scriptlet')).toBe(isIncus);
+      await proxy.stop();
+      if (isIncus) await client('config unset authorization.scriptlet');
       expect(await state()).toEqual(original);
       expect(await readdir(join(server.dir, 'first'))).toEqual(['rollcall.yaml']);
       await rollcall('first', 'check');

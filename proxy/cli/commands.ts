@@ -222,7 +222,7 @@ export const COMMANDS = [
     name: 'unenroll',
     summary: 'remove a cluster and what Rollcall added to it',
     details:
-      'Runs lxc or incus to remove the certificates, identities, group, pending tokens and scriptlet of Rollcall from a\n' +
+      'Runs lxc or incus to remove the certificates, identities, group and pending tokens of Rollcall from a\n' +
       'cluster, then removes the cluster from the configuration file and deletes its keys. The history is kept. It lists\n' +
       'the changes and asks first. NAME defaults to the cluster of this member, or to the one that --remote reaches.',
     options: ['config', 'local', 'remote', 'client', 'yes'],

@@ -72,13 +72,18 @@ export async function unenrollCommand({
   const applied = await applyUnenroll(admin.value, choice, plan);
   if (!applied.ok) return enrollFailureOutput(applied.error);
   const demo = plan.config.isLastCluster ? ' No cluster is left, so Rollcall shows the demo.' : '';
-  return successOutput(`Removed ${plan.name}. Its history was not deleted.${demo}\n`);
+  return successOutput(
+    formatLines([`Removed ${plan.name}. Its history was not deleted.${demo}`, ...plan.followUp]),
+  );
 }
+
+const formatLines = (lines: readonly string[]): string =>
+  lines.map((line) => `${escapeControlCharacters(line)}\n`).join('');
 
 function formatPlan({ name, removals, config, files, kept }: UnenrollPlan, configPath: string): string {
   const section = (title: string, items: readonly string[]): string[] =>
     items.length === 0 ? [] : [`${title}:`, ...items.map((item) => `  ${item}`)];
-  return [
+  return formatLines([
     ...section(
       `Remove from the cluster ${name}`,
       removals.map(({ label }) => label),
@@ -86,7 +91,5 @@ function formatPlan({ name, removals, config, files, kept }: UnenrollPlan, confi
     ...section(`Remove from ${configPath}`, config.labels),
     ...section('Delete', files),
     ...section('Keep', kept),
-  ]
-    .map((line) => `${escapeControlCharacters(line)}\n`)
-    .join('');
+  ]);
 }

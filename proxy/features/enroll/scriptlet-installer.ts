@@ -3,16 +3,29 @@ import { DATA_LINE, type ScriptletOptions, literal, scriptletSource } from './sc
 
 export const ROUTE = 'authorization.client.tls-restricted';
 
+/**
+ * Rollcall never unsets the scriptlet. An event stream for all projects keeps calling the scriptlet under the lock
+ * of the event server. Without a scriptlet, the call logs an error, which takes the same lock and deadlocks the
+ * daemon (`broadcast` in internal/server/events/events.go, up to Incus 6.0.6, 7.0.1 and 7.3). Any remote client
+ * can hold such a stream, and the API does not list them. Replacing the scriptlet or unsetting its route is safe.
+ */
+export const SCRIPTLET_REMOVAL_STEPS: readonly string[] = [
+  '1. Stop Rollcall and every other remote client that follows events, such as the Incus web UI and',
+  '   incus monitor. Otherwise the next step can hang the Incus daemon.',
+  '2. On a member, run: incus config unset authorization.scriptlet',
+];
+
 /** The script checks every precondition before it changes anything. */
 export function scriptletInstaller(options: ScriptletOptions): string {
   const { fingerprint, trustStore, hasRouting } = options;
   const projects = [
     ...new Set(trustStore.flatMap((each) => (each.restricted ? each.projects : []))),
   ].toSorted();
-  const undo = [...(hasRouting ? [ROUTE] : []), 'authorization.scriptlet'];
+  const undo = hasRouting ? [`incus config unset ${ROUTE}`] : SCRIPTLET_REMOVAL_STEPS;
   return `#!/bin/sh
 # Gives Rollcall read access to Incus. Run it as root on one member: sh FILE [--replace]
-# To undo it: ${undo.map((key) => `incus config unset ${key}`).join(' && ')}
+# To undo it:
+${undo.map((line) => `#   ${line}`).join('\n')}
 set -euf
 fail() { echo "$1 Nothing was changed." >&2; exit 1; }
 

@@ -5,7 +5,7 @@ import type { EnrollFailure } from '../failure.ts';
 import { rowOf, scriptletOwner } from '../scriptlet-source.ts';
 import { type AdminClient, type AdminRequest, listOf, query } from './client.ts';
 
-export const SCRIPTLET_KEY = 'authorization.scriptlet';
+const SCRIPTLET_KEY = 'authorization.scriptlet';
 
 /** `source` is empty if there is no scriptlet. `routes` are the configuration keys that send clients to it. */
 export type InstalledScriptlet = { source: string; hasRouting: boolean; routes: string[] };

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { GROUP_DESCRIPTION, PENDING_IDENTITY } from '../admin/trust-store.ts';
+import { ROUTE } from '../scriptlet-installer.ts';
 import { scriptletSource } from '../scriptlet-source.ts';
 import { planConfig } from './config-plan.ts';
 import type { TrustInventory } from './inventory.ts';
-import { planServer } from './server-plan.ts';
+import { type ServerPlan, planServer } from './server-plan.ts';
 
 const [OWN, OTHER] = ['a'.repeat(64), 'b'.repeat(64)] as const;
 const other = (name: string, restricted: boolean): TrustInventory['certificates'] => [
@@ -12,7 +13,7 @@ const other = (name: string, restricted: boolean): TrustInventory['certificates'
 const sourceFor = (fingerprint: string): string =>
   scriptletSource({ fingerprint, trustStore: [], hasRouting: false });
 
-function removed(inventory: Partial<TrustInventory>, source = ''): string[] {
+function plan(inventory: Partial<TrustInventory>, source = ''): ServerPlan {
   const empty = {
     certificates: [],
     identities: [],
@@ -20,7 +21,7 @@ function removed(inventory: Partial<TrustInventory>, source = ''): string[] {
     groups: [],
     scriptlet: { source, hasRouting: false, routes: [] },
   };
-  return planServer({ ...empty, ...inventory }, new Set([OWN])).removals.map(({ label }) => label);
+  return planServer({ ...empty, ...inventory }, new Set([OWN]));
 }
 
 it.each([
@@ -28,13 +29,29 @@ it.each([
   ['belongs to another Rollcall', sourceFor(OTHER), other('rollcall', true)],
   ['limits the certificate of another Rollcall', sourceFor(OWN), other('rollcall-actions-2', false)],
 ])('keeps a scriptlet that %s', (_, source, certificates) => {
-  expect(removed({ certificates }, source)).toEqual([]);
+  expect(plan({ certificates }, source)).toMatchObject({ removals: [], followUp: [] });
+});
+
+it('leaves unsetting the scriptlet to the user, because it can deadlock Incus', () => {
+  const { removals, followUp } = plan({}, sourceFor(OWN));
+  expect(removals).toEqual([]);
+  expect(followUp.join(' ')).toMatch(/still active.*Stop Rollcall.*unset authorization\.scriptlet/);
+});
+
+it('unsets only the route on a server with routing', () => {
+  const { removals, followUp } = plan({
+    scriptlet: { source: sourceFor(OWN), hasRouting: true, routes: [ROUTE] },
+  });
+  expect(removals.map(({ request }) => request)).toEqual([
+    { method: 'PATCH', path: '/1.0', body: { config: { [ROUTE]: '' } } },
+  ]);
+  expect(followUp).toEqual([]);
 });
 
 it('names the clients whose access changes without the scriptlet', () => {
-  expect(removed({ certificates: other('laptop', false) }, sourceFor(OWN))).toEqual([
-    expect.stringContaining('scriptlet (laptop'),
-  ]);
+  expect(plan({ certificates: other('laptop', false) }, sourceFor(OWN)).followUp.join(' ')).toContain(
+    '(laptop will get',
+  );
 });
 
 it.each([
@@ -57,7 +74,8 @@ it.each([
     identities: { tls: [OWN, '1'] },
     identity_provider_groups: [],
   };
-  expect(removed({ identities, groups: [{ ...group, ...change }] })).toEqual([
+  const { removals } = plan({ identities, groups: [{ ...group, ...change }] });
+  expect(removals.map(({ label }) => label)).toEqual([
     'identity renamed (aaaaaaaaaaaa)',
     'pending token rollcall-2',
     ...expected,

@@ -1,6 +1,6 @@
 /** Decides what to remove from a server. Certificates are matched by fingerprint, because names are not unique. */
 import type { AdminRequest } from '../admin/client.ts';
-import { SCRIPTLET_KEY, configRequest } from '../admin/installed-scriptlet.ts';
+import { configRequest } from '../admin/installed-scriptlet.ts';
 import {
   GROUPS,
   GROUP_DESCRIPTION,
@@ -9,14 +9,19 @@ import {
   isViewerOnly,
 } from '../admin/trust-store.ts';
 import { isCreatedByRollcall } from '../client-pair.ts';
-import { ROUTE } from '../scriptlet-installer.ts';
+import { ROUTE, SCRIPTLET_REMOVAL_STEPS } from '../scriptlet-installer.ts';
 import { rowOf, scriptletOwner } from '../scriptlet-source.ts';
 import type { TrustInventory } from './inventory.ts';
 
 type Removal = { label: string; request: AdminRequest };
 
-/** `kept` describes what stays although it may belong to a Rollcall, with the reason. */
-export type ServerPlan = { removals: Removal[]; kept: string[] };
+export type ServerPlan = {
+  removals: Removal[];
+  /** What stays although it may belong to a Rollcall, with the reason. */
+  kept: string[];
+  /** Lines that describe what the user has to do afterward. */
+  followUp: string[];
+};
 
 /** The names that enrollment assigns. */
 const OWN_NAME = /^rollcall(?:-actions|-metrics)?(?:-\d+)?$/;
@@ -26,9 +31,9 @@ const isOfRollcall = ({ name, certificate = '' }: { name: string; certificate?: 
 
 const deletion = (label: string, path: string): Removal => ({ label, request: { method: 'DELETE', path } });
 
-/** The scriptlet is removed last, because it may be what limits the certificates. */
+/** The scriptlet's route is removed last, because the scriptlet may be what limits the certificates. */
 export function planServer(inventory: TrustInventory, own: ReadonlySet<string>): ServerPlan {
-  const plan: ServerPlan = { removals: [], kept: [] };
+  const plan: Omit<ServerPlan, 'followUp'> = { removals: [], kept: [] };
   for (const { name, revokePath } of inventory.tokens)
     if (revokePath !== null && OWN_NAME.test(name))
       plan.removals.push(deletion(`pending token ${name}`, revokePath));
@@ -64,15 +69,20 @@ export function planServer(inventory: TrustInventory, own: ReadonlySet<string>):
   }
 
   const scriptlet = planScriptlet(inventory, own);
-  return { removals: [...plan.removals, ...scriptlet.removals], kept: [...plan.kept, ...scriptlet.kept] };
+  return {
+    removals: [...plan.removals, ...scriptlet.removals],
+    kept: [...plan.kept, ...scriptlet.kept],
+    followUp: scriptlet.followUp,
+  };
 }
 
 function planScriptlet({ scriptlet, certificates }: TrustInventory, own: ReadonlySet<string>): ServerPlan {
   const { source, hasRouting, routes } = scriptlet;
-  if (source === '') return { removals: [], kept: [] };
+  if (source === '') return { removals: [], kept: [], followUp: [] };
   const keep = (reason: string): ServerPlan => ({
     removals: [],
     kept: [`authorization scriptlet: ${reason}`],
+    followUp: [],
   });
   const owner = scriptletOwner(source);
   if (owner === null) return keep('it was written or edited by hand');
@@ -91,11 +101,21 @@ function planScriptlet({ scriptlet, certificates }: TrustInventory, own: Readonl
   const names = limited.map(({ name }) => name).join(', ');
   if (limited.some(isOfRollcall)) return keep(`removing it would widen the access of ${names}`);
   const effect = limited.length === 0 ? '' : ` (${names} will get the access that the trust store lists)`;
+  const hazard = 'removing it can hang Incus while a client follows events';
+  if (hasRouting)
+    return {
+      ...keep(`it has no effect without a route, and ${hazard}`),
+      removals: routes.map((route) => ({
+        label: `setting ${route}${effect}`,
+        request: configRequest(route, ''),
+      })),
+    };
   return {
-    removals: [
-      ...routes.map((route) => ({ label: `setting ${route}`, request: configRequest(route, '') })),
-      { label: `authorization scriptlet${effect}`, request: configRequest(SCRIPTLET_KEY, '') },
+    ...keep(hazard),
+    followUp: [
+      'The authorization scriptlet is still active: new certificates get no projects, and new restrictions do not apply.',
+      `To remove it${effect}:`,
+      ...SCRIPTLET_REMOVAL_STEPS,
     ],
-    kept: [],
   };
 }

@@ -31,10 +31,11 @@ export async function planUnenroll(
   if (!config.ok) return err(configFailure(`${choice.configPath} ${config.error}`, 'nothing was changed'));
   try {
     const own = findOwnFiles(choice, cluster, text.value, config.value.text);
-    const { removals, kept } = planServer(inventory.value, own.fingerprints);
+    const { removals, kept, followUp } = planServer(inventory.value, own.fingerprints);
     return ok({
       name: cluster.name,
       removals,
+      followUp,
       kept: [...kept, ...own.kept],
       config: config.value,
       files: own.files,
