@@ -50,7 +50,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('a release
     await rm(home, { recursive: true, force: true });
   });
 
-  type Host = { run(command: string): Promise<string>; address: string };
+  type Host = { run(command: string): Promise<string>; address: string; headers?: Record<string, string> };
 
   /** Boots a Debian with the release files and a store of 7a671a7c in /root. */
   async function boot(name: string, variant: DebianVariant, config: readonly string[] = []): Promise<Host> {
@@ -92,10 +92,18 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('a release
     await host.run('systemctl start --no-block lxd && lxd waitready --timeout=90');
     await host.run('lxc config set core.https_address 127.0.0.1:8443 && lxc cluster enable node-1');
     const commands = commandsUnder('Installation');
-    expect(commands).toEqual(['sudo apt install ./rollcall_*.deb', 'sudo rollcall enroll --local']);
-    expect(await host.run(commands.join(' && '))).toContain(SERVING);
-    await expectOnline(host, 1);
-    expect(await (await fetch(host.address)).text()).toContain('node-1');
+    expect(commands).toEqual(['sudo apt install ./rollcall_*.deb', 'sudo rollcall setup']);
+    await host.run('echo correct horse battery > password.txt');
+    // Without a terminal, options answer the questions. The host publishes its loopback address.
+    const answers = '--operator-password-file password.txt --listen 127.0.0.1:8484';
+    const output = await host.run(`${commands.join(' && ')} ${answers}`);
+    expect(output).toContain(SERVING);
+    expect(output).toContain('Members: 1');
+    expect((await fetch(`${host.address}/api/clusters/lxd`)).status).toBe(401);
+    const token = await host.run('rollcall token create test 2>/dev/null');
+    const headers = { authorization: `Bearer ${token.trim()}` };
+    await expectOnline({ ...host, headers }, 1);
+    expect(await (await fetch(host.address, { headers })).text()).toContain('node-1');
     await expectServiceOwnsItsFiles(host);
   });
 
@@ -169,8 +177,8 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('a release
     await host.run('rollcall history check');
   }
 
-  async function readMembers({ address }: Host, query = '') {
-    const response = await fetch(`${address}/api/clusters/lxd${query}`);
+  async function readMembers({ address, headers = {} }: Host, query = '') {
+    const response = await fetch(`${address}/api/clusters/lxd${query}`, { headers });
     return response.ok ? ClusterResponse.parse(await response.json()).snapshot.members : [];
   }
 
