@@ -118,6 +118,10 @@ for (const [label, software, program, access] of products) {
       });
       await writeFile(join(cwd, 'rollcall-https.crt'), expired.certPem);
       await writeFile(join(cwd, 'rollcall-https.key'), expired.keyPem);
+      expect(await runProxy({ cwd, args: ['check'] })).toMatchObject({
+        code: 0,
+        stderr: expect.stringMatching(/expired on \S+; run rollcall setup/),
+      });
       expect(await setup()).toMatchObject({ code: 0, stderr: '' });
       expect(await read('rollcall-https.crt')).not.toBe(expired.certPem);
     });

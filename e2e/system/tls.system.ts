@@ -111,13 +111,14 @@ describe('Rollcall with a certificate', () => {
     expect(proxy.output()).toMatch(/"level":"?40.*tls: the certificate expires on/);
   });
 
-  it('does not start with one that has ended, or without its key', async () => {
+  it('starts with an expired certificate and warns about it', async () => {
     await putPair(await issue(-0.5));
-    const expired = await runProxy({ cwd: dir });
-    expect(expired.code).toBe(2);
-    expect(expired.stderr).toMatch(
-      /^rollcall: rollcall\.yaml:2: tls\.cert: expired on \S+; renew the certificate\n$/,
-    );
+    proxy = await startProxy({ cwd: dir });
+    expect(proxy.url).toMatch(/^https:/);
+    expect(proxy.output()).toMatch(/tls\.cert: expired on \S+; renew the certificate/);
+  });
+
+  it('does not start without the key', async () => {
     const alone = await runProxy({ cwd: dir, env: { ROLLCALL_TLS_CERT: 'tls.crt' } });
     expect(alone.code).toBe(2);
     expect(alone.stderr).toMatch(/^rollcall: environment: ROLLCALL_TLS_KEY: is required with .*\n$/);

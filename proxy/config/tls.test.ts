@@ -94,16 +94,6 @@ test.each([
     'rollcall.yaml:3: tls.key: does not match the certificate; use the matching key, and put the server certificate first in the certificate file',
   ],
   [
-    'an end that has passed',
-    tls('expired.crt', 'expired.key'),
-    'rollcall.yaml:2: tls.cert: expired on 2026-01-01; renew the certificate',
-  ],
-  [
-    'a beginning that is to come',
-    tls('early.crt', 'early.key'),
-    "rollcall.yaml:2: tls.cert: is not valid until 2036-01-01; check this machine's clock",
-  ],
-  [
     'a chain that is damaged',
     tls('own-damaged-chain.crt', 'own.key'),
     'rollcall.yaml:2: tls.cert: cannot be used for TLS: its key or signature is too weak, or its chain is corrupt; use a certificate and chain issued by certbot or a company CA',
@@ -157,6 +147,15 @@ test.each([
   const result = parse(yaml);
   expect(result.ok).toBe(true);
   expect(warningsOf(result)).toEqual([line]);
+});
+
+test.each([
+  ['expired', 'expired on 2026-01-01; renew the certificate'],
+  ['early', "is not valid until 2036-01-01; check this machine's clock"],
+])('serves an %s certificate with a warning', (name, warning) => {
+  const result = parse(tls(`${name}.crt`, `${name}.key`));
+  expect(result).toMatchObject({ ok: true, config: { tls: { written: { cert: `${name}.crt` } } } });
+  expect(warningsOf(result)).toContain(`rollcall.yaml:2: tls.cert: ${warning}`);
 });
 
 test('a key that a group can read is as on most servers', () => {

@@ -8,9 +8,12 @@ import type { TlsConfig, TlsPair, TlsPaths } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
 import { hostNameOf } from './addresses.ts';
-import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
+import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { Section } from './section.ts';
 import { DAY_MS } from '../domain/time.ts';
+
+/** The files that `rollcall setup` creates and renews. */
+export const SELF_SIGNED = { cert: 'rollcall-https.crt', key: 'rollcall-https.key' };
 
 const VARIABLES = { cert: 'ROLLCALL_TLS_CERT', key: 'ROLLCALL_TLS_KEY' } as const;
 /** Server keys are often group-readable, as with Debian's ssl-cert group. */
@@ -47,7 +50,7 @@ export function readTls(
   const texts = readTlsFiles(written, files, findings);
   if (texts === null) return null;
   warnIfKeyExposed(key, OWNER_AND_GROUP, files, findings);
-  const pair = validateTlsPair(texts, spot, nowMs, findings);
+  const pair = validateTlsPair(texts, written, nowMs, findings);
   return pair && { written, pair };
 }
 
@@ -63,12 +66,12 @@ export function readTlsFiles(
 }
 
 /**
- * Checks that the certificate and key are currently usable for TLS. Otherwise reports a problem and returns
- * null.
+ * Checks that the certificate and key are usable for TLS. Otherwise reports a problem and returns null. Being outside
+ * the validity period is only a warning, because monitoring and alerts must survive a restart on any date.
  */
 export function validateTlsPair(
   { certPem, keyPem }: Pick<TlsPair, 'certPem' | 'keyPem'>,
-  spot: TlsPaths['spot'],
+  { cert, spot }: TlsPaths,
   nowMs: number,
   findings: ConfigDiagnostics,
 ): TlsPair | null {
@@ -80,7 +83,10 @@ export function validateTlsPair(
     findings.problem(spot('key'), 'does not match the certificate', remedy);
     return null;
   }
-  if (!isValidAt(certificate, nowMs, spot('cert'), findings)) return null;
+  const invalid = validityProblem(certificate, cert, nowMs);
+  const soon = expiresSoon(certificate.validToDate.getTime(), nowMs);
+  if (invalid !== null) findings.warning(spot('cert'), invalid.what, invalid.remedy);
+  else if (soon !== null) findings.warning(spot('cert'), soon, renewalAdvice(cert));
   if (!isUsableForTls(certPem, keyPem)) {
     const what = 'cannot be used for TLS: its key or signature is too weak, or its chain is corrupt';
     findings.problem(spot('cert'), what, 'use a certificate and chain issued by certbot or a company CA');
@@ -104,24 +110,20 @@ export function validateTlsPair(
   return { certPem, keyPem, certificate, notAfterMs: certificate.validToDate.getTime(), names: names ?? [] };
 }
 
-function isValidAt(
+const renewalAdvice = (path: string): string =>
+  path === SELF_SIGNED.cert ? 'run rollcall setup to renew the certificate' : 'renew the certificate';
+
+/** Returns null if the certificate, which was read from `path`, is within its validity period. */
+export function validityProblem(
   certificate: X509Certificate,
+  path: string,
   nowMs: number,
-  spot: ConfigLocation,
-  findings: ConfigDiagnostics,
-): boolean {
+): { what: string; remedy: string } | null {
   const [fromMs, untilMs] = [certificate.validFromDate.getTime(), certificate.validToDate.getTime()];
-  if (untilMs <= nowMs) {
-    findings.problem(spot, `expired on ${toDay(untilMs)}`, 'renew the certificate');
-    return false;
-  }
-  if (fromMs > nowMs) {
-    findings.problem(spot, `is not valid until ${toDay(fromMs)}`, "check this machine's clock");
-    return false;
-  }
-  const left = expiresSoon(untilMs, nowMs);
-  if (left !== null) findings.warning(spot, left, 'renew the certificate');
-  return true;
+  if (untilMs <= nowMs) return { what: `expired on ${toDay(untilMs)}`, remedy: renewalAdvice(path) };
+  if (fromMs > nowMs)
+    return { what: `is not valid until ${toDay(fromMs)}`, remedy: "check this machine's clock" };
+  return null;
 }
 
 /** Returns a message if the certificate has expired or expires within 14 days, otherwise null. */

@@ -5,12 +5,19 @@ import { resolve } from 'node:path';
 import { z } from 'zod';
 import { contentOf } from '../../config/edit-file.ts';
 import { systemFiles } from '../../config/files.ts';
+import { SELF_SIGNED, validityProblem } from '../../config/tls.ts';
 import { DAY_MS } from '../../domain/time.ts';
 import type { Change } from './changes.ts';
-import { type Setup, besideConfig, configText, problemAfter, writePrivateFile } from './context.ts';
+import {
+  type Setup,
+  besideConfig,
+  configText,
+  problemAfter,
+  readConfig,
+  writePrivateFile,
+} from './context.ts';
 import { usageError } from './error.ts';
 
-export const SELF_SIGNED = { cert: 'rollcall-https.crt', key: 'rollcall-https.key' };
 const RENEW_BEFORE_MS = 30 * DAY_MS;
 /** Browsers on macOS and iOS reject more than 825 days. */
 const VALID_YEARS = 2;
@@ -19,7 +26,7 @@ const SelfSignedTls = z.object({
   tls: z.object({ cert: z.literal(SELF_SIGNED.cert), key: z.literal(SELF_SIGNED.key) }),
 });
 
-/** Reads the file's text, because the parsed configuration has no `tls` once the certificate has expired. */
+/** Reads the file's text, because the parsed configuration has no `tls` if the certificate is unusable. */
 export const usesSelfSigned = (setup: Setup): boolean =>
   SelfSignedTls.safeParse(contentOf(configText(setup))).success;
 
@@ -31,8 +38,12 @@ export function givenCertificate(setup: Setup): { cert: string; key: string } | 
     throw usageError('--tls-cert and --tls-key belong together', 'pass both');
   const paths = { cert: resolve(setup.cwd, cert), key: resolve(setup.cwd, key) };
   const problem = problemAfter(setup, [{ set: ['tls'], value: paths }], 'tls');
-  if (problem === undefined) return paths;
-  throw usageError(`--${problem.key.replace('.', '-')}: ${problem.what}`, problem.remedy);
+  if (problem !== undefined)
+    throw usageError(`--${problem.key.replace('.', '-')}: ${problem.what}`, problem.remedy);
+  const { tls } = readConfig(setup, [{ set: ['tls'], value: paths }]);
+  const invalid = tls && validityProblem(tls.pair.certificate, paths.cert, Date.now());
+  if (invalid !== null) throw usageError(`--tls-cert: ${invalid.what}`, invalid.remedy);
+  return paths;
 }
 
 /** Keeps an earlier certificate that covers the `required` names, because users have accepted its fingerprint. */
@@ -70,6 +81,7 @@ function isUsable(setup: Setup, names: readonly string[]): boolean {
   if (problemAfter(setup, [{ set: ['tls'], value: SELF_SIGNED }], 'tls') !== undefined) return false;
   const certificate = new X509Certificate(systemFiles.read(besideConfig(setup, SELF_SIGNED.cert)));
   return (
+    certificate.validFromDate.getTime() <= Date.now() &&
     certificate.validToDate.getTime() - Date.now() > RENEW_BEFORE_MS &&
     names.every((name) => (isIP(name) === 0 ? certificate.checkHost(name) : certificate.checkIP(name)))
   );

@@ -7,6 +7,7 @@ import { parseHostName, parsePublicUrl } from '../../config/addresses.ts';
 import type { Config, ListenAddress } from '../../config/config.ts';
 import { type ConfigEdit, contentOf } from '../../config/edit-file.ts';
 import { read } from '../../config/environment.ts';
+import { SELF_SIGNED } from '../../config/tls.ts';
 import {
   LOOPBACK,
   type Parsed,
@@ -17,7 +18,7 @@ import {
 } from '../../config/values.ts';
 import { reasonOf } from '../../features/enroll/failure.ts';
 import { ownAddresses } from '../service/urls.ts';
-import { SELF_SIGNED, givenCertificate, planSelfSigned, usesSelfSigned } from './certificate.ts';
+import { givenCertificate, planSelfSigned, usesSelfSigned } from './certificate.ts';
 import type { Change } from './changes.ts';
 import { type Setup, configText, editConfig, readConfig } from './context.ts';
 import { ask, parseAnswer } from './dialog.ts';

@@ -55,7 +55,7 @@ function checkConfiguration(setup: Setup): Output | null {
     return errorOutput(`${variables} define a cluster, which setup cannot edit; unset them`);
   const settings = readSettings(setup);
   if (settings.ok) return null;
-  // Setup can replace an expired or missing certificate.
+  // Setup can replace a damaged or missing certificate.
   const replacesTls = usesSelfSigned(setup) || 'tls-cert' in setup.given.values;
   return replacesTls && settings.problems.every(({ key }) => key.startsWith('tls.'))
     ? null

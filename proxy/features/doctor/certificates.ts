@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { toDay } from '../../config/certificates.ts';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
-import { expiresSoon } from '../../config/tls.ts';
+import { expiresSoon, validityProblem } from '../../config/tls.ts';
 import { CERTIFICATE_NOTICE_MS } from '../../domain/problems/kinds/certificates.ts';
 import { type Check, type Finding, type FindingReporter, reporterFor } from './finding.ts';
 import { DAY_MS } from '../../domain/time.ts';
@@ -71,6 +71,7 @@ function checkExpiry(
  */
 export function examineHttpsCertificate({ pair, written }: TlsConfig, nowMs: number): Finding[] {
   const { names, notAfterMs } = pair;
+  if (validityProblem(pair.certificate, written.cert, nowMs) !== null) return [];
   if (expiresSoon(notAfterMs, nowMs) !== null) return [];
   const forNames = names.length === 0 ? '' : `, for ${names.join(', ')}`;
   const path = resolve(written.directory, written.cert);

@@ -4,7 +4,7 @@ import { toDay, toFingerprint } from '../../config/certificates.ts';
 import type { TlsConfig, TlsPair, TlsPaths } from '../../config/config.ts';
 import type { Files } from '../../config/files.ts';
 import { ConfigDiagnostics, formatProblem } from '../../config/problems.ts';
-import { validateTlsPair, expiresSoon, readTlsFiles } from '../../config/tls.ts';
+import { validateTlsPair, expiresSoon, readTlsFiles, validityProblem } from '../../config/tls.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
 export type CertificateReloaderDeps = {
@@ -80,7 +80,10 @@ function readPair(written: TlsPaths, presented: TlsPair, files: Files, nowMs: nu
   const findings = new ConfigDiagnostics();
   const texts = readTlsFiles(written, files, findings);
   if (texts?.certPem === presented.certPem && texts.keyPem === presented.keyPem) return { kind: 'same' };
-  const pair = texts === null ? null : validateTlsPair(texts, written.spot, nowMs, findings);
-  if (pair !== null) return { kind: 'new', pair };
+  const pair = texts === null ? null : validateTlsPair(texts, written, nowMs, findings);
+  // Unlike at startup, there is a previous certificate to keep.
+  const invalid = pair && validityProblem(pair.certificate, written.cert, nowMs);
+  if (invalid !== null) findings.problem(written.spot('cert'), invalid.what, invalid.remedy);
+  else if (pair !== null) return { kind: 'new', pair };
   return { kind: 'trouble', what: findings.problems.map(formatProblem).join('; ') };
 }
