@@ -53,22 +53,26 @@ export function apiMember(world: World, member: Member, nowMs: number): ApiMembe
   };
 }
 
-type StateOptions = { seed: number; version: SimulatedVersion; pools: Pools };
+type StateOptions = { seed: number; version: SimulatedVersion; pools: Pools; guestBytes?: number };
 
 /**
  * The body of `GET /1.0/cluster/members/{name}/state` at `nowMs`. Sizes are in bytes and the uptime is in
  * seconds.
  */
-export function memberState(member: Member, nowMs: number, { seed, version, pools }: StateOptions) {
+export function memberState(
+  member: Member,
+  nowMs: number,
+  { seed, version, pools, guestBytes = 0 }: StateOptions,
+) {
   const host = hostOf(member.id, seed);
-  const metrics = hostMetrics(member, host, nowMs);
+  const metrics = hostMetrics(member, host, nowMs, guestBytes);
   return {
     sysinfo: {
       uptime: Math.floor((nowMs - member.bootedAtMs) / 1000),
       load_averages: metrics.load,
       total_ram: metrics.ram,
       free_ram: metrics.memoryFree,
-      shared_ram: Math.round(metrics.ram / 4_096_000) * 4096,
+      shared_ram: metrics.memoryShared,
       buffered_ram: Math.round(metrics.ram / 204_800) * 4096,
       total_swap: 0,
       free_swap: 0,

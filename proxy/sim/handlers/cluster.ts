@@ -5,6 +5,7 @@ import { accepted, failure, memberNotFound, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { rejectionOf } from '../evacuation/rejection.ts';
 import { forwardTo } from '../forwarding.ts';
+import { guestRamOn } from '../instances/limits.ts';
 import { requestorOf } from '../lifecycle.ts';
 import { maintain } from '../maintenance.ts';
 import type { Member } from '../member.ts';
@@ -51,9 +52,16 @@ export function getMember(request: SimRequest): SimResponse {
 export async function getMemberState(request: SimRequest): Promise<SimResponse> {
   const subject = subjectOf(request);
   if (!subject) return memberNotFound();
-  const { world, clock, seed, pools } = request.cluster;
+  const { world, clock, seed, pools, instances } = request.cluster;
   return forwardTo(subject, request, (member) =>
-    success(memberState(member, clock.nowMs(), { seed, version: world.version, pools })),
+    success(
+      memberState(member, clock.nowMs(), {
+        seed,
+        version: world.version,
+        pools,
+        guestBytes: guestRamOn(member, instances.list(), seed),
+      }),
+    ),
   );
 }
 

@@ -4,7 +4,7 @@ import { forwardToTarget } from '../forwarding.ts';
 import { hostOf } from '../hardware/host.ts';
 import { isUp } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
-import { settingsOf } from '../instances/settings.ts';
+import { limitsOf } from '../instances/limits.ts';
 import { cpuSeconds, memoryBytes } from '../instances/usage.ts';
 import type { Member } from '../member.ts';
 import { mayView } from '../permissions.ts';
@@ -19,28 +19,7 @@ type Sample = {
   total: number;
 };
 
-type Limits = { cpus: number | null; memory: number | null };
-
-const UNITS: Record<string, number> = { kB: 1e3, MB: 1e6, GB: 1e9, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30 };
-
-/** Generating an instance's settings is too slow to repeat for thousands of instances on each request. */
-const limitsCache = new WeakMap<Instance, Limits>();
 const sampleCache = new WeakMap<Member, { untilMs: number; pid: number; samples: Sample[] }>();
-
-function limitsOf(instance: Instance, seed: number): Limits {
-  const cached = limitsCache.get(instance);
-  if (cached) return cached;
-  const { config } = settingsOf(instance, seed);
-  const [, amount, unit = ''] = /^(\d+)([A-Za-z]*)$/.exec(config['limits.memory'] ?? '') ?? [];
-  const isVm = instance.type === 'virtual-machine';
-  const unlimited = isVm ? { cpus: 1, memory: 2 ** 30 } : { cpus: null, memory: null };
-  const limits = {
-    cpus: Number(config['limits.cpu']) || unlimited.cpus,
-    memory: Number(amount) * (UNITS[unit] ?? 1) || unlimited.memory,
-  };
-  limitsCache.set(instance, limits);
-  return limits;
-}
 
 function samplesOf(member: Member, { instances, clock, seed, world }: Cluster): Sample[] {
   const nowMs = clock.nowMs();

@@ -3,6 +3,7 @@ import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { environmentOf } from '../environment.ts';
 import { forwardToTarget } from '../forwarding.ts';
+import { guestRamOn } from '../instances/limits.ts';
 import { resourcesOf } from '../hardware/resources.ts';
 import type { Member } from '../member.ts';
 import { isRecursive } from '../request.ts';
@@ -65,8 +66,9 @@ function serverConfig(member: Member, { world, serverConfig: extra }: Cluster): 
 /** `GET /1.0/resources`. Needs the database only to resolve `?target=`. */
 export const getResources = (request: SimRequest): Promise<SimResponse> =>
   forwardToTarget(request, (member) => {
-    const { clock, seed, world } = request.cluster;
-    return success(resourcesOf(member, clock.nowMs(), seed, world.version));
+    const { clock, seed, world, instances } = request.cluster;
+    const guestBytes = guestRamOn(member, instances.list(), seed);
+    return success(resourcesOf(member, clock.nowMs(), seed, world.version, guestBytes));
   });
 
 /** `GET /1.0/warnings` lists the warnings of all members. Requires an admin or viewer. */

@@ -11,8 +11,10 @@ export type HostMetrics = {
   load: [number, number, number];
   /** Total memory, excluding the part reserved by the kernel. */
   ram: number;
-  /** Memory used by processes, excluding caches. */
+  /** Memory used by processes, excluding caches and shared memory. */
   memoryInUse: number;
+  /** The RAM of VMs, which the kernel counts as cached. */
+  memoryShared: number;
   /** Memory that is not used by processes or caches. */
   memoryFree: number;
   /** The number of processes, including threads. */
@@ -35,7 +37,7 @@ export const wholePages = (bytes: number): number => Math.round(bytes / pageByte
 const hundredths = (value: number): number => Math.round(value * 100) / 100;
 
 /** Returns deterministic pseudo-random metrics for `nowMs`, unless an injected fault overrides them. */
-export function hostMetrics(member: Member, host: Host, nowMs: number): HostMetrics {
+export function hostMetrics(member: Member, host: Host, nowMs: number, guestBytes: number): HostMetrics {
   const random = host.randomFor('figures');
   const busy = 0.1 + random() * 0.4;
   const { load: forcedLoad, memory: forcedMemory } = member.forced;
@@ -45,12 +47,15 @@ export function hostMetrics(member: Member, host: Host, nowMs: number): HostMetr
     );
   const ram = wholePages(host.ramBytes * 0.98);
   const baseline = 0.25 + 0.4 * random() + 0.1 * drift(random, nowMs);
-  const inUse = forcedMemory ?? baseline;
+  // Overcommitted guests have touched only part of their RAM, so that only a fault fills a host.
+  const guests = Math.min(guestBytes / host.ramBytes, 0.6, (forcedMemory ?? 1) * 0.8);
+  const inUse = forcedMemory ?? guests + baseline * (1 - guests / 0.75);
   const cached = forcedMemory === null ? 0.02 + 0.1 * random() : 0;
   return {
     load: [load(0), load(2), load(6)],
     ram,
-    memoryInUse: wholePages(host.ramBytes * inUse),
+    memoryInUse: wholePages(host.ramBytes * (inUse - guests)),
+    memoryShared: wholePages(host.ramBytes * guests),
     memoryFree: wholePages(ram * Math.max(0, 1 - inUse - cached)),
     processes: Math.floor(200 + 600 * busy + 100 * drift(random, nowMs)),
   };

@@ -39,6 +39,17 @@ describe('a machine', () => {
     }
   });
 
+  it('reports guest RAM as shared memory and not as used', () => {
+    const [version, guestBytes] = [versions['lxd-5.21'], 4 * 2 ** 30];
+    const pools = new Pools({ clock, seed, memberCount: 3 });
+    for (const member of members) {
+      const { sysinfo } = memberState(member, nowMs, { seed, version, pools, guestBytes });
+      const { memory } = resourcesOf(member, nowMs, seed, version, guestBytes);
+      expect(sysinfo.shared_ram).toBe(guestBytes);
+      expect(memory.used).toBeLessThanOrEqual(machineOf(member).memory.used);
+    }
+  });
+
   it('depends on seed and member, and not on its name', () => {
     const [first] = members;
     if (!first) throw new Error('no member');

@@ -13,9 +13,15 @@ const mebibyte = 2 ** 20;
 /**
  * The body of `GET /1.0/resources` at `nowMs`, modeled on real responses. Units are bytes, MHz and Mbit/s.
  */
-export function resourcesOf(member: Member, nowMs: number, seed: number, version: SimulatedVersion) {
+export function resourcesOf(
+  member: Member,
+  nowMs: number,
+  seed: number,
+  version: SimulatedVersion,
+  guestBytes = 0,
+) {
   const host = hostOf(member.id, seed);
-  const metrics = hostMetrics(member, host, nowMs);
+  const metrics = hostMetrics(member, host, nowMs, guestBytes);
   const [Average1Min, Average5Min, Average10Min] = metrics.load;
   return {
     cpu: cpuOf(host, version),
@@ -75,14 +81,18 @@ function cpuOf({ cpus, model, randomFor }: Host, version: SimulatedVersion) {
  * Reports installed memory and the memory used by processes. These values differ from `sysinfo` in the member
  * state, which excludes kernel-reserved memory from the total and does not count caches as free.
  */
-function memoryOf({ ramBytes, model: { sockets }, randomFor }: Host, { memoryInUse }: HostMetrics) {
+function memoryOf(
+  { ramBytes, model: { sockets }, randomFor }: Host,
+  { memoryInUse, memoryFree, ram }: HostMetrics,
+) {
   const hugepages_total = randomFor('hugepages')() < 0.25 ? ramBytes / 8 : 0;
   const whole = { hugepages_total, hugepages_used: hugepages_total / 2, total: ramBytes };
   const node = {
     hugepages_total: whole.hugepages_total / sockets,
     hugepages_used: whole.hugepages_used / sockets,
     total: whole.total / sockets,
-    used: wholePages(memoryInUse / sockets),
+    // Unlike the host's figure, this includes caches and shared memory.
+    used: wholePages((ram - memoryFree) / sockets),
   };
   return {
     nodes: Array.from({ length: sockets }, (_, numa_node) => ({ numa_node, ...node })),
