@@ -18,7 +18,7 @@ export const Action = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('evacuate'),
     member: name,
-    mode: z.enum(['auto', 'stop', 'migrate', 'live-migrate']),
+    mode: z.enum(['auto', 'stop', 'migrate', 'live-migrate', 'refresh-migrate']),
     /**
      * Set to retry a failed evacuation. If the member is still Evacuated, it is first restored without moving
      * its instances back.

@@ -46,7 +46,11 @@ export const Instance = z.object({
   watch: z.exactOptional(z.boolean()),
   /** `limits.cpu` and `limits.memory` as configured, such as `2` and `4GiB`. */
   limits: z.exactOptional(
-    z.object({ cpu: z.exactOptional(z.string()), memory: z.exactOptional(z.string()) }),
+    z.object({
+      cpu: z.exactOptional(z.string()),
+      memory: z.exactOptional(z.string()),
+      hugePages: z.exactOptional(z.literal(true)),
+    }),
   ),
   /** The storage pools and managed networks that the instance's devices use. */
   pools: z.exactOptional(z.array(z.string())),

@@ -24,13 +24,17 @@ export const PoolSpace = z.object({ name: z.string(), usedBytes: z.number(), tot
 export type PoolSpace = z.infer<typeof PoolSpace>;
 
 /**
- * `usedBytes` is `memory.used` from `/1.0/resources`, which excludes the page cache. `freeBytes` is sysinfo's
+ * `usedBytes` includes the RAM of VMs and the ZFS cache, but not the page cache. `freeBytes` is sysinfo's
  * `free_ram`, which counts the page cache as used and is therefore low even on a healthy host.
  */
 const MemoryUsage = z.object({
   totalBytes: z.number(),
   usedBytes: z.nullable(z.number()),
   freeBytes: z.nullable(z.number()),
+  /** Set if the RAM of VMs was not measured. `usedBytes` then includes their limits, or omits them. */
+  guestRam: z.exactOptional(z.enum(['estimated', 'missing'])),
+  /** Omitted if none are reserved. The whole reservation is part of the member's `usedBytes`. */
+  hugePages: z.exactOptional(z.object({ totalBytes: z.number(), usedBytes: z.number() })),
 });
 
 export const MemberMetrics = z.object({

@@ -40,6 +40,8 @@ export type InstanceImpact = z.infer<typeof InstanceImpact>;
 export const Overload = z.object({
   member: z.string(),
   share: z.number(),
+  /** Set if the member lacks huge pages. `share` is then 1 plus the missing fraction of its total memory. */
+  hugePages: z.exactOptional(z.literal(true)),
   /** False if the server's choice of targets is unpredictable, in which case `share` is the worst case. */
   isCertain: z.boolean(),
 });

@@ -14,7 +14,7 @@ const state = (pools: Record<string, [used: number, total: number]> = { local: [
     load_averages: [1, 2, 3],
     total_ram: 64 * GIB,
     free_ram: 32 * GIB,
-    shared_ram: 1,
+    shared_ram: 0,
     buffered_ram: 2,
     total_swap: 0,
     free_swap: 0,

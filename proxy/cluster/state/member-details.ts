@@ -27,7 +27,15 @@ import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts'
 import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';
 import { type InstanceUsageState, type SharedUsage, createInstanceUsage } from './instance-usage.ts';
 import { type Instances, createInstances } from './instances.ts';
-import { type MemberRecord, NEW_RECORD, poolsOf, poolsPart, usedShares, vitalsOf } from './member-record.ts';
+import {
+  type MemberRecord,
+  NEW_RECORD,
+  hardwareOf,
+  poolsOf,
+  poolsPart,
+  usedShares,
+  vitalsOf,
+} from './member-record.ts';
 import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from './part.ts';
 import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
@@ -129,7 +137,11 @@ export function createMemberDetails(): MemberDetails {
     )
       return known;
     const from = { state, hardware, poolUsage, unavailablePools, server: server.value, list: pools, counts };
-    const view = { ...from, vitals: vitalsOf(record, counts), pools: poolsOf(record, pools) };
+    const view = {
+      ...from,
+      vitals: vitalsOf(record, counts, () => instances.on(server_name)),
+      pools: poolsOf(record, pools),
+    };
     views.set(url, view);
     return view;
   };
@@ -249,7 +261,7 @@ export function createMemberDetails(): MemberDetails {
           pools: { part: poolsPart(record), value: viewOf(member).pools },
         };
       }),
-    hardware: (name) => forMember(name, ({ url }) => recordOf(url).hardware),
+    hardware: (name) => forMember(name, (member) => hardwareOf(recordOf(member.url), viewOf(member).vitals)),
     instancesOn: (name) =>
       forMember(name, ({ server_name }) => {
         const part = instancesPart ?? NEW_RECORD.state.part;

@@ -5,7 +5,11 @@ import type { Hardware } from '../../wire/hardware.ts';
 import { poolMetricsOf } from '../../domain/resources/pools.ts';
 import type { PartState } from '../../wire/snapshot.ts';
 import type { InstanceCounts, PoolSpace, MemberMetrics } from '../../wire/member-metrics.ts';
-import { validUsage, share } from '../../domain/resources/usage.ts';
+import type { Instance } from '../../wire/instance.ts';
+import { memoryConfigOf } from '../../domain/placement/memory.ts';
+import { memberMemoryOf } from '../../domain/resources/member-memory.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import { share } from '../../domain/resources/usage.ts';
 import { type CachedPart, EMPTY_PART } from './part.ts';
 
 export type MemberRecord = {
@@ -26,31 +30,46 @@ export const NEW_RECORD: MemberRecord = {
 };
 
 /** `counts` is null if the instances are unknown. */
-export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): MemberMetrics {
+export function vitalsOf(
+  record: MemberRecord,
+  counts: InstanceCounts | null,
+  instances: () => readonly Instance[],
+): MemberMetrics {
   const { state, hardware } = record;
   const sysinfo = state.value?.sysinfo;
   const { cpu, memory } = hardware.value ?? {};
-  // A total of 0 means unknown. The resources and state endpoints can disagree, because they use different
-  // sources and are read at different times.
-  const totalBytes = memory?.total || sysinfo?.total_ram || null;
   return {
     stateAtMs: state.part.observedAtMs,
     load: sysinfo?.load_averages ?? null,
     uptimeS: sysinfo?.uptime ?? null,
     resourcesAtMs: hardware.part.observedAtMs,
     cpuThreads: cpu?.total || sysinfo?.logical_cpus || null,
-    memory:
-      totalBytes === null
-        ? null
-        : {
-            totalBytes,
-            usedBytes: validUsage(memory?.used ?? null, totalBytes),
-            freeBytes: validUsage(sysinfo?.free_ram ?? null, totalBytes),
-          },
+    memory: memberMemoryOf({
+      resources: memory ?? null,
+      sysinfo: sysinfo && isStateOutdated(record) ? { ...sysinfo, shared_ram: null } : (sysinfo ?? null),
+      instances: () =>
+        counts &&
+        instances().map((each) => ({
+          type: each.type,
+          status: each.lastKnown?.status ?? each.status,
+          expanded_config: memoryConfigOf(each),
+        })),
+    }),
     poolsAtMs: poolsPart(record).observedAtMs,
     ...poolMetricsOf(spacesOf(record)),
     instances: counts,
   };
+}
+
+/** One broken pool fails the state request indefinitely, while the resources are still read. */
+const isStateOutdated = ({ state, hardware }: MemberRecord): boolean =>
+  (hardware.part.observedAtMs ?? 0) - (state.part.failingSinceMs ?? Infinity) > MINUTE_MS;
+
+/** Replaces the used memory that the server reports with the amount in `vitals`. */
+export function hardwareOf({ hardware }: MemberRecord, vitals: MemberMetrics): CachedPart<Hardware> {
+  const { part, value } = hardware;
+  if (!value?.memory || vitals.memory === null) return hardware;
+  return { part, value: { ...value, memory: { ...value.memory, used: vitals.memory.usedBytes } } };
 }
 
 /**
@@ -108,6 +127,7 @@ const REMOTE_DRIVERS: ReadonlySet<string> = new Set([
   'linstor',
   'lvmcluster',
   'powerflex',
+  'powerstore',
   'pure',
   'truenas',
 ]);

@@ -9,7 +9,8 @@ export const isTrue = (value: string | undefined): boolean =>
 export const isRunning = ({ status }: Pick<PlacementInstance, 'status'>): boolean =>
   !['Stopped', 'Error', ''].includes(status);
 
-export const isVirtualMachine = ({ type }: PlacementInstance): boolean => type === 'virtual-machine';
+export const isVirtualMachine = ({ type }: Pick<PlacementInstance, 'type'>): boolean =>
+  type === 'virtual-machine';
 
 /** Whether the instance was stopped by an evacuation or a host shutdown rather than by a user. */
 export const wasRunning = (instance: PlacementInstance): boolean =>

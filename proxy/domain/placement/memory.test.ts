@@ -120,3 +120,14 @@ it('covers every way in which a server can break ties', () => {
     { numRuns: 500 },
   );
 });
+
+it.each([
+  [50, []],
+  [8, [{ member: 'node-1', neededBytes: 16 * GIB, freeBytes: 8 * GIB, isCertain: true, hugePages: true }]],
+])('compares a VM that uses huge pages with the %i GiB of free huge pages', (gib, shortfalls) => {
+  const config = { 'limits.memory': '16GiB', 'limits.memory.hugepages': 'true' };
+  const instances = [instance('db', { type: 'virtual-machine', config }), ...filler('node-2', 5)];
+  const memory = { ...free(1).memory, hugePages: { totalBytes: 50 * GIB, usedBytes: (50 - gib) * GIB } };
+  const state = stateOf('LXD 6.9', instances, { members: members({ memory }, free(100)) });
+  expect(planEvacuation(state, 'node-3', 'auto').memoryShortfalls).toEqual(shortfalls);
+});

@@ -2,10 +2,20 @@
  * Checks whether each target member has enough free memory for the instances that move to it. LXD and Incus
  * do not check this.
  */
+import type { Instance } from '../../wire/instance.ts';
+import type { MemberMetrics } from '../../wire/member-metrics.ts';
 import { instanceLabel } from '../instances/instance.ts';
 import { nameList } from '../problems/phrases.ts';
-import { isVirtualMachine } from './instance.ts';
-import type { MemoryShortfall, PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
+import { isTrue, isVirtualMachine } from './instance.ts';
+import type {
+  MemoryShortfall,
+  PlacementInstance,
+  PlacementMemory,
+  PlacementState,
+  Plan,
+  PlannedInstance,
+  StringMap,
+} from './types.ts';
 
 const VM_DEFAULT_BYTES = 1024 ** 3;
 
@@ -16,13 +26,34 @@ const UNITS: ReadonlyMap<string, number> = new Map([
   ...['KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'].map((unit, index) => [unit, 1024 ** (index + 1)] as const),
 ]);
 
+export type SizedInstance = Pick<PlacementInstance, 'type' | 'expanded_config' | 'memoryUsageBytes'>;
+
+export const memoryConfigOf = ({ limits }: Pick<Instance, 'limits'>): StringMap => ({
+  ...(limits?.memory && { 'limits.memory': limits.memory }),
+  ...(limits?.hugePages && { 'limits.memory.hugepages': 'true' }),
+});
+
+export const usesHugePages = (instance: SizedInstance): boolean =>
+  isVirtualMachine(instance) && isTrue(instance.expanded_config['limits.memory.hugepages']);
+
+/** Returns null if the usage is unknown. */
+export const placementMemoryOf = (memory: MemberMetrics['memory']): PlacementMemory | null =>
+  memory === null || memory.usedBytes === null ? null : { ...memory, usedBytes: memory.usedBytes };
+
+/** A VM with huge pages takes all its RAM from the reserved pages, which no other instance can use. */
+export const memorySupplyOf = (
+  memory: PlacementMemory,
+  hugePages: boolean,
+): { totalBytes: number; usedBytes: number } =>
+  hugePages ? (memory.hugePages ?? { totalBytes: 0, usedBytes: 0 }) : memory;
+
 type MemoryNeed = { bytes: number; basis: 'limit' | 'default' | 'usage' };
 
 /**
  * Returns the instance's memory limit, falling back to the VM default or the current usage. A percentage
  * limit is relative to `hostBytes`. Returns null if the size is unknown.
  */
-export function memoryNeedOf(instance: PlacementInstance, hostBytes: number | null): MemoryNeed | null {
+export function memoryNeedOf(instance: SizedInstance, hostBytes: number | null): MemoryNeed | null {
   const [, amount, unit = ''] =
     /^([\d.]+)\s*(\S*)$/.exec(instance.expanded_config['limits.memory'] ?? '') ?? [];
   if (unit === '%')
@@ -35,7 +66,7 @@ export function memoryNeedOf(instance: PlacementInstance, hostBytes: number | nu
     : { bytes: instance.memoryUsageBytes, basis: 'usage' };
 }
 
-export const memoryNeededBy = (instance: PlacementInstance, hostBytes: number): number | null =>
+export const memoryNeededBy = (instance: SizedInstance, hostBytes: number): number | null =>
   memoryNeedOf(instance, hostBytes)?.bytes ?? null;
 
 const runsAfterwards = ({ outcome }: PlannedInstance): boolean =>
@@ -60,16 +91,25 @@ export function checkMemory(
       unread.push(member);
       continue;
     }
-    const sizesOf = (isCertain: boolean): number[] =>
-      arriving
-        .filter((plan) => (destinationsOf(plan).length === 1) === isCertain)
-        .map(({ instance }) => memoryNeededBy(instance, memory.totalBytes) ?? 0);
-    const certainBytes = sum(sizesOf(true));
-    const largest = sizesOf(false).toSorted((a, b) => b - a);
-    const neededBytes = certainBytes + sum(largest.slice(0, maxUncertainMoves(member)));
-    const freeBytes = memory.totalBytes - memory.usedBytes;
-    if (neededBytes > freeBytes)
-      memoryShortfalls.push({ member, neededBytes, freeBytes, isCertain: neededBytes === certainBytes });
+    for (const [hugePages, group] of Map.groupBy(arriving, ({ instance }) => usesHugePages(instance))) {
+      const sizesOf = (isCertain: boolean): number[] =>
+        group
+          .filter((plan) => (destinationsOf(plan).length === 1) === isCertain)
+          .map(({ instance }) => memoryNeededBy(instance, memory.totalBytes) ?? 0);
+      const certainBytes = sum(sizesOf(true));
+      const largest = sizesOf(false).toSorted((a, b) => b - a);
+      const neededBytes = certainBytes + sum(largest.slice(0, maxUncertainMoves(member)));
+      const { totalBytes, usedBytes } = memorySupplyOf(memory, hugePages);
+      const freeBytes = totalBytes - usedBytes;
+      if (neededBytes > freeBytes)
+        memoryShortfalls.push({
+          member,
+          neededBytes,
+          freeBytes,
+          isCertain: neededBytes === certainBytes,
+          ...(hugePages && { hugePages }),
+        });
+    }
   }
 
   const unsized = running.flatMap(({ instance }) =>

@@ -8,6 +8,8 @@ export type Method = { kind: 'migrate' | 'live-migrate' | 'stop' | 'unknown'; re
 
 const METHODS: ReadonlyMap<string, Method['kind']> = new Map([
   ['migrate', 'migrate'],
+  // The instance is copied while it runs, but still stops for the last transfer.
+  ['refresh-migrate', 'migrate'],
   ['live-migrate', 'live-migrate'],
   ['stop', 'stop'],
   ['stateful-stop', 'stop'],
@@ -23,7 +25,8 @@ export function methodOf(
   state: PlacementState,
   rules: PlacementRules,
 ): Method {
-  if (mode !== 'auto') return { kind: mode, reason: `The evacuation mode is ${mode}.` };
+  if (mode !== 'auto')
+    return { kind: METHODS.get(mode) ?? 'unknown', reason: `The evacuation mode is ${mode}.` };
   const own = ownMode(instance);
   if (own !== 'auto') {
     const kind = METHODS.get(own);

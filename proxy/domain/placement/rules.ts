@@ -32,6 +32,7 @@ export type PlacementRules = {
   hasPlacementGroups: boolean;
   hasScriptlet: boolean;
   hasHealing: boolean;
+  hasRefreshMigration: boolean;
   /**
    * The behavior when an instance has no eligible target. `skip` and `stop` differ only for a live migration,
    * where `skip` leaves the instance running.
@@ -77,6 +78,7 @@ const LXD_5_0: PlacementRules = {
   hasPlacementGroups: false,
   hasScriptlet: false,
   hasHealing: false,
+  hasRefreshMigration: false,
   withoutTarget: 'skip',
   afterEvacuationError: 'skip',
   afterRestoreError: 'skip',
@@ -151,9 +153,12 @@ const INCUS_7_0_1: PlacementRules = { ...INCUS_7, projectGroups: 'filter' };
 
 const INCUS_7_0_2: PlacementRules = {
   ...INCUS_7_0_1,
+  hasRefreshMigration: true,
   withoutTarget: 'stop',
   readyOrFrozenInRestore: 'restart',
 };
+
+const INCUS_7_4: PlacementRules = { ...INCUS_7_0_1, hasRefreshMigration: true };
 
 type Release = readonly [major: number, minor: number, patch: number, rules: PlacementRules];
 
@@ -174,6 +179,7 @@ const RELEASES: Record<ServerVersion['product'], { oldest: PlacementRules; later
   incus: {
     oldest: INCUS_6,
     later: [
+      [7, 4, 0, INCUS_7_4],
       [7, 2, 0, INCUS_7_0_1],
       [7, 1, 0, INCUS_7],
       [7, 0, 2, INCUS_7_0_2],

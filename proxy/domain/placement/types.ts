@@ -3,6 +3,7 @@
  * original names.
  */
 import type { InstancePlan } from '../../wire/instance-plan.ts';
+import type { MemberMetrics } from '../../wire/member-metrics.ts';
 import type { LxdMember } from '../../wire/snapshot.ts';
 
 export type StringMap = Readonly<Record<string, string>>;
@@ -29,12 +30,14 @@ export type PlacementInstance = {
   backups?: readonly string[] | 'unreadable' | 'deferred';
 };
 
+export type PlacementMemory = Omit<NonNullable<MemberMetrics['memory']>, 'freeBytes'> & { usedBytes: number };
+
 export type PlacementMember = Pick<
   LxdMember,
   'server_name' | 'status' | 'architecture' | 'config' | 'groups'
 > & {
   cpuThreads: number | null;
-  memory: { totalBytes: number; usedBytes: number } | null;
+  memory: PlacementMemory | null;
   unavailablePools: readonly string[];
 };
 
@@ -54,7 +57,7 @@ export type PlacementState = {
   hasScriptlet: boolean | null;
 };
 
-export type EvacuationMode = 'auto' | 'stop' | 'migrate' | 'live-migrate';
+export type EvacuationMode = 'auto' | 'stop' | 'migrate' | 'live-migrate' | 'refresh-migrate';
 
 export type PlannedInstance = Pick<InstancePlan, 'outcome' | 'reason' | 'eligible'> & {
   instance: PlacementInstance;
@@ -75,6 +78,8 @@ export type MemoryShortfall = {
   member: string;
   neededBytes: number;
   freeBytes: number;
+  /** Set if the amounts are those of huge pages. */
+  hugePages?: true;
   /** False if the target members are unpredictable, in which case `neededBytes` is a worst-case estimate. */
   isCertain: boolean;
 };

@@ -138,6 +138,11 @@ describe('memory', () => {
     );
   });
 
+  it('reports a target without huge pages for a VM that needs them', () => {
+    const vm = remote('a', { type: 'virtual-machine', config: { 'limits.memory.hugepages': 'true' } });
+    expect(outcomeOf(inputOf([vm]))?.summary).toContain('node-1 may run out of huge pages');
+  });
+
   it('reports the worst case for each member of a tie', () => {
     const input = inputOf([sized('a', '64GiB'), sized('b', '8GiB')]);
     expect(outcomeOf(input)?.overloads).toEqual([
@@ -199,4 +204,9 @@ it('does not mention quorum for a standalone server', () => {
   expect(predictFailure(input, ['node-3']).summary).toBe(
     'If node-3 fails: 1 instance stays down (local storage).',
   );
+});
+
+it('heals an instance with cluster.evacuate=refresh-migrate', () => {
+  const config = { 'cluster.evacuate': 'refresh-migrate' };
+  expect(outcomeOf(inputOf([remote('a', { config })], {}, 'Incus 7'))?.restarts).toBe(1);
 });

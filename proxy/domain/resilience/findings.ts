@@ -70,7 +70,7 @@ function overloadFindings(
       code: 'overload',
       members: causes.map(({ name }) => name),
       text: `If ${worst.name} fails${condition}, ${describeOverload(worst.overload)}.${more}`,
-      fix: `Add memory or a member, lower limits.memory, or move large instances off ${worst.name}. The server chooses targets by instance count and ignores memory.`,
+      fix: `Add ${worst.overload.hugePages ? 'huge pages' : 'memory'} or a member, lower limits.memory, or move large instances off ${worst.name}. The server chooses targets by instance count and ignores memory.`,
       command: null,
     },
   ];

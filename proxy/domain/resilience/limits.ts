@@ -13,12 +13,17 @@ const namesOf = (members: readonly ResilienceMember[]): string =>
 export function listLimits(cluster: IndexedCluster, capacity: readonly MemberCapacity[]): string[] {
   const down = cluster.members.filter(({ isDown }) => isDown);
   const unmeasured = cluster.members.filter(({ isDown, memory }) => !isDown && memory === null);
+  const estimated = cluster.members.filter(
+    ({ isDown, memory }) => !isDown && memory?.guestRam === 'estimated',
+  );
   const unsized = capacity.flatMap(({ instances }) => instances.filter(({ bytes }) => bytes === null)).length;
   return [
     !cluster.instancesReadable && 'Instances could not be read, so the effect on them is unknown.',
     down.length > 0 &&
       `${namesOf(down)} ${down.length === 1 ? 'is already down. Its' : 'are already down. Their'} instances are not included.`,
     unmeasured.length > 0 && `The memory of ${namesOf(unmeasured)} could not be read.`,
+    estimated.length > 0 &&
+      `The memory that VMs use on ${namesOf(estimated)} is estimated from their limits.`,
     unsized > 0 && `Memory figures leave out ${counted(unsized, 'instance')} of unknown size.`,
     ...(cluster.healing.state === 'off' ? [] : healingLimits(cluster)),
   ].filter((limit) => limit !== false);

@@ -1,6 +1,6 @@
 /** Finds the members that run out of memory when healing starts instances on them. */
 import type { Overload } from '../../wire/resilience.ts';
-import { memoryNeededBy } from '../placement/memory.ts';
+import { memoryNeededBy, memorySupplyOf, usesHugePages } from '../placement/memory.ts';
 import type { IndexedCluster } from './cluster.ts';
 import type { Distribution } from './distribution.ts';
 import type { Move } from './moves.ts';
@@ -18,6 +18,18 @@ type Demand = { forcedBytes: number; largestFirst: number[] };
 /** Returns the worst case for each member, highest first. */
 export function findOverloads(
   arrivals: readonly Arrival[],
+  distribution: Distribution,
+  cluster: IndexedCluster,
+): Overload[] {
+  const overloads = [...Map.groupBy(arrivals, ({ move }) => usesHugePages(move.instance))]
+    .flatMap(([hugePages, group]) => overloadsOf(group, hugePages, distribution, cluster))
+    .toSorted((a, b) => b.share - a.share);
+  return [...Map.groupBy(overloads, ({ member }) => member).values()].flatMap((own) => own.slice(0, 1));
+}
+
+function overloadsOf(
+  arrivals: readonly Arrival[],
+  hugePages: boolean,
   { maxMovesTo }: Distribution,
   cluster: IndexedCluster,
 ): Overload[] {
@@ -26,18 +38,26 @@ export function findOverloads(
     isCertain: cluster.hasScriptlet !== null && targets.length === 1 && group.every((each) => each.isCertain),
     demandOn: createDemandLookup(group.map(({ move }) => move)),
   }));
-  const overloads = cluster.members.flatMap(({ server_name: member, memory }): Overload[] => {
+  return cluster.members.flatMap(({ server_name: member, memory }): Overload[] => {
     if (memory === null || memory.totalBytes <= 0) return [];
     const arriving = groups.filter(({ targets }) => targets.includes(member));
     const demands = arriving.map(({ demandOn }) => demandOn(memory.totalBytes));
     const count = maxMovesTo(member);
     const largest = demands.flatMap(({ largestFirst }) => largestFirst.slice(0, count)).toSorted(descending);
     const neededBytes = sum(demands.map(({ forcedBytes }) => forcedBytes)) + sum(largest.slice(0, count));
-    if (neededBytes <= Math.max(0, memory.totalBytes - memory.usedBytes)) return [];
-    const share = (memory.usedBytes + neededBytes) / memory.totalBytes;
-    return [{ member, share, isCertain: arriving.every(({ isCertain }) => isCertain) }];
+    const { totalBytes, usedBytes } = memorySupplyOf(memory, hugePages);
+    const freeBytes = totalBytes - usedBytes;
+    if (neededBytes <= Math.max(0, freeBytes)) return [];
+    const share = (memory.totalBytes + neededBytes - freeBytes) / memory.totalBytes;
+    return [
+      {
+        member,
+        share,
+        isCertain: arriving.every(({ isCertain }) => isCertain),
+        ...(hugePages && { hugePages }),
+      },
+    ];
   });
-  return overloads.toSorted((a, b) => b.share - a.share);
 }
 
 /** Sizes the instances once for all targets, unless a limit is a percentage of the target's memory. */

@@ -27,8 +27,10 @@ const describeQuorum = ({ state, doubtful }: FailureScenario['quorum']): string 
 const conjugate = (count: number, verb: string): string => (count === 1 ? `${verb}s` : verb);
 
 /** Rounds up, so that an overload never reads as 100%. */
-export const describeOverload = ({ member, share, isCertain }: Overload): string =>
-  `${member} ${isCertain ? 'reaches' : 'may reach'} ${Math.ceil(share * 100 - 1e-9)}% of its memory`;
+export const describeOverload = ({ member, share, isCertain, hugePages }: Overload): string =>
+  hugePages
+    ? `${member} ${isCertain ? 'runs' : 'may run'} out of huge pages`
+    : `${member} ${isCertain ? 'reaches' : 'may reach'} ${Math.ceil(share * 100 - 1e-9)}% of its memory`;
 
 const describeLeaderCrash = ({ losesQuorum }: { losesQuorum: boolean }): string =>
   losesQuorum ? 'the leader can crash and break quorum' : 'the leader can crash';

@@ -35,7 +35,7 @@ export const ALLOWED = {
     'cluster/members/*/state',
     z.strictObject({
       action: z.literal('evacuate'),
-      mode: z.exactOptional(z.enum(['stop', 'migrate', 'live-migrate'])),
+      mode: z.exactOptional(z.enum(['stop', 'migrate', 'live-migrate', 'refresh-migrate'])),
     }),
   ),
   restore: row(

@@ -243,7 +243,7 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
   ),
   memberMetric(
     'rollcall_member_memory_used_bytes',
-    'Used memory of the member, excluding the page cache.',
+    'Used memory of the member, including the RAM of VMs and excluding the page cache.',
     (member, context) => (hasResources(member, context) ? member.vitals.memory?.usedBytes : null),
   ),
   memberMetric('rollcall_member_memory_size_bytes', 'Total memory of the member.', (member, context) =>

@@ -3,6 +3,7 @@ import { anyServerResponds } from '../../domain/database/reachability.ts';
 import { type Vote, isAbsent, memberCondition, voteOf } from '../../domain/conditions.ts';
 import { isReadingFresh } from '../../domain/freshness.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
+import { memoryConfigOf, placementMemoryOf } from '../../domain/placement/memory.ts';
 import type { PlacementInstance, StringMap } from '../../domain/placement/types.ts';
 import type { ResilienceInput, ResilienceMember } from '../../domain/resilience/types.ts';
 import { isVoter } from '../../domain/database/roles.ts';
@@ -43,8 +44,7 @@ const hasReading = (atMs: number | null, ring: 'resources' | 'pools', snapshot: 
 export function membersOf({ snapshot, atMs }: Pick<Observation, 'snapshot' | 'atMs'>): ResilienceMember[] {
   return snapshot.members.map((member) => {
     const { server_name, status, architecture, config, groups, vitals, unavailable = [] } = member;
-    const { totalBytes = 0, usedBytes = null } = vitals.memory ?? {};
-    const isMeasured = usedBytes !== null && hasReading(vitals.resourcesAtMs, 'resources', snapshot);
+    const isMeasured = hasReading(vitals.resourcesAtMs, 'resources', snapshot);
     return {
       server_name,
       status,
@@ -52,7 +52,7 @@ export function membersOf({ snapshot, atMs }: Pick<Observation, 'snapshot' | 'at
       config,
       groups,
       cpuThreads: vitals.cpuThreads,
-      memory: isMeasured ? { totalBytes, usedBytes } : null,
+      memory: isMeasured ? placementMemoryOf(vitals.memory) : null,
       unavailablePools: unavailable.flatMap(({ kind, name }) => (kind === 'pool' ? name : [])),
       failureDomain: member.failure_domain,
       vote: isVoter(member.roles) ? lastKnownVote(member, snapshot, atMs) : null,
@@ -86,7 +86,7 @@ function instanceOf(
   instance: MonitoredInstance,
   memoryUsageBytes: number | null | undefined,
 ): PlacementInstance {
-  const { project, name, type, location, architecture, ephemeral, placement, limits } = instance;
+  const { project, name, type, location, architecture, ephemeral, placement } = instance;
   const status = instance.lastKnown?.status ?? instance.status;
   const wasStarted = status !== 'Stopped' || instance.stoppedWithMember === true;
   return {
@@ -102,7 +102,7 @@ function instanceOf(
       ...(placement?.clusterGroup && { 'volatile.cluster.group': placement.clusterGroup }),
     },
     expanded_config: {
-      ...(limits?.memory && { 'limits.memory': limits.memory }),
+      ...memoryConfigOf(instance),
       ...(instance.autostart && { 'boot.autostart': 'true' }),
       ...(placement?.noAutostart && { 'boot.autostart': 'false' }),
       ...(placement?.evacuate && { 'cluster.evacuate': placement.evacuate }),

@@ -129,6 +129,8 @@ function vitalsAt({ name, facts, readings, time }: MemberInputs, pools: MemberPo
             totalBytes,
             usedBytes: plausibleUsage(roundOrNull(readings.of(name, 'memoryUsed')), totalBytes),
             freeBytes: roundOrNull(readings.of(name, 'memoryFree')),
+            ...(host?.guestRam && { guestRam: host.guestRam }),
+            ...(host?.hugePages && { hugePages: host.hugePages }),
           },
     ...poolMetricsOf(
       (pools ?? []).flatMap(({ name: pool, space }) =>

@@ -11,7 +11,7 @@ const Action = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('evacuate'),
     member: text,
-    mode: z.enum(['auto', 'stop', 'migrate', 'live-migrate']),
+    mode: z.enum(['auto', 'stop', 'migrate', 'live-migrate', 'refresh-migrate']),
     retry: z.exactOptional(z.boolean()),
   }),
   z.object({ kind: z.literal('move-back'), member: text }),

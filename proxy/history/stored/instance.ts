@@ -42,7 +42,11 @@ export const InstanceFact = z.object({
   autostartDelayS: z.exactOptional(z.number()),
   watch: z.exactOptional(z.boolean()),
   limits: z.exactOptional(
-    z.object({ cpu: z.exactOptional(z.string()), memory: z.exactOptional(z.string()) }),
+    z.object({
+      cpu: z.exactOptional(z.string()),
+      memory: z.exactOptional(z.string()),
+      hugePages: z.exactOptional(z.literal(true)),
+    }),
   ),
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),

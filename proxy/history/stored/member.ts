@@ -106,6 +106,8 @@ export const HostFact = z.object({
   ),
   resources: SteadyPart,
   cpuThreads: numberOrNull,
+  guestRam: z.exactOptional(z.enum(['estimated', 'missing'])),
+  hugePages: z.exactOptional(z.object({ totalBytes: number, usedBytes: number })),
   memoryBytes: numberOrNull,
 });
 export type HostFact = z.infer<typeof HostFact>;

@@ -164,6 +164,7 @@ export function serverFact(
 export function hostFact(
   { state }: MemberDetail,
   hardware: HardwareResponse,
+  usage: Member['vitals']['memory'],
   previous: HostFact | undefined,
   { rings }: Pick<SnapshotFrame, 'rings'>,
   nowMs: number,
@@ -182,6 +183,8 @@ export function hostFact(
       isPartFresh(hardware.part, rings.resources, nowMs),
     ),
     cpuThreads: cpu?.total ?? sysinfo?.logical_cpus ?? null,
+    ...(usage?.guestRam && { guestRam: usage.guestRam }),
+    ...(usage?.hugePages && { hugePages: usage.hugePages }),
     memoryBytes: memory?.total ?? sysinfo?.total_ram ?? null,
   };
 }

@@ -263,12 +263,17 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     },
     recordDetails(names, snapshot) {
       const { observedAtMs: nowMs } = snapshot;
+      const memory = new Map(snapshot.members.map(({ server_name, vitals }) => [server_name, vitals.memory]));
       for (const name of names) {
         const [detail, hardwareResponse] = [memberData.detail(name), memberData.hardware(name)];
         if (detail === undefined || hardwareResponse === undefined || members.get(name) === undefined)
           continue;
         servers.put(name, nowMs, serverFact(detail.server, servers.get(name), snapshot, nowMs));
-        hosts.put(name, nowMs, hostFact(detail, hardwareResponse, hosts.get(name), snapshot, nowMs));
+        hosts.put(
+          name,
+          nowMs,
+          hostFact(detail, hardwareResponse, memory.get(name) ?? null, hosts.get(name), snapshot, nowMs),
+        );
         pools.put(name, nowMs, poolsFact(detail, pools.get(name), snapshot, nowMs));
         hardware.put(name, nowMs, hardwareFact(hardwareResponse, hardware.get(name), snapshot, nowMs));
       }

@@ -76,6 +76,7 @@ const Options = z.object({
   'user.rollcall.watch': option,
   'limits.cpu': option,
   'limits.memory': option,
+  'limits.memory.hugepages': option,
   'cluster.evacuate': option,
   'placement.group': option,
 });
@@ -122,13 +123,18 @@ function optionsOf(
 ): Pick<Instance, 'autostart' | 'autostartDelayS' | 'watch' | 'limits'> {
   if (config === null) return {};
   const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
+  const hugePages = isTrue(config['limits.memory.hugepages']);
   const delayS = Number(config['boot.autostart.delay']);
   return {
     ...(isTrue(config['boot.autostart']) && { autostart: true }),
     ...(Number.isSafeInteger(delayS) && delayS > 0 && { autostartDelayS: delayS }),
     ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
-    ...(cpu + memory !== '' && {
-      limits: internLimits({ ...(cpu && { cpu }), ...(memory && { memory }) }),
+    ...((cpu + memory !== '' || hugePages) && {
+      limits: internLimits({
+        ...(cpu && { cpu }),
+        ...(memory && { memory }),
+        ...(hugePages && { hugePages }),
+      }),
     }),
   };
 }

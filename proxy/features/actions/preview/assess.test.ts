@@ -174,6 +174,11 @@ describe('an evacuation', () => {
     expect(previewIn(EVACUATE, { server: 'LXD 6.9', members }).risks).toEqual({});
   });
 
+  it('is refused in the mode refresh-migrate if the server lacks it', () => {
+    const action = { kind: 'evacuate', member: 'node-3', mode: 'refresh-migrate' } as const;
+    expect(previewIn(action, { server: 'LXD 6.9' }).refusal).toContain('does not support');
+  });
+
   it('of the last voter is rejected by LXD 6.9 only', () => {
     const members = [
       evacuated('node-1', undefined, { roles: [] }),

@@ -86,6 +86,8 @@ function refusalOf(action: MaintenanceAction, member: Member, context: Context):
   if (rules.requiresReadyPools && pool !== undefined)
     return `Pool ${pool} is unavailable on ${name}. ${product} rejects this action until the pool is ready.`;
   if (action.kind === 'restore') return null;
+  if (action.mode === 'refresh-migrate' && !rules.hasRefreshMigration)
+    return `${product} ${context.server.version} does not support the mode refresh-migrate. Use migrate.`;
   if (isLastVoter(member, context)) return `${name} is the last voter. ${product} does not evacuate it.`;
   const other = runningMaintenance(context).find(({ kind }) => kind === 'evacuate');
   return other !== undefined && rules.rejectsConcurrentEvacuations

@@ -103,12 +103,19 @@ const groupKey = (plan: PlannedInstance): string =>
 
 const gib = (bytes: number): string => `${Number((bytes / 1024 ** 3).toPrecision(3))} GiB`;
 
-export function memoryEffect({ member, neededBytes, freeBytes, isCertain }: MemoryShortfall): Effect {
+export function memoryEffect({
+  member,
+  neededBytes,
+  freeBytes,
+  isCertain,
+  hugePages,
+}: MemoryShortfall): Effect {
+  const resource = hugePages ? 'huge pages' : 'memory';
   const need = isCertain
     ? `the instances that will run there need ${gib(neededBytes)}`
     : `in the worst case it receives instances that need ${gib(neededBytes)}`;
-  const text = `${member} may run out of memory: ${need}, and it has ${gib(freeBytes)} free.`;
-  return { weight: 'warning', text, risk: { key: `memory ${member}`, severity: isCertain ? 2 : 1 } };
+  const text = `${member} may run out of ${resource}: ${need}, and it has ${gib(freeBytes)} free.`;
+  return { weight: 'warning', text, risk: { key: `${resource} ${member}`, severity: isCertain ? 2 : 1 } };
 }
 
 function copiedDisks(plans: readonly PlannedInstance[], { pools }: PlacementState): Effect[] {

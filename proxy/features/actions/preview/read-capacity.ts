@@ -2,9 +2,11 @@
 import { z } from 'zod';
 import { isReadingFresh } from '../../../domain/freshness.ts';
 import { isRunning, poolsOf } from '../../../domain/placement/instance.ts';
-import { memoryNeededBy } from '../../../domain/placement/memory.ts';
+import { memoryNeededBy, placementMemoryOf } from '../../../domain/placement/memory.ts';
 import type { PlacementInstance, PlacementMember } from '../../../domain/placement/types.ts';
 import { NO_LOCATION, isStandalone } from '../../../domain/members/standalone.ts';
+import { memberMemoryOf } from '../../../domain/resources/member-memory.ts';
+import { listOf } from '../../../lxd/read/read.ts';
 import { createSemaphore } from '../../../lxd/semaphore.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Member } from '../../../wire/snapshot.ts';
@@ -19,9 +21,19 @@ export const MAX_CONCURRENT_READS = 4;
 const MAX_USAGE_READS = 200;
 
 const Pool = z.object({ status: z.string() });
+const amount = z.number().nullable().catch(null);
 const Resources = z.object({
   cpu: z.object({ total: z.number() }),
-  memory: z.object({ total: z.number(), used: z.number() }),
+  memory: z.object({
+    total: z.number(),
+    used: z.number(),
+    hugepages_total: amount,
+    hugepages_used: amount,
+    nodes: listOf(z.object({ used: amount })),
+  }),
+});
+const HostState = z.object({
+  sysinfo: z.object({ total_ram: amount, free_ram: amount, shared_ram: amount }),
 });
 const InstanceState = z.object({ memory: z.object({ usage: z.number().positive() }) });
 
@@ -36,6 +48,7 @@ function limitConcurrency(read: Read): Read {
 export function readMembers(
   unlimited: Read,
   action: Action,
+  instances: readonly PlacementInstance[],
   affected: readonly PlacementInstance[],
   { snapshot, nowMs }: Pick<Context, 'snapshot' | 'nowMs'>,
 ): Promise<PlacementMember[]> {
@@ -52,11 +65,13 @@ export function readMembers(
       const isReadable =
         affected.length > 0 && isInvolved(member) && status !== 'Offline' && probe.state !== 'silent';
       const isFresh = isReadingFresh(vitals.resourcesAtMs, snapshot.rings.resources, nowMs);
-      const { totalBytes, usedBytes = null } = (isFresh ? vitals.memory : null) ?? {};
-      const polled = totalBytes === undefined || usedBytes === null ? null : { totalBytes, usedBytes };
+      // The actions certificate may see the VMs that the monitoring certificate cannot.
+      const polled =
+        isFresh && vitals.memory?.guestRam !== 'missing' ? placementMemoryOf(vitals.memory) : null;
       const target = isStandalone(snapshot) ? NO_LOCATION : name;
-      const [resources, ...pools] = await Promise.all([
+      const [resources, state, ...pools] = await Promise.all([
         isReadable && polled === null ? read(at`resources?target=${target}`, Resources) : null,
+        isReadable && polled === null ? read(at`cluster/members/${target}/state`, HostState) : null,
         ...usedPools.map((pool) =>
           isReadable ? read(at`storage-pools/${pool}?target=${target}`, Pool) : null,
         ),
@@ -67,7 +82,13 @@ export function readMembers(
         memory:
           resources === null
             ? polled
-            : { totalBytes: resources.memory.total, usedBytes: resources.memory.used },
+            : placementMemoryOf(
+                memberMemoryOf({
+                  resources: resources.memory,
+                  sysinfo: state?.sysinfo ?? null,
+                  instances: () => instances.filter(({ location }) => location === name),
+                }),
+              ),
         unavailablePools: usedPools.filter((_pool, index) => pools[index]?.status === 'Unavailable'),
       };
     }),

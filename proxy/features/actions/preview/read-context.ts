@@ -86,7 +86,7 @@ export async function readContext(
     : located;
   const affected = new Set(instances.filter(isInvolved));
   const [members, measured, volumes] = await Promise.all([
-    readMembers(read, action, [...affected], base),
+    readMembers(read, action, instances, [...affected], base),
     withMemoryUsage(read, action, instances, affected),
     action.kind === 'remove-member' ? readVolumes(read, action.member, rules.pools) : [],
   ]);

@@ -1,5 +1,6 @@
 /** Defines the actions that evacuate or restore a member, or recover from a failed evacuation. */
 import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
+import { rulesFor } from '~domain/placement/rules.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { whyClusterReadOnly, whyMemberBusy, whyMemberUnreachable } from './availability.ts';
 import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';
@@ -9,16 +10,21 @@ const MODES: readonly (FieldOption & { value: EvacuationMode })[] = [
   { value: 'auto', label: 'Auto', description: 'Use each instance’s cluster.evacuate setting.' },
   { value: 'migrate', label: 'Migrate', description: 'Stop, move and restart instances.' },
   { value: 'live-migrate', label: 'Live-migrate', description: 'Move instances while they keep running.' },
+  {
+    value: 'refresh-migrate',
+    label: 'Refresh-migrate',
+    description: 'Copy running containers, and stop them only for the last transfer.',
+  },
   { value: 'stop', label: 'Stop', description: 'Stop instances and leave them in place.' },
 ];
 
-const modeField = (initial: EvacuationMode): Field => ({
-  type: 'choice',
-  name: 'mode',
-  label: 'Mode',
-  initial,
-  options: MODES,
-});
+function modeField(initial: EvacuationMode, { snapshot }: OfferContext): Field {
+  const { product, serverVersion } = snapshot.cluster;
+  const canRefresh =
+    product !== null && rulesFor({ product, version: serverVersion ?? '' }).hasRefreshMigration;
+  const options = MODES.filter(({ value }) => canRefresh || value !== 'refresh-migrate');
+  return { type: 'choice', name: 'mode', label: 'Mode', initial, options };
+}
 
 const whyUnavailable = (member: Member, context: OfferContext): string | null =>
   whyClusterReadOnly(context) ??
@@ -34,7 +40,7 @@ export function evacuateOrRestoreOffer(member: Member, context: OfferContext): O
       name,
       disabledReason,
       preset: { kind: 'evacuate', member: name },
-      fields: [modeField('auto')],
+      fields: [modeField('auto', context)],
     };
   return {
     label: 'Restore',
@@ -65,7 +71,7 @@ export function recoveryOffers(member: Member, context: OfferContext): Offer[] {
       name: `of ${name}`,
       disabledReason,
       preset: { kind: 'evacuate', member: name, retry: true },
-      fields: [modeField(lastAction?.kind === 'evacuate' ? lastAction.mode : 'auto')],
+      fields: [modeField(lastAction?.kind === 'evacuate' ? lastAction.mode : 'auto', context)],
     },
     {
       label: 'Move instances back',

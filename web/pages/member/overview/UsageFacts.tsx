@@ -57,7 +57,7 @@ function MemoryUsed() {
                 {formatBytes(memory.usedBytes)} of {formatBytes(memory.totalBytes)},{' '}
                 {formatShare(share(memory.usedBytes, memory.totalBytes))}
               </UsageBar>
-              <span className="block text-sm text-faint">excludes page cache</span>
+              <span className="block text-sm text-faint">{MEMORY_NOTES[memory.guestRam ?? 'measured']}</span>
             </>,
           )
         )}
@@ -65,6 +65,12 @@ function MemoryUsed() {
     </>
   );
 }
+
+const MEMORY_NOTES = {
+  measured: 'includes VMs and ZFS cache, excludes page cache',
+  estimated: 'includes VMs (estimated from limits) and ZFS cache, excludes page cache',
+  missing: 'includes ZFS cache, excludes VMs and page cache',
+};
 
 type StateFactsProps = { sysinfo: MemberState['sysinfo']; atMs: number | null };
 
