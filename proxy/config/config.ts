@@ -36,6 +36,9 @@ export type MonitoringConfig = {
   /** `PROJECT/NAME` patterns, with `*` and `?`, that widen or narrow the set of watched instances. */
   watch?: { include: string[]; exclude: string[] };
   thresholds?: Thresholds;
+  /** Used fractions, from 0 to 1. */
+  instanceMemoryThreshold?: number;
+  instanceDiskThreshold?: number;
   /** The kinds of problem that are turned off. */
   ignore?: SensedCode[];
   uiUrl?: string;

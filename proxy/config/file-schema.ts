@@ -15,6 +15,8 @@ const ThresholdSettings = z.strictObject({
   pool: LimitSettings.optional(),
   pools: z.record(z.string(), LimitSettings).optional(),
   memory: LimitSettings.optional(),
+  instanceMemory: text.optional(),
+  instanceDisk: text.optional(),
   evacuated: text.optional(),
 });
 

@@ -19,6 +19,11 @@ it.each([
   ],
   ['uiUrl: https://lxd.example.org:8443/ui/', { uiUrl: 'https://lxd.example.org:8443' }],
   ['uiUrl: https://example.org/lxd/', { uiUrl: 'https://example.org/lxd' }],
+  ['ignore: [oom-kills, clock-skew]', { ignore: ['oom-kills', 'clock-skew'] }],
+  [
+    'thresholds: { instanceMemory: 80%, instanceDisk: 85 }',
+    { thresholds: DEFAULT_THRESHOLDS, instanceMemoryThreshold: 0.8, instanceDiskThreshold: 0.85 },
+  ],
   ['runsOn: none', { runsOn: { kind: 'none' } }],
   ['runsOn: h1', { runsOn: { kind: 'member', name: 'h1' } }],
   ['runsOn: ops/monitor', { runsOn: { kind: 'instance', project: 'ops', name: 'monitor' } }],
@@ -64,4 +69,10 @@ it.each([
   ['metrics: { clientCert: client.crt }', /metrics\.clientKey/],
 ])('rejects %s with one error', (option, problem) => {
   expect(problemsOf(parse(fileWith({ option })))).toEqual([expect.stringMatching(problem)]);
+});
+
+it('rejects ignoring a problem that cannot be turned off, and lists those that can', () => {
+  expect(problemsOf(parse(fileWith({ option: 'ignore: [offline]' })))).toEqual([
+    expect.stringMatching(/ignore.*"offline".*oom-kills/s),
+  ]);
 });

@@ -17,6 +17,8 @@ type LimitsSection = Section<{ notice?: string | undefined; degraded?: string | 
 export function readMonitoring(section: ClusterSection, files: Files): ClusterConfig['monitoring'] {
   const watch = section.section('watch');
   const thresholds = readThresholds(section);
+  const instanceMemoryThreshold = section.section('thresholds')?.read('instanceMemory', parsePercent);
+  const instanceDiskThreshold = section.section('thresholds')?.read('instanceDisk', parsePercent);
   const ignore = section.list('ignore', parseSensedCode);
   const uiUrl = section.read('uiUrl', parseUiUrl);
   const runsOn = section.read('runsOn', parseRunsOn);
@@ -29,6 +31,8 @@ export function readMonitoring(section: ClusterSection, files: Files): ClusterCo
       watch: { include: watch.list('include', parsePattern), exclude: watch.list('exclude', parsePattern) },
     }),
     ...(thresholds && { thresholds }),
+    ...(instanceMemoryThreshold === undefined ? {} : { instanceMemoryThreshold }),
+    ...(instanceDiskThreshold === undefined ? {} : { instanceDiskThreshold }),
     ...(ignore.length > 0 && { ignore }),
     ...(uiUrl === undefined ? {} : { uiUrl }),
     ...(runsOn && { runsOn }),

@@ -6,11 +6,13 @@ import { PartState } from './snapshot.ts';
 export const InstanceUsage = z.extend(InstanceRef, {
   member: z.string(),
   observedAtMs: z.number(),
-  /** The mean number of busy CPU cores since the previous reading. Null for the first reading. */
+  /** The mean number of busy CPU cores since the previous reading. Null for the first reading and without a VM's agent. */
   cpuCores: z.nullable(z.number()),
   memoryBytes: z.nullable(z.number()),
   /** The memory available to the instance: its limit, or the host's memory if it has none. */
   memoryTotalBytes: z.nullable(z.number()),
+  /** What the metrics do not show, as for a VM without an agent. Set only on live readings. */
+  unmonitored: z.exactOptional(z.array(z.enum(['memory', 'disk', 'oom']))),
 });
 export type InstanceUsage = z.infer<typeof InstanceUsage>;
 

@@ -33,6 +33,7 @@ import type { MonitoringConfig } from '../../config/config.ts';
 import { withMonitoring } from '../state/monitoring.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { type Sensors, readSensors } from '../sensors/sensor.ts';
+import { createUsageSensors } from '../sensors/usage.ts';
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -214,6 +215,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const memberPolls = withUsagePoll(detailPolls, {
     ...shared,
     metricsClient: deps.metricsClient ?? (() => null),
+    onOomKill(event) {
+      if (!deps.monitoring?.()?.ignore?.includes('oom-kills')) publisher.addEvent(event);
+    },
     probeIntervalMs: cluster.probeIntervalMs,
     countMembers: deps.countMembers ?? (() => snapshot().members.length),
     extensionsOf: (url) => monitor.extensionsOf(url),
@@ -246,7 +250,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     },
   });
 
-  const sensors: Sensors = {};
+  const sensors: Sensors = {
+    ...createUsageSensors(details),
+  };
 
   publisher.publish();
   scheduler.start();

@@ -4,6 +4,8 @@ import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import { fetchInstanceCounters } from '../../lxd/read/metrics.ts';
 import { err } from '../../util/result.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { missingExtension } from '../state/part.ts';
@@ -24,6 +26,17 @@ const NOT_PERMITTED: Failure = {
 };
 const UNREACHABLE: Failure = { kind: 'unreachable', message: 'GET /1.0/metrics: the member is unreachable' };
 
+/** The servers send no such event. Its time is that of the reading which showed the kill. */
+const oomEvent = ({ project, name }: InstanceRef, location: string, atMs: number): LifecycleEvent => ({
+  atMs,
+  action: 'instance-process-oom-killed',
+  source: `/1.0/instances/${encodeURIComponent(name)}`,
+  subject: name,
+  project,
+  location,
+  requestor: null,
+});
+
 export type UsagePollDeps = {
   client: Pick<LxdClient, 'get'>;
   /** Returns the client of the metrics certificate, or null if none is configured. */
@@ -34,6 +47,7 @@ export type UsagePollDeps = {
   probeIntervalMs: number;
   countMembers(): number;
   extensionsOf(url: string): ReadonlySet<string> | undefined;
+  onOomKill(event: LifecycleEvent): void;
   clock: Clock;
   random(): number;
   signal: AbortSignal;
@@ -75,7 +89,10 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
     const isEmpty = response.ok && response.value.length === 0;
     if (response.ok && !isEmpty) triedAtMs = null;
     const isHidden = isEmpty && hidesInstances(name);
-    details.usage.update(name, isHidden ? err(NOT_PERMITTED) : response, everyMs(), clock.nowMs());
+    const nowMs = clock.nowMs();
+    details.usage.update(name, isHidden ? err(NOT_PERMITTED) : response, everyMs(), nowMs);
+    for (const instance of response.ok ? response.value : [])
+      if (details.usage.lastOomKillAtMs(instance) === nowMs) deps.onOomKill(oomEvent(instance, name, nowMs));
     // The request is expensive for the server, so a failure is not retried early.
     return true;
   };

@@ -67,3 +67,13 @@ test('another proxy lists the shared readings', () => {
 test('memory is unknown if the server reports more available than total memory', () => {
   expect(setUp().read(0, { memoryAvailableBytes: 901 })).toMatchObject([{ memoryBytes: null }]);
 });
+
+test("a change between QEMU's and the agent's counters causes no CPU spike and no OOM kill", () => {
+  const { usage, read } = setUp();
+  read(0, { cpuSeconds: 1e6, oomKills: 3 });
+  expect(read(1, { cpuSeconds: null, oomKills: null, isHostSide: true })).toMatchObject([
+    { cpuCores: null, unmonitored: ['memory', 'disk', 'oom'] },
+  ]);
+  expect(read(2, { cpuSeconds: 1e6 + 60, oomKills: 3 })).toMatchObject([{ cpuCores: null }]);
+  expect(usage.lastOomKillAtMs(DB)).toBeNull();
+});

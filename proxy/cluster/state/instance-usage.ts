@@ -32,6 +32,10 @@ export type InstanceUsageState = {
    * It stays available for a few minutes after the instance has stopped.
    */
   lastOomKillAtMs(instance: InstanceRef): number | null;
+  /** Returns the times of all such readings within `OOM_RETENTION_MS`, oldest first. */
+  oomKillTimes(instance: InstanceRef): readonly number[];
+  /** Returns the member's latest response if it is fresh. */
+  counters(member: string, nowMs: number): MemberCounters | undefined;
   /** Drops the readings of all other members. */
   retain(members: ReadonlySet<string>): void;
   share(): Iterable<SharedUsage>;
@@ -39,16 +43,17 @@ export type InstanceUsageState = {
   clear(): void;
 };
 
-type Baseline = { atMs: number; counters: Map<string, Pick<InstanceCounters, 'cpuSeconds' | 'oomKills'>> };
+/** One response, by `instanceKey`. The member has been read without a gap since `sinceMs`. */
+export type MemberCounters = { atMs: number; sinceMs: number; counters: Map<string, InstanceCounters> };
 
-const OOM_RETENTION_MS = 15 * 60_000;
+export const OOM_RETENTION_MS = 15 * 60_000;
 
 /** `listed` returns the instance list, or null if it is unknown. */
 export function createInstanceUsage(listed: () => readonly Instance[] | null): InstanceUsageState {
   const byMember = new Map<string, MemberUsage>();
   /** Stored per member, because counters start again when an instance moves. */
-  const baselines = new Map<string, Baseline>();
-  const oomKills = new Map<string, number>();
+  const baselines = new Map<string, MemberCounters>();
+  const oomKills = new Map<string, number[]>();
 
   const isFresh = ({ part, everyMs }: MemberUsage, nowMs: number): boolean =>
     part.status === 'ok' && Math.abs(nowMs - (part.observedAtMs ?? 0)) <= FRESH_INTERVALS * everyMs;
@@ -75,6 +80,18 @@ export function createInstanceUsage(listed: () => readonly Instance[] | null): I
     return [...running, ...unlisted];
   };
 
+  const hasNewKills = (
+    now: InstanceCounters,
+    before: InstanceCounters | undefined,
+    beforeMs: number,
+  ): boolean => {
+    if (now.oomKills === null || now.oomKills === 0) return false;
+    if (before !== undefined) return before.oomKills !== null && before.oomKills !== now.oomKills;
+    // Only a container that has just started is known to count from 0. A VM keeps its counter in a live migration.
+    const instance = listed()?.find(({ project, name }) => project === now.project && name === now.name);
+    return instance?.type === 'container' && (instance.lastUsedAtMs ?? 0) >= beforeMs - MIN_RATE_MS;
+  };
+
   const toReadings = (
     member: string,
     all: readonly InstanceCounters[],
@@ -84,34 +101,37 @@ export function createInstanceUsage(listed: () => readonly Instance[] | null): I
     const baseline = baselines.get(member);
     const elapsedMs = nowMs - (baseline?.atMs ?? 0);
     const hasRate = elapsedMs >= MIN_RATE_MS && elapsedMs <= MAX_RATE_INTERVALS * everyMs;
-    const counters: Baseline['counters'] = new Map();
-    baselines.set(member, { atMs: nowMs, counters });
-    return all.map(
-      ({ project, name, cpuSeconds, memoryTotalBytes, memoryAvailableBytes, oomKills: kills }) => {
-        const key = instanceKey({ project, name });
-        const before = baseline?.counters.get(key);
-        counters.set(key, { cpuSeconds, oomKills: kills });
-        // An instance that is new since a recent reading started with a counter of 0.
-        const killsBefore = before === undefined ? 0 : before.oomKills;
-        const isRecent = elapsedMs <= MAX_RATE_INTERVALS * everyMs;
-        if (isRecent && kills !== null && killsBefore !== null && kills > 0 && kills !== killsBefore)
-          oomKills.set(key, nowMs);
-        return {
-          project,
-          name,
-          member,
-          observedAtMs: nowMs,
-          cpuCores: hasRate ? coresBetween(before?.cpuSeconds ?? null, cpuSeconds, elapsedMs) : null,
-          memoryBytes: usedBytes(memoryTotalBytes, memoryAvailableBytes),
-          memoryTotalBytes,
-        };
-      },
-    );
+    const recent = elapsedMs <= MAX_RATE_INTERVALS * everyMs ? baseline : undefined;
+    const counters = new Map<string, InstanceCounters>();
+    baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters });
+    return all.map((current) => {
+      const { project, name, cpuSeconds, memoryTotalBytes, memoryAvailableBytes } = current;
+      const key = instanceKey(current);
+      const before = recent?.counters.get(key);
+      counters.set(key, current);
+      if (recent !== undefined && hasNewKills(current, before, recent.atMs))
+        oomKills.set(key, [...(oomKills.get(key) ?? []), nowMs]);
+      const unmonitored = unmonitoredOf(current);
+      return {
+        project,
+        name,
+        member,
+        observedAtMs: nowMs,
+        cpuCores: hasRate ? coresBetween(before?.cpuSeconds ?? null, cpuSeconds, elapsedMs) : null,
+        memoryBytes: usedBytes(memoryTotalBytes, memoryAvailableBytes),
+        memoryTotalBytes,
+        ...(unmonitored.length > 0 && { unmonitored }),
+      };
+    });
   };
 
   return {
     update(member, response, everyMs, nowMs) {
-      for (const [key, atMs] of oomKills) if (nowMs - atMs > OOM_RETENTION_MS) oomKills.delete(key);
+      for (const [key, times] of oomKills) {
+        const kept = times.filter((atMs) => nowMs - atMs <= OOM_RETENTION_MS);
+        if (kept.length === 0) oomKills.delete(key);
+        else oomKills.set(key, kept);
+      }
       const part = response.ok
         ? succeededAt(nowMs)
         : failedAt(byMember.get(member)?.part ?? PENDING, response.error, nowMs);
@@ -139,7 +159,12 @@ export function createInstanceUsage(listed: () => readonly Instance[] | null): I
     },
     freshMembers: (nowMs) => [...byMember].flatMap(([name, usage]) => (isFresh(usage, nowMs) ? [name] : [])),
     readings,
-    lastOomKillAtMs: (instance) => oomKills.get(instanceKey(instance)) ?? null,
+    lastOomKillAtMs: (instance) => oomKills.get(instanceKey(instance))?.at(-1) ?? null,
+    oomKillTimes: (instance) => oomKills.get(instanceKey(instance)) ?? [],
+    counters(member, nowMs) {
+      const usage = byMember.get(member);
+      return usage !== undefined && isFresh(usage, nowMs) ? baselines.get(member) : undefined;
+    },
     retain(members) {
       for (const map of [byMember, baselines])
         for (const name of map.keys()) if (!members.has(name)) map.delete(name);
@@ -163,6 +188,22 @@ const coresBetween = (before: number | null, after: number | null, elapsedMs: nu
 /** Incus 7 reports more available than total memory if it cannot read the usage, as with cgroup v1. */
 const usedBytes = (total: number | null, available: number | null): number | null =>
   total === null || available === null || available > total ? null : total - available;
+
+function usedShare(total: number | null, available: number | null): number | null {
+  const used = usedBytes(total, available);
+  return used === null || total === null || total === 0 ? null : used / total;
+}
+
+export const guestMemoryShare = (counters: InstanceCounters): number | null =>
+  counters.isHostSide ? null : usedShare(counters.memoryTotalBytes, counters.memoryAvailableBytes);
+
+export const diskShare = ({ rootDisk }: InstanceCounters): number | null =>
+  usedShare(rootDisk?.size ?? null, rootDisk?.avail ?? null);
+
+function unmonitoredOf(counters: InstanceCounters): NonNullable<InstanceUsage['unmonitored']> {
+  const values = { memory: guestMemoryShare(counters), disk: diskShare(counters), oom: counters.oomKills };
+  return (['memory', 'disk', 'oom'] as const).filter((metric) => values[metric] === null);
+}
 
 const asStale = (part: PartState): PartState =>
   part.status === 'ok'

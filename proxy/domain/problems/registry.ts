@@ -19,6 +19,7 @@ import {
   quorumLost,
   quorumRecovering,
 } from './kinds/database.ts';
+import { instanceDiskFull, instanceMemoryFull, oomKills } from './kinds/instance-usage.ts';
 import {
   instanceError,
   instanceNotRestarted,
@@ -92,6 +93,9 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'instance-restart-loop': instanceRestartLoop,
   'pool-full': poolFull,
   'memory-full': memoryFull,
+  'oom-kills': oomKills,
+  'instance-memory-full': instanceMemoryFull,
+  'instance-disk-full': instanceDiskFull,
   'certificate-expiring': certificateExpiring,
   'failure-domain': failureDomain,
   slow,

@@ -60,3 +60,27 @@ test.each([
 ])('fails for %s', async (_title, body, status, kind) => {
   expect(await fetchBody(body, status)).toMatchObject({ ok: false, error: { kind } });
 });
+
+test.each([
+  ['virtual-machine', { cpuSeconds: null, oomKills: null, isHostSide: true }],
+  ['container', { cpuSeconds: 5, oomKills: 0 }],
+])("takes zero idle time as QEMU's counters only for a VM: %s", async (type, expected) => {
+  const labels = `name="a",type="${type}"`;
+  const lines = [
+    `lxd_cpu_seconds_total{mode="idle",${labels}} 0`,
+    `lxd_cpu_seconds_total{mode="user",${labels}} 5`,
+    `lxd_memory_OOM_kills_total{${labels}} 0`,
+  ];
+  expect(await fetchBody(lines.join('\n'))).toMatchObject({ value: [expected] });
+});
+
+test('reads only the root file system', async () => {
+  const lines = [
+    'lxd_filesystem_size_bytes{fstype="zfs",mountpoint="/",name="a"} 9',
+    'lxd_filesystem_avail_bytes{fstype="zfs",mountpoint="/",name="a"} 4',
+    'lxd_filesystem_avail_bytes{fstype="ext4",mountpoint="/mnt",name="a"} 0',
+  ];
+  expect(await fetchBody(lines.join('\n'))).toMatchObject({
+    value: [{ rootDisk: { type: 'zfs', size: 9, avail: 4 } }],
+  });
+});

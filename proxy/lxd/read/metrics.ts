@@ -11,6 +11,9 @@ const MAX_BODY_BYTES = 64 * 1024 * 1024;
 const MAX_LINE_LENGTH = 16_384;
 const MAX_INSTANCES = 10_000;
 
+/** In bytes. `avail` excludes the blocks that are reserved for root. */
+export type RootDisk = { type: string; size?: number; avail?: number };
+
 /** A value is null if the server does not report it. */
 export type InstanceCounters = {
   project: string;
@@ -19,18 +22,27 @@ export type InstanceCounters = {
   memoryTotalBytes: number | null;
   memoryAvailableBytes: number | null;
   oomKills: number | null;
+  rootDisk?: RootDisk;
+  /** Set if QEMU reported instead of the VM's agent. Used memory then includes the guest's cache. */
+  isHostSide?: true;
 };
 
-const FIELDS = new Map<string, Exclude<keyof InstanceCounters, 'project' | 'name'>>([
+type Field = 'cpuSeconds' | 'memoryTotalBytes' | 'memoryAvailableBytes' | 'oomKills' | 'size' | 'avail';
+
+const FIELDS = new Map<string, Field>([
   ['cpu_seconds_total', 'cpuSeconds'],
   ['memory_MemTotal_bytes', 'memoryTotalBytes'],
   ['memory_MemAvailable_bytes', 'memoryAvailableBytes'],
   ['memory_OOM_kills_total', 'oomKills'],
+  ['filesystem_size_bytes', 'size'],
+  ['filesystem_avail_bytes', 'avail'],
 ]);
 const SAMPLE = new RegExp(`^(?:lxd|incus)_(${[...FIELDS.keys()].join('|')})\\{(.*)\\} (\\S+)`);
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)",?/gy;
 const METRICS_LINE = /^(?:#|(?:lxd|incus)_|\s*$)/;
 const NOT_BUSY_MODES: ReadonlySet<string> = new Set(['idle', 'iowait', 'steal']);
+/** These are always full. */
+const READ_ONLY_TYPES: ReadonlySet<string> = new Set(['squashfs', 'erofs', 'iso9660']);
 
 const labelsOf = (text: string): Map<string, string> =>
   new Map(Array.from(text.matchAll(LABEL), ([, name = '', value = '']) => [name, value]));
@@ -52,6 +64,7 @@ type MetricsParser = {
 /** Parses the body as it arrives, because it is a hundred times larger than the values that are needed. */
 function createMetricsParser(): MetricsParser {
   const instances = new Map<string, InstanceCounters>();
+  const vmIdleSeconds = new Map<InstanceCounters, number>();
   let head = '';
   let partialLine = '';
   let isFirstLine = true;
@@ -66,7 +79,7 @@ function createMetricsParser(): MetricsParser {
     if (field === undefined || !(value >= 0 && value <= Number.MAX_SAFE_INTEGER)) return;
     const labels = labelsOf(labelList);
     const [project = 'default', name] = [labels.get('project'), labels.get('name')];
-    if (name === undefined || NOT_BUSY_MODES.has(labels.get('mode') ?? '')) return;
+    if (name === undefined) return;
     const key = `${project}"${name}`;
     const counters = instances.get(key) ?? {
       project: labelText(project),
@@ -76,7 +89,14 @@ function createMetricsParser(): MetricsParser {
       memoryAvailableBytes: null,
       oomKills: null,
     };
-    counters[field] = field === 'cpuSeconds' ? (counters.cpuSeconds ?? 0) + value : value;
+    const [mode = '', type = ''] = [labels.get('mode'), labels.get('fstype')];
+    if (field === 'size' || field === 'avail') {
+      if (labels.get('mountpoint') === '/' && !READ_ONLY_TYPES.has(type))
+        (counters.rootDisk ??= { type: labelText(type) })[field] = value;
+    } else if (field !== 'cpuSeconds') counters[field] = value;
+    else if (!NOT_BUSY_MODES.has(mode)) counters.cpuSeconds = (counters.cpuSeconds ?? 0) + value;
+    else if (mode === 'idle' && labels.get('type') === 'virtual-machine')
+      vmIdleSeconds.set(counters, (vmIdleSeconds.get(counters) ?? 0) + value);
     instances.set(key, counters);
     if (instances.size > MAX_INSTANCES) problem ??= `more than ${MAX_INSTANCES} instances`;
   };
@@ -92,6 +112,9 @@ function createMetricsParser(): MetricsParser {
     },
     end() {
       if (problem === null) addLine(partialLine);
+      // QEMU reports no idle time. Its counters exclude the guest's CPU time and OOM kills.
+      for (const [counters, seconds] of vmIdleSeconds)
+        if (seconds === 0) Object.assign(counters, { isHostSide: true, cpuSeconds: null, oomKills: null });
       return problem === null ? ok([...instances.values()]) : err(problem);
     },
     head: () => head,

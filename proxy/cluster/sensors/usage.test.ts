@@ -1,0 +1,117 @@
+import { expect, test } from 'vitest';
+import type { MonitoringConfig } from '../../config/config.ts';
+import { MINUTE, NOW_MS, instance, member, snapshotOf, vitals } from '../../domain/testing/snapshots.ts';
+import type { InstanceCounters } from '../../lxd/read/metrics.ts';
+import { ok } from '../../util/result.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import { trackProblems } from '../problems/tracker.ts';
+import { createInstanceUsage } from '../state/instance-usage.ts';
+import { createInstances } from '../state/instances.ts';
+import { readSensors } from './sensor.ts';
+import { createUsageSensors } from './usage.ts';
+
+const DB: MonitoredInstance = {
+  ...instance('db', 'node-1', { watch: true, limits: { memory: '1GiB' } }),
+  placement: { rootPool: 'data' },
+};
+const POOL = { name: 'data', usedBytes: 9900, totalBytes: 10_000 };
+const HEALTHY = { cpuSeconds: 0, memoryTotalBytes: 100, memoryAvailableBytes: 50, oomKills: 0 };
+const FULL = { memoryAvailableBytes: 1 };
+
+function setUp(list = [DB]) {
+  const instances = createInstances();
+  instances.replace(list);
+  const usage = createInstanceUsage(instances.list);
+  let sensors = createUsageSensors({ instances, usage });
+  let snapshot = snapshotOf({
+    members: [member('node-1', { vitals: vitals({ fullestPool: POOL }) })],
+    problems: [],
+  });
+  const pass = (
+    minutes: number,
+    values: Partial<InstanceCounters>,
+    config?: MonitoringConfig,
+  ): ProblemRecord[] => {
+    for (let minute = 0; minute < minutes; minute += 1) {
+      const next = { ...snapshot, observedAtMs: snapshot.observedAtMs + MINUTE };
+      const counters = list.map(({ project, name }) => ({ project, name, ...HEALTHY, ...values }));
+      usage.update('node-1', ok(counters), MINUTE, next.observedAtMs);
+      snapshot = trackProblems(snapshot, { ...next, readings: readSensors(sensors, next, config) });
+    }
+    return snapshot.problems?.filter(({ subject }) => subject.kind === 'instance') ?? [];
+  };
+  const restart = (): void => {
+    usage.clear();
+    sensors = createUsageSensors({ instances, usage });
+  };
+  return { instances, pass, restart };
+}
+
+const outcomes = (problems: ProblemRecord[]): string[] =>
+  problems.map(({ end, state }) => end?.outcome ?? state);
+
+test('reports full memory after a delay, until it is clearly below the threshold', () => {
+  const { pass, restart } = setUp();
+  expect(pass(5, FULL)).toEqual([]);
+  expect(pass(1, FULL)).toMatchObject([
+    { code: 'instance-memory-full', level: 'degraded', since: { atMs: NOW_MS + MINUTE, witnessed: false } },
+  ]);
+  restart();
+  expect(outcomes(pass(3, { memoryAvailableBytes: 8 }))).toEqual(['present']);
+  expect(outcomes(pass(1, {}))).toEqual(['recovered']);
+});
+
+test('applies the configured threshold', () => {
+  expect(setUp().pass(6, {}, { instanceMemoryThreshold: 0.5 })).toMatchObject([
+    { params: { threshold: 50 } },
+  ]);
+});
+
+test("ignores QEMU's memory and containers without a limit", () => {
+  expect(setUp().pass(9, { ...FULL, isHostSide: true })).toEqual([]);
+  expect(setUp([{ ...DB, limits: {} }]).pass(9, FULL)).toEqual([]);
+});
+
+test('stops waiting for unreadable metrics after 10 minutes', () => {
+  const { pass } = setUp();
+  pass(6, FULL);
+  expect(outcomes(pass(10, { isHostSide: true }))).toEqual(['unobserved']);
+  expect(outcomes(pass(1, { isHostSide: true }))).toEqual(['unmonitored']);
+});
+
+test.each<[string, MonitoredInstance[], MonitoringConfig, string[]]>([
+  ['is stopped', [{ ...DB, status: 'Stopped' }], {}, ['unmonitored']],
+  ['is deleted', [], {}, ['removed']],
+  ['is no longer watched', [{ ...DB, watch: false }], {}, ['unmonitored', 'present']],
+  ['has its code ignored', [DB], { ignore: ['instance-memory-full'] }, ['unmonitored']],
+])('claims no recovery if the instance %s', (_title, list, config, expected) => {
+  const { pass, instances } = setUp();
+  pass(6, FULL);
+  instances.replace(list);
+  expect(outcomes(pass(1, FULL, config))).toEqual(expected);
+});
+
+test('limits notices, but not the problems of watched instances', () => {
+  const unwatched = Array.from({ length: 120 }, (_, index) => ({ ...DB, name: `c${index}`, watch: false }));
+  expect(setUp([...unwatched, DB]).pass(8, FULL)).toHaveLength(101);
+});
+
+test.each([
+  ['a quota', 'ext4', 1000, 10, 1],
+  ['a ZFS quota', 'zfs', 1000, 10, 1],
+  ['a dir pool without a quota', 'ext4', 10_000, 100, 0],
+  ['a ZFS pool without a quota', 'zfs', 4000, 95, 0],
+])('attributes a full disk correctly with %s', (_title, type, size, avail, count) => {
+  expect(setUp().pass(6, { rootDisk: { type, size, avail } })).toHaveLength(count);
+});
+
+test('reports OOM kills that repeat, until none was observed for 15 minutes', () => {
+  const { pass, restart } = setUp();
+  pass(1, { oomKills: 7 });
+  expect(pass(3, { oomKills: 9 })).toEqual([]);
+  expect(pass(1, { oomKills: 10 })).toMatchObject([{ code: 'oom-kills' }]);
+  restart();
+  expect(outcomes(pass(15, { oomKills: 10 }))).toEqual(['recovering']);
+  expect(outcomes(pass(1, { oomKills: 10 }))).toEqual(['recovered']);
+});

@@ -1,0 +1,60 @@
+/** Running instances that lack memory or disk space. */
+import { qualifiedName } from '../../instances/instance-name.ts';
+import {
+  type Described,
+  type ProblemGroup,
+  type ProblemKind,
+  did,
+  has,
+  is,
+  textParam,
+  was,
+} from '../kind.ts';
+import { nameList } from '../phrases.ts';
+import { sensed } from '../sensed.ts';
+
+const nameOf = ({ subject: { name, project = 'default' } }: Described): string =>
+  qualifiedName({ name: name ?? '', project });
+
+const namesIn = ({ problems }: ProblemGroup): string => nameList(problems.map(nameOf));
+
+export const oomKills: ProblemKind = {
+  ...sensed('oom-kills'),
+  notifies: 'faults',
+  label: 'OOM kills',
+  wording: {
+    present: has('repeated OOM kills'),
+    past: did('had repeated OOM kills'),
+    resolved: has('no more OOM kills'),
+  },
+  sentence: (group) => `Processes in ${namesIn(group)} were repeatedly killed for lack of memory.`,
+  nextStep: (problem) => `Raise the memory limit of ${nameOf(problem)} or reduce its memory use.`,
+};
+
+export const instanceMemoryFull: ProblemKind = {
+  ...sensed('instance-memory-full'),
+  notifies: 'faults',
+  label: 'low memory',
+  wording: {
+    present: is('almost out of memory'),
+    past: was('almost out of memory'),
+    resolved: has('enough memory again'),
+  },
+  sentence: (group) =>
+    `Memory usage of ${namesIn(group)} has reached ${textParam(group.first, 'threshold')}% of the limit.`,
+  nextStep: oomKills.nextStep,
+};
+
+export const instanceDiskFull: ProblemKind = {
+  ...sensed('instance-disk-full'),
+  notifies: 'faults',
+  label: 'low disk space',
+  wording: {
+    present: is('almost out of disk space'),
+    past: was('almost out of disk space'),
+    resolved: has('enough disk space again'),
+  },
+  sentence: (group) =>
+    `Root disk usage of ${namesIn(group)} has reached ${textParam(group.first, 'threshold')}%.`,
+  nextStep: (problem) => `Delete files in ${nameOf(problem)}, or enlarge its root disk.`,
+};
