@@ -34,9 +34,14 @@ it('reads a mailbox and a chat with defaults for the other options', () => {
   expect(alertsOf('')).toEqual(DEFAULT_ALERTS);
 });
 
+it('accepts a delay without channels', () => {
+  expect(alertsOf('alerts: { after: 1m }')).toEqual({ ...DEFAULT_ALERTS, afterMs: 60_000 });
+});
+
 it.each([
   ['30m', 1_800_000],
   ['off', null],
+  ['false', null],
 ])('reads remind: %s', (text, remindMs) => {
   expect(alertsOf(`${withChannel('{ type: slack, url: "https://x" }')}  remind: ${text}`)).toMatchObject({
     remindMs,

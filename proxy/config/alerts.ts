@@ -43,7 +43,7 @@ export function readAlerts(
 }
 
 function parseReminder(text: string): Parsed<number | null> {
-  if (text.toLowerCase() === 'off') return { ok: true, value: null };
+  if (['off', 'false'].includes(text.toLowerCase())) return { ok: true, value: null };
   const parsed = parseDuration(text, SECOND_MS, 7 * DAY_MS);
   return parsed.ok ? parsed : invalid(parsed.what, 'use a duration from 1s to 7d, such as 30m, or off');
 }

@@ -127,7 +127,7 @@ const ChannelSettings = z.strictObject({
 });
 
 const AlertSettings = z.strictObject({
-  channels: z.array(ChannelSettings).min(1),
+  channels: z.array(ChannelSettings).min(1).optional(),
   after: text.optional(),
   remind: text.optional(),
   alive: text.optional(),

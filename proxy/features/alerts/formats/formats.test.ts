@@ -126,6 +126,14 @@ it.each([
   expect(error?.reason).not.toContain('SECRET');
 });
 
+it.each([
+  ['WorkflowTriggerIsNotEnabled', false, /flow is turned off/],
+  ['InvalidRequestContent', true, /rejected the message/],
+])('explains the Teams error %s', async (code, permanent, reason) => {
+  const { error } = await capture('teams', withMarkup, '', { status: 400, json: { error: { code } } });
+  expect(error).toMatchObject({ permanent, reason: expect.stringMatching(reason) });
+});
+
 describe('PagerDuty', () => {
   it.each(['', '/v2/enqueue'])(
     'triggers an alert with the ID of the incident at the URL path "%s"',
