@@ -60,6 +60,18 @@ export const AlertMessage = z.object({
 });
 export type AlertMessage = z.infer<typeof AlertMessage>;
 
+export const WEEKDAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'] as const;
+export const MAX_WINDOW_MINUTES = 7 * 24 * 60;
+
+/** A window starts on each of `weekdays` at `time` (`HH:MM`) in `timeZone`, an IANA name. */
+export const Recurrence = z.object({
+  weekdays: z.array(z.enum(WEEKDAYS)),
+  time: z.string(),
+  durationMinutes: z.number(),
+  timeZone: z.string(),
+});
+export type Recurrence = z.infer<typeof Recurrence>;
+
 /** Suppresses notifications for a cluster or one of its members. A null `cluster` matches all clusters. */
 export const Silence = z.object({
   id: z.string(),
@@ -69,19 +81,22 @@ export const Silence = z.object({
   instance: z.exactOptional(InstanceRef),
   fromMs: z.number(),
   toMs: z.number(),
+  /** Set if the silence recurs until it is ended. `fromMs` and `toMs` are then its current or next window. */
+  repeat: z.exactOptional(Recurrence),
   why: z.string(),
   /** The user who created the silence, or null if anonymous. */
   by: z.nullable(z.string()),
 });
 export type Silence = z.infer<typeof Silence>;
 
-/** Body of `POST /api/alerts/silences`. */
+/** Body of `POST /api/alerts/silences`. It needs either `fromMs` and `toMs`, or `repeat`. */
 export const SilenceDraft = z.object({
   cluster: Silence.shape.cluster,
   member: Silence.shape.member,
   instance: Silence.shape.instance,
-  fromMs: z.number(),
-  toMs: z.number(),
+  fromMs: z.exactOptional(z.number()),
+  toMs: z.exactOptional(z.number()),
+  repeat: Silence.shape.repeat,
   why: z.string().check(z.maxLength(200)),
 });
 export type SilenceDraft = z.infer<typeof SilenceDraft>;

@@ -2,15 +2,13 @@
  * Connects the parts of alerting to the clock and the store. Of the proxies that share a database, one
  * evaluates and sends, and the others serve the stored state.
  */
-import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
-import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { AlertChannel, AlertSettings } from '../../config/config.ts';
 import { createRecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore, StoreResult } from '../../history/store.ts';
 import { ok } from '../../util/result.ts';
-import type { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../wire/alerts.ts';
+import type { AlertsResponse, AlertTestResponse, Silence } from '../../wire/alerts.ts';
 import type { Acknowledgment, Incident, IncidentSummary } from '../../wire/incident.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { createAcknowledgments } from './acknowledgments.ts';
@@ -23,6 +21,7 @@ import { createLostRunCheck } from './lost-runs.ts';
 import { testChannels } from './messages.ts';
 import { validityOf } from './model/announcements.ts';
 import { summaryOf } from './model/engine.ts';
+import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
 import { createRecordBuffer } from './record-buffer.ts';
 import { deleted, loadRecords, silenceRecord } from './records.ts';
 import { type ResenderDeps, createResender } from './resender.ts';
@@ -33,7 +32,7 @@ import { createTracker } from './tracker.ts';
 export type Alerting = {
   state(): AlertsResponse;
   incidents: IncidentQueries;
-  silence(draft: SilenceDraft, by: string | null): StoreResult<Silence>;
+  silence(draft: NewSilence, by: string | null): StoreResult<Silence>;
   unsilence(silence: Silence): StoreResult<void>;
   acknowledge(incident: string, acknowledgment: Acknowledgment): StoreResult<void>;
   test(channels: readonly AlertChannel[]): Promise<AlertTestResponse>;
@@ -116,6 +115,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
   const checkLostRuns = createLostRunCheck({ ...parts, notify: dispatcher.notify });
   const pingAlive = createAlivePing(settings.aliveUrl, log, now);
 
+  const currentSilences = (): Silence[] => silencesAt(silences, now());
   const openIncidents = (): Incident[] => tracker.openIncidents().map(acknowledgments.overlay);
   const publish = (): void => {
     // A proxy that neither evaluates nor reads the store cannot know whether an incident is still open.
@@ -181,17 +181,15 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     state: () => ({
       channels: channels.map(dispatcher.stateOf),
       alerts: tracker.alerts(),
-      silences: silences.filter(({ toMs }) => toMs > now()),
+      silences: currentSilences(),
     }),
     incidents: createIncidentQueries({ buffer, parse, openIncidents }),
     async silence(draft, by) {
       const loaded = await ensureLoaded();
-      // A retry must not create a copy, which would keep suppressing alerts after the silence is ended.
-      const existing = silences.find((each) => isDeepStrictEqual(each, { ...draft, id: each.id, by }));
-      const silence = existing ?? { ...draft, id: randomUUID(), by };
+      const silence = { ...draft, id: silenceId(draft, by), by };
       const written = loaded.ok ? await buffer.commit([silenceRecord(silence)]) : loaded;
       if (!written.ok) return written;
-      silences = [...silences.filter(({ id, toMs }) => id !== silence.id && toMs > now()), silence];
+      silences = [...currentSilences().filter(({ id }) => id !== silence.id), silence];
       return ok(silence);
     },
     async unsilence(silence) {

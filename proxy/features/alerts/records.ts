@@ -3,12 +3,14 @@ import { DAY_MS } from '../../domain/time.ts';
 import type { RecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore, ParsedRows, StoredRecord, StoreResult } from '../../history/store.ts';
 import {
+  RECURRING_SILENCE_KIND,
   STATE_KIND,
   StoredAcknowledgment,
   StoredAlert,
   StoredChannelStatus,
   StoredClusterState,
   StoredMessage,
+  StoredRecurringSilence,
   StoredSilence,
 } from '../../history/stored/alert-records.ts';
 import { ALIAS_KIND, type StoredDelivery, deliveryKind } from '../../history/stored/incident-records.ts';
@@ -37,7 +39,9 @@ export const alertRecord = (body: Alert): StoredRecord =>
   record('alert', body.id, body.beganAtMs, body.endedAtMs && body.endedAtMs + ALERT_RETENTION_MS, body);
 
 export const silenceRecord = (body: Silence): StoredRecord =>
-  record('silence', body.id, body.fromMs, body.toMs, body);
+  body.repeat === undefined
+    ? record('silence', body.id, body.fromMs, body.toMs, body)
+    : record(RECURRING_SILENCE_KIND, body.id, body.fromMs, null, body);
 
 export const acknowledgmentRecord = (body: StoredAcknowledgment): StoredRecord =>
   record('acknowledgment', body.id, body.atMs, body.atMs + ALERT_RETENTION_MS, body);
@@ -76,7 +80,15 @@ type Records = Pick<HistoryStore, 'records'>;
 
 const clampTime = (ms: number): number => Math.min(Math.max(ms, 0), MAX_TIMESTAMP_MS);
 
-const KINDS = ['alert', 'silence', 'acknowledgment', 'message', 'firing', 'channel-status'];
+const KINDS = [
+  'alert',
+  'silence',
+  RECURRING_SILENCE_KIND,
+  'acknowledgment',
+  'message',
+  'firing',
+  'channel-status',
+];
 
 /** Cluster states bypass the buffer, because they are merged with the states in memory. */
 export async function loadRecords(
@@ -96,7 +108,10 @@ export async function loadRecords(
     states: parse(StoredClusterState, states.value),
     alerts: parse(StoredAlert, of('alert')),
     // Earlier versions accepted times that a Date cannot represent.
-    silences: parse(StoredSilence, of('silence')).map((silence) => ({
+    silences: [
+      ...parse(StoredSilence, of('silence')),
+      ...parse(StoredRecurringSilence, of(RECURRING_SILENCE_KIND)),
+    ].map((silence) => ({
       ...silence,
       fromMs: clampTime(silence.fromMs),
       toMs: clampTime(silence.toMs),

@@ -56,3 +56,11 @@ it('creates one silence for a repeated request', async () => {
   const other = valueOf(await alerting.silence({ ...draft, member: 'node-4' }, 'ana'));
   expect(alerting.state().silences).toEqual([first, other]);
 });
+
+it('creates one silence when two proxies receive the request at once', async () => {
+  const test = new AlertingHarness();
+  const proxies = [await test.start(), await test.start([], { isActive: false })];
+  const draft = { cluster: 'prod', member: null, fromMs: 0, toMs: test.cluster.nowMs + 60_000, why: '' };
+  await Promise.all(proxies.map((proxy) => proxy.silence(draft, 'ana')));
+  expect(valueOf(await test.store.records({ kinds: ['silence'] })).items).toHaveLength(1);
+});

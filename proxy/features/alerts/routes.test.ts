@@ -27,6 +27,12 @@ const SILENCE = {
   why: 'new disk',
 };
 
+const recurring = (fields: object = {}): object => ({
+  fromMs: undefined,
+  toMs: undefined,
+  repeat: { weekdays: ['sat', 'sun'], time: '02:00', durationMinutes: 90, timeZone: 'UTC', ...fields },
+});
+
 /** Lasts for an hour. Every third one is critical, and every second one is in `lab`. */
 const pastIncident = (index: number): PastIncident => ({
   id: `past-${index}`,
@@ -145,6 +151,18 @@ describe('acknowledging', () => {
 });
 
 describe('silences', () => {
+  it('can recur, and end completely after a repeated request', async () => {
+    const { app, write } = await start();
+    const create = (weekdays: string[]) =>
+      write('POST', '/api/alerts/silences', { ...SILENCE, ...recurring({ weekdays }) });
+    const listed = async () => (await app.inject('/api/alerts')).json().silences;
+    const { id } = (await create(['sat', 'sun'])).json();
+    await create(['sun', 'sat']);
+    expect(await listed()).toMatchObject([{ id, repeat: { weekdays: ['sat', 'sun'] } }]);
+    await write('DELETE', `/api/alerts/silences/${id}`);
+    expect(await listed()).toEqual([]);
+  });
+
   it('are audited, and fail without the store', async () => {
     const { write, store, audited } = await start();
     const url = `/api/alerts/silences/${(await write('POST', '/api/alerts/silences', SILENCE)).json().id}`;
@@ -158,6 +176,13 @@ describe('silences', () => {
 
   it.each([
     [{ toMs: Number.MAX_SAFE_INTEGER }, { code: 'bad-time' }],
+    [{ toMs: undefined }, { code: 'bad-request' }],
+    [{ ...recurring(), toMs: 1 }, { code: 'bad-request' }],
+    [recurring({ weekdays: ['someday'] }), { code: 'bad-request' }],
+    [recurring({ weekdays: [] }), { code: 'bad-time' }],
+    [recurring({ time: '24:00' }), { code: 'bad-time' }],
+    [recurring({ durationMinutes: 0 }), { code: 'bad-time' }],
+    [recurring({ timeZone: 'Berlin' }), { code: 'bad-time' }],
     [{ fromMs: 0.5 }, { code: 'bad-time' }],
     [{ fromMs: 0, toMs: 1 }, { code: 'bad-time' }],
     [{ member: 'node2' }, { code: 'unknown-member', remedy: expect.stringContaining('node-2') }],

@@ -5,6 +5,7 @@ import { type VisibleClusters, canSeeCluster, listVisibleClusters } from '../../
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { AlertChannel } from '../../config/config.ts';
 import { instanceLabel } from '../../domain/instances/instance.ts';
+import { describeRecurrence } from '../../domain/text/recurrence.ts';
 import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
@@ -66,7 +67,7 @@ export function registerAlerts(app: FastifyInstance, deps: AlertRoutesDeps): voi
       schema: {
         tags: ['alerts'],
         summary: 'Silence alerts for a cluster, member or instance',
-        description: `For operators. Set \`cluster\` to null to silence all clusters, or \`member\` to null to silence the whole cluster or the \`instance\`. Unknown names are rejected. When the silence expires, any remaining problem raises an alert.${CSRF_NOTE}`,
+        description: `For operators. Set \`cluster\` to null to silence all clusters, or \`member\` to null to silence the whole cluster or the \`instance\`. Set either \`fromMs\` and \`toMs\`, or \`repeat\` for a recurring silence. Unknown names are rejected. A repeated request returns the same silence. When the silence expires, any remaining problem raises an alert.${CSRF_NOTE}`,
         body: SilenceDraft,
         response: { 201: Silence, 400: ApiError, 503: ApiError },
       },
@@ -149,8 +150,9 @@ export function registerAlerts(app: FastifyInstance, deps: AlertRoutesDeps): voi
 const canManage = (visible: VisibleClusters, { cluster }: Silence): boolean =>
   visible === 'all' || (cluster !== null && canSeeCluster(visible, cluster));
 
-function describeSilence({ cluster, member, instance, why }: Silence): string {
+function describeSilence({ cluster, member, instance, repeat, why }: Silence): string {
   const subject = instance === undefined ? member : instanceLabel(instance);
   const scope = `${subject === null ? '' : `${subject} of `}${cluster ?? 'all clusters'}`;
-  return why === '' ? scope : `${scope}: ${why}`;
+  const text = repeat === undefined ? scope : `${scope}, ${describeRecurrence(repeat)}`;
+  return why === '' ? text : `${text}: ${why}`;
 }

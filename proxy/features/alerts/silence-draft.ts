@@ -2,25 +2,58 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import { instanceLabel } from '../../domain/instances/instance.ts';
 import { suggest } from '../../domain/text/suggest.ts';
+import { TIME_OF_DAY, isTimeZone } from '../../domain/wall-clock.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { type ApiResult, quoted } from '../../http/request/query.ts';
 import { isTimestamp } from '../../http/request/timestamp.ts';
 import { err, ok } from '../../util/result.ts';
-import type { SilenceDraft } from '../../wire/alerts.ts';
+import { MAX_WINDOW_MINUTES, type Recurrence, type SilenceDraft, WEEKDAYS } from '../../wire/alerts.ts';
 import type { ApiError } from '../../wire/api.ts';
+import { type NewSilence, windowAt } from './model/silences.ts';
 
 /** `clusters` are the ones that the silence applies to. */
 export function validateSilence(
   draft: SilenceDraft,
   clusters: readonly Cluster[],
   nowMs: number,
-): ApiResult<SilenceDraft> {
-  const { fromMs, toMs, why } = draft;
-  if (!isTimestamp(fromMs) || !isTimestamp(toMs)) return err(INVALID_TIME);
-  if (fromMs >= toMs || toMs <= nowMs) return err(ENDS_TOO_EARLY);
+): ApiResult<NewSilence> {
+  const period = readPeriod(draft, nowMs);
+  if (!period.ok) return period;
   const error = checkSubject(draft, clusters);
   // Replace lone surrogates, which cannot be stored.
-  return error === null ? ok({ ...draft, why: why.toWellFormed() }) : err(error);
+  return error === null ? ok({ ...draft, ...period.value, why: draft.why.toWellFormed() }) : err(error);
+}
+
+type Period = Pick<NewSilence, 'fromMs' | 'toMs' | 'repeat'>;
+
+function readPeriod({ fromMs, toMs, repeat }: SilenceDraft, nowMs: number): ApiResult<Period> {
+  if (repeat !== undefined)
+    return fromMs === undefined && toMs === undefined ? readRecurrence(repeat, nowMs) : err(ONE_PERIOD);
+  if (fromMs === undefined || toMs === undefined) return err(ONE_PERIOD);
+  if (!isTimestamp(fromMs) || !isTimestamp(toMs)) return err(INVALID_TIME);
+  return fromMs >= toMs || toMs <= nowMs ? err(ENDS_TOO_EARLY) : ok({ fromMs, toMs });
+}
+
+const badRecurrence = (message: string, remedy: string): ApiResult<Period> =>
+  err(apiError('bad-time', message, remedy));
+
+function readRecurrence(draft: Recurrence, nowMs: number): ApiResult<Period> {
+  const { weekdays, time, durationMinutes: minutes, timeZone } = draft;
+  if (weekdays.length === 0) return badRecurrence('The silence has no weekday.', 'Select at least one.');
+  if (!TIME_OF_DAY.test(time))
+    return badRecurrence(`${quoted(time)} is not a time of day.`, 'Use HH:MM, such as 02:30.');
+  if (!Number.isInteger(minutes) || minutes < 1 || minutes > MAX_WINDOW_MINUTES)
+    return badRecurrence(
+      'The duration of the silence is not valid.',
+      `Use whole minutes from 1 to ${MAX_WINDOW_MINUTES}.`,
+    );
+  if (!isTimeZone(timeZone))
+    return badRecurrence(
+      `There is no time zone ${quoted(timeZone)}.`,
+      'Use an IANA name, such as Europe/Berlin or UTC.',
+    );
+  const repeat = { ...draft, weekdays: WEEKDAYS.filter((day) => weekdays.includes(day)) };
+  return ok({ repeat, ...windowAt(repeat, nowMs) });
 }
 
 function checkSubject(
@@ -58,6 +91,11 @@ function checkName(
   );
 }
 
+const ONE_PERIOD = apiError(
+  'bad-request',
+  'A silence needs exactly one period.',
+  'Set either "fromMs" and "toMs", or "repeat".',
+);
 const INVALID_TIME = apiError(
   'bad-time',
   'The time of the silence is not valid.',

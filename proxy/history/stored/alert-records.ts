@@ -1,5 +1,6 @@
 /** Rows of `records` that hold the current state of alerting. */
 import * as z from 'zod/mini';
+import { TIME_OF_DAY, isTimeZone } from '../../domain/wall-clock.ts';
 import { StoredIncidentSummary } from './incident-records.ts';
 import { IncidentState } from './incident-state.ts';
 
@@ -48,6 +49,19 @@ export const StoredSilence = z.object({
   toMs: z.number(),
   why: text,
   by: textOrNull,
+});
+
+/** A separate kind, so that a version without recurrence cannot read it as a one-time silence. */
+export const RECURRING_SILENCE_KIND = 'recurring-silence';
+
+/** `fromMs` and `toMs` are the first window. */
+export const StoredRecurringSilence = z.extend(StoredSilence, {
+  repeat: z.object({
+    weekdays: z.array(z.enum(['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'])).check(z.minLength(1)),
+    time: text.check(z.regex(TIME_OF_DAY)),
+    durationMinutes: z.int32().check(z.positive()),
+    timeZone: text.check(z.refine(isTimeZone)),
+  }),
 });
 
 /** Kind `acknowledgment`. The evaluating proxy deletes the row when it has applied it to the incident. */

@@ -3,12 +3,14 @@ import type * as z from 'zod/mini';
 import { LEADER_LANE, VERDICT_LANE, memberOfInstanceKind, memberOfLane } from '../facts.ts';
 import { StoredActionRun } from '../stored/action-run.ts';
 import {
+  RECURRING_SILENCE_KIND,
   STATE_KIND,
   StoredAcknowledgment,
   StoredAlert,
   StoredChannelStatus,
   StoredClusterState,
   StoredMessage,
+  StoredRecurringSilence,
   StoredSilence,
 } from '../stored/alert-records.ts';
 import { FrameFact, ShutdownFact, SlowPollsFact, WatchFact } from '../stored/cluster.ts';
@@ -72,6 +74,7 @@ const RECORDS = new Map<string, z.ZodMiniType>([
   [ALIAS_KIND, StoredAlias],
   ['alert', StoredAlert],
   ['silence', StoredSilence],
+  [RECURRING_SILENCE_KIND, StoredRecurringSilence],
   ['acknowledgment', StoredAcknowledgment],
   ['message', StoredMessage],
   ['firing', StoredMessage],

@@ -9,8 +9,9 @@ import { DateTimeField } from '../../ui/DateTimeField.tsx';
 import { Field, Input, Select } from '../../ui/Field.tsx';
 import { FormDialog } from '../../ui/FormDialog.tsx';
 import { useZone } from '../../url/display.tsx';
+import { RecurrenceFields } from './RecurrenceFields.tsx';
 import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
-import { type SilenceForm, type SilenceScope, readSilenceForm } from './silence-form.ts';
+import { type SilenceForm, type SilenceScope, nightlyIn, readSilenceForm } from './silence-form.ts';
 
 const DURATIONS = [
   { hours: 1, label: '1 hour' },
@@ -34,13 +35,15 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
     end: inOneHour,
     why: '',
   });
-  const [submitted, setSubmitted] = useState(false);
+  const [submitted, setSubmitted] = useState<{ form: SilenceForm; atMs: number } | null>(null);
   const change = (fields: Partial<SilenceForm>): void => setForm({ ...form, ...fields });
   const result = readSilenceForm(form, scope.instance, zone, nowMs);
-  const errors = submitted ? result.errors : null;
+  const errors = submitted === null ? null : result.errors;
   const submit = (): void => {
-    setSubmitted(true);
-    const { draft } = readSilenceForm(form, scope.instance, zone, readClock());
+    // A retry keeps its start, so that the proxy recognizes a request whose response was lost.
+    const atMs = submitted?.form === form ? submitted.atMs : readClock();
+    setSubmitted({ form, atMs });
+    const { draft } = readSilenceForm(form, scope.instance, zone, atMs);
     if (draft !== null) request.mutate(draft, { onSuccess: onClose });
   };
   return (
@@ -81,11 +84,17 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
           {(props) => (
             <Select
               {...props}
-              value={form.start === null ? 'now' : 'later'}
-              onChange={({ target }) => change({ start: target.value === 'now' ? null : inOneHour })}
+              value={form.repeat === undefined ? (form.start === null ? 'now' : 'later') : 'repeat'}
+              onChange={({ target }) =>
+                change({
+                  start: target.value === 'later' ? inOneHour : null,
+                  repeat: target.value === 'repeat' ? nightlyIn(zone) : undefined,
+                })
+              }
             >
               <option value="now">Now</option>
               <option value="later">At a set time</option>
+              <option value="repeat">Recurring</option>
             </Select>
           )}
         </Field>
@@ -98,23 +107,27 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
             onChange={(start) => change({ start })}
           />
         )}
-        <Field label="Duration" className="sm:col-start-1">
-          {(props) => (
-            <Select
-              {...props}
-              value={form.hours ?? ''}
-              onChange={({ target }) => change({ hours: Number(target.value) || null })}
-            >
-              {DURATIONS.map(({ hours, label }) => (
-                <option key={hours} value={hours}>
-                  {label}
-                </option>
-              ))}
-              <option value="">Until a set time</option>
-            </Select>
-          )}
-        </Field>
-        {form.hours === null && (
+        {form.repeat === undefined ? (
+          <Field label="Duration" className="sm:col-start-1">
+            {(props) => (
+              <Select
+                {...props}
+                value={form.hours ?? ''}
+                onChange={({ target }) => change({ hours: Number(target.value) || null })}
+              >
+                {DURATIONS.map(({ hours, label }) => (
+                  <option key={hours} value={hours}>
+                    {label}
+                  </option>
+                ))}
+                <option value="">Until a set time</option>
+              </Select>
+            )}
+          </Field>
+        ) : (
+          <RecurrenceFields value={form.repeat} onChange={(repeat) => change({ repeat })} />
+        )}
+        {form.repeat === undefined && form.hours === null && (
           <DateTimeField
             label="End time"
             zone={zone}
@@ -138,7 +151,7 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
       {result.draft !== null && (
         <p className="wrap-anywhere text-soft">
           No new alerts about <SilenceSubject of={result.draft} />{' '}
-          <SilencePeriod of={result.draft} nowMs={nowMs} />. Problems that remain are reported then.
+          <SilencePeriod of={result.draft} nowMs={nowMs} />. Problems that remain are reported afterward.
         </p>
       )}
     </FormDialog>

@@ -8,6 +8,7 @@ import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
 import { EndSilenceButton } from './EndSilenceButton.tsx';
 import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
+import { hasExpired, isActive } from './silence-state.ts';
 
 const POLL_INTERVAL_MS = 30_000;
 
@@ -26,14 +27,14 @@ export function SilenceNote({ others = [], ...subject }: Subject & { others?: re
   const live = useAt() === 'live';
   const { data, error } = useQuery({ ...alertsQuery(), refetchInterval: POLL_INTERVAL_MS, enabled: live });
   const silences = (data?.silences ?? []).filter(
-    (each) => each.toMs > nowMs && [subject, ...others].some((one) => covers(each, one)),
+    (each) => !hasExpired(each, nowMs) && [subject, ...others].some((one) => covers(each, one)),
   );
   if (!live || silences.length === 0) return null;
   return (
     <ul aria-label="Silences" className="mt-1.5 flex flex-col gap-2 border-t border-line pt-3">
       {silences.map((silence) => (
         <li key={silence.id} className="flex flex-wrap items-center gap-x-3 gap-y-1">
-          <Badge>{silence.fromMs > nowMs ? 'Silence scheduled' : 'Silenced'}</Badge>
+          <Badge>{isActive(silence, nowMs) ? 'Silenced' : 'Silence scheduled'}</Badge>
           <span className="min-w-0 flex-[1_1_16rem] wrap-anywhere text-soft">
             {error !== null && 'Last known: '}
             No new alerts about <SilenceSubject of={silence} /> <SilencePeriod of={silence} nowMs={nowMs} />

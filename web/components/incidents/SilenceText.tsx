@@ -1,4 +1,5 @@
-import type { Silence } from '~wire/alerts.ts';
+import { describeRecurrence } from '~domain/text/recurrence.ts';
+import type { Silence, SilenceDraft } from '~wire/alerts.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
@@ -23,14 +24,21 @@ export function SilenceSubject({ of }: { of: Pick<Silence, 'cluster' | 'member' 
 
 /** The time range of a silence, such as `until 16:00:00 UTC`. The start appears only if it is in the future. */
 export function SilencePeriod({
-  of: { fromMs, toMs },
+  of: { fromMs = 0, toMs = 0, repeat },
   nowMs,
 }: {
-  of: Pick<Silence, 'fromMs' | 'toMs'>;
+  of: Pick<SilenceDraft, 'fromMs' | 'toMs' | 'repeat'>;
   nowMs: number;
 }) {
   const zone = useZone();
   const format = (atMs: number): string => formatInstant(atMs, zone, nowMs);
+  if (repeat !== undefined) {
+    const schedule = describeRecurrence(repeat);
+    if (toMs <= nowMs) return schedule;
+    return fromMs > nowMs
+      ? `${schedule}, next from ${format(fromMs)}`
+      : `until ${format(toMs)}, and ${schedule}`;
+  }
   if (fromMs > MAX_TIME_MS) return 'from a date after the year 9999';
   const end = toMs > MAX_TIME_MS ? 'indefinitely' : `until ${format(Math.max(toMs, 0))}`;
   return fromMs > nowMs ? `from ${format(fromMs)} ${end}` : end;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type SilenceForm, readSilenceForm } from './silence-form.ts';
+import { type SilenceForm, nightlyIn, readSilenceForm } from './silence-form.ts';
 
 const NOW_MS = Date.parse('2026-03-01T12:00:00Z');
 
@@ -44,4 +44,13 @@ it.each<[Partial<SilenceForm>, 'start' | 'end', RegExp]>([
   [{ hours: null, end: '2026-03-01T12:30' }, 'end', /after the start/],
 ])('rejects %j', (fields, field, message) => {
   expect(read(fields)).toEqual({ draft: null, errors: { [field]: expect.stringMatching(message) } });
+});
+
+it('ignores the one-time fields of a recurring silence', () => {
+  expect(read({ repeat: nightlyIn('utc'), hours: null }).draft).toEqual({
+    cluster: 'prod',
+    member: null,
+    why: '',
+    repeat: expect.objectContaining({ timeZone: 'UTC' }),
+  });
 });

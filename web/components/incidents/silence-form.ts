@@ -1,5 +1,5 @@
 import { HOUR_MS } from '~domain/time.ts';
-import type { SilenceDraft } from '~wire/alerts.ts';
+import { type Recurrence, type SilenceDraft, WEEKDAYS } from '~wire/alerts.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import { parseDateTimeValue } from '../../lib/date-time-value.ts';
 import type { Zone } from '../../lib/instant.ts';
@@ -19,6 +19,8 @@ export type SilenceForm = {
   start: string | null;
   hours: number | null;
   end: string;
+  /** Replaces `start`, `hours` and `end`. The proxy validates it. */
+  repeat?: Recurrence | undefined;
   why: string;
 };
 
@@ -32,6 +34,13 @@ export function readSilenceForm(
   zone: Zone,
   nowMs: number,
 ): SilenceFormResult {
+  const scope = {
+    cluster: form.cluster || null,
+    member: form.member.trim() || null,
+    ...(instance !== undefined && { instance: { project: instance.project, name: instance.name } }),
+    why: form.why.trim(),
+  };
+  if (form.repeat !== undefined) return { draft: { ...scope, repeat: form.repeat }, errors: null };
   const start = form.start === null ? null : parseDateTimeValue(form.start, zone, 'start');
   if (start?.atMs === null) return { draft: null, errors: { start: start.error } };
   const fromMs = start?.atMs ?? nowMs;
@@ -45,13 +54,13 @@ export function readSilenceForm(
     const field = form.hours === null ? 'end' : 'start';
     return { draft: null, errors: { [field]: 'The silence would end in the past.' } };
   }
-  const draft: SilenceDraft = {
-    cluster: form.cluster || null,
-    member: form.member.trim() || null,
-    ...(instance !== undefined && { instance: { project: instance.project, name: instance.name } }),
-    fromMs,
-    toMs: end.atMs,
-    why: form.why.trim(),
-  };
-  return { draft, errors: null };
+  return { draft: { ...scope, fromMs, toMs: end.atMs }, errors: null };
 }
+
+export const nightlyIn = (zone: Zone): Recurrence => ({
+  weekdays: [...WEEKDAYS],
+  time: '02:00',
+  durationMinutes: 60,
+  timeZone: new Intl.DateTimeFormat('en', zone === 'local' ? {} : { timeZone: zone }).resolvedOptions()
+    .timeZone,
+});

@@ -4,6 +4,7 @@ import { useNow } from '../../api/live-context.tsx';
 import { EndSilenceButton } from '../../components/incidents/EndSilenceButton.tsx';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilencePeriod, SilenceSubject } from '../../components/incidents/SilenceText.tsx';
+import { hasExpired, isActive } from '../../components/incidents/silence-state.ts';
 import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
@@ -16,7 +17,7 @@ export function SilencesPanel() {
   const isOperator = useIsOperator();
   const query = useQuery(alertsQuery());
   const { note } = useStaleness(query);
-  const silences = query.data?.silences.filter(({ toMs }) => toMs > nowMs);
+  const silences = query.data?.silences.filter((each) => !hasExpired(each, nowMs));
   const tools = (
     <div className="ml-auto">
       <SilenceButton look="tool" label="Add silence" />
@@ -44,7 +45,7 @@ export function SilencesPanel() {
                   <UntrustedText prefix=": " text={silence.why} />
                 </p>
                 <p className="text-sm text-soft">
-                  {silence.fromMs > nowMs ? 'Scheduled' : 'Active'}{' '}
+                  {isActive(silence, nowMs) ? 'Active' : 'Scheduled'}{' '}
                   <SilencePeriod of={silence} nowMs={nowMs} />
                   <UntrustedText prefix=", set by " text={silence.by} />
                 </p>
