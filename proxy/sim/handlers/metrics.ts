@@ -49,13 +49,13 @@ function samplesOf(member: Member, { instances, clock, seed, world }: Cluster): 
 const goFloat = (value: number): string =>
   value < 1e6 ? String(value) : value.toExponential().replace(/e\+(\d)$/, 'e+0$1');
 
-/** A VM's agent also reports idle time, which is not usage. */
+/** A VM's agent also reports idle time, which is not usage. It is never 0, because a guest idles while it boots. */
 function cpuSeries({ instance, labels, cpu, cpus }: Sample, nowMs: number): [string, number][] {
   const uptime = (nowMs - (instance.lastUsedAtMs ?? nowMs)) / 1000;
   const modes = {
     system: cpu * 0.25,
     user: cpu * 0.75,
-    ...(instance.type === 'virtual-machine' ? { idle: Math.max(0, uptime * cpus - cpu) } : {}),
+    ...(instance.type === 'virtual-machine' ? { idle: Math.max(1, uptime * cpus - cpu) } : {}),
   };
   return Object.entries(modes).map(([mode, seconds]) => [
     `cpu="0",mode="${mode}",${labels}`,
@@ -75,6 +75,8 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
   const each = (value: (sample: Sample) => number): [string, number][] =>
     samples.map((sample) => [sample.labels, value(sample)]);
   const available = each(({ total, used }) => Math.max(0, total - used));
+  const rootDisk = (value: (instance: Instance) => number): [string, number][] =>
+    samples.map(({ labels, instance }) => [`fstype="ext4",mountpoint="/",${labels}`, value(instance)]);
   const isOld = version === 'lxd-5.0';
   return [
     family(
@@ -86,6 +88,16 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
       'cpu_effective_total',
       'The total number of effective CPUs.',
       isOld ? [] : each(({ cpus }) => cpus),
+    ),
+    family(
+      'filesystem_avail_bytes',
+      'The number of available space in bytes.',
+      rootDisk(({ diskUsage }) => Math.max(0, ROOT_DISK_BYTES - (diskUsage ?? ROOT_DISK_BYTES / 5))),
+    ),
+    family(
+      'filesystem_size_bytes',
+      'The size of the filesystem in bytes.',
+      rootDisk(() => ROOT_DISK_BYTES),
     ),
     family('memory_MemAvailable_bytes', 'The amount of available memory.', available),
     family('memory_MemFree_bytes', 'The amount of free memory.', available),

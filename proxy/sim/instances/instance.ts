@@ -47,6 +47,8 @@ export type Instance = {
   lastPower: 'RUNNING' | 'STOPPED';
   /** Memory usage in bytes while the instance is running. If null, a value is generated from the seed. */
   memoryUsage: number | null;
+  /** The bytes in use on the root disk, as the metrics report them. If null, a fifth is in use. */
+  diskUsage: number | null;
   /** An injected CPU load, and the CPU time used before it. If null, the load is generated from the seed. */
   forcedCpu: { cores: number; sinceMs: number; seconds: number } | null;
   /** Processes killed for lack of memory since the last start. */
@@ -57,7 +59,7 @@ export type Instance = {
   backups?: readonly string[];
 };
 
-export const withoutFaults = { forcedCpu: null, oomKills: 0, startError: '' } as const;
+export const withoutFaults = { forcedCpu: null, diskUsage: null, oomKills: 0, startError: '' } as const;
 
 export type Device = Record<string, string>;
 
