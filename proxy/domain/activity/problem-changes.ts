@@ -5,6 +5,7 @@ import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { UnavailableResource } from '../../wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
+import { isSensed } from '../problems/sensed.ts';
 import { describeDependents, resourceKey } from '../resources/unavailable.ts';
 
 type ProblemChange = Omit<Change, 'atMs'>;
@@ -27,8 +28,9 @@ export const PROBLEM_CHANGES: readonly ChangeKind[] = ['pool', 'network', 'insta
 export function problemOfChange(
   problems: readonly ProblemRecord[],
 ): (change: Change) => ProblemRecord | undefined {
-  const byName = Map.groupBy(problems, ({ subject }) =>
-    qualifiedName({ ...subject, name: subject.name ?? '' }),
+  const byName = Map.groupBy(
+    problems.filter((each) => !isSensed(each)),
+    ({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }),
   );
   return ({ kind, before, after, member, atMs }) => {
     const isEnd = after === INSTANCE_PROBLEM_PHASES.ended || after === RESOURCE_PHASES.ended;

@@ -18,6 +18,8 @@ export const SENSED_CODES = [
 ] as const;
 export type SensedCode = (typeof SENSED_CODES)[number];
 
+export const isSensed = ({ code }: Described): boolean => SENSED_CODES.some((each) => each === code);
+
 /**
  * An unconfirmed symptom keeps a problem open, but does not open one. That provides both the delay and the
  * hysteresis, and lets a problem survive a restart of Rollcall.

@@ -16,6 +16,7 @@ import {
   knownUntil,
   overlaps,
 } from '../../domain/problems/interval.ts';
+import { isSensed } from '../../domain/problems/sensed.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 
 export type MemberImpact = {
@@ -165,7 +166,9 @@ export async function readProblemImpact(
   problems: readonly ProblemRecord[],
 ): Promise<AffectedInstance[]> {
   const affected: AffectedInstance[] = [];
-  for (const { subject, code, since } of new Map(problems.map((each) => [each.key, each])).values()) {
+  // An instance with a quiet failure keeps running.
+  const failures = problems.filter((each) => !isSensed(each));
+  for (const { subject, code, since } of new Map(failures.map((each) => [each.key, each])).values()) {
     const { kind, name, member, project = 'default' } = subject;
     if (name === null) continue;
     if (kind === 'instance') affected.push({ project, name, member, effect: 'problem' });

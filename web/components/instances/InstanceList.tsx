@@ -6,6 +6,7 @@ import { instanceId } from '~domain/instances/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import type { ClusterIdentity, SlowPolls } from '~wire/snapshot.ts';
 import type { Filter } from '../../lib/rows.ts';
 import { isInAccessNotice } from '../../lib/access-topics.ts';
@@ -33,6 +34,7 @@ import {
   type InstanceRow,
   countStatuses,
   filterInstances,
+  hasProblem,
   kindOf,
   rowFromUsage,
   sortInstances,
@@ -43,6 +45,7 @@ type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
   usage: Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
   problems: readonly InstanceProblem[] | undefined;
+  records?: readonly ProblemRecord[] | undefined;
   polls: SlowPolls;
   cluster: ClusterIdentity;
   nowMs: number;
@@ -63,6 +66,7 @@ export function InstanceList({
   query,
   usage,
   problems = NONE,
+  records,
   polls,
   cluster,
   nowMs,
@@ -78,8 +82,8 @@ export function InstanceList({
   const part = query.data?.part;
   const metricsOnly = part?.status === 'refused' && instances.length === 0 && readings.length > 0;
   const all = useMemo(
-    () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, problems)),
-    [metricsOnly, instances, readings, problems],
+    () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, problems, records)),
+    [metricsOnly, instances, readings, problems, records],
   );
   const shown = useMemo(() => sortInstances(filterInstances(all, filter), sort), [all, filter, sort]);
   const count =
@@ -203,7 +207,7 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
   const absentStatuses = filter.statuses.filter(
     (status) => status !== HAS_PROBLEM && !counts.some(([counted]) => counted === status),
   );
-  const problemCount = all.filter(({ problem }) => problem !== undefined).length;
+  const problemCount = all.filter(hasProblem).length;
   const problemsSelected = filter.statuses.includes(HAS_PROBLEM);
   return (
     <>

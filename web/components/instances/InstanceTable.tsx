@@ -68,8 +68,8 @@ export function InstanceTable(props: InstanceTableProps) {
 
 const compactRow = (): string => 'compact-row';
 
-const hasStatusDetail = ({ problem, lastKnown }: InstanceRow): boolean =>
-  problem !== undefined || lastKnown !== undefined;
+const hasStatusDetail = ({ problem, quiet, lastKnown }: InstanceRow): boolean =>
+  (problem ?? quiet ?? lastKnown) !== undefined;
 
 const guessPx = (instance: InstanceRow, stacked: boolean): number =>
   stacked ? 65 : 35 + (hasStatusDetail(instance) ? 18 : 0);

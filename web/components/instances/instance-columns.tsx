@@ -103,7 +103,7 @@ const memoryCell = (usage: InstanceRow['usage'], nowMs: number): ReactNode =>
   );
 
 function Status({
-  instance: { status, lastKnown, problem },
+  instance: { status, lastKnown, problem, quiet },
   nowMs,
 }: {
   instance: InstanceRow;
@@ -119,9 +119,9 @@ function Status({
           at <Timestamp atMs={lastKnown.atMs} nowMs={Math.max(nowMs, lastKnown.atMs)} />
         </span>
       )}
-      {problem !== undefined && (
+      {(problem ?? quiet) !== undefined && (
         <div className="max-md:order-6 max-md:ml-auto">
-          <ProblemMark problem={problem} />
+          <ProblemMark problem={problem} quiet={quiet} />
         </div>
       )}
     </>

@@ -2,17 +2,22 @@ import { instanceId } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
+import { quietFailuresOf } from './quiet-failures.ts';
 
 export type InstanceRow = Instance & {
   usage?: InstanceUsage | undefined;
   problem?: InstanceProblem | undefined;
+  quiet?: ProblemRecord[] | undefined;
 };
 
 /** The value of the status filter that matches instances with an open problem. */
 export const HAS_PROBLEM = 'problem';
+
+export const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
 /** A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. */
 export const usageApplies = ({ status, location }: Instance, usage: InstanceUsage): boolean =>
@@ -22,8 +27,10 @@ export function toRows(
   instances: readonly Instance[],
   readings: readonly InstanceUsage[],
   problems: readonly InstanceProblem[],
+  records?: readonly ProblemRecord[],
 ): InstanceRow[] {
   const usageByKey = new Map(readings.map((usage) => [instanceId(usage), usage]));
+  const quietByKey = quietFailuresOf(records);
   const problemByKey = new Map(problems.map((problem) => [instanceId(problem), problem]));
   return instances.map((instance) => {
     const key = instanceId(instance);
@@ -32,6 +39,7 @@ export function toRows(
       ...instance,
       usage: usage !== undefined && usageApplies(instance, usage) ? usage : undefined,
       problem: problemByKey.get(key),
+      quiet: quietByKey.get(key),
     };
   });
 }
@@ -76,7 +84,7 @@ export const filterInstances = (instances: readonly InstanceRow[], filter: Filte
   filterRows(
     instances,
     filter,
-    ({ status, problem }) => (problem === undefined ? [status] : [status, HAS_PROBLEM]),
+    (row) => (hasProblem(row) ? [row.status, HAS_PROBLEM] : [row.status]),
     searchableFields,
   );
 
@@ -97,10 +105,11 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
 };
 
 /** Stopped and Frozen are normal states, so they rank with Running. */
-function severityRank({ problem, status }: InstanceRow): number {
+function severityRank({ problem, quiet, status }: InstanceRow): number {
   if (problem?.watched === true) return 0;
-  if (problem !== undefined || status === 'Error') return 1;
-  return status === 'Unknown' ? 2 : 3;
+  if (quiet?.some(({ level }) => level !== 'notice') === true) return 1;
+  if ((problem ?? quiet) !== undefined || status === 'Error') return 2;
+  return status === 'Unknown' ? 3 : 4;
 }
 
 /** Without a column, sorts worst first and then by name. Ties are ordered by project and name. */

@@ -12,12 +12,15 @@ import { useAt } from '../../url/at.tsx';
 type InstanceFactsProps = {
   instance: Instance;
   usage: InstanceUsage | undefined;
+  isUsageLoading: boolean;
   /** Null if it is unknown. */
   watched: boolean | null;
   nowMs: number;
 };
 
-export function InstanceFacts({ instance, usage, watched, nowMs }: InstanceFactsProps) {
+const METRICS = { memory: 'memory limit', disk: 'disk space', oom: 'OOM kills' } as const;
+
+export function InstanceFacts({ instance, usage, isUsageLoading, watched, nowMs }: InstanceFactsProps) {
   const { location, evacuatedFrom, addresses, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
   const live = useAt() === 'live';
   // The server omits the configuration of an instance on an unreachable member.
@@ -29,6 +32,7 @@ export function InstanceFacts({ instance, usage, watched, nowMs }: InstanceFacts
     ) : hasConfig ? (
       <span className="text-soft">none</span>
     ) : null;
+  const unmonitored = usage ? usage.unmonitored?.map((metric) => METRICS[metric]) : Object.values(METRICS);
   const traits = [
     kindOf(instance),
     instance.architecture,
@@ -63,6 +67,12 @@ export function InstanceFacts({ instance, usage, watched, nowMs }: InstanceFacts
               <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
             </Fact>
           </>
+        )}
+        {live && !isUsageLoading && instance.status === 'Running' && unmonitored && (
+          <Fact label="Not monitored">
+            {unmonitored.join(', ')}
+            <span className="block text-sm text-faint">These metrics are not available.</span>
+          </Fact>
         )}
         <Fact label="CPU limit">{limit(limits?.cpu)}</Fact>
         <Fact label="Memory limit">{limit(limits?.memory)}</Fact>

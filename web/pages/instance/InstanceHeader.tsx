@@ -1,4 +1,5 @@
 import { areInstancesLive } from '~domain/freshness.ts';
+import { instanceId } from '~domain/instances/instance.ts';
 import { type StatusShapeKind, productName } from '~domain/members/member-status.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
@@ -9,6 +10,7 @@ import { useCanAct } from '../../components/actions/useCanAct.ts';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
+import { quietFailuresOf } from '../../components/instances/quiet-failures.ts';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { SubjectHeader } from '../../components/SubjectHeader.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
@@ -18,6 +20,7 @@ import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { InstanceState } from './InstanceState.tsx';
 import { OpenProblem } from './OpenProblem.tsx';
+import { QuietFailure } from './QuietFailure.tsx';
 
 type InstanceHeaderProps = {
   history: InstanceHistory;
@@ -34,16 +37,17 @@ const STATUS_TONES: ReadonlyMap<string, StatusShapeKind> = new Map([
 export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProps) {
   const { project, name, value, part } = history;
   const { nowMs } = dashboard;
-  const { cluster, rings, instanceProblems } = dashboard.view.snapshot;
+  const { cluster, rings, instanceProblems, problems } = dashboard.view.snapshot;
   const paths = usePaths();
   const canAct = useCanAct(cluster.key);
   const isOperator = useViewer()?.role !== 'viewer';
   const problem = instanceProblems?.find((each) => each.project === project && each.name === name);
+  const quiet = quietFailuresOf(problems).get(instanceId(history)) ?? [];
+  const isDegraded = problem?.watched === true || quiet.some(({ level }) => level !== 'notice');
   const stale =
     dashboard.stale || !areInstancesLive({ ...rings.instances, observedAtMs: part.observedAtMs }, nowMs);
   const status = value === null || stale ? 'Unknown' : value.status;
-  const tone =
-    problem?.watched === true && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
+  const tone = isDegraded && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
   return (
     <SubjectHeader
       label="State"
@@ -105,6 +109,9 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
           nowMs={nowMs}
         />
       )}
+      {quiet.map((each) => (
+        <QuietFailure key={each.key} problem={each} stale={stale} nowMs={nowMs} />
+      ))}
       <SilenceNote cluster={cluster.key} member={value?.location ?? null} instance={{ project, name }} />
     </SubjectHeader>
   );

@@ -106,7 +106,13 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
       {!dashboard.proxyLost && <Failure of={query.error} />}
       <div className={`grid items-start gap-4 ${value === null ? '' : 'xl:grid-cols-[26rem_minmax(0,1fr)]'}`}>
         {value !== null && (
-          <InstanceFacts instance={value} usage={usage} watched={history.watched ?? null} nowMs={nowMs} />
+          <InstanceFacts
+            instance={value}
+            usage={usage}
+            isUsageLoading={readings.isPending}
+            watched={history.watched ?? null}
+            nowMs={nowMs}
+          />
         )}
         <div className="flex min-w-0 flex-col gap-4">
           <UptimePanel

@@ -29,6 +29,7 @@ export function InstancesPage() {
         query={useQuery(clusterInstancesQuery(cluster, at))}
         usage={useQuery(usageQuery(cluster, null, at))}
         problems={view.snapshot.instanceProblems}
+        records={view.snapshot.problems}
         polls={view.snapshot.rings}
         cluster={identity}
         nowMs={nowMs}

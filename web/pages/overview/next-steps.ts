@@ -6,6 +6,7 @@ import type { Detected } from '~domain/problems/kind.ts';
 import { openProblems } from '~domain/problems/reasons.ts';
 import { LEVEL_RANK, memberDownKey } from '~domain/problems/record.ts';
 import { CODES, KINDS } from '~domain/problems/registry.ts';
+import { isSensed } from '~domain/problems/sensed.ts';
 import { type Situation, situationOf } from '~domain/problems/situation.ts';
 import { instanceLabel } from '~domain/instances/instance.ts';
 import { nameList } from '~domain/problems/phrases.ts';
@@ -67,6 +68,7 @@ function detailsOf(
 ): Partial<NextStep> {
   const { kind, name, project } = problem.subject;
   if (name === null) return {};
+  if (kind === 'instance' && isSensed(problem)) return { subjects: [{ ...problem.subject, kind, name }] };
   if (kind === 'instance') return instanceDetails(problem, { ...problem.subject, kind, name }, snapshot, cli);
   const member = memberNamed(problem.subject.member);
   if (member === undefined) return {};

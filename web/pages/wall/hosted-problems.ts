@@ -1,6 +1,7 @@
 /** Builds tile labels for the problems of a member and of its pools, networks and instances. */
 import type { Described } from '~domain/problems/kind.ts';
 import { CODES, KINDS } from '~domain/problems/registry.ts';
+import { isSensed } from '~domain/problems/sensed.ts';
 
 /** Returns the labels, longest first. They lead with the problem that the verdict lists first. */
 export function hostedProblemLabels(problems: readonly Described[]): string[] {
@@ -12,6 +13,8 @@ export function hostedProblemLabels(problems: readonly Described[]): string[] {
   const more = count < problems.length ? `, +${problems.length - count}` : '';
   if (kind === 'member') return [`${label}${more}`, label];
   const counted = `${count} ${kind}${count === 1 ? '' : 's'}`;
+  if (kind === 'instance' && isSensed(first))
+    return [`${count > 1 ? counted : name}: ${label}${more}`, label, counted];
   if (count > 1) return [`${counted} ${label}${more}`, `${count} ${label}`, counted];
   return kind === 'instance'
     ? [`${name} ${label}${more}`, `1 ${label}`, counted]

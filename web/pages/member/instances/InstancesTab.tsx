@@ -23,6 +23,7 @@ export function InstancesTab() {
       query={query}
       usage={useQuery(usageQuery(cluster, member.server_name, at))}
       problems={view.snapshot.instanceProblems}
+      records={view.snapshot.problems}
       polls={view.snapshot.rings}
       cluster={identity}
       nowMs={nowMs}
