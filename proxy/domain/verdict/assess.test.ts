@@ -21,6 +21,7 @@ import {
   wrong,
 } from '../testing/snapshots.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
+import type { SensedCode } from '../problems/sensed.ts';
 
 describe('the level and the sentence', () => {
   it.each<[string, SnapshotOverrides, string]>([
