@@ -61,7 +61,7 @@ export const AffectedInstance = z.object({
   project: z.string(),
   name: z.string(),
   member: z.nullable(z.string()),
-  effect: z.enum(['unknown', 'probably-running', 'stopped', 'dependent', 'problem']),
+  effect: z.enum(['unknown', 'probably-running', 'stopped', 'dependent', 'problem', 'degraded']),
   /** What became of the instance in its member's outage. Omitted if that is unknown. */
   outcome: z.exactOptional(z.enum(['keptRunning', 'restarted', 'healed', 'failed', 'removed'])),
 });

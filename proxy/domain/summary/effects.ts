@@ -6,6 +6,7 @@ const EFFECT_LABELS: Readonly<Record<AffectedInstance['effect'], string>> = {
   stopped: 'Stopped shortly before the member went down',
   dependent: 'Depended on an unavailable pool or network',
   problem: 'Stopped or failed',
+  degraded: 'Had a problem other than downtime',
 };
 
 const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, string>> = {

@@ -67,7 +67,9 @@ export async function investigate(
     episodes,
     impacts,
     dependents: own.filter(({ effect }) => effect === 'dependent'),
-    instances: [...Map.groupBy(affected, instanceKey).values()].flatMap((same) => same.slice(0, 1)),
+    instances: [...Map.groupBy(affected, instanceKey).values()].flatMap(
+      (same) => same.find(({ effect }) => effect !== 'degraded') ?? same.slice(0, 1),
+    ),
     preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
     restarts: worst?.problems.some(isMemberOutage) === true ? await readRestarts(past, worst, nowMs) : [],
     ...(await readAccess(

@@ -166,12 +166,12 @@ export async function readProblemImpact(
   problems: readonly ProblemRecord[],
 ): Promise<AffectedInstance[]> {
   const affected: AffectedInstance[] = [];
-  // An instance with a quiet failure keeps running.
-  const failures = problems.filter((each) => !isSensed(each));
-  for (const { subject, code, since } of new Map(failures.map((each) => [each.key, each])).values()) {
+  for (const problem of new Map(problems.map((each) => [each.key, each])).values()) {
+    const { subject, code, since } = problem;
     const { kind, name, member, project = 'default' } = subject;
     if (name === null) continue;
-    if (kind === 'instance') affected.push({ project, name, member, effect: 'problem' });
+    if (kind === 'instance')
+      affected.push({ project, name, member, effect: isSensed(problem) ? 'degraded' : 'problem' });
     if (member === null || code !== `${kind}-unavailable`) continue;
     for (const each of (await unwrap(past.instances(member, since.atMs)))?.value ?? []) {
       const isInProject = project === 'default' || each.project === project;
