@@ -26,6 +26,7 @@ import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
+import type { ParkedMembers } from '../wire/maintenance.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import { createActionClient, createClusterCalls } from './calls.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
@@ -92,6 +93,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const metrics = createMetricsClient(configured);
   let actions: ActionRun[] = [];
   let incident: IncidentSummary | null = null;
+  let parked: ParkedMembers | undefined;
   let maintenanceRun: MaintenanceSummary | null = null;
   let endedRun: EndedMaintenanceRun | null = null;
   views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
@@ -148,6 +150,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const annotate = ({
     actions: _actions,
     incident: _incident,
+    parked: _parked,
     maintenanceRun: _maintenanceRun,
     endedMaintenanceRun: _endedRun,
     ...rest
@@ -155,6 +158,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     ...rest,
     ...(actions.length > 0 && { actions }),
     ...(incident !== null && { incident }),
+    ...(parked !== undefined && { parked }),
     ...(maintenanceRun !== null && { maintenanceRun }),
     ...(endedRun !== null && now() - endedRun.endedAtMs < DAY_MS && { endedMaintenanceRun: endedRun }),
   });
@@ -256,9 +260,10 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       if (isFollower) show(view());
       else publish(baseline());
     },
-    showIncident(next) {
-      if (isDeepStrictEqual(incident, next)) return;
+    showIncident(next, nextParked) {
+      if (isDeepStrictEqual([incident, parked], [next, nextParked])) return;
       incident = next;
+      parked = nextParked;
       publishAnnotations();
     },
     showMaintenance(next) {

@@ -7,7 +7,7 @@ import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
 import { HostIdentity, PendingReboot } from './host.ts';
 import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
-import { Maintenance } from './maintenance.ts';
+import { Maintenance, ParkedMembers } from './maintenance.ts';
 import { Recording } from './history-point.ts';
 import { ProblemRecord } from './problem.ts';
 import { Operation } from './operation.ts';
@@ -259,6 +259,8 @@ export const SnapshotFrame = z.object({
   thresholds: z.exactOptional(Thresholds),
   /** The open incident. It is set only in live snapshots. */
   incident: z.exactOptional(IncidentSummary),
+  /** Set only in live snapshots, and only if a member is parked. */
+  parked: z.exactOptional(ParkedMembers),
   /** The active rolling maintenance run. */
   maintenanceRun: z.exactOptional(MaintenanceSummary),
   /** The latest run that ended within a day. */

@@ -1,8 +1,10 @@
 /** `rollcall maintenance start`: starts a run, or prints its plan. */
 import { randomUUID } from 'node:crypto';
 import * as z from 'zod/mini';
+import { isParked } from '../../domain/maintenance/maintenance.ts';
 import { ok, type Result } from '../../util/result.ts';
 import { MaintenancePlan, MaintenanceRun } from '../../wire/maintenance-run.ts';
+import { ParkedMembers } from '../../wire/maintenance.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { EXIT, type Output, errorOutput, successOutput } from '../output.ts';
 import type { ApiClient, ApiFailure } from './api-client.ts';
@@ -10,10 +12,13 @@ import { formatJson, formatPlan, formatRun } from './format.ts';
 import { findCluster } from './runs-client.ts';
 
 const MemberNames = z.object({
-  snapshot: z.object({ members: z.array(z.object({ server_name: z.string() })) }),
+  snapshot: z.object({
+    members: z.array(z.object({ server_name: z.string() })),
+    parked: z.exactOptional(ParkedMembers),
+  }),
 });
 
-/** `selected` is null for all members. */
+/** `selected` is null for all members that are not parked. */
 export async function startRun(
   api: ApiClient,
   { values, switches }: CommandArgs,
@@ -47,5 +52,9 @@ export async function startRun(
 
 async function readMemberNames(api: ApiClient, cluster: string): Promise<Result<string[], ApiFailure>> {
   const response = await api.get(cluster, MemberNames);
-  return response.ok ? ok(response.value.snapshot.members.map(({ server_name }) => server_name)) : response;
+  if (!response.ok) return response;
+  const { snapshot } = response.value;
+  return ok(
+    snapshot.members.map(({ server_name }) => server_name).filter((name) => !isParked(name, snapshot)),
+  );
 }

@@ -1,7 +1,7 @@
 import type { Change } from '../../wire/change.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
 import type { Operation } from '../../wire/operation.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { type RunState, unplannedDowntime } from './maintenance-run.ts';
 import { type MaintenanceKind, isFinal, maintenanceOf } from '../activity/operation.ts';
@@ -78,6 +78,9 @@ export const isMaintenanceStart = ({ kind, after }: Change): boolean =>
 
 export const isMaintenanceFailure = ({ kind, after }: Change): boolean =>
   kind === 'maintenance' && Object.values(MAINTENANCE_PHASES).some(({ failed }) => failed === after);
+
+export const isParked = (name: string | null, { parked }: Pick<ClusterSnapshot, 'parked'>): boolean =>
+  parked?.names.some((each) => each === name) ?? false;
 
 export const isEvacuatedByOperator = ({ status, evacuatedBy }: Member): boolean =>
   shapeOf(status) === 'evacuated' && evacuatedBy === undefined;

@@ -10,6 +10,7 @@ import type { HistoryStore, StoreResult } from '../../history/store.ts';
 import { ok } from '../../util/result.ts';
 import type { AlertsResponse, AlertTestResponse, Silence } from '../../wire/alerts.ts';
 import type { Acknowledgment, Incident, IncidentSummary } from '../../wire/incident.ts';
+import type { ParkedMembers } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { createAcknowledgments } from './acknowledgments.ts';
 import { createAlivePing } from './alive-ping.ts';
@@ -21,6 +22,7 @@ import { createLostRunCheck } from './lost-runs.ts';
 import { testChannels } from './messages.ts';
 import { validityOf } from './model/announcements.ts';
 import { summaryOf } from './model/engine.ts';
+import { findParked } from './model/parked.ts';
 import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
 import { createRecordBuffer } from './record-buffer.ts';
 import { deleted, loadRecords, silenceRecord } from './records.ts';
@@ -47,7 +49,7 @@ export type Alerting = {
 type WatchedCluster = {
   key: string;
   view(): { snapshot: ClusterSnapshot };
-  showIncident(incident: IncidentSummary | null): void;
+  showIncident(incident: IncidentSummary | null, parked?: ParkedMembers): void;
 };
 
 export type AlertingDeps = {
@@ -120,8 +122,12 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
   const publish = (): void => {
     // A proxy that neither evaluates nor reads the store cannot know whether an incident is still open.
     const open = isStale && !isActive ? [] : openIncidents();
-    const byCluster = new Map(open.map((incident) => [incident.cluster, summaryOf(incident)]));
-    for (const cluster of clusters.all()) cluster.showIncident(byCluster.get(cluster.key) ?? null);
+    const byCluster = new Map(open.map((incident) => [incident.cluster, incident]));
+    for (const cluster of clusters.all()) {
+      const incident = byCluster.get(cluster.key);
+      const parked = findParked(cluster.view().snapshot, silences, incident, now());
+      cluster.showIncident(incident === undefined ? null : summaryOf(incident), parked);
+    }
   };
   const applyAcknowledgments = (): void => {
     if (isActive) acknowledgments.apply((each) => tracker.acknowledge(each, silences));

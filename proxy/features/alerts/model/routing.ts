@@ -4,7 +4,7 @@ import { memberDownKey } from '../../../domain/problems/record.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { AlertMessage, Silence } from '../../../wire/alerts.ts';
 import { isTotalOutage } from './seriousness.ts';
-import { silencesAt } from './silences.ts';
+import { activeSilences } from './silences.ts';
 
 export type Recipient = Pick<
   AlertChannel,
@@ -50,9 +50,7 @@ export function markSilenced<T extends TrackedProblem>(
   cluster: string,
   nowMs: number,
 ): T[] {
-  const active = silencesAt(silences, nowMs).filter(
-    (each) => each.fromMs <= nowMs && (each.cluster ?? cluster) === cluster,
-  );
+  const active = activeSilences(silences, cluster, nowMs);
   const members = new Map(problems.map(({ key, subject }) => [key, subject.member]));
   const isSilenced = ({ subject, causedBy = '' }: TrackedProblem): boolean =>
     active.some(({ member, instance }) =>

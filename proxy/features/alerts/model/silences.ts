@@ -41,3 +41,6 @@ export const silencesAt = (silences: readonly Silence[], nowMs: number): Silence
   silences
     .map((each) => ({ ...each, ...(each.repeat && cachedWindowAt(each.repeat, nowMs)) }))
     .filter(({ toMs }) => toMs > nowMs);
+
+export const activeSilences = (silences: readonly Silence[], cluster: string, nowMs: number): Silence[] =>
+  silencesAt(silences, nowMs).filter((each) => each.fromMs <= nowMs && (each.cluster ?? cluster) === cluster);

@@ -1,4 +1,5 @@
 import { useParams } from 'react-router';
+import { isParked } from '~domain/maintenance/maintenance.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isLeader } from '~domain/database/roles.ts';
 import type { Member } from '~wire/snapshot.ts';
@@ -16,18 +17,14 @@ export function MemberPicker({ members, selection, disabled }: MemberPickerProps
   const { cluster = '' } = useParams();
   const { view, nowMs } = useDashboard(cluster);
   const { selected, ignored, select, toggle } = selection;
-  const hasAll = selected.length > 0 && selected.length === members.length;
+  const all = members.map(({ server_name }) => server_name).filter((name) => !isParked(name, view.snapshot));
+  const hasAll = selected.length > 0 && all.every((name) => selected.includes(name));
   return (
     <Panel
       title="Members"
       count={`${selected.length} of ${members.length}`}
       tools={
-        <Button
-          look="tool"
-          disabled={disabled}
-          onClick={() => select(hasAll ? [] : members.map(({ server_name }) => server_name))}
-          className="ml-auto"
-        >
+        <Button look="tool" disabled={disabled} onClick={() => select(hasAll ? [] : all)} className="ml-auto">
           {hasAll ? 'Clear' : 'Select all'}
         </Button>
       }

@@ -1,4 +1,6 @@
 /** The gate that requires a healthy cluster. */
+import { isParked } from '../../../../domain/maintenance/maintenance.ts';
+import { namesWithBe } from '../../../../domain/problems/phrases.ts';
 import { openProblems, reasonsOf } from '../../../../domain/problems/reasons.ts';
 import { situationOf } from '../../../../domain/problems/situation.ts';
 import { shapeOf } from '../../../../domain/members/member-status.ts';
@@ -34,11 +36,16 @@ export function incidentGate(
   failures: ReadonlyMap<string, Failure>,
   nowMs: number,
 ): GateResult {
+  // The quorum gate accounts for the votes of parked members.
+  const parked = members.filter(
+    ({ server_name: name, status }) => name !== member && status === 'Evacuated' && isParked(name, polled),
+  );
+  const isExempt = (name: string | null): boolean => parked.some(({ server_name }) => server_name === name);
   const down = members.flatMap(({ server_name: name, status, evacuatedBy }) => {
     // A member that an operator evacuated may be down. The quorum gate accounts for its vote.
     if (shapeOf(status) === 'evacuated' && evacuatedBy === undefined) return [];
     const failure = failures.get(name);
-    return failure === undefined ? [] : notResponding(name, failure);
+    return failure === undefined || isExempt(name) ? [] : notResponding(name, failure);
   });
   const absences = members
     .filter(
@@ -56,7 +63,8 @@ export function incidentGate(
 
   const situation = situationOf(polled, nowMs);
   const open = openProblems(situation).filter(
-    ({ code, subject }) => !(OWN_EVACUATION.has(code) && subject.member === member),
+    ({ code, subject }) =>
+      !isExempt(subject.member) && !(OWN_EVACUATION.has(code) && subject.member === member),
   );
   const reasons = reasonsOf(open, situation);
   const causes = [...absences, ...reasons.filter(({ level }) => level !== 'notice').flatMap(causesOf)];
@@ -65,7 +73,8 @@ export function incidentGate(
   const textsOf = (...levels: string[]): string[] =>
     reasons.flatMap(({ level, text }) => (levels.includes(level) ? text : []));
   const problems = textsOf('critical', 'degraded');
-  if (polled.incident !== undefined) {
+  const isExplained = polled.parked?.explainIncident === true && polled.parked.names.every(isExempt);
+  if (polled.incident !== undefined && !isExplained) {
     const remedy = problems.length === 0 ? 'Wait until it is resolved.' : 'Resolve it first.';
     return {
       ...pending,
@@ -89,5 +98,12 @@ export function incidentGate(
         state: 'unknown',
         message: `${summarize(doubts)} Wait until the cluster's health is known.`,
       }
-    : { ...GATE, state: 'passed', message: 'The cluster has no open incident or current problem.' };
+    : {
+        ...GATE,
+        state: 'passed',
+        message:
+          parked.length === 0
+            ? 'The cluster has no open incident or current problem.'
+            : `${namesWithBe(parked)} parked (evacuated and silenced). The cluster has no other problem.`,
+      };
 }
