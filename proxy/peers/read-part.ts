@@ -8,6 +8,7 @@ import { ClusterView } from '../wire/delta.ts';
 import { HardwareResponse, MemberDetail, MemberState, StoragePool } from '../wire/detail.ts';
 import { MemberUsage } from '../wire/instance-usage.ts';
 import { MonitoredInstance, PlacementSettings } from '../wire/placement.ts';
+import { Inspection } from '../wire/inspection.ts';
 
 const MemberRecord = z.object({
   server: MemberDetail.shape.server,
@@ -29,6 +30,10 @@ const PARTS = {
   pools: z.object({ kind: z.literal('pools'), value: z.nullable(z.array(StoragePool)) }),
   placement: z.object({ kind: z.literal('placement'), value: z.nullable(PlacementSettings) }),
   instances: z.object({ kind: z.literal('instances'), value: z.nullable(z.array(MonitoredInstance)) }),
+  inspections: z.object({
+    kind: z.literal('inspections'),
+    value: z.array(z.tuple([z.string(), Inspection])),
+  }),
   member: z.object({ kind: z.literal('member'), url: z.string(), value: MemberRecord }),
   usage: z.object({ kind: z.literal('usage'), member: z.string(), value: MemberUsage }),
 } satisfies { [Kind in SharedPart['kind']]: z.ZodMiniType<Extract<SharedPart, { kind: Kind }>> };

@@ -45,6 +45,10 @@ export async function startDemo(
     if (status === 'Running' && project !== 'batch')
       await control.configureInstance({ name, project, config: { 'boot.autostart': 'true' } });
   }
+  const unwatched = (await control.instances()).find(
+    ({ project, status }) => project === 'batch' && status === 'Running',
+  );
+  if (unwatched) await control.failSnapshots({ name: unwatched.name, project: unwatched.project, days: 3 });
   await control.fillPool('elm', 'local', 0.87);
   await control.clearRequests();
   const stories = [startScenario(control, demoOptions), startActivity(control, demoOptions)];

@@ -108,6 +108,29 @@ export function instanceFaults(cluster: Cluster) {
       z.strictObject({ ...InstanceRef.shape, error: Text }),
       ({ error, ...ref }) => void instances.update(instanceNamed(instances, ref), { startError: error }),
     ),
+    failSnapshots: faultWith(
+      'Makes the scheduled snapshots of an instance fail. `days` backdates the failure and the last start.',
+      { ...shop, days: 3 },
+      z.strictObject({ ...InstanceRef.shape, days: z.number().min(0).max(3650).optional() }),
+      ({ days = 0, ...ref }) => {
+        const instance = instanceNamed(instances, ref);
+        const fromMs = clock.nowMs() - days * 86_400_000;
+        instances.update(instance, {
+          snapshotFailure: { fromMs, toMs: Infinity },
+          lastUsedAtMs: instance.lastUsedAtMs && Math.min(instance.lastUsedAtMs, fromMs),
+        });
+      },
+    ),
+    repairSnapshots: faultWith(
+      'Lets the next scheduled snapshot of an instance succeed.',
+      shop,
+      InstanceRef,
+      (ref) => {
+        const instance = instanceNamed(instances, ref);
+        const { snapshotFailure: failure } = instance;
+        if (failure) instances.update(instance, { snapshotFailure: { ...failure, toMs: clock.nowMs() } });
+      },
+    ),
     configureInstance: faultWith(
       'Merges keys into the config of an instance. An empty value removes a key.',
       { ...shop, config: { 'boot.autostart': 'true' } },

@@ -13,7 +13,13 @@ import * as cluster from './handlers/cluster.ts';
 import { deleteGroup, patchGroup, postGroups, putGroup } from './handlers/groups.ts';
 import { getOwnIdentity, patchIdentity, postIdentities } from './handlers/identities.ts';
 import { patchInstance, postInstance, putInstanceState } from './handlers/instance-changes.ts';
-import { getInstance, getInstanceBackups, getInstances, getInstanceState } from './handlers/instances.ts';
+import {
+  getInstance,
+  getInstanceBackups,
+  getInstances,
+  getInstanceSnapshots,
+  getInstanceState,
+} from './handlers/instances.ts';
 import { getMetrics } from './handlers/metrics.ts';
 import { getNetwork, getNetworks } from './handlers/networks.ts';
 import { deleteOperation, getOperation, getOperations, waitForOperation } from './handlers/operations.ts';
@@ -123,6 +129,7 @@ const routes: readonly Route[] = [
     delete: deleteNotFound,
   },
   { path: '/1.0/instances/*/backups', get: getInstanceBackups },
+  { path: '/1.0/instances/*/snapshots', get: getInstanceSnapshots },
   { path: '/1.0/instances/*/state', get: getInstanceState, put: putInstanceState },
   { path: '/1.0/profiles/*', isInProject: true, delete: deleteNotFound },
   { path: '/1.0/warnings', get: getWarnings },

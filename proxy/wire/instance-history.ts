@@ -4,6 +4,7 @@ import { RecordedEvent } from './event.ts';
 import { DataGap } from './history-point.ts';
 import { Instance } from './instance.ts';
 import { PartState } from './snapshot.ts';
+import { SnapshotSummary } from './inspection.ts';
 
 export const MAX_INSTANCE_EVENTS = 200;
 
@@ -41,6 +42,8 @@ export const InstanceHistory = z.object({
   value: z.nullable(Instance),
   /** Whether the instance is watched under the current configuration. Omitted if `value` is null. */
   watched: z.exactOptional(z.boolean()),
+  /** Omitted at earlier times, and if the instance has no `snapshots.schedule`. */
+  snapshots: z.exactOptional(SnapshotSummary),
   fromMs: z.number(),
   toMs: z.number(),
   /** Oldest first, without holes, from `fromMs` or the start of the history to `toMs`. */

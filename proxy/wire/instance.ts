@@ -3,6 +3,7 @@
  * addresses and the member that it was evacuated from.
  */
 import * as z from 'zod/mini';
+import { CurrentAddresses } from './inspection.ts';
 
 /** Read from `GET /1.0/instances?recursion=1` (API extension `instances`). */
 export const Instance = z.object({
@@ -27,6 +28,8 @@ export const Instance = z.object({
   lastUsedAtMs: z.nullable(z.number()),
   /** Addresses configured on the instance's devices. Dynamically assigned addresses are not included. */
   addresses: z.exactOptional(z.array(z.string())),
+  /** Omitted at earlier times, and until the addresses of the running instance have been read. */
+  currentAddresses: z.exactOptional(CurrentAddresses),
   /**
    * The member that the instance was evacuated from and returns to on restore (`volatile.evacuate.origin`).
    */

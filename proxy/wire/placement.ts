@@ -29,6 +29,10 @@ const InstancePlacement = z.object({
 });
 export type InstancePlacement = z.infer<typeof InstancePlacement>;
 
+/** `snapshots.schedule`, `snapshots.expiry` and `snapshots.schedule.stopped`. */
+const SnapshotPolicy = z.object({ schedule: z.string(), expiry: z.string(), whenStopped: z.boolean() });
+export type SnapshotPolicy = z.infer<typeof SnapshotPolicy>;
+
 /**
  * An instance as proxies store and share it. `placement` is omitted if its devices were never read, or if an
  * older version of Rollcall recorded it.
@@ -37,13 +41,15 @@ export const MonitoredInstance = z.extend(Instance, {
   placement: z.exactOptional(InstancePlacement),
   /** Lowercase MAC addresses, by which Rollcall recognizes the instance that hosts it. */
   macs: z.exactOptional(z.array(z.string())),
+  snapshotPolicy: z.exactOptional(SnapshotPolicy),
 });
 export type MonitoredInstance = z.infer<typeof MonitoredInstance>;
 
-/** The API omits `placement` and `macs`, which no page needs and which would add a third to every list. */
+/** The API omits these fields, which no page needs and which would add a third to every list. */
 export const withoutPlacement = ({
   placement: _placement,
   macs: _macs,
+  snapshotPolicy: _snapshotPolicy,
   ...instance
 }: MonitoredInstance): Instance => instance;
 

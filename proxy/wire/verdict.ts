@@ -58,6 +58,7 @@ export const ReasonCode = z.enum([
   'maintenance-failed',
   'healed',
   'rebooted',
+  'snapshot-overdue',
   'cluster-down',
   'recording',
 ]);

@@ -34,6 +34,8 @@ import { withMonitoring } from '../state/monitoring.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { type Sensors, readSensors } from '../sensors/sensor.ts';
 import { createUsageSensors } from '../sensors/usage.ts';
+import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
+import { createInspectionPoll } from '../inspection/inspection-poll.ts';
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -155,6 +157,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       const published = availabilityPoll.markUnchecked(
         instanceMonitor.apply(conditions.apply(polled, received)),
       );
+      inspectionPoll.onPublish(published, received);
       const readings = readSensors(sensors, published, deps.monitoring?.());
       deps.publish({ ...withReboots(published), readings }, received);
       availabilityPoll.onPublish(published, received);
@@ -250,7 +253,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     },
   });
 
+  const inspectionPoll = createInspectionPoll({ ...shared, candidates, monitoring: deps.monitoring });
   const sensors: Sensors = {
+    'snapshot-overdue': createSnapshotSensor(inspectionPoll),
     ...createUsageSensors(details),
   };
 

@@ -17,7 +17,7 @@ import type {
 } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
 import type { Instance } from '../../wire/instance.ts';
-import { type PlacementSettings, withoutPlacement } from '../../wire/placement.ts';
+import type { PlacementSettings } from '../../wire/placement.ts';
 import { compareInstances } from '../../domain/instances/instance.ts';
 import { poolTotals } from '../../domain/resources/pools.ts';
 import { isSameList } from '../../domain/members/predecessors.ts';
@@ -39,9 +39,11 @@ import {
 import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from './part.ts';
 import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
+import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
 
 export type SharedDetail =
   | SharedUsage
+  | SharedInspections
   | { kind: 'pools'; value: StoragePool[] | null }
   | { kind: 'placement'; value: PlacementSettings | null }
   | { kind: 'instances'; value: readonly Instance[] | null }
@@ -49,6 +51,7 @@ export type SharedDetail =
 
 export type MemberDetails = {
   instances: Instances;
+  inspections: Inspections;
   usage: InstanceUsageState;
   /** Returns the same object until a setting changes. Null until the settings have been read. */
   placementSettings(): PlacementSettings | null;
@@ -89,6 +92,7 @@ export function createMemberDetails(): MemberDetails {
   const probedAtMs = new Map<string, number>();
   const instances = createInstances();
   const usage = createInstanceUsage(instances.list);
+  const inspections = createInspections();
   let pools: StoragePool[] | null = null;
   let placement: PlacementSettings | null = null;
   /** The member list as of the last change to a name, a URL or the membership. */
@@ -165,6 +169,7 @@ export function createMemberDetails(): MemberDetails {
 
   return {
     instances,
+    inspections,
     usage,
     placementSettings: () => placement,
     updatePlacementSettings(response, nowMs) {
@@ -233,6 +238,7 @@ export function createMemberDetails(): MemberDetails {
     },
     *share() {
       yield* usage.share();
+      yield inspections.share();
       yield { kind: 'pools', value: pools };
       yield { kind: 'placement', value: placement };
       yield { kind: 'instances', value: instances.list() };
@@ -241,6 +247,7 @@ export function createMemberDetails(): MemberDetails {
     applyShared(detail) {
       if (detail.kind === 'pools') pools = detail.value;
       else if (detail.kind === 'placement') placement = detail.value;
+      else if (detail.kind === 'inspections') inspections.update(new Map(detail.value));
       else if (detail.kind === 'usage') usage.applyShared(detail);
       else if (detail.kind === 'member') records.set(detail.url, detail.value);
       else if (detail.value === null) instances.clear();
@@ -266,13 +273,16 @@ export function createMemberDetails(): MemberDetails {
       forMember(name, ({ server_name }) => {
         const part = instancesPart ?? NEW_RECORD.state.part;
         const known = instances.counts(server_name) !== null;
-        return { part: partOf(part), value: known ? instances.on(server_name).map(withoutPlacement) : null };
+        return {
+          part: partOf(part),
+          value: known ? instances.on(server_name).map(inspections.present) : null,
+        };
       }),
     allInstances() {
       const known = instances.list();
       return {
         part: partOf(instancesPart ?? NEW_RECORD.state.part),
-        value: known === null ? null : known.map(withoutPlacement).toSorted(compareInstances),
+        value: known === null ? null : known.map(inspections.present).toSorted(compareInstances),
       };
     },
     series: (name, range, nowMs) => forMember(name, ({ url }) => samplesOf(url).series(range, nowMs)),

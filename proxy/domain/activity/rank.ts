@@ -4,12 +4,20 @@
  * A searchable item, converted to lowercase. `around` holds secondary text, where a match ranks lower than a
  * match in the name.
  */
-export type RankTarget = { name: string; around: string };
+export type RankTarget = { name: string; around: string; addresses: readonly string[] };
 
-export const toRankTarget = (name: string, around: string): RankTarget => ({
+export const toRankTarget = (
+  name: string,
+  around: string,
+  addresses: readonly string[] = [],
+): RankTarget => ({
   name: name.toLowerCase(),
   around: around.toLowerCase(),
+  addresses,
 });
+
+/** Only such words are compared with addresses, or `web 1` would match every instance in 10.0.0.0/8. */
+export const hasAddressSeparator = (text: string): boolean => /[.:]/.test(text);
 
 const EXACT = 0;
 const PREFIX = 1;
@@ -50,7 +58,9 @@ function sumOfRanks(words: readonly string[], target: RankTarget): number | null
   return sum;
 }
 
-function wordRank(word: string, { name, around }: RankTarget): number | null {
+function wordRank(word: string, { name, around, addresses }: RankTarget): number | null {
+  if (addresses.some((address) => address.startsWith(word)) && hasAddressSeparator(word))
+    return addresses.includes(word) ? EXACT : PREFIX;
   const inName = substringRank(word, name);
   if (inName !== null) return inName;
   const isAbbreviation = isSubsequence(word, name);

@@ -46,6 +46,10 @@ export function countByMember(instances: Iterable<Instance>): Map<string, Instan
 export const totalInstances = ({ containers, virtualMachines }: InstanceCounts): number =>
   containers + virtualMachines;
 
+/** The current addresses if they are known, and otherwise the configured ones. */
+export const addressesOf = ({ currentAddresses, addresses = [] }: Instance): string[] =>
+  currentAddresses?.values ?? addresses;
+
 type InstanceName = Pick<Instance, 'project' | 'name'>;
 
 /** `PROJECT/NAME`, which is unique because instance names contain no slash. */

@@ -39,6 +39,7 @@ import { outOfReach, probeStale, slow } from './kinds/probes.ts';
 import { clusterDown, rebooted } from './kinds/reboots.ts';
 import { recording } from './kinds/recording.ts';
 import { failureDomain, fewVoters, leaderChanged, noLeader } from './kinds/roles.ts';
+import { snapshotOverdue } from './kinds/snapshots.ts';
 import { networkUnavailable, poolUnavailable } from './kinds/unavailable.ts';
 import {
   evacuatedAtShutdown,
@@ -96,6 +97,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'oom-kills': oomKills,
   'instance-memory-full': instanceMemoryFull,
   'instance-disk-full': instanceDiskFull,
+  'snapshot-overdue': snapshotOverdue,
   'certificate-expiring': certificateExpiring,
   'failure-domain': failureDomain,
   slow,

@@ -240,6 +240,7 @@ type NoticeCode =
   | 'leader-changed'
   | 'recording'
   | 'rebooted'
+  | 'snapshot-overdue'
   | 'cluster-down'
   | 'groups-failing';
 

@@ -15,7 +15,7 @@ import { ApiError } from '../../wire/api.ts';
 import { InstanceHistory } from '../../wire/instance-history.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
-import { withoutPlacement } from '../../wire/placement.ts';
+import { summarizeSnapshots } from '../../cluster/inspection/snapshot-policy.ts';
 import { SeriesRange } from '../../wire/series.ts';
 
 const InstanceParams = z.object({ cluster: z.string(), project: z.string(), instance: z.string() });
@@ -98,8 +98,11 @@ async function liveHistory(
   const { everyMs: _interval, ...part } = cluster.view().snapshot.rings.instances;
   const listed = cluster.members.instances.list();
   const instance = listed?.find(({ project, name }) => project === ref.project && name === ref.name);
-  const value = instance === undefined ? null : withoutPlacement(instance);
-  const found = withWatched(cluster, { ...history, part, value });
+  const { inspections } = cluster.members;
+  const value = instance === undefined ? null : inspections.present(instance);
+  const isIgnored = cluster.monitoring()?.ignore?.includes('snapshot-overdue') === true;
+  const snapshots = instance && summarizeSnapshots(instance, inspections.get(ref), isIgnored, nowMs);
+  const found = withWatched(cluster, { ...history, part, value, ...(snapshots && { snapshots }) });
   const known = await ifKnown(cluster, found);
   return known.ok ? known.value : found;
 }

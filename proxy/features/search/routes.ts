@@ -21,7 +21,7 @@ export function registerSearch(app: FastifyInstance, clusters: Clusters): void {
         tags: ['clusters'],
         summary: 'Search the most recently polled members and instances of all clusters',
         description:
-          'Each word in the `text` parameter must occur in the name, or be a prefix of a word in the cluster, member or project name. ' +
+          'Each word in the `text` parameter must occur in the name, or be a prefix of a word in the cluster, member or project name, or of an IP address. ' +
           'The `except` parameter lists clusters to exclude. Returns the 50 best matches and the number of remaining matches.',
         querystring: Query,
         response: { 200: SearchResponse, 400: ApiError },

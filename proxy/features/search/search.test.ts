@@ -31,6 +31,9 @@ const startApp = (sight: 'all' | readonly string[] = 'all'): Promise<FastifyInst
       const members = createMemberDetails();
       const known = new Map(Object.entries(INSTANCES)).get(key);
       if (known !== undefined) members.instances.replace(known);
+      members.inspections.update(
+        new Map([['sales/shop', { addresses: { values: ['10.0.3.7', 'fd42::7'], observedAtMs: 1 } }]]),
+      );
       return { members };
     },
     access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: sight }) },
@@ -44,6 +47,16 @@ const find = async (query: string, of = app): Promise<SearchResponse> =>
   SearchResponse.parse((await of.inject(`/api/search?${query}`)).json());
 const namesIn = ({ members, instances }: SearchResponse): string[] =>
   [...members, ...instances].map(({ cluster, name }) => `${cluster}/${name}`);
+
+it.each([
+  ['10.0.3.7', ['wien/shop']],
+  ['10.0.', ['wien/shop']],
+  ['FD42:', ['wien/shop']],
+  ['0.3.7', []],
+  ['10', []],
+])('matches %s against the start of current addresses', async (text, names) => {
+  expect(namesIn(await find(`text=${text}`))).toEqual(names);
+});
 
 it('finds members and instances of any cluster, and says where they are', async () => {
   expect(await find('text=web')).toEqual({

@@ -1,36 +1,56 @@
-/** Searches cached members and instances by name, and by their cluster, member and project. */
+/** Searches cached members and instances by name, and by their cluster, member, project and addresses. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { createRanker, toRankTarget } from '../../domain/activity/rank.ts';
+import {
+  type RankTarget,
+  createRanker,
+  hasAddressSeparator,
+  toRankTarget,
+} from '../../domain/activity/rank.ts';
 import type { SearchResponse } from '../../wire/search.ts';
+import { addressesOf } from '../../domain/instances/instance.ts';
 
 const MAX_RESULTS = 50;
 
 type SearchableCluster = Pick<Cluster, 'view'> & {
-  members: { instances: Pick<Cluster['members']['instances'], 'list'> };
+  members: {
+    instances: Pick<Cluster['members']['instances'], 'list'>;
+    inspections: Cluster['members']['inspections'];
+  };
 };
 
 type AddResult = (response: SearchResponse) => void;
 
 export function search(clusters: readonly SearchableCluster[], text: string): SearchResponse {
   const rankOf = createRanker(text);
+  const mayBeAddress = hasAddressSeparator(text);
   /**
    * Group matches by rank and keep them in cluster order, because sorting thousands of them by name would
    * block the event loop.
    */
   const byRank: AddResult[][] = [];
-  const consider = (name: string, context: string, addResult: AddResult): void => {
-    const rank = rankOf(toRankTarget(name, context));
+  const consider = (target: RankTarget, addResult: AddResult): void => {
+    const rank = rankOf(target);
     if (rank !== null) (byRank[rank] ??= []).push(addResult);
   };
   for (const { view, members } of clusters) {
     const { snapshot } = view();
     const { key: cluster, name: clusterName } = snapshot.cluster;
     for (const { server_name: name } of snapshot.members) {
-      consider(name, `${clusterName} members`, (response) => response.members.push({ cluster, name }));
+      consider(toRankTarget(name, `${clusterName} members`), (response) =>
+        response.members.push({ cluster, name }),
+      );
     }
-    for (const { name, project, location } of members.instances.list() ?? []) {
-      consider(name, `${location} ${clusterName} ${project} instances`, (response) =>
-        response.instances.push({ cluster, name, project, location }),
+    for (const instance of members.instances.list() ?? []) {
+      const { name, project, location } = instance;
+      const addresses = mayBeAddress ? addressesOf(members.inspections.present(instance)) : [];
+      consider(toRankTarget(name, `${location} ${clusterName} ${project} instances`, addresses), (response) =>
+        response.instances.push({
+          cluster,
+          name,
+          project,
+          location,
+          ...(addresses.length > 0 && { addresses }),
+        }),
       );
     }
   }

@@ -4,7 +4,12 @@
  */
 import { z } from 'zod';
 import type { Instance } from '../../wire/instance.ts';
-import type { InstancePlacement, MonitoredInstance, PlacementDevice } from '../../wire/placement.ts';
+import type {
+  InstancePlacement,
+  MonitoredInstance,
+  PlacementDevice,
+  SnapshotPolicy,
+} from '../../wire/placement.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { listShortener } from '../shorten-list.ts';
 import { inProject, readAllProjects } from './projects.ts';
@@ -67,6 +72,7 @@ function createInterner<T>(): (value: T) => T {
 }
 const internNames = createInterner<string[]>();
 const internLimits = createInterner<NonNullable<Instance['limits']>>();
+const internPolicy = createInterner<SnapshotPolicy>();
 const internPlacement = createInterner<InstancePlacement>();
 
 /** The options that are read from the expanded configuration, which includes the profiles. */
@@ -79,6 +85,9 @@ const Options = z.object({
   'limits.memory.hugepages': option,
   'cluster.evacuate': option,
   'placement.group': option,
+  'snapshots.schedule': option,
+  'snapshots.schedule.stopped': option,
+  'snapshots.expiry': option,
 });
 type Options = z.infer<typeof Options>;
 const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(Options.shape));
@@ -120,7 +129,7 @@ function placementOf(all: Device[], config: Options | null, clusterGroup: string
 
 function optionsOf(
   config: Options | null,
-): Pick<Instance, 'autostart' | 'autostartDelayS' | 'watch' | 'limits'> {
+): Pick<MonitoredInstance, 'snapshotPolicy' | 'autostart' | 'autostartDelayS' | 'watch' | 'limits'> {
   if (config === null) return {};
   const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
   const hugePages = isTrue(config['limits.memory.hugepages']);
@@ -128,6 +137,13 @@ function optionsOf(
   return {
     ...(isTrue(config['boot.autostart']) && { autostart: true }),
     ...(Number.isSafeInteger(delayS) && delayS > 0 && { autostartDelayS: delayS }),
+    ...(config['snapshots.schedule'] !== '' && {
+      snapshotPolicy: internPolicy({
+        schedule: config['snapshots.schedule'],
+        expiry: config['snapshots.expiry'],
+        whenStopped: isTrue(config['snapshots.schedule.stopped']),
+      }),
+    }),
     ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
     ...((cpu + memory !== '' || hugePages) && {
       limits: internLimits({

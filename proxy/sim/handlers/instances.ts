@@ -9,6 +9,7 @@ import type { Instance } from '../instances/instance.ts';
 import type { Member } from '../member.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
+import { snapshotsOf } from '../instances/snapshots.ts';
 
 /**
  * `GET /1.0/instances`, sorted by project and name. With recursion, instances on unreachable members have the
@@ -68,6 +69,16 @@ export const getInstanceBackups = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(request, (instance) => {
     const { backups } = fullParts(instance, request.cluster.seed);
     return listOf(request, `/1.0/instances/${instance.name}/backups`, backups ?? [], (backup) => backup);
+  });
+
+export const getInstanceSnapshots = (request: SimRequest): Promise<SimResponse> =>
+  forwardToInstance(request, (instance) => {
+    const { seed, clock } = request.cluster;
+    return listOf(
+      request,
+      `/1.0/instances/${instance.name}/snapshots`,
+      snapshotsOf(instance, seed, clock.nowMs()),
+    );
   });
 
 async function forwardToInstance(

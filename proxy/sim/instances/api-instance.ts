@@ -68,7 +68,9 @@ export function fullParts(instance: Instance, seed: number) {
   const { status, project, name } = instance;
   const random = seededRandom(hashOf(`${seed}/${project}/${name}/state`));
   const runs = isUp({ status });
-  const address = `10.10.0.${1 + Math.floor(random() * 250)}`;
+  const address =
+    settingsOf(instance, seed).expanded_devices['eth0']?.['ipv4.address'] ??
+    `10.10.${Math.floor(instance.id / 250)}.${2 + (instance.id % 250)}`;
   const eth0 = { addresses: [{ family: 'inet', address, netmask: '24', scope: 'global' }], state: 'up' };
   const pid = runs ? 2000 + Math.floor(random() * 60_000) : 0;
   const usage = runs ? memoryBytes(instance, seed) : 0;

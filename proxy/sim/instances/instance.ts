@@ -55,6 +55,8 @@ export type Instance = {
   oomKills: number;
   /** If not empty, every start fails with this error. */
   startError: string;
+  /** The period in which scheduled snapshots fail. */
+  snapshotFailure?: { fromMs: number; toMs: number };
   /** The names of the backups that the server stores. */
   backups?: readonly string[];
 };

@@ -2,7 +2,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
 import { areInstancesLive } from '~domain/freshness.ts';
 import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
-import { instanceId } from '~domain/instances/instance.ts';
+import { addressesOf, instanceId } from '~domain/instances/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
@@ -192,9 +192,9 @@ export function InstanceList({
   );
 }
 
-/** Hides uninformative columns: most clusters have one architecture, and many assign no static addresses. */
+/** Hides uninformative columns: most clusters have one architecture, and history has only static addresses. */
 function isColumnUseful(column: InstanceColumn, all: readonly InstanceRow[]): boolean {
-  if (column === 'address') return all.some(({ addresses }) => addresses !== undefined);
+  if (column === 'address') return all.some((instance) => addressesOf(instance).length > 0);
   if (column === 'cpu' || column === 'memory') return all.some(({ usage }) => usage !== undefined);
   if (column === 'architecture') return new Set(all.map(({ architecture }) => architecture)).size > 1;
   return true;

@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react';
+import { addressesOf } from '~domain/instances/instance.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { Instance } from '~wire/instance.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
@@ -53,7 +55,7 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
   address: {
     label: 'Address',
     track: 'minmax(6.5rem,.7fr)',
-    cell: ({ addresses = [] }) => textCell(addresses.join(', ')),
+    cell: (instance, nowMs) => <Addresses instance={instance} nowMs={nowMs} />,
   },
   cpu: {
     label: 'CPU',
@@ -101,6 +103,21 @@ const memoryCell = (usage: InstanceRow['usage'], nowMs: number): ReactNode =>
       <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
     </>
   );
+
+/** Addresses are normally read more often. Older ones show their age. */
+const RECENT_ADDRESSES_MS = 15 * MINUTE_MS;
+
+function Addresses({ instance, nowMs }: { instance: Instance; nowMs: number }) {
+  const readAtMs = instance.currentAddresses?.observedAtMs ?? nowMs;
+  return (
+    <>
+      {textCell(addressesOf(instance).join(', '))}
+      {nowMs - readAtMs > RECENT_ADDRESSES_MS && (
+        <span className="block text-sm text-faint">{ago(readAtMs, nowMs)}</span>
+      )}
+    </>
+  );
+}
 
 function Status({
   instance: { status, lastKnown, problem, quiet },

@@ -1,4 +1,4 @@
-import { instanceId } from '~domain/instances/instance.ts';
+import { addressesOf, instanceId } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
@@ -77,7 +77,7 @@ const searchableFields = (instance: Instance): string[] => [
   instance.architecture,
   instance.description,
   ...instance.profiles,
-  ...(instance.addresses ?? []),
+  ...addressesOf(instance),
 ];
 
 export const filterInstances = (instances: readonly InstanceRow[], filter: Filter): InstanceRow[] =>
@@ -94,7 +94,7 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
   project: ({ project }) => project,
   type: kindOf,
   status: ({ status }) => status,
-  address: ({ addresses: [first = null] = [] }) => first,
+  address: (instance) => addressesOf(instance)[0] ?? null,
   cpu: ({ usage }) => usage?.cpuCores ?? null,
   memory: ({ usage }) => usage?.memoryBytes ?? null,
   started: ({ lastUsedAtMs }) => lastUsedAtMs,

@@ -26,6 +26,7 @@ export type PaletteGroup = 'Pages' | 'Clusters' | 'Members' | 'Instances' | 'Act
 
 export type PaletteEntry = {
   id: string;
+  addresses?: readonly string[];
   group: PaletteGroup;
   name: string;
   /** Secondary text next to the name. */
@@ -162,12 +163,13 @@ function memberEntries({ clusters, here, actions, paths }: PaletteSources): Pale
 
 function instanceEntries({ clusters, instances, paths }: PaletteSources): PaletteEntry[] {
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
-  return instances.map(({ cluster, name, project, location }) => {
+  return instances.map(({ cluster, name, project, location, addresses = [] }) => {
     const where = names.size > 1 ? `${location}, ${names.get(cluster) ?? cluster}` : location;
     return {
       ...linkEntry('Instances', name, where, paths.instance(cluster, project, name)),
       id: `Instances ${cluster}/${project}/${name}`,
       keywords: project,
+      addresses,
     };
   });
 }
@@ -212,7 +214,11 @@ export type PaletteIndex = readonly { entry: PaletteEntry; target: RankTarget }[
 export const toIndex = (entries: readonly PaletteEntry[]): PaletteIndex =>
   entries.map((entry) => ({
     entry,
-    target: toRankTarget(entry.name, `${entry.context} ${entry.keywords ?? ''} ${entry.group}`),
+    target: toRankTarget(
+      entry.name,
+      `${entry.context} ${entry.keywords ?? ''} ${entry.group}`,
+      entry.addresses,
+    ),
   }));
 
 /** Rendering more results would make typing lag. */

@@ -15,6 +15,7 @@ import { usePaths } from '../../url/paths.ts';
 import { useCluster } from '../useCluster.tsx';
 import { clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
 import { type PaletteIndex, allEntries, actionEntries, toIndex } from './entries.ts';
+import { addressesOf } from '~domain/instances/instance.ts';
 
 type Entries = {
   index: PaletteIndex;
@@ -62,11 +63,12 @@ export function useEntries(typed: string): Entries {
   });
   const instances = useMemo(
     () => [
-      ...(instancesResponse?.value ?? []).map(({ name, project, location }) => ({
+      ...(instancesResponse?.value ?? []).map((instance) => ({
         cluster: pageCluster ?? '',
-        name,
-        project,
-        location,
+        name: instance.name,
+        project: instance.project,
+        location: instance.location,
+        addresses: addressesOf(instance),
       })),
       ...(searchResults?.instances ?? []),
     ],

@@ -1,3 +1,4 @@
+import type { SnapshotSummary } from '~wire/inspection.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { Fact, FactList, TextFact } from '../../components/FactList.tsx';
@@ -8,11 +9,13 @@ import { Timestamp } from '../../components/Timestamp.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
+import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
 
 type InstanceFactsProps = {
   instance: Instance;
   usage: InstanceUsage | undefined;
   isUsageLoading: boolean;
+  snapshots: SnapshotSummary | undefined;
   /** Null if it is unknown. */
   watched: boolean | null;
   nowMs: number;
@@ -20,8 +23,15 @@ type InstanceFactsProps = {
 
 const METRICS = { memory: 'memory limit', disk: 'disk space', oom: 'OOM kills' } as const;
 
-export function InstanceFacts({ instance, usage, isUsageLoading, watched, nowMs }: InstanceFactsProps) {
-  const { location, evacuatedFrom, addresses, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
+export function InstanceFacts({
+  instance,
+  usage,
+  isUsageLoading,
+  snapshots,
+  watched,
+  nowMs,
+}: InstanceFactsProps) {
+  const { location, evacuatedFrom, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
   const live = useAt() === 'live';
   // The server omits the configuration of an instance on an unreachable member.
   const hasConfig = createdAtMs !== null;
@@ -51,13 +61,7 @@ export function InstanceFacts({ instance, usage, isUsageLoading, watched, nowMs 
         <TextFact label="Project" text={instance.project} />
         <TextFact label="Type" text={traits.filter((trait) => trait !== '').join(', ')} />
         {instance.description !== '' && <TextFact label="Description" text={instance.description} />}
-        {addresses === undefined && hasConfig ? (
-          <Fact label="Addresses">
-            <span className="text-soft">no static address</span>
-          </Fact>
-        ) : (
-          <TextFact label="Addresses" text={addresses?.join(', ') ?? null} />
-        )}
+        <AddressFact instance={instance} nowMs={nowMs} />
         {usage !== undefined && (
           <>
             <Fact label="CPU used">
@@ -93,6 +97,7 @@ export function InstanceFacts({ instance, usage, isUsageLoading, watched, nowMs 
             </>
           )}
         </Fact>
+        {snapshots !== undefined && <SnapshotFacts snapshots={snapshots} nowMs={nowMs} />}
         <Fact label="Last start">{lastUsedAtMs === null && hasConfig ? 'never' : time(lastUsedAtMs)}</Fact>
         <Fact label="Created">{time(createdAtMs)}</Fact>
       </FactList>

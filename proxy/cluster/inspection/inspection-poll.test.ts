@@ -1,0 +1,155 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import { NOW_MS, instance, snapshotOf, threeHealthy } from '../../domain/testing/snapshots.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
+import { systemClock } from '../../util/clock.ts';
+import { err, ok } from '../../util/result.ts';
+import type { MonitoredInstance, SnapshotPolicy } from '../../wire/placement.ts';
+import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
+import { createMemberDetails } from '../state/member-details.ts';
+import { succeededAt } from '../state/part.ts';
+import { createInspectionPoll } from './inspection-poll.ts';
+import { summarizeSnapshots } from './snapshot-policy.ts';
+
+const db = (
+  policy: Partial<SnapshotPolicy> = {},
+  overrides: Partial<MonitoredInstance> = {},
+): MonitoredInstance => ({
+  ...instance('db', 'node-1', { createdAtMs: NOW_MS - 30 * DAY_MS, lastUsedAtMs: NOW_MS - 30 * DAY_MS }),
+  snapshotPolicy: { schedule: '@hourly', expiry: '', whenStopped: false, ...policy },
+  ...overrides,
+});
+
+const withScope = (scope: string, ...addresses: string[]) => addresses.map((address) => ({ address, scope }));
+const network = {
+  docker0: { addresses: withScope('global', '172.17.0.1', '<b>') },
+  eth0: { host_name: 'veth1', addresses: withScope('global', 'fd42::7', '10.0.0.7') },
+  lo: { addresses: withScope('local', '127.0.0.1') },
+};
+
+function setUp(...list: MonitoredInstance[]) {
+  let nowMs = NOW_MS;
+  const server = { requests: 0, isDenied: false, snapshots: (_nowMs: number): number[] => [NOW_MS - DAY_MS] };
+  const details = createMemberDetails();
+  details.instances.replace(list);
+  const poll = createInspectionPoll({
+    client: {
+      async get(_origin, path) {
+        server.requests += 1;
+        if (server.isDenied) return err({ kind: 'forbidden', message: 'not authorized' });
+        const metadata = path.includes('/state')
+          ? { network }
+          : server.snapshots(nowMs).map((atMs) => ({ created_at: new Date(atMs) }));
+        return ok({
+          status: 200,
+          ms: 1,
+          etag: null,
+          body: Buffer.from(JSON.stringify({ type: 'sync', status_code: 200, metadata })),
+        });
+      },
+    },
+    endpoints: { originFor: ({ url }) => url },
+    candidates: () => [],
+    details,
+    clock: { ...systemClock, nowMs: () => nowMs },
+    signal: new AbortController().signal,
+  });
+  const sensor = createSnapshotSensor(poll);
+  const base = snapshotOf({ members: threeHealthy() });
+  const snapshot = () => ({
+    ...base,
+    observedAtMs: nowMs,
+    rings: { ...base.rings, instances: { ...succeededAt(nowMs), everyMs: MINUTE_MS } },
+  });
+  const symptoms = () => sensor(snapshot(), {}).symptoms;
+  /** Resolves to the state of the problem of `db`. */
+  const run = async (minutes: number): Promise<string> => {
+    for (let step = 0; step < minutes * 2; step += 1) {
+      nowMs += MINUTE_MS / 2;
+      poll.onPublish(snapshot(), []);
+      await setImmediate();
+    }
+    const [symptom] = symptoms();
+    if (symptom) return symptom.isConfirmed ? symptom.level : 'unconfirmed';
+    const recovery = sensor(snapshot(), {}).recovery({
+      code: 'snapshot-overdue',
+      subject: { kind: 'instance', name: 'db', member: 'node-1' },
+      params: {},
+    });
+    return typeof recovery === 'string' ? recovery : recovery.outcome;
+  };
+  return { server, details, symptoms, run };
+}
+
+it.each([
+  ['a watched instance', 'degraded', db({}, { autostart: true })],
+  ['an unwatched instance', 'notice', db()],
+  ['one missed run', 'recovered', db({ schedule: '@daily' })],
+  ['a recent start', 'unconfirmed', db({}, { lastUsedAtMs: NOW_MS })],
+  ['a stopped instance', 'unmonitored', db({}, { status: 'Stopped' })],
+  ['snapshots.schedule.stopped', 'notice', db({ whenStopped: true }, { status: 'Stopped' })],
+  ['an unreachable instance', 'unobserved', db({}, { status: 'Unknown' })],
+  ['a deleted instance', 'removed', instance('other', 'node-1')],
+  ['an unparsable schedule', 'unmonitored', db({ schedule: 'often' })],
+  ['a very short expiry', 'unmonitored', db({ expiry: '30S' })],
+])('with a day-old snapshot, reports %s as %s', async (_case, state, subject) => {
+  expect(await setUp(subject).run(3)).toBe(state);
+});
+
+it('stays overdue through a restart of the instance, until the next snapshot', async () => {
+  const { server, details, run } = setUp(db());
+  await run(1);
+  details.instances.put(db({}, { lastUsedAtMs: NOW_MS }));
+  expect(await run(15)).toBe('notice');
+  server.snapshots = (nowMs) => [nowMs, NOW_MS - DAY_MS];
+  expect(await run(15)).toBe('recovered');
+});
+
+it('gives a changed schedule time to run', async () => {
+  const { details, run } = setUp(db({ schedule: '@weekly' }));
+  await run(1);
+  details.instances.put(db());
+  expect(await run(120)).toBe('unconfirmed');
+  expect(await run(5)).toBe('notice');
+});
+
+it('remembers snapshots that expire before the next run', async () => {
+  const { server, run } = setUp(db({ expiry: '10M' }));
+  server.snapshots = (nowMs) => {
+    const ageMs = (nowMs - NOW_MS) % HOUR_MS;
+    return ageMs < 10 * MINUTE_MS ? [nowMs - ageMs] : [];
+  };
+  expect(await run(210)).toBe('recovered');
+  server.snapshots = () => [];
+  expect(await run(100)).toBe('notice');
+});
+
+it('stops monitoring snapshots that it cannot read', async () => {
+  const { server, details, run } = setUp(db());
+  await run(1);
+  server.isDenied = true;
+  expect(await run(15)).toBe('unobserved');
+  expect(summarizeSnapshots(db(), details.inspections.get(db()), false, NOW_MS)?.unmonitored).toBe('unread');
+  expect(await run(60)).toBe('unmonitored');
+});
+
+it('limits requests and notices, and reads watched instances first', async () => {
+  const others = Array.from({ length: 1000 }, (_, index) => db({}, { name: `app-${index}` }));
+  const { server, symptoms, run } = setUp(...others, db({}, { autostart: true }));
+  await run(2);
+  expect(server.requests).toBe(100 + 2 * 60);
+  const levels = symptoms().flatMap(({ isConfirmed, level }) => (isConfirmed ? level : []));
+  expect(levels).toEqual([...Array.from({ length: 20 }, () => 'notice'), 'degraded']);
+});
+
+it('lists global addresses, also on other proxies, until the instance stops', async () => {
+  const { details, run } = setUp(db());
+  await run(1);
+  const follower = createMemberDetails();
+  for (const part of details.share()) follower.applyShared(part);
+  expect(follower.allInstances().value?.[0]?.currentAddresses).toEqual({
+    values: ['10.0.0.7', '172.17.0.1', 'fd42::7'],
+    observedAtMs: NOW_MS + MINUTE_MS,
+  });
+  expect(details.inspections.present(db({}, { status: 'Stopped' }))).not.toHaveProperty('currentAddresses');
+});

@@ -1,0 +1,186 @@
+/** Reads the addresses and snapshots of one instance at a time, at a rate that does not grow with their number. */
+import type { MonitoringConfig } from '../../config/config.ts';
+import { isFinal } from '../../domain/activity/operation.ts';
+import { areInstancesLive } from '../../domain/freshness.ts';
+import { isWatched } from '../../domain/instances/instance-watch.ts';
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import type { LxdClient } from '../../lxd/client.ts';
+import type { Endpoints } from '../../lxd/endpoints.ts';
+import { fetchAddresses, fetchNewestSnapshot } from '../../lxd/read/inspection.ts';
+import type { Clock } from '../../util/clock.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { MemberDetails } from '../state/member-details.ts';
+import { isStarted } from './snapshot-policy.ts';
+import {
+  SETTLE_MS,
+  type Target,
+  applyAddresses,
+  applyInstance,
+  applySnapshots,
+  createTarget,
+  isBooting,
+} from './target.ts';
+
+const DEADLINE_MS = 10_000;
+/** The fraction of one core per member, which is a tenth of Rollcall's budget. */
+const COST_SHARE = 0.001;
+/** The limits of the average time between two requests. */
+const SPACING = { minMs: 500, maxMs: 30_000 } as const;
+/** The requests that an idle poll saves up, so that a small cluster is read at once. */
+const BURST_SIZE = 100;
+const SNAPSHOT_SOURCE = /^\/1\.0\/instances\/([^/]+)\/snapshots\//;
+
+export type InspectionPollDeps = {
+  client: Pick<LxdClient, 'get'>;
+  endpoints: Pick<Endpoints, 'originFor'>;
+  details: Pick<MemberDetails, 'instances' | 'inspections'>;
+  candidates(): readonly string[];
+  monitoring?: (() => MonitoringConfig | undefined) | undefined;
+  clock: Clock;
+  signal: AbortSignal;
+};
+
+export type InspectionPoll = {
+  targets: ReadonlyMap<string, Target>;
+  /** Changes whenever a target may have changed. */
+  version(): number;
+  /** Updates the targets and starts the reads that are due. Call it before the sensors are read. */
+  onPublish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
+};
+
+type Read = { target: Target; part: 'addresses' | 'snapshots' };
+
+export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
+  const { client, endpoints, details, clock, signal } = deps;
+  const now = clock.nowMs;
+  const options = { deadlineMs: DEADLINE_MS, signal };
+  const targets = new Map<string, Target>();
+  let latest: ClusterSnapshot;
+  /** Null while the instance list is not live. */
+  let listed: readonly MonitoredInstance[] | null = null;
+  let version = 0;
+  let isRunning = false;
+  let reads = 0;
+  let credit = BURST_SIZE;
+  let creditedAtMs = now();
+  /** The moving average of the response time. */
+  let costMs = 0;
+
+  const onChange = (): void => {
+    version += 1;
+    details.inspections.update(targets);
+  };
+
+  const applyList = (list: readonly MonitoredInstance[]): void => {
+    const nowMs = now();
+    for (const instance of list) {
+      const id = instanceId(instance);
+      const target = targets.get(id);
+      if (target?.instance.createdAtMs === instance.createdAtMs) applyInstance(target, instance, nowMs);
+      else targets.set(id, createTarget(instance, nowMs));
+    }
+    if (targets.size === list.length) return;
+    const present = new Set(list);
+    for (const [id, { instance }] of targets) if (!present.has(instance)) targets.delete(id);
+  };
+
+  /** Returns the read that has been due the longest. */
+  const findDue = (accepts: (read: Read) => boolean): Read | undefined => {
+    const readsSnapshots = deps.monitoring?.()?.ignore?.includes('snapshot-overdue') !== true;
+    let next: Read | undefined;
+    let earliestMs = now();
+    const consider = (target: Target, part: Read['part'], dueMs: number): void => {
+      if (dueMs < earliestMs && accepts({ target, part })) [next, earliestMs] = [{ target, part }, dueMs];
+    };
+    for (const target of targets.values()) {
+      const { instance } = target;
+      if (readsSnapshots && instance.snapshotPolicy && instance.status !== UNKNOWN)
+        consider(target, 'snapshots', target.snapshotsDueMs);
+      if (isStarted(instance)) consider(target, 'addresses', target.addressesDueMs);
+    }
+    return next;
+  };
+
+  /** Urgent reads get every second turn, so that they neither wait for a whole round nor starve the others. */
+  const nextRead = (): Read | undefined => {
+    const [nowMs, watch] = [now(), deps.monitoring?.()?.watch];
+    const isUrgent = ({ target, part }: Read): boolean =>
+      part === 'addresses'
+        ? isBooting(target, nowMs)
+        : target.progress !== 'current' && isWatched(target.instance, watch);
+    return (reads % 2 === 0 ? findDue(isUrgent) : undefined) ?? findDue(() => true);
+  };
+
+  const originOf = ({ location }: MonitoredInstance): string | undefined => {
+    const member = latest.members.find(({ server_name }) => server_name === location);
+    return (member?.probe.state === 'answering' ? endpoints.originFor(member) : null) ?? deps.candidates()[0];
+  };
+
+  /** The operation of a scheduled run does not name its instances. */
+  const isSnapshotting = ({ location }: MonitoredInstance): boolean =>
+    latest.operations.some(
+      (each) => each.location === location && each.description === 'Snapshotting instance' && !isFinal(each),
+    );
+
+  const perform = async ({ target, part }: Read, origin: string): Promise<void> => {
+    const { instance } = target;
+    if (part === 'addresses') {
+      const response = await fetchAddresses(client, origin, instance, options);
+      if (target.instance.lastUsedAtMs === instance.lastUsedAtMs)
+        applyAddresses(target, response.ok ? response.value.value : null, now());
+      return;
+    }
+    const response = await fetchNewestSnapshot(client, origin, instance, options);
+    const isComplete = response.ok && !response.value.leftOut;
+    applySnapshots(
+      target,
+      isComplete ? { newestMs: response.value.value, isBusy: isSnapshotting(instance) } : null,
+      now(),
+    );
+  };
+
+  const readDue = async (): Promise<void> => {
+    isRunning = true;
+    const affordableMs = costMs / (COST_SHARE * Math.max(1, latest.members.length));
+    const spacingMs = Math.min(SPACING.maxMs, Math.max(SPACING.minMs, affordableMs));
+    credit = Math.min(BURST_SIZE, credit + Math.max(0, now() - creditedAtMs) / spacingMs);
+    creditedAtMs = now();
+    for (; credit >= 1; credit -= 1) {
+      const read = listed && nextRead();
+      const origin = read && originOf(read.target.instance);
+      if (!read || !origin) break;
+      const startedAtMs = now();
+      await perform(read, origin);
+      if (signal.aborted) return;
+      costMs += (now() - startedAtMs - costMs) / 4;
+      reads += 1;
+      onChange();
+    }
+    isRunning = false;
+  };
+
+  onChange();
+  return {
+    targets,
+    version: () => version,
+    onPublish(snapshot, events) {
+      latest = snapshot;
+      const list = areInstancesLive(snapshot.rings.instances, now()) ? details.instances.list() : null;
+      if (list !== listed) {
+        listed = list;
+        if (list === null) for (const target of targets.values()) target.pausedSinceMs ??= now();
+        else applyList(list);
+        onChange();
+      }
+      // An event is only a reason to look, because the server also sends it for a snapshot that then fails.
+      for (const { source, project } of events) {
+        const name = SNAPSHOT_SOURCE.exec(source)?.[1];
+        const target = name && targets.get(instanceId({ project: project ?? 'default', name }));
+        if (target) target.snapshotsDueMs = Math.min(target.snapshotsDueMs, now() + SETTLE_MS);
+      }
+      if (!isRunning) void readDue();
+    },
+  };
+}

@@ -1,0 +1,67 @@
+/** What an instance's `snapshots.*` options imply. */
+import { longestGapMs, nextRunMs } from '../../domain/schedule.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import type { Inspection, SnapshotSummary } from '../../wire/inspection.ts';
+import type { MonitoredInstance, SnapshotPolicy } from '../../wire/placement.ts';
+
+/** The server checks its schedules once a minute. */
+export const SLACK_MS = 2 * MINUTE_MS;
+
+/** Months and years have their shortest length. */
+const UNITS_MS: Readonly<Record<string, number>> = {
+  S: SECOND_MS,
+  M: MINUTE_MS,
+  H: HOUR_MS,
+  d: DAY_MS,
+  w: 7 * DAY_MS,
+  m: 28 * DAY_MS,
+  y: 365 * DAY_MS,
+};
+
+/** Infinity if snapshots never expire. A term that cannot be parsed counts as 0. */
+export const expiryMsOf = ({ expiry }: SnapshotPolicy): number =>
+  expiry === ''
+    ? Infinity
+    : expiry
+        .split(' ')
+        .reduce((sum, term) => sum + (Number(term.slice(0, -1)) || 0) * (UNITS_MS[term.slice(-1)] ?? 0), 0);
+
+/** Tolerates one missed run for up to a day, which also covers a change to or from daylight saving time. */
+export function allowedAgeMs({ schedule }: SnapshotPolicy): number {
+  const gapMs = longestGapMs(schedule) ?? Infinity;
+  return gapMs + Math.min(gapMs, DAY_MS) + SLACK_MS;
+}
+
+export function whyUnmonitorable(policy: SnapshotPolicy): SnapshotSummary['unmonitored'] {
+  const gapMs = longestGapMs(policy.schedule);
+  if (gapMs === null) return 'unparsable';
+  if (gapMs === Infinity) return 'untimed';
+  return expiryMsOf(policy) < SLACK_MS ? 'expiry' : null;
+}
+
+export const isStarted = ({ status }: MonitoredInstance): boolean =>
+  status === 'Running' || status === 'Ready' || status === 'Frozen';
+
+export const isScheduleActive = (instance: MonitoredInstance): boolean =>
+  isStarted(instance) || (instance.status === 'Stopped' && instance.snapshotPolicy?.whenStopped === true);
+
+export function summarizeSnapshots(
+  instance: MonitoredInstance,
+  { snapshots }: Inspection,
+  isIgnored: boolean,
+  nowMs: number,
+): SnapshotSummary | undefined {
+  const { snapshotPolicy: policy } = instance;
+  if (policy === undefined) return undefined;
+  const { schedule } = policy;
+  const { lastAtMs = null, observedAtMs = null } = snapshots ?? {};
+  const isActive = isScheduleActive(instance);
+  const obstacle = whyUnmonitorable(policy) ?? (isActive ? null : 'inactive');
+  return {
+    schedule,
+    lastAtMs,
+    observedAtMs,
+    nextAtMs: isActive && obstacle !== 'unparsable' ? nextRunMs(schedule, lastAtMs, nowMs) : null,
+    unmonitored: isIgnored ? 'ignored' : (obstacle ?? (snapshots ? null : 'unread')),
+  };
+}

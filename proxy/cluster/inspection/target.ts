@@ -1,0 +1,113 @@
+/** Tracks what has been read about one instance, and when to read it again. */
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import type { Inspection } from '../../wire/inspection.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import { SLACK_MS, allowedAgeMs, expiryMsOf, isScheduleActive, isStarted } from './snapshot-policy.ts';
+
+/** Leaves time for a DHCP lease or a quick snapshot. */
+export const SETTLE_MS = 5 * SECOND_MS;
+const BOOT = { lastsMs: 2 * MINUTE_MS, everyMs: 20 * SECOND_MS } as const;
+const ADDRESSES_EVERY_MS = 10 * MINUTE_MS;
+const RETRY_MS = MINUTE_MS;
+
+export type Target = Inspection & {
+  instance: MonitoredInstance;
+  addressesDueMs: number;
+  snapshotsDueMs: number;
+  /** When Rollcall first saw the instance. */
+  knownSinceMs: number;
+  /** Runs before this time may have been skipped for a good reason, or their snapshots may have expired. */
+  expectedSinceMs: number;
+  /** Set while the server skips the schedule, or while Rollcall cannot tell. */
+  pausedSinceMs: number | null;
+  /** Set while `snapshots` is missing. */
+  unreadSinceMs: number | null;
+  /** `waiting` means that there is no recent, complete snapshot, but that none is overdue either. */
+  progress: 'current' | 'waiting' | 'overdue';
+};
+
+export const createTarget = (instance: MonitoredInstance, nowMs: number): Target => ({
+  instance,
+  addresses: undefined,
+  snapshots: undefined,
+  addressesDueMs: nowMs + SETTLE_MS,
+  snapshotsDueMs: nowMs + SETTLE_MS,
+  knownSinceMs: nowMs,
+  expectedSinceMs:
+    (instance.snapshotPolicy?.whenStopped ? instance.createdAtMs : instance.lastUsedAtMs) ?? nowMs,
+  pausedSinceMs: isScheduleActive(instance) ? null : nowMs,
+  unreadSinceMs: nowMs,
+  progress: 'waiting',
+});
+
+export function applyInstance(target: Target, instance: MonitoredInstance, nowMs: number): void {
+  const { instance: before, pausedSinceMs } = target;
+  target.instance = instance;
+  if (!isStarted(before) || before.lastUsedAtMs !== instance.lastUsedAtMs) {
+    target.addresses = undefined;
+    target.addressesDueMs = nowMs + SETTLE_MS;
+  }
+  const [was, is] = [before.snapshotPolicy, instance.snapshotPolicy];
+  const isNewPolicy =
+    was?.schedule !== is?.schedule || was?.expiry !== is?.expiry || was?.whenStopped !== is?.whenStopped;
+  const isActive = isScheduleActive(instance);
+  // A restart does not reset the count, or a nightly reboot would hide a failing daily schedule.
+  const hasResumed =
+    isActive &&
+    pausedSinceMs !== null &&
+    (pausedSinceMs === target.knownSinceMs || nowMs - pausedSinceMs > SLACK_MS);
+  target.pausedSinceMs = isActive ? null : (pausedSinceMs ?? nowMs);
+  if (!isNewPolicy && !hasResumed) return;
+  target.expectedSinceMs = nowMs;
+  target.snapshotsDueMs = nowMs + SETTLE_MS;
+  target.progress = 'waiting';
+}
+
+export const isBooting = ({ instance }: Target, nowMs: number): boolean =>
+  Math.abs(nowMs - (instance.lastUsedAtMs ?? 0)) < BOOT.lastsMs;
+
+/** `values` is null if the request failed. */
+export function applyAddresses(target: Target, values: string[] | null, nowMs: number): void {
+  target.addresses = values === null ? undefined : { values, observedAtMs: nowMs };
+  const usualMs = values === null ? RETRY_MS : ADDRESSES_EVERY_MS;
+  target.addressesDueMs = nowMs + (isBooting(target, nowMs) ? BOOT.everyMs : usualMs);
+}
+
+/** `isBusy` means that the member is taking a snapshot, which it lists even if it discards it later. */
+type SnapshotReading = { newestMs: number | null; isBusy: boolean };
+
+/** `reading` is null if the request failed. */
+export function applySnapshots(target: Target, reading: SnapshotReading | null, nowMs: number): void {
+  const {
+    snapshots: before,
+    instance: { snapshotPolicy: policy },
+  } = target;
+  if (reading === null || policy === undefined) {
+    target.snapshots = undefined;
+    target.unreadSinceMs ??= nowMs;
+    target.snapshotsDueMs = nowMs + RETRY_MS;
+    return;
+  }
+  const [allowedMs, expiryMs] = [allowedAgeMs(policy), expiryMsOf(policy)];
+  // Snapshots from before this time have expired, so their absence proves nothing.
+  const horizonMs = nowMs - expiryMs;
+  if ((before?.observedAtMs ?? 0) < horizonMs)
+    target.expectedSinceMs = Math.max(target.expectedSinceMs, horizonMs);
+  const previousMs = before?.lastAtMs ?? 0;
+  const lastAtMs = Math.max(reading.newestMs ?? 0, previousMs <= horizonMs ? previousMs : 0) || null;
+  // Without any snapshot, the schedule may have been set just before Rollcall started.
+  const deadlineMs = Math.max(lastAtMs ?? target.knownSinceMs, target.expectedSinceMs) + allowedMs;
+  const ageMs = nowMs - (lastAtMs ?? 0);
+  const mayBeDiscarded = reading.isBusy && ageMs < HOUR_MS;
+  const isOverdue = nowMs > deadlineMs && target.pausedSinceMs === null;
+
+  target.snapshots = { lastAtMs, observedAtMs: nowMs };
+  target.unreadSinceMs = null;
+  if (isOverdue) target.progress = 'overdue';
+  else target.progress = ageMs <= allowedMs && !mayBeDiscarded ? 'current' : 'waiting';
+  // Events usually announce a snapshot sooner.
+  const routineMs = target.progress === 'current' ? HOUR_MS : allowedMs / 10;
+  const untilDeadlineMs = deadlineMs >= nowMs ? deadlineMs - nowMs : Infinity;
+  const pauseMs = mayBeDiscarded ? 0 : Math.min(HOUR_MS, routineMs, expiryMs / 2, untilDeadlineMs);
+  target.snapshotsDueMs = nowMs + (isScheduleActive(target.instance) ? Math.max(RETRY_MS, pauseMs) : HOUR_MS);
+}

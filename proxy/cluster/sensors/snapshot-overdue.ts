@@ -1,0 +1,78 @@
+import type { MonitoringConfig } from '../../config/config.ts';
+import { areInstancesLive } from '../../domain/freshness.ts';
+import { isWatched } from '../../domain/instances/instance-watch.ts';
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import type { Recovery } from '../../domain/problems/kind.ts';
+import { RECOVERED } from '../../domain/problems/recovery.ts';
+import type { Symptom } from '../../domain/problems/sensed.ts';
+import { HOUR_MS } from '../../domain/time.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { InspectionPoll } from '../inspection/inspection-poll.ts';
+import { SLACK_MS, whyUnmonitorable } from '../inspection/snapshot-policy.ts';
+import type { Target } from '../inspection/target.ts';
+import type { Sensor } from './sensor.ts';
+
+/** One full pool fails the snapshots of thousands of instances. */
+const MAX_REPORTED = { degraded: 100, notice: 20 } as const;
+const MAX_UNOBSERVED_MS = HOUR_MS;
+const UNMONITORED: Recovery = { outcome: 'unmonitored' };
+
+const isMonitorable = ({ instance: { snapshotPolicy } }: Target): boolean =>
+  snapshotPolicy !== undefined && whyUnmonitorable(snapshotPolicy) === null;
+
+const isBehind = (target: Target): boolean =>
+  target.progress !== 'current' &&
+  target.snapshots !== undefined &&
+  target.pausedSinceMs === null &&
+  isMonitorable(target);
+
+function recoveryOf(target: Target | undefined, { rings, observedAtMs: nowMs }: ClusterSnapshot): Recovery {
+  const wait = (sinceMs: number | null, limitMs = MAX_UNOBSERVED_MS): Recovery =>
+    nowMs - (sinceMs ?? nowMs) > limitMs ? UNMONITORED : 'unobserved';
+  if (rings.instances.status === 'refused') return UNMONITORED;
+  if (!areInstancesLive(rings.instances, nowMs)) return wait(rings.instances.failingSinceMs);
+  if (target === undefined) return { outcome: 'removed' };
+  if (target.instance.status === UNKNOWN) return wait(target.pausedSinceMs);
+  if (!isMonitorable(target)) return UNMONITORED;
+  if (target.snapshots !== undefined && target.progress === 'current') return RECOVERED;
+  return target.pausedSinceMs === null ? wait(target.unreadSinceMs) : wait(target.pausedSinceMs, SLACK_MS);
+}
+
+export function createSnapshotSensor({
+  targets,
+  version,
+}: Pick<InspectionPoll, 'targets' | 'version'>): Sensor {
+  let last: { version: number; config: MonitoringConfig; symptoms: Symptom[] } | undefined;
+  let reported = new Set<Target>();
+
+  const findSymptoms = ({ watch }: MonitoringConfig): Symptom[] => {
+    const room: Record<keyof typeof MAX_REPORTED, number> = { ...MAX_REPORTED };
+    const before = reported;
+    reported = new Set();
+    // Instances that are already reported keep their place within the limit.
+    const behind = [...targets.values()]
+      .filter(isBehind)
+      .toSorted((a, b) => Number(before.has(b)) - Number(before.has(a)));
+    return behind.map((target) => {
+      const { instance, progress } = target;
+      const level = isWatched(instance, watch) ? 'degraded' : 'notice';
+      const isConfirmed = progress === 'overdue' && room[level] > 0;
+      if (isConfirmed || before.has(target)) {
+        room[level] -= 1;
+        reported.add(target);
+      }
+      const { name, project, location: member } = instance;
+      return { subject: { kind: 'instance', name, project, member }, level, isConfirmed };
+    });
+  };
+
+  return (snapshot, config) => {
+    if (last?.version !== version() || last.config !== config)
+      last = { version: version(), config, symptoms: findSymptoms(config) };
+    return {
+      symptoms: last.symptoms,
+      recovery: ({ subject: { name, project = 'default' } }) =>
+        recoveryOf(targets.get(instanceId({ project, name: name ?? '' })), snapshot),
+    };
+  };
+}

@@ -1,0 +1,21 @@
+import { qualifiedName } from '../../instances/instance-name.ts';
+import { type ProblemKind, did, has } from '../kind.ts';
+import { nameList } from '../phrases.ts';
+import { sensed } from '../sensed.ts';
+
+export const snapshotOverdue: ProblemKind = {
+  ...sensed('snapshot-overdue'),
+  notifies: 'faults',
+  label: 'snapshot overdue',
+  wording: {
+    present: has('overdue snapshots'),
+    past: did('had overdue snapshots'),
+    resolved: has('a recent snapshot again'),
+  },
+  sentence({ problems }) {
+    const names = problems.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }));
+    return `Scheduled snapshots of ${nameList(names)} are overdue.`;
+  },
+  nextStep: ({ subject: { name, member } }) =>
+    `Create a snapshot of ${name} manually to see the error, or look for "Error creating snapshot" in the server log on ${member}.`,
+};
