@@ -18,6 +18,7 @@ const ALIAS_GAPS_MS: ReadonlyMap<string, number> = new Map([
 const SAMPLE_START_MS = Date.UTC(2024, 0, 1);
 /** Includes two leap days. */
 const SAMPLE_MS = 5 * 366 * DAY_MS;
+const WEEKLY_SAMPLE_MS = 14 * DAY_MS;
 const MAX_CACHED = 2000;
 
 /** A comma without a space belongs to a cron field. */
@@ -55,7 +56,9 @@ function sample(expression: string, periodMs: number): { gapMs: number; spanMs: 
 
 // Times and days are sampled separately, because `* * * * *` has millions of runs in the period.
 const sampleTimes = cached((fields) => sample(`${fields} * * *`, DAY_MS));
-const sampleDays = cached((fields) => sample(`0 0 ${fields}`, SAMPLE_MS));
+const sampleDays = cached((fields) =>
+  sample(`0 0 ${fields}`, fields.startsWith('* * ') ? WEEKLY_SAMPLE_MS : SAMPLE_MS),
+);
 
 function cronGapMs(expression: string): number | null {
   const fields = expression.split(/\s+/);

@@ -119,6 +119,7 @@ test.each([
   ['@midnight', 2.9, true],
   ['0 3 * * *', 2.9, true],
   ['@weekly, @hourly', 0.2, true],
+  ['0 6,18 * * *', 1.1, true],
   ['@never', 99, false],
   ['', 99, false],
 ])('with the schedule %j a last run %d days ago is overdue: %s', (schedule, days, overdue) => {
