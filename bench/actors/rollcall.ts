@@ -14,7 +14,12 @@ export type RollcallActor = Actor & {
 };
 
 /** The same arguments that rollcall.mjs uses. */
-export const PROXY_ARGS = [...FLAGS, join(import.meta.dirname, '../../compiled/main.js'), 'start'];
+const proxyArgs = (checkout = join(import.meta.dirname, '../..')): string[] => [
+  ...FLAGS,
+  join(checkout, 'compiled/main.js'),
+  'start',
+];
+export const PROXY_ARGS = proxyArgs();
 const KEY = 'bench';
 const SETTLED_DEADLINE_MS = 90_000;
 
@@ -22,12 +27,16 @@ const SETTLED_DEADLINE_MS = 90_000;
 const MIN_RESPONDING_SHARE = 0.99;
 
 /** Resolves when the member list is loaded and nearly all members have responded to a probe. */
-export async function startRollcall(scope: Scope, upstream: Upstream): Promise<RollcallActor> {
+export async function startRollcall(
+  scope: Scope,
+  upstream: Upstream,
+  checkout?: string,
+): Promise<RollcallActor> {
   const dir = await scope.directory();
   const actor = scope.own(
     await startActor({
       command: process.execPath,
-      args: PROXY_ARGS,
+      args: proxyArgs(checkout),
       cwd: dir,
       env: {
         ROLLCALL_LISTEN: '127.0.0.1:0',

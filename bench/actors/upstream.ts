@@ -10,6 +10,7 @@ export type Upstream = {
   serverCert: string;
   /** The URL of the simulator's control API. */
   controlUrl: string;
+  cpuSeconds(): number;
 };
 
 const SIM = join(import.meta.dirname, '../../proxy/sim/main.ts');
@@ -35,6 +36,7 @@ export async function startSimulated(scope: Scope, members: number, instances?: 
   return {
     endpoints: sim.readyMatch.input.match(MEMBER)?.slice(0, 3) ?? [],
     controlUrl: `${sim.readyMatch[1]}/control`,
+    cpuSeconds: sim.cpuSeconds,
     clientCert: join(dir, `${identity}.crt`),
     clientKey: join(dir, `${identity}.key`),
     serverCert: join(dir, 'cluster.crt'),
