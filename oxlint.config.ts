@@ -10,6 +10,7 @@ const PROXY_LAYERS = [
   'http',
   'peers',
   'cluster',
+  'outbound',
   'config',
   'auth',
   'history',

@@ -1,6 +1,6 @@
 import type { AlertChannel, AlertSettings } from '../config/config.ts';
 import { formatDuration } from '../config/values.ts';
-import { findProxy } from '../http/outbound/forward-proxy.ts';
+import { findProxy } from '../outbound/forward-proxy.ts';
 import { destinationOf } from '../features/alerts/destination.ts';
 
 /** Returns the lines that `rollcall check` prints for the alert configuration. They contain no secrets. */

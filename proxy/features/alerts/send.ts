@@ -1,7 +1,7 @@
 /** Delivers one message to one channel. Only the configured URL, or the forward proxy for it, is contacted. */
 import { loginOf } from '../../config/channel-secrets.ts';
 import { type AlertChannel, BEARER_TYPES } from '../../config/config.ts';
-import { basicAuthorization } from '../../http/outbound/request.ts';
+import { basicAuthorization } from '../../outbound/request.ts';
 import { ok } from '../../util/result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
 import type { DeliveryResult } from './delivery/errors.ts';

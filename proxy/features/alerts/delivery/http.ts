@@ -1,5 +1,5 @@
 /** Sends the HTTP requests of alert channels and explains error responses. */
-import { type HttpOptions, type OutboundRequest, requestUrl } from '../../../http/outbound/request.ts';
+import { type HttpOptions, type OutboundRequest, requestUrl } from '../../../outbound/request.ts';
 import { err, ok } from '../../../util/result.ts';
 import { type DeliveryError, type DeliveryResult, explainStatus, retryable } from './errors.ts';
 

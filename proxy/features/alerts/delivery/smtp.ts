@@ -1,6 +1,6 @@
 import type { SendMailOptions } from 'nodemailer';
 import type { AlertChannel } from '../../../config/config.ts';
-import { explainConnectionError, fieldOf } from '../../../http/outbound/connection-errors.ts';
+import { explainConnectionError, fieldOf } from '../../../outbound/connection-errors.ts';
 import { err, ok } from '../../../util/result.ts';
 import { type DeliveryError, type DeliveryResult, permanent, retryable } from './errors.ts';
 

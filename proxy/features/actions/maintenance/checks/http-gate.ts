@@ -1,6 +1,6 @@
 /** The gate for a configured HTTP check. Messages never contain the URL's path, credentials or the response. */
 import type { MaintenanceCheck } from '../../../../config/config.ts';
-import { basicAuthorization, requestUrl } from '../../../../http/outbound/request.ts';
+import { basicAuthorization, requestUrl } from '../../../../outbound/request.ts';
 import type { GateResult } from './types.ts';
 
 /** These statuses, like redirects, mean that the check is misconfigured. Waiting does not help. */

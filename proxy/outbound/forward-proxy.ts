@@ -3,9 +3,9 @@
  * without a scheme, and does not report its choice, which error messages need.
  */
 import { BlockList, isIP } from 'node:net';
-import { parseUrl } from '../../config/channel-secrets.ts';
-import type { Environment } from '../../config/environment.ts';
-import { type Result, err, ok } from '../../util/result.ts';
+import { parseUrl } from '../config/channel-secrets.ts';
+import type { Environment } from '../config/environment.ts';
+import { type Result, err, ok } from '../util/result.ts';
 
 /** `variable` is the environment variable that names the proxy. `url` can contain a password. */
 export type ForwardProxy = { variable: string; url: URL };
