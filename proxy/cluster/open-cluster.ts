@@ -199,6 +199,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       monitoring: () => config.monitoring,
       withOwnHost: ownHost.apply,
       publish,
+      published: baseline,
       onFrame: events.publish,
       onLearned: (found) => void addresses?.save(key, found),
       onMismatch: logMismatch(key, log),

@@ -20,6 +20,10 @@ export type ClientPair = { clientCertPem: string; clientKeyPem: string; clientCe
 /** A URL that must return 2xx before a member is evacuated. Contains secrets. Never log this object. */
 export type MaintenanceCheck = Pick<AlertChannel, 'name' | 'url' | 'login' | 'token' | 'caPem'> & {
   timeoutMs: number;
+  /** Set if the check also runs outside maintenance. */
+  intervalMs?: number;
+  /** Omitted if the check concerns the whole cluster. */
+  member?: string;
 };
 
 /** Overrides the detection of the member or instance that hosts Rollcall. */

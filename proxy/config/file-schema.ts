@@ -34,7 +34,13 @@ const HttpTargetSettings = z.strictObject({
 });
 export type HttpTargetSettings = z.infer<typeof HttpTargetSettings>;
 
-const CheckSettings = z.strictObject({ name: text, ...HttpTargetSettings.shape, timeout: text.optional() });
+const CheckSettings = z.strictObject({
+  name: text,
+  ...HttpTargetSettings.shape,
+  timeout: text.optional(),
+  interval: text.optional(),
+  member: text.optional(),
+});
 
 const ClusterSettings = z.strictObject({
   name: text,

@@ -1,5 +1,5 @@
 /** Reads a cluster's `maintenance.checks`. */
-import { MINUTE_MS, SECOND_MS } from '../domain/time.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 import { hasSecret, parseUrl, readSecret, withoutLogin } from './channel-secrets.ts';
 import type { MaintenanceCheck } from './config.ts';
 import { parseToken, readCa, readLogin } from './credentials.ts';
@@ -8,7 +8,14 @@ import type { Files } from './files.ts';
 import type { Section } from './section.ts';
 import { type Parsed, invalid, parseDuration, parseString, rejectDuplicates } from './values.ts';
 
-type CheckSection = Section<HttpTargetSettings & { name: string; timeout?: string | undefined }>;
+type CheckSection = Section<
+  HttpTargetSettings & {
+    name: string;
+    timeout?: string | undefined;
+    interval?: string | undefined;
+    member?: string | undefined;
+  }
+>;
 
 /** The default of `maintenance.wait`. */
 export const DEFAULT_MAINTENANCE_WAIT_MS = 15 * MINUTE_MS;
@@ -34,8 +41,19 @@ export function readMaintenanceChecks(sections: readonly CheckSection[], files: 
     const caPem = readCa(check, files);
     const timeoutMs =
       check.read('timeout', (text) => parseDuration(text, SECOND_MS, MINUTE_MS)) ?? DEFAULT_TIMEOUT_MS;
+    const intervalMs = check.read('interval', (text) => parseDuration(text, 10 * SECOND_MS, HOUR_MS));
+    const member = check.read('member', parseString);
     if (name === undefined || url === null) return [];
-    return { name, url: withoutLogin(url), login, token, caPem, timeoutMs };
+    return {
+      name,
+      url: withoutLogin(url),
+      login,
+      token,
+      caPem,
+      timeoutMs,
+      ...(intervalMs !== undefined && { intervalMs }),
+      ...(member !== undefined && { member }),
+    };
   });
 }
 

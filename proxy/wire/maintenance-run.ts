@@ -27,6 +27,8 @@ export const MaintenancePlan = z.object({
   observedAtMs: z.number(),
   /** Why the run cannot start. Null if it can. */
   refusal: z.nullable(z.string()),
+  /** Risks of the whole run that no gate covers. */
+  warnings: z.exactOptional(z.array(z.string())),
   members: z.array(
     z.object({
       name: z.string(),

@@ -1,10 +1,16 @@
 /** The fault that causes each quiet failure. */
 import type { SensedCode } from '../../../proxy/domain/problems/sensed.ts';
+import { checkFails } from './check-fails.ts';
+import { clockDrifts } from './clock-drifts.ts';
 import type { QuietFault } from './fault.ts';
+import { operationHangs } from './operation-hangs.ts';
 import { snapshotsFail } from './snapshots.ts';
 import { diskFills, memoryFills, processesAreKilled } from './usage.ts';
 
 export const QUIET_FAULTS: Partial<Record<SensedCode, QuietFault>> = {
+  'check-failing': checkFails,
+  'operation-stuck': operationHangs,
+  'clock-skew': clockDrifts,
   'snapshot-overdue': snapshotsFail,
   'oom-kills': processesAreKilled,
   'instance-memory-full': memoryFills,

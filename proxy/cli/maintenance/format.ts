@@ -100,7 +100,7 @@ function formatDowntime({ downtimeMs, isExact }: InstanceDowntime): string {
     : `at most ${formatPreciseDuration(Math.ceil(downtimeMs / 1000) * 1000)}`;
 }
 
-export function formatPlan({ members, refusal }: MaintenancePlan): string {
+export function formatPlan({ members, refusal, warnings }: MaintenancePlan): string {
   return formatLines([
     ...members.flatMap(({ name, isLeader, gates, evacuation }, index) => {
       const outcomes = Map.groupBy(evacuation.instances, ({ outcome }) => outcome);
@@ -115,7 +115,7 @@ export function formatPlan({ members, refusal }: MaintenancePlan): string {
         ].map(indent),
       ];
     }),
-    ...plannedInterruptions(members).map(({ label, text }) => `${label}: ${text}`),
+    ...plannedInterruptions(members, warnings).map(({ label, text }) => `${label}: ${text}`),
     ...(refusal === null ? [] : ['', `The run cannot start: ${refusal}`]),
   ]);
 }

@@ -5,6 +5,7 @@ import { isStandalone } from '../../domain/members/standalone.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import type { Member, Probe } from '../../wire/snapshot.ts';
+import type { DateHeader } from '../sensors/clock-sensor.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { type ProbeFinding, stateOf } from '../state/snapshot.ts';
@@ -42,6 +43,7 @@ export type MemberMonitor = {
   probeResponseAt: Prober['responseAt'];
   /** API extensions of the member at this URL. Undefined before its first response. */
   extensionsOf(url: string): ReadonlySet<string> | undefined;
+  clockOf(url: string): DateHeader | undefined;
   /** Handles the differences between `before` and the current member list. */
   onListPolled(before: readonly Member[]): void;
 };
@@ -51,11 +53,13 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
   const { listPoll, clusterPolls, memberPolls, trustWatch } = deps;
   const members = (): Member[] => current.get().members;
   const extensions = new Map<string, ReadonlySet<string>>();
+  const clocks = new Map<string, DateHeader>();
   let hasListFailed = false;
 
-  const recordServer = ({ url }: ListedMember, { origin, info }: RespondingServer): void => {
+  const recordServer = ({ url }: ListedMember, { origin, info, date }: RespondingServer): void => {
     listPoll.recordServer(origin, info);
     extensions.set(url, info.apiExtensions);
+    if (date) clocks.set(url, { date, receivedAtMs: clock.nowMs() });
     details.updateServer(url, info.facts, clock.nowMs());
     if (info.clustered) trustWatch.onAnnounced(info.facts.certificate_fingerprint);
   };
@@ -131,6 +135,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     probeAll: () => probe(members()),
     probeResponseAt: prober.responseAt,
     extensionsOf: (url) => extensions.get(url),
+    clockOf: (url) => clocks.get(url),
     onListPolled(before) {
       const previousStatus = new Map(before.map(({ url, status }) => [url, status]));
       const currentUrls = new Set(members().map(({ url }) => url));

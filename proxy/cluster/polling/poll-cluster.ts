@@ -32,6 +32,10 @@ import { withUsagePoll } from './usage-poll.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
 import { withMonitoring } from '../state/monitoring.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
+import { requestCheck } from '../../outbound/check.ts';
+import { createCheckSensor } from '../sensors/check-sensor.ts';
+import { createClockSensor } from '../sensors/clock-sensor.ts';
+import { createOperationSensor } from '../sensors/operation-sensor.ts';
 import { type Sensors, readSensors } from '../sensors/sensor.ts';
 import { createUsageSensors } from '../sensors/usage.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
@@ -51,6 +55,8 @@ export type ClusterPollingDeps = {
   validity(): ClusterSnapshot['certificates'];
   /** Publishes a snapshot with the events received since the previous call, oldest first. */
   publish(snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]): void;
+  /** Returns the last published snapshot, with the parts that polling does not provide. */
+  published?: () => ClusterSnapshot;
   recording(): Recording;
   /** Actions that were started from Rollcall. */
   runs?: () => readonly ActionRun[];
@@ -256,6 +262,13 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const inspectionPoll = createInspectionPoll({ ...shared, candidates, monitoring: deps.monitoring });
   const sensors: Sensors = {
     'snapshot-overdue': createSnapshotSensor(inspectionPoll),
+    'check-failing': createCheckSensor({
+      request: (check) => requestCheck(check, signal),
+      published: deps.published ?? snapshot,
+      now,
+    }),
+    'operation-stuck': createOperationSensor(),
+    'clock-skew': createClockSensor(monitor.clockOf),
     ...createUsageSensors(details),
   };
 

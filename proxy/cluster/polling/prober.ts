@@ -48,7 +48,7 @@ type TargetState = {
   sent: { origin: string; response: ReadResult<ServerInfo> } | null;
 };
 
-export type RespondingServer = { origin: string; info: ServerInfo };
+export type RespondingServer = { origin: string; info: ServerInfo; date?: string | null | undefined };
 
 export type Prober = {
   /** Probes the members that have no probe pending, and resolves when these probes have finished. */
@@ -121,8 +121,8 @@ export function createProber(deps: ProberDeps): Prober {
       );
       return;
     }
-    const { value: info, ms } = response.value;
-    onFinding(member, classifyResponse(member, info, ms, deps), { origin, info });
+    const { value: info, ms, date } = response.value;
+    onFinding(member, classifyResponse(member, info, ms, deps), { origin, info, date });
   };
 
   const probeWithLimit = async (member: ProbeTarget): Promise<void> => {

@@ -12,7 +12,10 @@ const GROUPS: readonly { label: string; outcomes: readonly InstanceOutcome[]; ma
   { label: 'Down while they move, and again while they move back', outcomes: ['restarts'], maxNames: 30 },
 ];
 
-export function plannedInterruptions(members: MaintenancePlan['members']): { label: string; text: string }[] {
+export function plannedInterruptions(
+  members: MaintenancePlan['members'],
+  warnings: readonly string[] = [],
+): { label: string; text: string }[] {
   const running = members.flatMap(({ evacuation }) => evacuation.instances).filter(isRunning);
   const instances = GROUPS.flatMap(({ label, outcomes, maxNames }) => {
     const names = running.filter(({ outcome }) => outcomes.includes(outcome)).map(qualifiedName);
@@ -22,5 +25,9 @@ export function plannedInterruptions(members: MaintenancePlan['members']): { lab
   const own = members.flatMap(({ warning }) =>
     warning === undefined ? [] : { label: 'Monitoring is interrupted', text: warning },
   );
-  return [...instances, ...own];
+  return [
+    ...instances,
+    ...own,
+    ...(warnings.length > 0 ? [{ label: 'Warning', text: warnings.join(' ') }] : []),
+  ];
 }

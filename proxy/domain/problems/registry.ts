@@ -11,6 +11,8 @@ import {
 } from './kinds/access.ts';
 import { memoryFull, poolFull } from './kinds/capacity.ts';
 import { certificateExpiring, certificateMismatch } from './kinds/certificates.ts';
+import { checkFailing } from './kinds/check-failing.ts';
+import { clockSkew } from './kinds/clock-skew.ts';
 import {
   allOffline,
   cutOff,
@@ -34,6 +36,7 @@ import {
   silent,
   wrongAnswer,
 } from './kinds/member-outage.ts';
+import { operationStuck } from './kinds/operation-stuck.ts';
 import { downForMaintenance, evacuated, evacuating, restoring } from './kinds/planned-work.ts';
 import { outOfReach, probeStale, slow } from './kinds/probes.ts';
 import { clusterDown, rebooted } from './kinds/reboots.ts';
@@ -99,6 +102,9 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'instance-disk-full': instanceDiskFull,
   'snapshot-overdue': snapshotOverdue,
   'certificate-expiring': certificateExpiring,
+  'check-failing': checkFailing,
+  'operation-stuck': operationStuck,
+  'clock-skew': clockSkew,
   'failure-domain': failureDomain,
   slow,
   evacuated,

@@ -5,13 +5,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { LxdClient } from '../../lxd/client.ts';
 import { formatPreciseDuration } from '../../domain/text/duration.ts';
+import { MAX_CLOCK_SKEW_MS } from '../../domain/time.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 import type { DoctorContext } from './context.ts';
 
 const SAMPLES = 4;
-/** The threshold at which LXD itself warns about skew between members. */
-const MAX_SKEW_MS = 5000;
 const SLOW_MS = 500;
 
 /** Local send and receive times of one request, and the server time from its `Date` header. */
@@ -73,7 +72,7 @@ export function checkClock(reporter: FindingReporter, samples: readonly ClockSam
   if (apart <= uncertaintyMs) return reporter.ok('clock', `clock in sync (${within})`, figures);
   const far = apart < 1000 ? `${(apart / 1000).toFixed(1)} s` : formatPreciseDuration(apart);
   const what = `its clock is ${far} ${skewMs > 0 ? 'ahead of' : 'behind'} this machine's (${within})`;
-  return apart - uncertaintyMs < MAX_SKEW_MS
+  return apart - uncertaintyMs < MAX_CLOCK_SKEW_MS
     ? reporter.ok('clock', what, figures)
     : reporter.warning('clock', what, 'correct the clock: compare timedatectl on both machines', figures);
 }

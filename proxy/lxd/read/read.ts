@@ -39,7 +39,14 @@ export const instant = z
   });
 
 /** A parsed response with its origin and duration. `leftOut` is set if invalid parts were dropped. */
-export type Fetched<T> = { value: T; origin: string; ms: number; leftOut?: Failure | null | undefined };
+export type Fetched<T> = {
+  value: T;
+  origin: string;
+  ms: number;
+  /** The `Date` header. */
+  date?: string | null;
+  leftOut?: Failure | null | undefined;
+};
 export type ReadResult<T> = Promise<Result<Fetched<T>, Failure>>;
 
 type Parsed<T> = Result<LenientResult<T>, Failure>;
@@ -86,7 +93,7 @@ export async function read<T>(
   const last = entry?.last;
   const response = await client.get(origin, path, { ...options, likely: last?.body });
   if (!response.ok) return response;
-  const { body, status, ms } = response.value;
+  const { body, status, ms, date } = response.value;
   const parsed =
     last?.body.equals(body) === true
       ? last.parsed
@@ -95,5 +102,5 @@ export async function read<T>(
   if (!parsed.ok) return parsed;
   const { value, leftOut: why } = parsed.value;
   const leftOut: Failure | null = why === null ? null : { kind: 'garbage', message: `GET ${path}: ${why}` };
-  return ok({ value, origin, ms, leftOut });
+  return ok({ value, origin, ms, date, leftOut });
 }

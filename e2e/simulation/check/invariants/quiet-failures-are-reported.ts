@@ -35,7 +35,17 @@ export function quietFailuresAreReported({ log, frames, views }: Evidence, asser
         isCalm(frame) && canObserve(frame) ? waitMs : null,
       );
 
-    assert(firstMs >= fromMs + fault.earliestMs, `early/${code}`, firstMs, 'reported before its delay');
+    // A failure that maintenance explains is shown as planned work at once.
+    const isPlanned =
+      views
+        .find(({ atMs }) => atMs === firstMs)
+        ?.snapshot.problems?.some((each) => each.code === code && each.planned) === true;
+    assert(
+      isPlanned || firstMs >= fromMs + fault.earliestMs,
+      `early/${code}`,
+      firstMs,
+      'reported before its delay',
+    );
     const names = new Set(frames.map((frame) => instanceIn(frame, step.instance)?.name));
     for (const { atMs, members, subjects = [] } of reports) {
       const isRight = isOfMember

@@ -3,8 +3,8 @@ import type { MaintenancePlan } from '~wire/maintenance-run.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 /** Names the running instances that the run interrupts. */
-export function PlannedDowntime({ members }: Pick<MaintenancePlan, 'members'>) {
-  const groups = plannedInterruptions(members);
+export function PlannedDowntime({ members, warnings }: Pick<MaintenancePlan, 'members' | 'warnings'>) {
+  const groups = plannedInterruptions(members, warnings);
   if (groups.length === 0) return null;
   return (
     <dl className="flex flex-col gap-2">

@@ -1,22 +1,15 @@
 /** The gate for a configured HTTP check. Messages never contain the URL's path, credentials or the response. */
 import type { MaintenanceCheck } from '../../../../config/config.ts';
-import { basicAuthorization, requestUrl } from '../../../../outbound/request.ts';
+import { isPassingStatus, requestCheck } from '../../../../outbound/check.ts';
 import type { GateResult } from './types.ts';
 
 /** These statuses, like redirects, mean that the check is misconfigured. Waiting does not help. */
 const MISCONFIGURED: ReadonlySet<number> = new Set([401, 403, 404, 405]);
 
-export async function httpGate({
-  name,
-  url,
-  login,
-  token,
-  caPem,
-  timeoutMs,
-}: MaintenanceCheck): Promise<GateResult> {
+export async function httpGate(check: MaintenanceCheck): Promise<GateResult> {
+  const { name } = check;
   const gate = { id: `check:${name}`, label: `Check ${name}` };
-  const authorization = token === null ? basicAuthorization(login) : `Bearer ${token}`;
-  const response = await requestUrl({ url }, { authorization, caPem, timeoutMs });
+  const response = await requestCheck(check);
   if (!response.ok)
     return {
       ...gate,
@@ -24,9 +17,9 @@ export async function httpGate({
       canRecover: true,
       message: `The check ${name} got no response: ${response.error}.`,
     };
-  const { status } = response.value;
+  const status = response.value;
   const message = `The check ${name} returned HTTP status ${status}.`;
-  return status >= 200 && status <= 299
+  return isPassingStatus(status)
     ? { ...gate, state: 'passed', message }
     : {
         ...gate,

@@ -9,6 +9,7 @@ import type { MaintenancePlan } from '../../../../wire/maintenance-run.ts';
 import type { Failure, LxdMember, Member } from '../../../../wire/snapshot.ts';
 import { listNames } from '../../preview/findings.ts';
 import { clearsByItself, surveyCluster } from './gates.ts';
+import { storageWarnings } from './storage-warnings.ts';
 
 type Roles = Pick<LxdMember, 'server_name' | 'roles'>;
 
@@ -46,7 +47,8 @@ export async function buildPlan(
       ...prediction,
     };
   });
-  return ok({ observedAtMs: now(), refusal: null, members });
+  const warnings = storageWarnings(cluster.view().snapshot.pools, cluster.monitoring()?.maintenanceChecks);
+  return ok({ observedAtMs: now(), refusal: null, members, ...(warnings.length > 0 && { warnings }) });
 }
 
 function validateSelection(names: readonly string[], members: readonly Member[]): string | null {

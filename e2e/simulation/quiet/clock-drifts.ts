@@ -1,0 +1,22 @@
+import { FRESH_MS } from '../check/tolerances.ts';
+import type { QuietFault } from './fault.ts';
+
+export const clockDrifts: QuietFault = {
+  subject: 'member',
+  earliestMs: 300_000,
+  reportedWithinMs: 320_000 + FRESH_MS,
+  resolvedWithinMs: 10_000 + FRESH_MS,
+  // A comparison needs two members, even after the removal of one.
+  isObservable: ({ members }) => members > 2,
+  prepare: ({ control }, { member }) => ({
+    async set(isOn) {
+      if (
+        control
+          .state()
+          .world.members()
+          .some(({ name }) => name === member)
+      )
+        await control.setClock(member, isOn ? 40 : 0);
+    },
+  }),
+};

@@ -1,0 +1,36 @@
+import { FRESH_MS } from '../check/tolerances.ts';
+import type { QuietFault } from './fault.ts';
+
+const DELAY_MS = 1_800_000;
+const LIST_POLL_MS = 120_000 + FRESH_MS;
+
+export const operationHangs: QuietFault = {
+  subject: 'member',
+  earliestMs: DELAY_MS,
+  reportedWithinMs: DELAY_MS + LIST_POLL_MS,
+  resolvedWithinMs: LIST_POLL_MS,
+  isObservable: ({ access }) => access !== 'restricted',
+  prepare({ control }, { member }) {
+    const { world, operations } = control.state();
+    let id = '';
+    let timer: NodeJS.Timeout | undefined;
+    // An operation ends with its daemon, so the client tries again.
+    const start = async (): Promise<void> => {
+      const isUp = world.members().some(({ name, power }) => name === member && power === 'up');
+      if (isUp && operations.get(id)?.operation.status !== 'Running')
+        id = await control.startOperation({
+          member,
+          project: 'default',
+          description: 'Downloading image',
+          seconds: 86_400,
+        });
+    };
+    return {
+      set(isOn) {
+        clearInterval(timer);
+        if (isOn) timer = setInterval(() => void start(), 1000);
+        else operations.cancel(id, true);
+      },
+    };
+  },
+};

@@ -1,0 +1,48 @@
+import type { MonitoringConfig } from '../../../config/config.ts';
+import type { SensedCode } from '../../../domain/problems/sensed.ts';
+import {
+  NOW_MS,
+  SECOND,
+  type SnapshotOverrides,
+  ok,
+  ring,
+  snapshotOf,
+} from '../../../domain/testing/snapshots.ts';
+import type { ProblemRecord } from '../../../wire/problem.ts';
+import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
+import { trackProblems } from '../../problems/tracker.ts';
+import type { Sensor } from '../sensor.ts';
+
+/** Feeds a sensor's readings to the problem tracker every 10 s. */
+export class TrackedSensor {
+  nowMs = NOW_MS;
+  snapshot: ClusterSnapshot = snapshotOf({ problems: [] });
+  config: MonitoringConfig = {};
+  readonly #code: SensedCode;
+  readonly #create: () => Sensor;
+  #sensor: Sensor | undefined;
+
+  constructor(code: SensedCode, create: () => Sensor) {
+    this.#code = code;
+    this.#create = create;
+  }
+
+  restart(): void {
+    this.#sensor = undefined;
+  }
+
+  /** Returns the sensor's open problems after this time. */
+  async run(ms: number, scene: SnapshotOverrides = {}): Promise<ProblemRecord[]> {
+    this.#sensor ??= this.#create();
+    for (const endMs = this.nowMs + ms; this.nowMs < endMs;) {
+      this.nowMs += 10 * SECOND;
+      const ageMs = NOW_MS - this.nowMs;
+      const fresh = { parts: { members: ok(ageMs) }, rings: { operations: ring(ageMs) } };
+      const next = snapshotOf({ observedAtMs: this.nowMs, ...fresh, ...scene });
+      const readings = { [this.#code]: this.#sensor(next, this.config) };
+      this.snapshot = trackProblems(this.snapshot, { ...next, readings });
+      await Promise.resolve();
+    }
+    return this.snapshot.problems?.filter(({ code, end }) => code === this.#code && !end) ?? [];
+  }
+}

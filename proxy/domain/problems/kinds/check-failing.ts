@@ -1,0 +1,21 @@
+import { type Described, type ProblemKind, is, textParam, was } from '../kind.ts';
+import { sensed } from '../sensed.ts';
+
+const nameOf = (problem: Described): string =>
+  `The check ${textParam(problem, 'id')}${problem.subject.member === null ? '' : ` on ${problem.subject.member}`}`;
+
+export const checkFailing: ProblemKind = {
+  ...sensed('check-failing'),
+  notifies: 'faults',
+  label: 'check failing',
+  name: nameOf,
+  wording: { present: is('failing'), past: was('failing'), resolved: is('passing again') },
+  groupBy: ({ key }) => key,
+  sentence({ first }) {
+    if (first.state === 'recovering') return `${nameOf(first)} was failing and has just started to pass.`;
+    const status = textParam(first, 'status');
+    return `${nameOf(first)} is failing${first.planned ? ' during maintenance' : ''} (${status === '' ? 'no response' : `HTTP status ${status}`}).`;
+  },
+  nextStep: (problem) =>
+    `Inspect the service behind the check ${textParam(problem, 'id')}. If it is healthy, correct the check's URL or credentials.`,
+};

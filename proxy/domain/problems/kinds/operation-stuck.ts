@@ -1,0 +1,27 @@
+import { qualifiedName } from '../../instances/instance-name.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { MINUTE_MS } from '../../time.ts';
+import { type ProblemKind, did, has, textParam } from '../kind.ts';
+import { nameList } from '../phrases.ts';
+import { sensed } from '../sensed.ts';
+
+export const STALLED_AFTER_MS = 30 * MINUTE_MS;
+
+export const operationStuck: ProblemKind = {
+  ...sensed('operation-stuck'),
+  notifies: 'none',
+  label: 'stalled operation',
+  wording: {
+    present: has('a stalled operation'),
+    past: did('had a stalled operation'),
+    resolved: has('no stalled operation'),
+  },
+  groupBy: ({ params }) => params['description'],
+  sentence({ first, problems }) {
+    const names = problems.map(({ subject: { name, project = 'default' } }) =>
+      name === null ? 'the cluster' : qualifiedName({ name, project }),
+    );
+    return `"${textParam(first, 'description')}" on ${nameList([...new Set(names)])} has reported no progress for over ${formatDuration(STALLED_AFTER_MS)}.`;
+  },
+  nextStep: (problem) => `Check the server's log for operation ${textParam(problem, 'id')}.`,
+};
