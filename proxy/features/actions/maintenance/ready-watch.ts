@@ -8,7 +8,7 @@ import { isVoter } from '../../../domain/database/roles.ts';
 import { SECOND_MS } from '../../../domain/time.ts';
 import type { Gate } from '../../../wire/maintenance-run.ts';
 import { SETTLE_MS, awaitWork, waitMsOf } from './advance.ts';
-import { httpGate } from './checks/http-gate.ts';
+import { gatingChecks, httpGate } from './checks/http-gate.ts';
 import { readServer } from './checks/member-reads.ts';
 import { failsProbe, rebootGates } from './checks/reboot-gates.ts';
 import type { LatestRuns } from './latest-runs.ts';
@@ -99,7 +99,7 @@ export class ReadyWatch {
   }
 
   async #requestChecks(cluster: Cluster): Promise<void> {
-    const requests = (cluster.monitoring()?.maintenanceChecks ?? []).map(async (check) => {
+    const requests = gatingChecks(cluster).map(async (check) => {
       const last = this.#requests.get(check.name);
       if (last !== undefined && (last.isRunning || Math.abs(this.#now() - last.atMs) < HTTP_INTERVAL_MS))
         return;
@@ -118,7 +118,7 @@ export class ReadyWatch {
    * the member's reboot until it has recovered, so its check is left out for that time.
    */
   #httpGates(cluster: Cluster, isRebooting: boolean, waitMs: number): (Gate | undefined)[] {
-    return (cluster.monitoring()?.maintenanceChecks ?? []).flatMap(({ name }) => {
+    return gatingChecks(cluster).flatMap(({ name }) => {
       if (isRebooting) this.#excusedAtMs.set(name, this.#now());
       const isExcused = this.#now() - (this.#excusedAtMs.get(name) ?? -Infinity) < waitMs;
       return isExcused ? [] : [this.#results.get(name)];

@@ -16,7 +16,7 @@ type StartDialogProps = {
 
 /** Asks for the cluster's name if any of the evacuations would need a typed confirmation on its own. */
 export function StartDialog({
-  plan: { members },
+  plan: { members, warnings = [] },
   clusterName,
   request,
   onSubmit,
@@ -53,7 +53,7 @@ export function StartDialog({
         The run goes on if you close this page.
       </p>
       <PlanTotals members={members} />
-      <PlannedDowntime members={members} />
+      <PlannedDowntime members={members} warnings={warnings} />
       {needsName && (
         <Field
           label={`Type ${clusterName} to confirm`}

@@ -6,7 +6,7 @@ import { assess } from '../../preview/assess.ts';
 import type { Context } from '../../preview/findings.ts';
 import { assessAction, refusedPreview } from '../../preview/preview.ts';
 import { quorumCauses } from './causes.ts';
-import { httpGate } from './http-gate.ts';
+import { gatingChecks, httpGate } from './http-gate.ts';
 import { incidentGate } from './incident-gate.ts';
 import { readServer } from './member-reads.ts';
 import { previewGates, unknownPreviewGates } from './preview-gates.ts';
@@ -53,7 +53,7 @@ export async function surveyCluster(
   const [assessed, failures, checks] = await Promise.all([
     assessAction(cluster, evacuationOf(first), now, others),
     probeMembers(cluster),
-    Promise.all((cluster.monitoring()?.maintenanceChecks ?? []).map(httpGate)),
+    Promise.all(gatingChecks(cluster).map(httpGate)),
   ]);
   const nowMs = now();
   const polled = cluster.view().snapshot;
