@@ -19,6 +19,8 @@ type Sample = {
   total: number;
 };
 
+const ROOT_DISK_BYTES = 10 * 2 ** 30;
+
 const sampleCache = new WeakMap<Member, { untilMs: number; pid: number; samples: Sample[] }>();
 
 function samplesOf(member: Member, { instances, clock, seed, world }: Cluster): Sample[] {
