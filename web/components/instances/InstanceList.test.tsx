@@ -2,10 +2,12 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter, Route, Routes } from 'react-router';
 import { expect, it } from 'vitest';
+import { identify } from '~domain/problems/detect.ts';
 import { GIB, MINUTE, NOW_MS, instance, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import type { PartState } from '~wire/snapshot.ts';
 import { INSTANCE_COLUMNS } from '../../url/instances.ts';
 import { InstanceList } from './InstanceList.tsx';
@@ -33,6 +35,7 @@ type Scene = {
   instances: Instance[] | null;
   usage: InstanceUsage[] | null;
   problems?: InstanceProblem[];
+  records?: ProblemRecord[];
   search?: string;
   isOutdated?: boolean;
   everyMs?: number;
@@ -43,6 +46,7 @@ function render({
   instances,
   usage,
   problems,
+  records,
   search = '',
   isOutdated = false,
   everyMs = MINUTE,
@@ -53,6 +57,7 @@ function render({
       query={{ error, data: { part: instances === null ? REFUSED : OK, value: instances } }}
       usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage } }}
       problems={problems}
+      records={records}
       polls={{ ...snapshotOf().rings, instances: { ...OK, everyMs, ...(isOutdated && { outdated: true }) } }}
       cluster={snapshotOf({}).cluster}
       nowMs={NOW_MS}
@@ -149,4 +154,23 @@ it('says that the list may be out of date if the proxy is behind or a refresh fa
 it('states the polling interval only if it is long', () => {
   expect(render({ instances: three, usage, everyMs: 90_000 }).html).not.toContain('reloaded');
   expect(render({ instances: three, usage, everyMs: 290_000 }).html).toContain('about every 5 min');
+});
+
+it('lists an instance with quiet failures first, and labels the open ones', () => {
+  const subject = { kind: 'instance', project: 'default', name: 'c', member: 'node-1' } as const;
+  const record = (code: ProblemRecord['code']): ProblemRecord => ({
+    ...identify(code, { subject, level: 'degraded' }),
+    since: { atMs: NOW_MS, witnessed: true },
+    seenAtMs: NOW_MS,
+  });
+  const end = { atMs: NOW_MS, outcome: 'recovered' } as const;
+  const records = [
+    record('oom-kills'),
+    record('instance-disk-full'),
+    { ...record('instance-memory-full'), end },
+  ];
+  const { names, rows } = render({ instances: three, usage, records });
+  expect(names).toEqual(['c', 'a', 'b']);
+  expect(rows[0]).toMatch(/OOM kills.*low disk space/);
+  expect(rows[0]).not.toContain('low memory');
 });
