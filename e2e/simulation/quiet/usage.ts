@@ -12,11 +12,8 @@ const KILL_INTERVAL_MS = 30_000;
 /** Exceeds every generated limit. */
 const TOO_MANY_BYTES = 2 ** 40;
 
-function change(
-  { cluster: { instances } }: Sim,
-  step: QuietStep,
-  changes: (instance: Instance) => Partial<Instance>,
-): void {
+function change(sim: Sim, step: QuietStep, changes: (instance: Instance) => Partial<Instance>): void {
+  const { instances } = sim.control.state();
   const instance = instances.list().find((each) => idOf(each) === step.instance);
   if (instance) instances.update(instance, changes(instance));
 }
