@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { NOW_MS, instance, snapshotOf, threeHealthy } from '../../domain/testing/snapshots.ts';
+import { NOW_MS, instance, operation, snapshotOf, threeHealthy } from '../../domain/testing/snapshots.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import { systemClock } from '../../util/clock.ts';
 import { err, ok } from '../../util/result.ts';
@@ -78,7 +78,7 @@ function setUp(...list: MonitoredInstance[]) {
     });
     return typeof recovery === 'string' ? recovery : recovery.outcome;
   };
-  return { server, details, symptoms, run };
+  return { server, details, symptoms, run, base };
 }
 
 it.each([
@@ -104,6 +104,18 @@ it('stays overdue through a restart of the instance, until the next snapshot', a
   server.snapshots = (nowMs) => [nowMs, NOW_MS - DAY_MS];
   expect(await run(15)).toBe('recovered');
 });
+
+it.each(['Snapshotting instance', 'Creating scheduled instance snapshots'])(
+  'does not count a snapshot until "%s" has ended',
+  async (description) => {
+    const { server, base, run } = setUp(db());
+    server.snapshots = () => [NOW_MS];
+    base.operations = [operation('1', { description, location: 'node-1', createdAtMs: NOW_MS })];
+    expect(await run(2)).toBe('unconfirmed');
+    base.operations = [];
+    expect(await run(2)).toBe('recovered');
+  },
+);
 
 it('gives a changed schedule time to run', async () => {
   const { details, run } = setUp(db({ schedule: '@weekly' }));

@@ -14,6 +14,7 @@ import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { isStarted } from './snapshot-policy.ts';
 import {
+  MAX_SNAPSHOT_MS,
   SETTLE_MS,
   type Target,
   applyAddresses,
@@ -30,6 +31,10 @@ const COST_SHARE = 0.001;
 const SPACING = { minMs: 500, maxMs: 30_000 } as const;
 /** The requests that an idle poll saves up, so that a small cluster is read at once. */
 const BURST_SIZE = 100;
+const SNAPSHOT_OPERATIONS: ReadonlySet<string> = new Set([
+  'Snapshotting instance',
+  'Creating scheduled instance snapshots',
+]);
 const SNAPSHOT_SOURCE = /^\/1\.0\/instances\/([^/]+)\/snapshots\//;
 
 export type InspectionPollDeps = {
@@ -121,7 +126,11 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
   /** The operation of a scheduled run does not name its instances. */
   const isSnapshotting = ({ location }: MonitoredInstance): boolean =>
     latest.operations.some(
-      (each) => each.location === location && each.description === 'Snapshotting instance' && !isFinal(each),
+      (each) =>
+        each.location === location &&
+        SNAPSHOT_OPERATIONS.has(each.description) &&
+        now() - (each.createdAtMs ?? 0) < MAX_SNAPSHOT_MS &&
+        !isFinal(each),
     );
 
   const perform = async ({ target, part }: Read, origin: string): Promise<void> => {

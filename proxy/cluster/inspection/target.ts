@@ -6,6 +6,8 @@ import { SLACK_MS, allowedAgeMs, expiryMsOf, isScheduleActive, isStarted } from 
 
 /** Leaves time for a DHCP lease or a quick snapshot. */
 export const SETTLE_MS = 5 * SECOND_MS;
+/** Keeps an operation that hangs from delaying a recovery forever. */
+export const MAX_SNAPSHOT_MS = HOUR_MS;
 const BOOT = { lastsMs: 2 * MINUTE_MS, everyMs: 20 * SECOND_MS } as const;
 const ADDRESSES_EVERY_MS = 10 * MINUTE_MS;
 const RETRY_MS = MINUTE_MS;
@@ -98,7 +100,7 @@ export function applySnapshots(target: Target, reading: SnapshotReading | null, 
   // Without any snapshot, the schedule may have been set just before Rollcall started.
   const deadlineMs = Math.max(lastAtMs ?? target.knownSinceMs, target.expectedSinceMs) + allowedMs;
   const ageMs = nowMs - (lastAtMs ?? 0);
-  const mayBeDiscarded = reading.isBusy && ageMs < HOUR_MS;
+  const mayBeDiscarded = reading.isBusy && ageMs < MAX_SNAPSHOT_MS;
   const isOverdue = nowMs > deadlineMs && target.pausedSinceMs === null;
 
   target.snapshots = { lastAtMs, observedAtMs: nowMs };

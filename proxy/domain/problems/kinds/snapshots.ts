@@ -16,6 +16,6 @@ export const snapshotOverdue: ProblemKind = {
     const names = problems.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }));
     return `Scheduled snapshots of ${nameList(names)} are overdue.`;
   },
-  nextStep: ({ subject: { name, member } }) =>
-    `Create a snapshot of ${name} manually to see the error, or look for "Error creating snapshot" in the server log on ${member}.`,
+  nextStep: ({ subject: { member } }) =>
+    `Look for "Error creating snapshot" in the server log on ${member}. One failing instance can block the snapshots of others.`,
 };
