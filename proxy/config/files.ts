@@ -30,7 +30,7 @@ export const systemFiles: Files = {
  * Decodes UTF-8 with or without a BOM and UTF-16 (written by PowerShell's `>`), and converts classic Mac line
  * endings.
  */
-export function decodeText(bytes: Uint8Array): string {
+function decodeText(bytes: Uint8Array): string {
   // TextDecoder strips the BOM.
   const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
