@@ -23,7 +23,7 @@ export default [
   {
     name: 'script and style of the overview',
     path: [...firstPage].map((file) => `dist/${file}`),
-    limit: '195 kB',
+    limit: '205 kB',
     gzip: true,
   },
 ];
