@@ -12,7 +12,8 @@ export const snapshotsFail: QuietFault = {
   earliestMs: 3 * MINUTE_MS,
   reportedWithinMs: 4 * MINUTE_MS + READING_MS,
   resolvedWithinMs: MINUTE_MS + READING_MS,
-  prepare({ cluster: { instances }, control }, step) {
+  prepare({ control }, step) {
+    const { instances } = control.state();
     for (const instance of instances.list())
       instances.configure(instance, { 'snapshots.schedule': '* * * * *' });
     return {
