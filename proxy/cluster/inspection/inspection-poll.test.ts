@@ -44,6 +44,8 @@ function setUp(...list: MonitoredInstance[]) {
           status: 200,
           ms: 1,
           etag: null,
+          contentType: 'application/json',
+          date: null,
           body: Buffer.from(JSON.stringify({ type: 'sync', status_code: 200, metadata })),
         });
       },
