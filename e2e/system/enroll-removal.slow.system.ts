@@ -85,8 +85,8 @@ for (const [label, software] of Object.entries(products)) {
       expect(stdout.includes('incus config unset authorization.scriptlet')).toBe(label === 'Incus 6');
       expect((await client('config show')).includes('authorization.scriptlet')).toBe(isIncus);
       await proxy.stop();
-      if (isIncus) await client('config unset authorization.scriptlet');
-      expect(await state()).toEqual(original);
+      const scriptlet = /^ {2}authorization\.scriptlet:.*\n(?:(?: {4}.*)?\n)*/m;
+      expect((await state()).map((view) => view.replace(scriptlet, ''))).toEqual(original);
       expect(await readdir(join(server.dir, 'first'))).toEqual(['rollcall.yaml']);
       await rollcall('first', 'check');
     },

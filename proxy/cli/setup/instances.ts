@@ -26,7 +26,7 @@ const CONSENT = {
       '',
       'The scriptlet also authorizes other remote clients, from a copy of the trust store. Run setup again whenever you add or edit a certificate. Until then, a new certificate may be denied, and an edited one may keep its old rights. The Unix socket is not affected.',
       '',
-      'Removing it is a manual step that can hang Incus unless you stop Rollcall and other event clients first.',
+      'Removing it can hang Incus unless you follow docs/enrollment.md#remove-the-scriptlet.',
       '',
       'Limits: docs/enrollment.md#when-the-scriptlet-is-safe',
     ],

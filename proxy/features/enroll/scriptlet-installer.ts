@@ -11,8 +11,9 @@ export const ROUTE = 'authorization.client.tls-restricted';
  */
 export const SCRIPTLET_REMOVAL_STEPS: readonly string[] = [
   '1. Stop Rollcall and every other remote client that follows events, such as the Incus web UI and',
-  '   incus monitor. Otherwise the next step can hang the Incus daemon.',
-  '2. On a member, run: incus config unset authorization.scriptlet',
+  '   incus monitor. Skipping this step or the next can hang the Incus daemon.',
+  '2. Restart Incus on each member, one at a time, because closed event streams stay registered.',
+  '3. On a member, run: incus config unset authorization.scriptlet',
 ];
 
 /** The script checks every precondition before it changes anything. */
