@@ -5,7 +5,7 @@ import type { Section } from './section.ts';
 import { type Parsed, invalid } from './values.ts';
 
 export type AlertsSection = NonNullable<Settings['alerts']>;
-export type ChannelSection = Section<AlertsSection['channels'][number]>;
+export type ChannelSection = Section<NonNullable<AlertsSection['channels']>[number]>;
 export type SecretKey = 'url' | 'user' | 'password' | 'token' | 'secret';
 
 /** A URL, a Telegram or ntfy token, or a PagerDuty key. */
