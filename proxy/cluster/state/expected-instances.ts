@@ -2,7 +2,7 @@
 import { instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
 import type { InstanceProblemEnd } from '../../domain/instances/instance-evidence.ts';
 import { type Absence, isRunningStatus } from '../../domain/instances/instance-expectation.ts';
-import { hasRequestor, stopsInstance } from '../../domain/instances/instance-requests.ts';
+import { hasRequestor, isTimedOutStop, stopsInstance } from '../../domain/instances/instance-requests.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
@@ -139,7 +139,10 @@ export function applyEvent(
   const { action, previousName } = event;
   const id = instanceId(ref);
   const member = event.location ?? state.instances.get(id)?.location ?? '';
-  const running = (): Operation[] => operations().filter((operation) => !isFinal(operation));
+  // A stop that timed out stays in effect while it is listed, unless the instance has started since.
+  const isPending = (operation: Operation): boolean =>
+    isTimedOutStop(operation) && (state.instances.get(id)?.lastUsedAtMs ?? 0) <= (operation.createdAtMs ?? 0);
+  const running = (): Operation[] => operations().filter((each) => !isFinal(each) || isPending(each));
   const context = { ref, id, member, event, running, nowMs };
   if (action === 'instance-shutdown' || action === 'instance-stopped') onStop(state, context);
   else if (action === 'instance-started' || action === 'instance-restarted') onStart(state, context);

@@ -184,6 +184,16 @@ describe('a requested stop is not a problem', () => {
     },
   );
 
+  it('after a stop that timed out', () => {
+    const s = begin();
+    const failure = { status_code: 400, err: 'context deadline exceeded' };
+    const stop = { description: 'Stopping instance', subjects: ['/1.0/instances/db'] };
+    s.operations = [operation('1', { ...stop, ...failure })];
+    exit(s);
+    settle(s);
+    expect([...s.reported]).toEqual([]);
+  });
+
   it('but a stop during a command, or right after a requested start, is', () => {
     const s = begin();
     s.operations = [operation('1', { description: 'Executing command', subjects: ['/1.0/instances/db'] })];

@@ -120,3 +120,13 @@ describe('operations', () => {
     expect(operations.list(NOW_MS)).toHaveLength(MAX_OPERATIONS);
   });
 });
+
+it('keeps the unlisted children of a bulk stop while their parent runs', () => {
+  const operations = createOperations();
+  const parent = running('parent', { description: 'Updating the state of multiple instances' });
+  operations.update(running('child', { description: 'Stopping instance' }), NOW_MS);
+  operations.replace([parent], NOW_MS, NOW_MS);
+  expect(ids(operations.list(NOW_MS))).toContain('child');
+  operations.replace([], NOW_MS, NOW_MS);
+  expect(operations.list(NOW_MS)).toEqual([]);
+});

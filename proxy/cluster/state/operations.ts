@@ -14,6 +14,10 @@ const FAILED_RETENTION_MS = 5 * 60_000;
 const isImageToken = ({ class: kind, subjects }: Operation): boolean =>
   kind === 'token' && subjects.some((path) => path.startsWith('/1.0/images/'));
 
+/** LXD 6 sends events for the children of a bulk state change, but lists only the parent. */
+const BULK_PARENT = 'Updating the state of multiple instances';
+const BULK_CHILD = /^(?:Stopping|Restarting) instance$/;
+
 type TrackedOperation = { operation: Operation; receivedAtMs: number };
 
 export type Operations = {
@@ -62,7 +66,9 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
     update: upsert,
     replace(list, requestedAtMs, nowMs) {
       const ids = new Set(list.map(({ id }) => id));
+      const hidesChildren = list.some((each) => each.description === BULK_PARENT && !isFinal(each));
       for (const [id, { operation, receivedAtMs }] of tracked) {
+        if (hidesChildren && BULK_CHILD.test(operation.description)) continue;
         if (!ids.has(id) && !isFinal(operation) && receivedAtMs <= requestedAtMs) tracked.delete(id);
       }
       for (const id of expiredIds) if (!ids.has(id)) expiredIds.delete(id);

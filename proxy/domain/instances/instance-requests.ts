@@ -17,3 +17,7 @@ export function stopsInstance(operation: Operation, { project, name }: InstanceR
   if (operation.project !== undefined && operation.project !== project) return false;
   return operation.subjects.some((path) => path.split('/')[3] === encodeURIComponent(name));
 }
+
+/** The operation fails after its timeout, but the guest continues to shut down. The error has no code. */
+export const isTimedOutStop = ({ description, err }: Operation): boolean =>
+  description === 'Stopping instance' && err.includes('context deadline exceeded');
