@@ -3,6 +3,8 @@
  * treat them as current.
  */
 import { openProblems } from '../../domain/problems/reasons.ts';
+import { isOpenProblem } from '../../domain/problems/record.ts';
+import { isSensed } from '../../domain/problems/sensed.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
@@ -31,6 +33,22 @@ const optionalSample = (value: number | null | undefined, labels?: MetricSample[
 
 const hasList = ({ snapshot, nowMs }: MetricsContext): boolean =>
   isFresh(snapshot.parts.members, snapshot, nowMs);
+
+/** The quiet failures of watched instances. */
+const quietFailures = ({
+  snapshot: { problems = [] },
+}: MetricsContext): Record<'member' | 'project' | 'name' | 'kind', string>[] =>
+  problems
+    .filter(
+      (each) =>
+        isOpenProblem(each) && isSensed(each) && each.subject.kind === 'instance' && each.level !== 'notice',
+    )
+    .map(({ code, subject: { member, project = 'default', name } }) => ({
+      member: member ?? '',
+      project,
+      name: name ?? '',
+      kind: code,
+    }));
 
 const memberMetric = (
   name: string,
@@ -282,8 +300,7 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
     labels: ['member', 'project', 'name', 'kind'],
     of: (context) =>
       hasInstances(context)
-        ? currentProblems(context)
-            .filter(({ watched }) => watched)
+        ? [...currentProblems(context).filter(({ watched }) => watched), ...quietFailures(context)]
             .slice(0, MAX_INSTANCE_SERIES)
             .map(({ member, project, name, kind }) => ({ labels: { member, project, name, kind }, value: 1 }))
         : [],
