@@ -33,6 +33,8 @@ const MemoryUsage = z.object({
   freeBytes: z.nullable(z.number()),
   /** Set if the RAM of VMs was not measured. `usedBytes` then includes their limits, or omits them. */
   guestRam: z.exactOptional(z.enum(['estimated', 'missing'])),
+  /** The used memory without the estimate. Set only in live snapshots, if `guestRam` is `estimated`. */
+  measuredBytes: z.exactOptional(z.number()),
   /** Omitted if none are reserved. The whole reservation is part of the member's `usedBytes`. */
   hugePages: z.exactOptional(z.object({ totalBytes: z.number(), usedBytes: z.number() })),
 });

@@ -43,7 +43,7 @@ function withGuestRam(
   reported: number,
   totalBytes: number,
   { resources, sysinfo, instances }: MemorySources,
-): Pick<MemberMemory, 'usedBytes' | 'guestRam'> {
+): Pick<MemberMemory, 'usedBytes' | 'guestRam' | 'measuredBytes'> {
   const shared = validUsage(sysinfo?.shared_ram ?? null, totalBytes);
   // A server that includes shared memory (canonical/lxd#18936) can only be recognized by its equal totals.
   // They are also equal on a kernel without memory hotplug, where `used` can be too small to include it.
@@ -61,5 +61,5 @@ function withGuestRam(
   if (limits === 0) return { usedBytes: reported };
   // A guest may not have touched all of its RAM. A NUMA node reports everything that is not free as used.
   const notFreeBytes = resources?.nodes.reduce((sum, { used }) => sum + (used ?? Infinity), 0) || totalBytes;
-  return { usedBytes: add(limits, notFreeBytes), guestRam: 'estimated' };
+  return { usedBytes: add(limits, notFreeBytes), guestRam: 'estimated', measuredBytes: reported };
 }

@@ -175,3 +175,19 @@ describe('of any use of any number of members', () => {
     );
   });
 });
+
+it.each([
+  ['notice', GIB / 2],
+  ['degraded', GIB],
+])('reports full memory with estimated VMs as %s if %d bytes are measured', (level, measuredBytes) => {
+  const estimate = {
+    totalBytes: GIB,
+    usedBytes: GIB,
+    freeBytes: null,
+    measuredBytes,
+    guestRam: 'estimated',
+  } as const;
+  expect(verdictOf(with3({ memory: estimate })).reasons).toMatchObject([
+    { code: 'memory-full', level, text: expect.stringContaining('estimated') },
+  ]);
+});

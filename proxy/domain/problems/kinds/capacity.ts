@@ -120,12 +120,21 @@ export const poolFull: ProblemKind = {
     `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
 };
 
+/** An estimate from the limits of overcommitted VMs is too high, so only measured usage is a fault. */
+function findMemoryUsage(member: Member, used: number, limits: UsageLimits): Finding[] {
+  const { guestRam, measuredBytes = 0, totalBytes = 0 } = member.vitals.memory ?? {};
+  const findings = findUsage(subjectOf(member), used, limits, member);
+  if (guestRam !== 'estimated') return findings;
+  const level = share(measuredBytes, totalBytes) >= limits.degraded ? 'degraded' : 'notice';
+  return findings.map((each) => ({ ...each, level, params: { ...each.params, isEstimated: true } }));
+}
+
 export const memoryFull: ProblemKind = {
   detect: ({ snapshot, nowMs }) =>
     snapshot.members.flatMap((member) => {
       const used = memoryShare(member.vitals);
       return used !== null && isReadingFresh(member.vitals.resourcesAtMs, snapshot.rings.resources, nowMs)
-        ? findUsage(subjectOf(member), used, memoryLimits(snapshot), member)
+        ? findMemoryUsage(member, used, memoryLimits(snapshot))
         : [];
     }),
   recovery: byMember(({ vitals }, { snapshot, nowMs }) =>
@@ -139,6 +148,8 @@ export const memoryFull: ProblemKind = {
     past: was('almost out of memory'),
     resolved: is('below the memory limit again'),
   },
-  sentence: (group) => `Memory is ${percentRange(group)} used on ${namesOf(group.members)}.`,
+  groupBy: ({ params }) => params['isEstimated'],
+  sentence: (group) =>
+    `Memory is ${group.first.params['isEstimated'] === true ? 'an estimated ' : ''}${percentRange(group)} used on ${namesOf(group.members)}.`,
   nextStep: ({ subject }) => `Move instances away from ${subject.member}, or lower their memory limits.`,
 };
