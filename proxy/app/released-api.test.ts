@@ -108,9 +108,11 @@ function breakingChanges(then: Constraints, now: Constraints): string[] {
     const currentRules = now.get(place);
     if (currentRules === undefined) return [`${place}: gone`];
     const unknown = NOW_NULLABLE.test(place) ? 'null' : undefined;
+    // A client can still send an input that has become optional.
+    const isOptionalInput = place.includes(' takes ') && !currentRules.has('required');
     const [was, is] = [rules, currentRules].map((each) =>
       [...each]
-        .filter((word) => word !== unknown)
+        .filter((word) => word !== unknown && !(isOptionalInput && word === 'required'))
         .toSorted()
         .join(', '),
     );

@@ -24,7 +24,9 @@ it('members that fall silent together are asked as strangers one at a time', asy
   const before = watching.asked.length;
   await pass(3500);
   const [fourth, fifth] = [4, 5].map((number) =>
-    watching.asked.slice(before).flatMap(({ origin, atMs }) => (origin === urlOf(number) ? atMs : [])),
+    watching.asked
+      .slice(before)
+      .flatMap(({ origin, path, atMs }) => (origin === urlOf(number) && path === '/1.0' ? atMs : [])),
   );
   const [probedAtMs = 0] = fourth ?? [];
   expect(fourth?.slice(0, 2)).toEqual([probedAtMs, probedAtMs + 1000]);

@@ -14,7 +14,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 it.runIf(existsSync(join(ROOT, '.git')))('git ignores every file that enrollment writes', async () => {
   const { sim, place, enroll, token } = await scene('lxd-5.0', { members: 1 });
   onTestFinished(() => sim.close());
-  const spies = [vi.spyOn(place, 'create'), vi.spyOn(place, 'replace')];
+  const spies = [vi.spyOn(place, 'create'), vi.spyOn(place, 'replace'), vi.spyOn(place, 'edit')];
   const request = { name: 'prod', configPath: CONFIG, dataDir: null, nowMs: Date.now(), place, pause };
   const outcomes = [
     await enroll(await token([])),
