@@ -7,7 +7,7 @@ import { operationHangs } from './operation-hangs.ts';
 import { snapshotsFail } from './snapshots.ts';
 import { diskFills, memoryFills, processesAreKilled } from './usage.ts';
 
-export const QUIET_FAULTS: Partial<Record<SensedCode, QuietFault>> = {
+export const QUIET_FAULTS: Readonly<Record<SensedCode, QuietFault>> = {
   'check-failing': checkFails,
   'operation-stuck': operationHangs,
   'clock-skew': clockDrifts,

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import { instanceLabel } from '../../domain/instances/instance.ts';
 import { suggest } from '../../domain/text/suggest.ts';
-import { TIME_OF_DAY, isTimeZone } from '../../domain/wall-clock.ts';
+import { TIME_OF_DAY, isTimeZone } from '../../history/stored/wall-clock.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { type ApiResult, quoted } from '../../http/request/query.ts';
 import { isTimestamp } from '../../http/request/timestamp.ts';

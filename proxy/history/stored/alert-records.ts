@@ -1,6 +1,6 @@
 /** Rows of `records` that hold the current state of alerting. */
 import * as z from 'zod/mini';
-import { TIME_OF_DAY, isTimeZone } from '../../domain/wall-clock.ts';
+import { TIME_OF_DAY, isTimeZone } from './wall-clock.ts';
 import { StoredIncidentSummary } from './incident-records.ts';
 import { IncidentState } from './incident-state.ts';
 

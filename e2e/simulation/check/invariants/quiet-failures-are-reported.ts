@@ -1,4 +1,3 @@
-import { SENSED_CODES } from '../../../../proxy/domain/problems/sensed.ts';
 import { QUIET_FAULTS } from '../../quiet/faults.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { type Frame, canReadMember, instanceIn, isHealthy } from '../observability.ts';
@@ -10,14 +9,13 @@ const isCalm = ({ truth, view }: Frame): boolean =>
 
 /** A quiet failure is reported after its delay, ends after the recovery and never appears without its fault. */
 export function quietFailuresAreReported({ log, frames, views }: Evidence, assert: Assert): void {
-  for (const code of SENSED_CODES) {
-    const fault = QUIET_FAULTS[code];
+  for (const [code, fault] of Object.entries(QUIET_FAULTS)) {
     const entry = log.steps.find(({ step }) => step.kind === 'quiet' && step.code === code);
     const reports = views.flatMap(({ atMs, verdict }) =>
       verdict.reasons.filter((reason) => reason.code === code).map((reason) => ({ ...reason, atMs })),
     );
     const firstMs = reports[0]?.atMs ?? Infinity;
-    if (!fault || entry?.step.kind !== 'quiet') {
+    if (entry?.step.kind !== 'quiet') {
       assert(reports.length === 0, `no-fault/${code}`, firstMs, 'reported without its fault');
       continue;
     }
