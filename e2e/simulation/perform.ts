@@ -36,7 +36,7 @@ export async function perform(step: Step, context: RunContext): Promise<boolean>
   await finish();
   entry.toMs = Date.now();
   // Hysteresis can outlast the time that a run allows for its recovery.
-  if (step.kind === 'quiet') await sleep(QUIET_FAULTS[step.code]?.resolvedWithinMs, undefined, { signal });
+  if (step.kind === 'quiet') await sleep(QUIET_FAULTS[step.code].resolvedWithinMs, undefined, { signal });
   return true;
 }
 

@@ -30,7 +30,7 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
     };
     if (scenario.setup.runsOn !== undefined) dropPacketsTo((port) => isUnreachable(sim, port));
     const step = scenario.steps.find((each) => each.kind === 'quiet');
-    quiet = step && (await QUIET_FAULTS[step.code]?.prepare(sim, step));
+    quiet = step && (await QUIET_FAULTS[step.code].prepare(sim, step));
     const connection = { endpoints, serverCertPem, client, actions, options: quiet?.options };
     return await runScenario(scenario, cluster, connection, quiet);
   } finally {
