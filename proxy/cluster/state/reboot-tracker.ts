@@ -21,7 +21,12 @@ const BOOT_SPREAD_MS = 2 * MINUTE_MS;
 /** A time without responses. The next reading of the uptime shows whether it was a reboot. */
 type Interruption = Pick<Reboot, 'lastSeenAtMs' | 'downAtMs' | 'isPlanned'> & { backAtMs?: number };
 
-type Tracked = { member: Member; interruption?: Interruption | undefined };
+type Tracked = {
+  member: Member;
+  interruption?: Interruption | undefined;
+  /** The latest time that the member spent evacuated, from its first response in that state. */
+  evacuated?: { fromMs: number; toMs: number };
+};
 
 type Noticed = Required<Interruption> & Pick<Reboot, 'member' | 'bootAtMs'> & { noticedAtMs: number };
 
@@ -46,6 +51,10 @@ function follow(entry: Tracked, member: Member, snapshot: ClusterSnapshot): Noti
   const { member: before, interruption } = entry;
   const { probe, host, vitals } = member;
   entry.member = member;
+  if (entry.evacuated?.toMs === Infinity) {
+    if (!isOutOfService(member)) entry.evacuated.toMs = nowMs;
+  } else if (isOutOfService(member) && isResponding(member))
+    entry.evacuated = { fromMs: nowMs, toMs: Infinity };
   if (probe.state === 'silent') entry.interruption ??= interruptionOf(member, nowMs);
   if (interruption !== undefined) {
     if (!isResponding(member)) delete interruption.backAtMs;
@@ -61,8 +70,11 @@ function follow(entry: Tracked, member: Member, snapshot: ClusterSnapshot): Noti
   }
   entry.interruption = undefined;
   const known = interruption ?? interruptionOf(before, before.vitals.stateAtMs ?? bootAtMs);
+  // The restore can start before the new uptime is read.
+  const { fromMs = Infinity, toMs = 0 } = entry.evacuated ?? {};
   return {
     ...known,
+    isPlanned: known.isPlanned || (bootAtMs >= fromMs && bootAtMs <= toMs),
     member: member.server_name,
     bootAtMs,
     backAtMs: Math.max(bootAtMs, known.backAtMs ?? nowMs),
