@@ -58,7 +58,7 @@ export async function startActionsFixture(
   await writeFile(join(dir, 'rollcall.yaml'), `access: ${JSON.stringify(access)}\n`);
   await shell(`rollcall enroll --name prod ${await cluster.printTrustToken('rollcall', [])}`);
 
-  const [makeToken = '', enroll = ''] = await commandsBelow('Enable actions');
+  const [, makeToken = '', enroll = ''] = await commandsBelow('Enable actions');
   const token = (await shell(makeToken)).trim().split('\n').at(-1) ?? '';
   await shell(enroll.replace('TOKEN', token));
   expect(await readFile(join(dir, 'rollcall.yaml'), 'utf8')).toMatch(
