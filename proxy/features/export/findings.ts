@@ -8,11 +8,11 @@ import type { Range } from '../../http/request/range.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Incident } from '../../wire/incident.ts';
 import type { AffectedInstance, ReviewResponse } from '../../wire/review.ts';
-import { type MemberImpact, readMemberImpact, readProblemImpact } from './impact.ts';
+import { type MemberImpact, readMemberImpact, readProblemImpact } from '../../history/read/impact.ts';
 import { type Preceding, readPreceding } from './preceding.ts';
 import { endOf, isMemberOutage, isReported, problemsWithin } from '../../domain/problems/interval.ts';
 import type { StatusHistory } from '../../wire/series.ts';
-import { type Episode, episodeOfIncident, episodesOf } from './episodes.ts';
+import { type Episode, episodeOfIncident, episodesOf } from '../../domain/summary/episodes.ts';
 
 export type Findings = {
   /** Worst first. */

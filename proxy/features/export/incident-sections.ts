@@ -7,7 +7,7 @@ import type { AffectedInstance } from '../../wire/review.ts';
 import { type Clock, section, table } from './layout.ts';
 import { markdownText } from './markdown-text.ts';
 import { formatLength, pastClause } from '../../domain/problems/interval.ts';
-import type { EpisodeProblem } from './episodes.ts';
+import type { EpisodeProblem } from '../../domain/summary/episodes.ts';
 
 export const incidentSections = (incident: IncidentResponse, clock: Clock): string[] => [
   section('Acknowledgment', acknowledgment(incident, clock)),

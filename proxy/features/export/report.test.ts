@@ -18,7 +18,7 @@ import type { Occurrence } from '../../wire/occurrence.ts';
 import { CLUSTER } from '../../domain/problems/kind.ts';
 import { problemInterval } from '../../domain/testing/problem-intervals.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
-import { episodesOf } from './episodes.ts';
+import { episodesOf } from '../../domain/summary/episodes.ts';
 import type { Report } from './report-data.ts';
 
 const MINUTE = 60_000;

@@ -4,7 +4,7 @@ import { UNREACHABLE_KEY } from '../../../domain/problems/record.ts';
 import { counted } from '../../../domain/summary/phrases.ts';
 import { formatPeriod } from '../../../domain/summary/problem-lines.ts';
 import type { Passage } from '../../../wire/review.ts';
-import { type Episode, type EpisodeProblem, worstFirst } from '../episodes.ts';
+import { type Episode, type EpisodeProblem, worstFirst } from '../../../domain/summary/episodes.ts';
 import { describeImpact, describeRecovery, describeStart } from './members.ts';
 import { MAX_DESCRIBED, type TimeFormat, formatEnd, wasOrWere } from './wording.ts';
 import type { Report } from '../report-data.ts';

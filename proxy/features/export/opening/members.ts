@@ -6,8 +6,8 @@ import { type Findings, RESTART_DETECTION_MS } from '../findings.ts';
 import { MAX_DESCRIBED, type TimeFormat, formatEnd, listOf, wasOrWere } from './wording.ts';
 import { endOf, formatLength, isMemberOutage, knownUntil } from '../../../domain/problems/interval.ts';
 import type { ProblemEnd } from '../../../wire/problem.ts';
-import type { Episode, EpisodeProblem } from '../episodes.ts';
-import { OUTCOMES } from '../impact.ts';
+import type { Episode, EpisodeProblem } from '../../../domain/summary/episodes.ts';
+import { OUTCOMES } from '../../../history/read/impact.ts';
 
 const NATURAL = new Intl.Collator('en', { numeric: true });
 

@@ -1,5 +1,5 @@
 /** Selects the recorded problems that a report describes together. */
-import { causeOf } from '../../domain/problems/describe.ts';
+import { causeOf } from '../problems/describe.ts';
 import {
   type Timed,
   byStart,
@@ -9,10 +9,10 @@ import {
   knownDuration,
   knownUntil,
   overlaps,
-} from '../../domain/problems/interval.ts';
-import { LEVEL_RANK, UNREACHABLE_KEY } from '../../domain/problems/record.ts';
-import { CODES } from '../../domain/problems/registry.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
+} from '../problems/interval.ts';
+import { LEVEL_RANK, UNREACHABLE_KEY } from '../problems/record.ts';
+import { CODES } from '../problems/registry.ts';
+import { MINUTE_MS } from '../time.ts';
 import type { Incident, Problem } from '../../wire/incident.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 
