@@ -26,18 +26,17 @@ test('follows an incident from its start to its report', async ({ board, page, r
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
   await expect(panel('Summary')).toContainText(/when node-3 became unavailable.*still open/);
   await expect(panel('What to do')).toContainText('node-3');
-  await expect(
-    panel('Timeline')
-      .getByRole('link', { name: /node-\d/ })
-      .first(),
-  ).toContainText('node-3');
-  await expect(panel('Problems')).toContainText('1 of 1 open');
-  await expect(panel('Impact').getByRole('link').first()).toHaveAttribute(
-    'href',
-    /^\/clusters\/prod\/instances\//,
-  );
-  await expect(panel('Timeline').getByRole('link', { name: 'node-3' })).toBeVisible();
-  await expect(panel('Notifications')).toContainText('Delivered');
+  const lanes = panel('Impact').getByRole('listitem').getByRole('link');
+  await expect(lanes.first()).toHaveText('node-3');
+  await expect(lanes.nth(1)).toHaveAttribute('href', /^\/clusters\/prod\/instances\//);
+  const instance = await lanes.nth(1).innerText();
+  const log = panel('Log').getByRole('listitem');
+  await expect(log).toContainText([/Problem.*node-3/, /Delivered to slack/]);
+  await page.getByRole('button', { name: 'Add note' }).click();
+  await page.getByLabel('Note text').fill('Replacing the **disk**');
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(panel('Log').getByRole('list')).toContainText('Replacing the disk');
+  await page.getByText('Evidence', { exact: true }).click();
   await expectAccessible(page, 'open incident');
   await expectNoSidewaysScroll(page, 'open incident');
 
@@ -46,6 +45,17 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expect(panel('What to do')).toHaveCount(0);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
   expect(await (await page.request.get(href ?? '')).text()).toContain('The incident was resolved at');
+
+  await expect(log).toContainText([/Problem/, /Note/, /Recovery.*node-3/]);
+  await log.first().getByRole('link').click();
+  await expect(page).toHaveURL(/\/clusters\/prod\?at=/);
+  await expect(page.getByRole('main')).toContainText('Degraded');
+
+  await page.goto('/incidents?q=node-1');
+  await expect(panel('History')).toContainText('No resolved incidents match');
+  await page.getByLabel('Member or instance').fill(instance);
+  await expect(page).toHaveURL((url) => url.searchParams.get('q') === instance);
+  await expect(panel('History')).toContainText(new RegExp(`node-3 was .*${instance}`));
 
   await page.goto('/incidents/missing');
   await expect(page.getByRole('heading', { name: 'Incident not found' })).toBeVisible();

@@ -57,6 +57,8 @@ export const IncidentSummary = z.object({
   cluster: z.string(),
   /** Names the worst problem, without the cluster's name. */
   title: z.string(),
+  /** The title in the past tense, once the incident is resolved. Incidents of older versions lack it. */
+  pastTitle: z.exactOptional(z.string()),
   /** The highest severity that the incident reached. */
   severity: Severity,
   /** The severity of the open problems. Null once the incident is resolved. */
@@ -76,8 +78,6 @@ export const IncidentEntry = z.object({
 export type IncidentEntry = z.infer<typeof IncidentEntry>;
 
 export const Incident = z.extend(IncidentSummary, {
-  /** The title in the past tense, once the incident is resolved. Incidents of older versions lack it. */
-  pastTitle: z.exactOptional(z.string()),
   /** Both lists are sorted oldest first. */
   problems: z.array(Problem),
   history: z.array(IncidentEntry),
@@ -103,9 +103,13 @@ export type Delivery = z.infer<typeof Delivery>;
 export const IncidentResponse = z.extend(Incident, { deliveries: z.array(Delivery) });
 export type IncidentResponse = z.infer<typeof IncidentResponse>;
 
+/** `impact` describes the affected instances and members that the title omits. It is included on request. */
+export const ListedIncident = z.extend(IncidentSummary, { impact: z.exactOptional(z.string()) });
+export type ListedIncident = z.infer<typeof ListedIncident>;
+
 /**
  * Response to `GET /api/incidents`: open incidents first, then newest first. `next` is the cursor of the next
  * page.
  */
-export const IncidentsResponse = z.object({ items: z.array(IncidentSummary), next: z.nullable(z.string()) });
+export const IncidentsResponse = z.object({ items: z.array(ListedIncident), next: z.nullable(z.string()) });
 export type IncidentsResponse = z.infer<typeof IncidentsResponse>;

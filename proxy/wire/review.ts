@@ -1,5 +1,6 @@
 /** Schemas for `/api/clusters/:cluster/review`. Texts can contain untrusted names from the cluster. */
 import * as z from 'zod/mini';
+import { ProblemSubject, Severity } from './incident.ts';
 import { ProblemPeriod } from './problem-period.ts';
 
 export const SummaryLineKind = z.enum([
@@ -67,6 +68,30 @@ export const AffectedInstance = z.object({
 });
 export type AffectedInstance = z.infer<typeof AffectedInstance>;
 
+/** `toMs` is null while the state lasts. The bars of a lane can overlap. */
+export const ReviewBar = z.object({
+  state: z.enum(['down', 'degraded', 'unknown']),
+  fromMs: z.number(),
+  toMs: z.nullable(z.number()),
+});
+export type ReviewBar = z.infer<typeof ReviewBar>;
+
+/** `label` sums up the lane, such as `offline, 46 s` or `kept running`. */
+export const ReviewLane = z.object({ subject: ProblemSubject, label: z.string(), bars: z.array(ReviewBar) });
+export type ReviewLane = z.infer<typeof ReviewLane>;
+
+/** The start or the end of a problem. If `witnessed` is false, it may have been before `atMs`. */
+export const ProblemTransition = z.object({
+  atMs: z.number(),
+  witnessed: z.boolean(),
+  /** The time for a link to the dashboard, which shows a problem only from its detection. */
+  visibleAtMs: z.number(),
+  /** `ok` for a recovery, and null for any other end. */
+  level: z.nullable(z.enum(['ok', ...Severity.options])),
+  text: z.string(),
+});
+export type ProblemTransition = z.infer<typeof ProblemTransition>;
+
 export const ReviewResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
@@ -76,6 +101,9 @@ export const ReviewResponse = z.object({
   instances: z.array(AffectedInstance),
   /** The instances that Rollcall could see. Others may have been affected too. */
   instanceAccess: z.enum(['all', 'some-projects', 'none']),
+  lanes: z.array(ReviewLane),
+  /** Oldest first. */
+  transitions: z.array(ProblemTransition),
   /** Finished operator actions, oldest first. */
   actions: z.array(z.object({ startedAtMs: z.number(), text: z.string(), error: z.nullable(z.string()) })),
 });

@@ -25,14 +25,17 @@ const pathOf = (id: string): string => withBasePath(`/api/incidents/${encodeURIC
 /** A null field matches all incidents. */
 export type IncidentSelection = {
   state: 'open' | 'resolved';
+  /** Part of the name of a member or an instance. */
+  q?: string | null;
   cluster: string | null;
   severity: Severity | null;
   fromMs: number | null;
   toMs: number | null;
 };
 
-function listPath({ state, cluster, severity, fromMs, toMs }: IncidentSelection, cursor: string | null) {
-  const params = new URLSearchParams({ state, limit: String(PAGE_SIZE) });
+function listPath({ state, q, cluster, severity, fromMs, toMs }: IncidentSelection, cursor: string | null) {
+  const params = new URLSearchParams({ state, limit: String(PAGE_SIZE), impact: 'true' });
+  if (q) params.set('q', q);
   if (cluster !== null) params.set('cluster', cluster);
   if (severity !== null) params.set('severity', severity);
   if (fromMs !== null) params.set('from', formatRfc3339(fromMs));

@@ -1,4 +1,4 @@
-/** Incident list filters: `?cluster=`, `?severity=`, and either `?range=` or `?from=` and `?to=`. */
+/** Incident list filters: `?q=`, `?cluster=`, `?severity=`, and either `?range=` or `?from=` and `?to=`. */
 import { DAY_MS } from '~domain/time.ts';
 import { Severity } from '~wire/incident.ts';
 import { formatRfc3339, parseRfc3339 } from '../lib/rfc3339.ts';
@@ -13,6 +13,7 @@ export const INCIDENT_RANGES = [
 
 /** A null field matches all incidents. `range` is null if `fromMs` or `toMs` is set. */
 export type IncidentFilter = {
+  q: string | null;
   cluster: string | null;
   severity: Severity | null;
   range: (typeof INCIDENT_RANGES)[number] | null;
@@ -21,6 +22,7 @@ export type IncidentFilter = {
 };
 
 export const NO_FILTER: IncidentFilter = {
+  q: null,
   cluster: null,
   severity: null,
   range: null,
@@ -37,6 +39,7 @@ export const INCIDENT_FILTER: Param<IncidentFilter> = {
     const toMs = parseRfc3339(params.get('to'));
     const range = INCIDENT_RANGES.find(({ name }) => name === params.get('range')) ?? null;
     return {
+      q: params.get('q') || null,
       cluster: params.get('cluster') || null,
       severity: Severity.options.find((severity) => severity === params.get('severity')) ?? null,
       range: fromMs === null && toMs === null ? range : null,
@@ -44,7 +47,8 @@ export const INCIDENT_FILTER: Param<IncidentFilter> = {
       toMs,
     };
   },
-  write: ({ cluster, severity, range, fromMs, toMs }) => ({
+  write: ({ q, cluster, severity, range, fromMs, toMs }) => ({
+    q: q ?? '',
     cluster: cluster ?? '',
     severity: severity ?? '',
     range: range?.name ?? '',

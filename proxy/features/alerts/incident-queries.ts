@@ -22,7 +22,7 @@ export type IncidentQueries = {
 
 type Deps = { buffer: RecordBuffer; parse: RecordParser; openIncidents(): Incident[] };
 
-const formatCursor = (last: IncidentSummary): string =>
+export const formatCursor = (last: IncidentSummary): string =>
   Buffer.from(`${last.endedAtMs === null ? 'open' : 'resolved'} ${summaryId(last)}`).toString('base64url');
 
 const CURSOR = /^(open|resolved) (\d{15} \P{Cc}+)$/u;

@@ -14,7 +14,9 @@ import { err, ok } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AcknowledgmentDraft, IncidentResponse, IncidentsResponse, Severity } from '../../wire/incident.ts';
 import { visibleChannels } from './channel-access.ts';
+import { createImpactReader } from './incident-impacts.ts';
 import type { IncidentsQuery } from './incident-queries.ts';
+import { listWithImpact, searchIncidents } from './incident-search.ts';
 import type { AlertRoutesDeps } from './routes.ts';
 import { CSRF_NOTE, saveFailed } from './write-errors.ts';
 
@@ -23,6 +25,8 @@ const ListQuery = z.object({
   cluster: MultiParam,
   severity: MultiParam,
   state: z.optional(z.enum(['open', 'resolved'])),
+  q: SingleParam,
+  impact: z.optional(z.enum(['true', 'false'])),
   from: SingleParam,
   to: SingleParam,
   limit: SingleParam,
@@ -33,6 +37,16 @@ const BODY_LIMIT = 4096;
 
 export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): void {
   const { alerting, channels, clusters, audit } = deps;
+  const { incidents } = alerting;
+  const sources = { incidents, impactOf: createImpactReader({ ...deps, incidents }) };
+
+  const list = (
+    query: IncidentsQuery,
+    { q = '', impact }: z.infer<typeof ListQuery>,
+  ): StoreResult<IncidentsResponse> => {
+    if (q.trim() !== '') return searchIncidents(sources, query, q.trim());
+    return impact === 'true' ? listWithImpact(sources, query) : incidents.list(query);
+  };
 
   /** Returns null if the incident does not exist or the user cannot see its cluster. */
   const readVisible = async (id: string, viewer: Viewer): StoreResult<IncidentResponse | null> => {
@@ -56,16 +70,17 @@ export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): 
         tags: ['alerts'],
         summary: 'List incidents: open ones first, then newest first',
         description:
-          'The `from` and `to` parameters (RFC 3339) select the incidents that overlap the range. `severity` is the highest severity that an incident reached. Pass `next` as `cursor` to get the next page.',
+          'The `from` and `to` parameters (RFC 3339) select the incidents that overlap the range. `severity` is the highest severity that an incident reached. `q` is part of the name of an affected member or instance. `q` and `impact=true` add `impact` to each incident. Pass `next` as `cursor` to get the next page.',
         querystring: ListQuery,
         response: { 200: IncidentsResponse, 304: z.null(), 400: ApiError, 503: ApiError },
       },
     },
     async (request, reply) => {
       const visible = clusters.keys().filter((key) => canSeeCluster(viewerOf(request).clusters, key));
-      const query = parseListQuery(ListQuery.parse(request.query), visible);
+      const params = ListQuery.parse(request.query);
+      const query = parseListQuery(params, visible);
       if (!query.ok) return reply.code(400).send(query.error);
-      const page = await alerting.incidents.list(query.value);
+      const page = await list(query.value, params);
       return page.ok ? sendWithEtag(request, reply, jsonBody(page.value)) : sendReadError(reply, page.error);
     },
   );

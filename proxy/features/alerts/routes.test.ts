@@ -43,7 +43,18 @@ const pastIncident = (index: number): PastIncident => ({
   startedAtMs: NOW_MS - (index + 2) * HOUR_MS,
   endedAtMs: NOW_MS - (index + 1) * HOUR_MS - 1,
   acknowledgment: null,
-  problems: [],
+  problems: [
+    {
+      key: 'instance',
+      subject: { kind: 'instance', name: `db-${index % 110}`, project: 'shop', member: `host-${index}` },
+      cause: 'instance-stopped',
+      severity: 'degraded',
+      text: 'An instance is stopped',
+      startedAtMs: NOW_MS - (index + 2) * HOUR_MS,
+      witnessed: true,
+      endedAtMs: NOW_MS - (index + 1) * HOUR_MS - 1,
+    },
+  ],
   history: [],
 });
 
@@ -100,6 +111,7 @@ describe('GET /api/incidents', () => {
   it.each([
     ['limit=1', 4, 5],
     ['limit=70&severity=critical', 500, 167],
+    ['limit=1&q=db-0', 230, 3],
   ])('returns every incident once when paging with %s', async (query, stored, expected) => {
     const { list } = await start(stored);
     let page = await list(query);
@@ -111,6 +123,17 @@ describe('GET /api/incidents', () => {
     expect([seen.length, new Set(seen).size]).toEqual([expected, expected]);
   });
 
+  it('finds incidents by member or instance, and describes their impact', async () => {
+    const { ids, list } = await start();
+    expect(await ids('q=node-4')).toEqual(['open']);
+    expect(await ids('q=+HOST-2')).toEqual(['past-2']);
+    expect(await ids('q=shop/db&cluster=lab')).toEqual(['past-1', 'past-3']);
+    expect(await ids('q=.*')).toEqual([]);
+    expect((await list('impact=true')).items[1]?.impact).toBe(
+      '1 instance stopped or failed: shop/db-0. Member: host-0.',
+    );
+  });
+
   it('rejects invalid parameters', async () => {
     const { app } = await start();
     for (const query of ['cursor=x', 'limit=0', 'from=today', 'severity=bad', 'state=new', 'cluster=none'])
@@ -120,6 +143,7 @@ describe('GET /api/incidents', () => {
   it('serves only open incidents while the store is unavailable', async () => {
     const { app, store, ids } = await start();
     store.fail(STORE_DOWN);
+    expect(await ids('state=open&impact=true')).toEqual(['open']);
     expect((await app.inject('/api/incidents')).statusCode).toBe(503);
     expect(await ids('state=open')).toEqual(['open']);
   });

@@ -1,6 +1,5 @@
 /** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
 import { isLimitedToProjects } from '../../domain/access/grant.ts';
-import { instanceKey } from '../../domain/instances/instance-events.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { unwrap } from '../../history/read/store-reads.ts';
@@ -8,7 +7,12 @@ import type { Range } from '../../http/request/range.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Incident } from '../../wire/incident.ts';
 import type { AffectedInstance, ReviewResponse } from '../../wire/review.ts';
-import { type MemberImpact, readMemberImpact, readProblemImpact } from '../../history/read/impact.ts';
+import {
+  type MemberImpact,
+  distinctInstances,
+  readMemberImpact,
+  readProblemImpact,
+} from '../../history/read/impact.ts';
 import { type Preceding, readPreceding } from './preceding.ts';
 import { endOf, isMemberOutage, isReported, problemsWithin } from '../../domain/problems/interval.ts';
 import type { StatusHistory } from '../../wire/series.ts';
@@ -67,9 +71,7 @@ export async function investigate(
     episodes,
     impacts,
     dependents: own.filter(({ effect }) => effect === 'dependent'),
-    instances: [...Map.groupBy(affected, instanceKey).values()].flatMap(
-      (same) => same.find(({ effect }) => effect !== 'degraded') ?? same.slice(0, 1),
-    ),
+    instances: distinctInstances(affected),
     preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
     restarts: worst?.problems.some(isMemberOutage) === true ? await readRestarts(past, worst, nowMs) : [],
     ...(await readAccess(

@@ -2,6 +2,8 @@
 import { type ChronicleEntry, chronicle } from '../../domain/activity/chronicle.ts';
 import { type Csv, csvOf, timeCell } from '../../domain/text/csv.ts';
 import { foldMoveOccurrences } from '../../domain/instances/instance-events.ts';
+import { problemsWithin } from '../../domain/problems/interval.ts';
+import { unrecordedIn } from '../../domain/summary/intervals.ts';
 import { problemsIn } from '../../domain/summary/summary.ts';
 import type { ExportResponse } from '../../wire/export.ts';
 import type { ReviewResponse } from '../../wire/review.ts';
@@ -10,6 +12,8 @@ import { actionsIn } from './opening/actions.ts';
 import { openingParagraph } from './opening/paragraph.ts';
 import { incidentReport, summaryOf } from './report.ts';
 import type { Report } from './report-data.ts';
+import { lanesOf } from './lanes.ts';
+import { transitionsOf } from './transitions.ts';
 
 export type Format = 'md' | 'csv' | 'json';
 
@@ -85,7 +89,15 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Report): Csv {
 const dataOf = ({ item }: ChronicleEntry): string => JSON.stringify(item);
 
 export function toReviewResponse(report: Report): ReviewResponse {
-  const { fromMs, toMs, findings } = report;
+  const {
+    fromMs,
+    toMs,
+    findings,
+    happenings: { trails },
+    madeAtMs: nowMs,
+  } = report;
+  const problems = findings.episodes.flatMap((episode) => episode.problems);
+  const records = problemsWithin(trails, fromMs, toMs);
   return {
     fromMs,
     toMs,
@@ -93,6 +105,14 @@ export function toReviewResponse(report: Report): ReviewResponse {
     summary: summaryOf(report),
     instances: findings.instances,
     instanceAccess: findings.instanceAccess,
+    lanes: lanesOf({
+      problems,
+      records,
+      instances: findings.instances,
+      gaps: unrecordedIn(trails, fromMs, toMs),
+      nowMs,
+    }),
+    transitions: transitionsOf(problems, records),
     actions: actionsIn(report).map(({ action }) => ({
       startedAtMs: action.startedAtMs,
       text: describeAction(action),

@@ -30,7 +30,8 @@ export type MemberImpact = {
 
 type Downtime = { member: string; fromMs: number; toMs: number };
 
-type Past = Pick<HistoryReader, 'view' | 'instances'>;
+/** Views are slow to read. Without `view`, a daemon's outage is not told from its host's. */
+type Past = Pick<HistoryReader, 'instances'> & Partial<Pick<HistoryReader, 'view'>>;
 
 /** A clean shutdown stops the instances within this time before the daemon exits. */
 const SHUTDOWN_MS = 2 * MINUTE_MS;
@@ -84,7 +85,8 @@ export async function readMemberImpact(
     const params = { ...workload?.params, ...(!workload?.since.witnessed && reboot?.params) };
     const hostRebooted = typeof params['hostRebooted'] === 'boolean' ? params['hostRebooted'] : null;
     const causes = new Set<UnreachableCause>();
-    for (const atMs of hostRebooted === true ? [] : sampleTimes(downtime)) {
+    for (const atMs of sampleTimes(downtime)) {
+      if (hostRebooted === true || past.view === undefined) break;
       const snapshot = snapshots.get(atMs) ?? (await unwrap(past.view(atMs))).view.snapshot;
       snapshots.set(atMs, snapshot);
       const members = snapshot.members.filter(({ server_name }) => server_name === member);
@@ -115,6 +117,12 @@ export async function readMemberImpact(
   }
   return impacts;
 }
+
+/** Returns each instance once. Downtime takes precedence over other problems. */
+export const distinctInstances = (affected: readonly AffectedInstance[]): AffectedInstance[] =>
+  [...Map.groupBy(affected, instanceKey).values()].flatMap(
+    (same) => same.find(({ effect }) => effect !== 'degraded') ?? same.slice(0, 1),
+  );
 
 /** Mildest first. The record of a member's workload lists its instances under these names. */
 export const OUTCOMES = ['keptRunning', 'restarted', 'failed', 'healed', 'removed'] as const;

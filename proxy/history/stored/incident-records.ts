@@ -21,6 +21,7 @@ export const StoredIncidentSummary = z.object({
   id: text,
   cluster: text,
   title: text,
+  pastTitle: z.exactOptional(text),
   severity,
   currentSeverity: z.nullable(severity),
   startedAtMs: z.number(),
@@ -53,7 +54,6 @@ export const PastIncident = z.extend(StoredIncidentSummary, {
       flaps: z.exactOptional(z.number()),
     }),
   ),
-  pastTitle: z.exactOptional(text),
   omittedProblems: z.exactOptional(z.number()),
   history: z.array(
     z.object({

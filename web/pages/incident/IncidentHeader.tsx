@@ -1,5 +1,6 @@
 import { Link } from 'react-router';
 import { formatSpan } from '~domain/summary/incident-span.ts';
+import { incidentTitle } from '~domain/summary/incident-title.ts';
 import type { Incident } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
@@ -26,7 +27,7 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
   const paths = pagePaths(display);
   const name = useClusterName()(cluster);
   const isOpen = endedAtMs === null;
-  const title = incident.pastTitle ?? incident.title;
+  const title = incidentTitle(incident);
   usePageTitle(`${isOpen ? 'Open' : 'Resolved'}: ${title}`, name);
   const members = incident.problems.flatMap((each) =>
     each.endedAtMs === null ? (each.subject.member ?? []) : [],
@@ -88,13 +89,15 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
           )}
           , <span className="font-medium whitespace-nowrap text-ink">{formatSpan(incident, nowMs)}</span>
         </p>
-        <p className="min-w-0">
-          {acknowledgment === null ? (
-            'Not acknowledged'
-          ) : (
-            <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
-          )}
-        </p>
+        {isOpen && (
+          <p className="min-w-0">
+            {acknowledgment === null ? (
+              'Not acknowledged'
+            ) : (
+              <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
+            )}
+          </p>
+        )}
       </div>
       {isOpen && silenced.length > 0 && <SilenceNote cluster={cluster} member={null} others={silenced} />}
     </header>

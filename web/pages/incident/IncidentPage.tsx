@@ -7,17 +7,14 @@ import { useNow } from '../../api/live-context.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { Prose } from '../../ui/Prose.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import { useAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { NotesPanel } from '../timeline/notes/NotesPanel.tsx';
-import { ActionsPanel, HistoryPanel, NotificationsPanel } from './ActivityPanels.tsx';
-import { ImpactPanel } from './ImpactPanel.tsx';
+import { Evidence } from './Evidence.tsx';
+import { ImpactChart } from './ImpactChart.tsx';
 import { IncidentHeader } from './IncidentHeader.tsx';
 import { IncidentSteps } from './IncidentSteps.tsx';
-import { IncidentTimeline } from './IncidentTimeline.tsx';
+import { IncidentLog } from './IncidentLog.tsx';
 import { OpeningPanel } from './OpeningPanel.tsx';
-import { ProblemsPanel } from './ProblemsPanel.tsx';
-import { rangeOf, withMargin } from './incident-range.ts';
+import { rangeOf } from './incident-range.ts';
 import { useReview } from './useReview.ts';
 
 /** The review of one incident. It updates while the incident is open. */
@@ -65,9 +62,7 @@ type IncidentReviewProps = { incident: IncidentResponse; staleSinceMs: number | 
 
 function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
   const nowMs = useNow('live');
-  const at = useAt();
   const review = useReview(incident, nowMs);
-  const range = rangeOf(incident, nowMs);
   const isOpen = incident.endedAtMs === null;
   const isStale = staleSinceMs !== null && isOpen;
   // The duration of an open problem is known only up to the last update.
@@ -75,7 +70,7 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
   return (
     <main
       data-stale={isStale || undefined}
-      className="mx-auto flex w-full max-w-[96rem] flex-col gap-4 px-3 py-4 md:px-6 md:py-5"
+      className="mx-auto flex w-full max-w-[80rem] flex-col gap-4 px-3 py-4 md:px-6 md:py-5"
     >
       <IncidentHeader incident={incident} nowMs={seenMs} />
       {isStale && (
@@ -83,30 +78,18 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
           Stale data: last update <Timestamp atMs={staleSinceMs} nowMs={nowMs} />. Retrying automatically.
         </p>
       )}
-      {!isOpen && <OpeningPanel review={review} />}
-      <div className="flex flex-col gap-4 xl:flex-row">
-        {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
-        <div className="grid min-w-0 flex-1 grid-cols-1 gap-4 md:grid-cols-2 xl:not-first:grid-cols-1">
-          <ProblemsPanel incident={incident} nowMs={seenMs} />
-          <ImpactPanel cluster={incident.cluster} review={review} />
-        </div>
-      </div>
-      <IncidentTimeline incident={incident} />
-      {isOpen && <OpeningPanel review={review} />}
-      <div className="grid grid-cols-1 items-start gap-4 md:grid-cols-2">
-        <div className="flex min-w-0 flex-col gap-4">
-          <HistoryPanel history={incident.history} nowMs={nowMs} />
-          <ActionsPanel review={review} nowMs={nowMs} />
-          <NotesPanel
-            cluster={incident.cluster}
-            bounds={withMargin(range, nowMs)}
-            selection={range}
-            selectedMs={at === 'live' ? null : at}
-            nowMs={nowMs}
-          />
-        </div>
-        <NotificationsPanel deliveries={incident.deliveries} nowMs={nowMs} />
-      </div>
+      <OpeningPanel review={review} />
+      {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
+      {review.data !== undefined && (
+        <ImpactChart
+          cluster={incident.cluster}
+          review={review.data}
+          range={rangeOf(incident, review.data.toMs)}
+          nowMs={nowMs}
+        />
+      )}
+      <IncidentLog incident={incident} review={review} nowMs={nowMs} />
+      <Evidence incident={incident} summary={review.data?.summary ?? []} nowMs={seenMs} />
     </main>
   );
 }

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { useFollow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
 import { useDashboard } from '../../components/useDashboard.ts';
 import { RecoverySteps } from '../overview/RecoverySteps.tsx';
@@ -10,6 +11,7 @@ export function IncidentSteps({ cluster }: { cluster: string }) {
 }
 
 function LiveSteps({ cluster }: { cluster: string }) {
+  useFollow(cluster);
   const { view, verdict, nowMs } = useDashboard(cluster, 'live');
   return verdict.level !== 'ok' && <RecoverySteps snapshot={view.snapshot} verdict={verdict} nowMs={nowMs} />;
 }

@@ -3,6 +3,7 @@ import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { Severity } from '~wire/incident.ts';
 import { useReadClock } from '../../api/live-context.tsx';
+import { TextFilter } from '../../components/TextFilter.tsx';
 import { formatDateTimeValue, parseDateTimeValue } from '../../lib/date-time-value.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -32,6 +33,14 @@ export function IncidentFilters({ filter, clusters, onChange }: IncidentFiltersP
   };
   return (
     <div role="search" aria-label="Incident filters" className="flex flex-wrap items-start gap-x-3 gap-y-2">
+      <div className="flex w-full sm:mt-[1.375rem] sm:w-52">
+        <TextFilter
+          label="Member or instance"
+          placeholder="Member or instance"
+          text={filter.q ?? ''}
+          onChange={(text) => change({ q: text || null })}
+        />
+      </div>
       <Field label="Cluster" className="max-w-56">
         {(props) => (
           <Select

@@ -1,7 +1,8 @@
 import { Link } from 'react-router';
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
-import type { IncidentSummary } from '~wire/incident.ts';
+import { incidentTitle } from '~domain/summary/incident-title.ts';
+import type { ListedIncident } from '~wire/incident.ts';
 import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.tsx';
 import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';
 import { SeverityBadge } from '../../components/incidents/SeverityBadge.tsx';
@@ -12,12 +13,12 @@ import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 
-type IncidentRowProps = { incident: IncidentSummary; stale: boolean; asOfMs: number; nowMs: number };
+type IncidentRowProps = { incident: ListedIncident; stale: boolean; asOfMs: number; nowMs: number };
 
 export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps) {
   const paths = usePaths();
   const nameOf = useClusterName();
-  const { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
+  const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
   const isOpen = endedAtMs === null;
   const state = isOpen ? (stale ? 'open for at least' : 'open for') : 'resolved after';
   return (
@@ -28,8 +29,9 @@ export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps
           to={paths.incident(id)}
           className="w-fit font-medium wrap-anywhere underline-offset-3 hover:text-accent hover:underline"
         >
-          <UntrustedText text={nameOf(cluster)} />: <UntrustedText text={title} />
+          <UntrustedText text={nameOf(cluster)} />: <UntrustedText text={incidentTitle(incident)} />
         </Link>
+        <UntrustedText text={incident.impact ?? null} className="wrap-anywhere" />
         <p className="text-sm text-soft">
           Started <Timestamp atMs={startedAtMs} nowMs={nowMs} />, {state}{' '}
           {formatSpan(incident, asOfMs, formatDuration)}

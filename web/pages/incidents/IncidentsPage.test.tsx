@@ -60,7 +60,7 @@ function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
   Object.assign(session, { role, connection });
   const client = new QueryClient();
   client.setQueryData(alertsQuery().queryKey, { alerts: [], channels, silences });
-  const all = { cluster: null, severity: null, fromMs: null, toMs: null };
+  const all = { q: null, cluster: null, severity: null, fromMs: null, toMs: null };
   client.setQueryData(incidentsQuery({ ...all, state: 'open' }).queryKey, {
     pages: [{ items: open, next }],
     pageParams: [null],

@@ -3,6 +3,7 @@ import { formatPreciseDuration } from '../../../domain/text/duration.ts';
 import { type IncidentSpan, formatSpan } from '../../../domain/summary/incident-span.ts';
 import { clauseOf, predicateOf } from '../../../domain/problems/describe.ts';
 import { type Predicate, type Tense, is, was } from '../../../domain/problems/kind.ts';
+import { OUTCOMES } from '../../../domain/problems/outcomes.ts';
 import { nameList } from '../../../domain/problems/phrases.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { ProblemSubject } from '../../../wire/incident.ts';
@@ -14,15 +15,6 @@ import type { EndedProblem } from './tracking.ts';
 /** Channels limit the size of a message, so lists end with a count. */
 const MAX_GROUPS = 4;
 const MAX_NAMES = 6;
-
-const OUTCOMES: Readonly<Record<NonNullable<TrackedProblem['outcome']>, Predicate>> = {
-  removed: is('no longer part of the cluster'),
-  maintenance: is('now down for maintenance'),
-  unmonitored: is('no longer monitored'),
-  dismissed: is('no longer expected to run'),
-  stopped: was('stopped on request'),
-  superseded: is('now covered by another problem'),
-};
 
 /** Text from a cluster or a user may contain line breaks and invisible characters. */
 export const sentences = (...parts: string[]): string =>

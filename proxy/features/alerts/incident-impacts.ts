@@ -1,0 +1,64 @@
+/** Reads what incidents affected from the history, so that incidents of older versions have an impact too. */
+import type { Clusters } from '../../cluster/clusters.ts';
+import { problemsWithin } from '../../domain/problems/interval.ts';
+import { episodeOfIncident } from '../../domain/summary/episodes.ts';
+import type { IncidentImpact } from '../../domain/summary/incident-impact.ts';
+import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { distinctInstances, readMemberImpact, readProblemImpact } from '../../history/read/impact.ts';
+import { catchStoreErrors, unwrap } from '../../history/read/store-reads.ts';
+import type { StoreResult } from '../../history/store.ts';
+import type { IncidentSummary } from '../../wire/incident.ts';
+import type { IncidentQueries } from './incident-queries.ts';
+
+export type ImpactReader = (incident: IncidentSummary) => StoreResult<IncidentImpact>;
+
+type Deps = { incidents: IncidentQueries; clusters: Clusters; now(): number };
+
+/** History is written in batches, and a reboot is detected only after the member's return. */
+const SETTLE_MS = 2 * MINUTE_MS;
+const UNSETTLED_TTL_MS = 4 * SECOND_MS;
+const MAX_CACHED = 10_000;
+
+async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise<IncidentImpact> {
+  const incident = await unwrap(deps.incidents.get(id));
+  const history = deps.clusters.get(cluster)?.history;
+  if (incident === null || history === undefined) return { members: [], instances: [] };
+  const nowMs = deps.now();
+  const [fromMs, toMs] = [incident.startedAtMs, Math.min(nowMs, (incident.endedAtMs ?? nowMs) + SETTLE_MS)];
+  const records = problemsWithin((await unwrap(history.trails(fromMs, toMs, nowMs))) ?? {}, fromMs, toMs);
+  const problems = episodeOfIncident(incident, records, nowMs)[0]?.problems ?? [];
+  const outages = await readMemberImpact(
+    { instances: history.instances.bind(history) },
+    problems,
+    records,
+    nowMs,
+  );
+  const subjects = [...incident.problems.map(({ subject }) => subject), ...outages];
+  return {
+    members: [...new Set(subjects.flatMap(({ member }) => member ?? []))],
+    instances: distinctInstances([
+      ...outages.flatMap(({ instances }) => instances),
+      ...(await readProblemImpact(history, problems)),
+    ]),
+  };
+}
+
+/** Results are cached, because lists are polled and a search can read every incident. */
+export function createImpactReader(deps: Deps): ImpactReader {
+  const cache = new Map<string, { read: StoreResult<IncidentImpact>; untilMs: number }>();
+  return async (incident) => {
+    const { id, endedAtMs } = incident;
+    const nowMs = deps.now();
+    const cached = cache.get(id);
+    if (cached !== undefined && nowMs < cached.untilMs) return cached.read;
+    if (cache.size >= MAX_CACHED) cache.clear();
+    const entry = {
+      read: catchStoreErrors(() => readImpact(incident, deps)),
+      untilMs: nowMs + UNSETTLED_TTL_MS,
+    };
+    cache.set(id, entry);
+    const result = await entry.read;
+    if (result.ok && endedAtMs !== null && nowMs - endedAtMs > SETTLE_MS) entry.untilMs = Infinity;
+    return result;
+  };
+}

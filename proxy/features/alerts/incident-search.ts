@@ -1,0 +1,55 @@
+/** Lists incidents with their impact, and finds them by the name of a member or an instance. */
+import { affects, describeImpact } from '../../domain/summary/incident-impact.ts';
+import type { StoreResult } from '../../history/store.ts';
+import { ok } from '../../util/result.ts';
+import type { IncidentsResponse } from '../../wire/incident.ts';
+import type { ImpactReader } from './incident-impacts.ts';
+import { type IncidentQueries, type IncidentsQuery, formatCursor } from './incident-queries.ts';
+
+type Deps = { incidents: IncidentQueries; impactOf: ImpactReader };
+
+/** A store that hangs must not hold up the open incidents, which are in memory. */
+const IMPACT_TIMEOUT_MS = 2000;
+const BATCH_SIZE = 200;
+
+/** Omits an impact that cannot be read in time. */
+export async function listWithImpact(
+  { incidents, impactOf }: Deps,
+  query: IncidentsQuery,
+): StoreResult<IncidentsResponse> {
+  const page = await incidents.list(query);
+  if (!page.ok) return page;
+  const timeout = Promise.withResolvers<null>();
+  const timer = setTimeout(timeout.resolve, IMPACT_TIMEOUT_MS, null);
+  for (const item of page.value.items) {
+    const impact = await Promise.race([timeout.promise, impactOf(item)]);
+    if (impact?.ok !== true) break;
+    item.impact = describeImpact(item, impact.value, '');
+  }
+  clearTimeout(timer);
+  return page;
+}
+
+/** Fails if an impact cannot be read, because the result could then lack a match. */
+export async function searchIncidents(
+  { incidents, impactOf }: Deps,
+  query: IncidentsQuery,
+  text: string,
+): StoreResult<IncidentsResponse> {
+  const items: IncidentsResponse['items'] = [];
+  let { cursor } = query;
+  do {
+    const page = await incidents.list({ ...query, cursor, limit: BATCH_SIZE });
+    if (!page.ok) return page;
+    for (const item of page.value.items) {
+      const impact = await impactOf(item);
+      if (!impact.ok) return impact;
+      if (!affects(impact.value, text)) continue;
+      const last = items[query.limit - 1];
+      if (last !== undefined) return ok({ items, next: formatCursor(last) });
+      items.push({ ...item, impact: describeImpact(item, impact.value, text) });
+    }
+    cursor = page.value.next ?? undefined;
+  } while (cursor !== undefined);
+  return ok({ items, next: null });
+}

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { problemInterval } from '../../domain/testing/problem-intervals.ts';
+import { transitionsOf } from './transitions.ts';
+
+const OUTAGE = problemInterval('offline', 'node-2', 0, 9000);
+
+it('merges simultaneous transitions and sorts them by time', () => {
+  const transitions = transitionsOf([OUTAGE, problemInterval('offline', 'node-3', 10, 5000)], []);
+  expect(transitions.map(({ text }) => text)).toEqual([
+    'node-2 and node-3 are offline',
+    'node-3 is back',
+    'node-2 is back',
+  ]);
+});
+
+it('links a start to the time of its detection', () => {
+  expect(transitionsOf([OUTAGE], [{ ...OUTAGE, seenAtMs: 3000 }])[0]).toMatchObject({
+    atMs: 0,
+    visibleAtMs: 3000,
+  });
+});
+
+it('does not present a removal as a recovery', () => {
+  const end = { afterMs: 1000, atMs: 9000, outcome: 'removed' } as const;
+  expect(transitionsOf([{ ...OUTAGE, end }], [])[1]).toMatchObject({ level: null, witnessed: false });
+});
