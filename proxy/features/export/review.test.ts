@@ -182,6 +182,13 @@ describe('the review of an incident', () => {
     );
   });
 
+  it('counts a frozen instance as affected before its outcome is known', async () => {
+    await start({
+      reader: { instances: listing((member) => [instance(`on-${member}`, member, { status: 'Frozen' })]) },
+    });
+    expect((await review()).instances.map(({ name }) => name)).toEqual(['on-node-2', 'on-node-3']);
+  });
+
   it('names the instances that depend on an unavailable pool', async () => {
     const pool: Problem = {
       ...down('node-2', 0, 150),

@@ -1,5 +1,6 @@
 /** Finds the instances that an outage or an incident affected. */
 import { instanceKey } from '../../domain/instances/instance-events.ts';
+import { isRunningStatus } from '../../domain/instances/instance-expectation.ts';
 import { DETECTION_MS } from '../../domain/members/reboot.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import { type UnreachableCause, diagnoseUnreachable } from '../../domain/members/unreachable.ts';
@@ -161,9 +162,9 @@ async function readInstances(
     const { project, name } = instance;
     // The list at the start can predate the stops of a clean shutdown, so prefer a later last known state.
     const status = during.get(key)?.lastKnown?.status ?? lastStatus(instance);
-    if (status === 'Running')
+    if (isRunningStatus(status))
       return [{ project, name, member, effect: isDaemonOnly ? 'probably-running' : 'unknown' }];
-    const wasRunning = instance.status === 'Running' || earlier.get(key)?.status === 'Running';
+    const wasRunning = isRunningStatus(instance.status) || isRunningStatus(earlier.get(key)?.status ?? '');
     return status === 'Stopped' && wasRunning ? [{ project, name, member, effect: 'stopped' }] : [];
   });
 }
