@@ -17,6 +17,6 @@ const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, 
   removed: 'Lost when its member was removed',
 };
 
-/** Describes how an instance was affected, for the report and the incident page. */
+/** Describes how an instance was affected, for the report. */
 export const effectLabel = ({ effect, outcome }: AffectedInstance): string =>
   outcome === undefined ? EFFECT_LABELS[effect] : OUTCOME_LABELS[outcome];

@@ -11,6 +11,7 @@ import { ok } from '../../util/result.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
 import { AlertingHarness, STORE_DOWN } from '../../testing/alerting-harness.ts';
 import { makeApp } from '../../testing/app.ts';
+import { makeHistory } from '../../testing/history.ts';
 import { AlertsResponse } from '../../wire/alerts.ts';
 import { IncidentResponse, IncidentsResponse } from '../../wire/incident.ts';
 
@@ -71,7 +72,10 @@ async function start(pastCount = 4) {
   const audited: string[] = [];
   let viewer: Viewer = { ...OPEN_VIEWER, name: 'ana' };
   const lab = snapshotOf();
+  const history = await makeHistory();
+  onTestFinished(() => history.store.close());
   const app = await makeApp({
+    history,
     snapshots: [test.cluster.snapshot(), { ...lab, cluster: { ...lab.cluster, key: 'lab' } }],
     partsOf() {
       const members = createMemberDetails();

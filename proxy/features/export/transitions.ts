@@ -1,6 +1,6 @@
 /** Describes the start and the end of each problem, for the log of a review. */
 import { clauseOf, predicateOf } from '../../domain/problems/describe.ts';
-import { isRetrospective, overlaps, endOf } from '../../domain/problems/interval.ts';
+import { endOf, isMemberOutage, isRetrospective, overlaps } from '../../domain/problems/interval.ts';
 import type { Predicate } from '../../domain/problems/kind.ts';
 import { OUTCOMES } from '../../domain/problems/outcomes.ts';
 import { SECOND_MS } from '../../domain/time.ts';
@@ -33,6 +33,9 @@ function edgesOf(problem: ProblemRecord, seenAtMs: number): Edge[] {
   return edges;
 }
 
+/** A member's transition precedes the simultaneous ones that it causes. */
+const rankOf = ({ problem }: Edge): number => (isMemberOutage(problem) ? 0 : 1);
+
 /** Subjects with the same transition in the same second share an entry. `records` have the detection times. */
 export function transitionsOf(
   problems: readonly ProblemRecord[],
@@ -44,7 +47,7 @@ export function transitionsOf(
     return edgesOf(problem, (record ?? problem).seenAtMs);
   });
   const groups = Map.groupBy(
-    edges.toSorted((a, b) => a.atMs - b.atMs),
+    edges.toSorted((a, b) => a.atMs - b.atMs || rankOf(a) - rankOf(b)),
     ({ atMs, witnessed, problem, predicate }) =>
       [Math.floor(atMs / SECOND_MS), witnessed, problem.code, predicate[0]].join(' '),
   );

@@ -18,7 +18,7 @@ import { withMargin } from './incident-range.ts';
 const BARS: Readonly<Record<ReviewBar['state'], { label: string; look: string }>> = {
   down: { label: 'Down', look: 'z-2 h-3 bg-offline-mark' },
   degraded: { label: 'Degraded', look: 'z-1 h-1.5 bg-attention-mark' },
-  unknown: { label: 'Not observed', look: 'h-3 border border-dashed border-unknown-mark bg-sunken' },
+  unknown: { label: 'Unknown', look: 'h-3 border border-dashed border-unknown-mark bg-sunken' },
 };
 const COLUMNS = 'grid items-center gap-x-4 md:grid-cols-[12rem_minmax(0,1fr)_13rem]';
 const MAX_LANES = 12;
@@ -54,7 +54,7 @@ export function ImpactChart({ cluster, review: { lanes }, range, nowMs }: Impact
   );
   return (
     <Panel title="Impact" tools={tools}>
-      <div aria-hidden="true" className={`${COLUMNS} -mb-2 overflow-hidden px-5 pt-2 text-xs text-faint`}>
+      <div aria-hidden="true" className={`${COLUMNS} -mb-2 px-5 pt-2 text-xs text-faint`}>
         <div className="relative h-4 md:col-start-2">
           {ticks.map(({ atMs, midnight }) => (
             <span
