@@ -55,7 +55,7 @@ test.describe('quicker', () => {
 
     await expect(board.page).toHaveTitle('✕ Critical · prod · Rollcall');
     await expect(board.title).toContainText('Quorum is lost: 1 of 3 voters reachable, 2 needed.');
-    const help = board.page.getByRole('region', { name: 'What to do' });
+    const help = board.problems;
     await expect(help.getByRole('listitem').first()).toContainText('2 of 3 voters');
     // Recovery is harmful unless the members are permanently lost, so the page only links to the
     // documentation.

@@ -75,30 +75,25 @@ test.describe('with a certificate that is told of operations', () => {
         'Help',
       ],
     ];
-    const totals = [/Rollcall’s certificate: /, /What if a member fails\?/];
+    const totals = [/Rollcall’s certificate: /];
     const arrangements = [/Table/, /Failure domains/, /Groups/];
-    const tools = [
-      /Filter members/,
-      /Evacuated 1/,
-      /Offline 1/,
-      /Online 1/,
-      /Unreachable 1/,
-      ...arrangements,
-      /Columns/,
-    ];
+    const tools = [/Filter members/, /Evacuated 1/, /Online 1/, /Unreachable 1/, ...arrangements, /Columns/];
     const numbers = [/Load/, /Memory/, /Storage/, /Instances/, /Uptime/];
     const heads = [/Name/, /Status/, /Reachable/, /Database/, ...numbers, /Version/];
     const rows = ['node-3', 'node-2', 'node-1'];
     const lists = ['Timeline', /"All"/, /"Changes"/, /"Events"/, /Activity, newest first/, /node-/];
-    const below = [...tools, ...heads, ...rows, ...totals, ...lists];
+    const below = [...tools, ...heads, ...rows, ...totals];
     const stops = await tabThrough(page);
     expectStops(stops.slice(0, header.length), header);
     // The number of links in the verdict and the activity list varies with member state and events.
     const first = stops.findIndex((stop) => stop.includes('Filter members'));
     const named = stops.slice(header.length, first);
     expect(named).toEqual(expect.arrayContaining([expect.stringContaining('link "node-3"')]));
-    expect(named.filter((stop) => !/^link|Copy command|Show details/.test(stop))).toEqual([]);
+    expect(named.filter((stop) => !/^link|Copy command|Start the daemon|more notice/.test(stop))).toEqual([]);
     expectStops(stops.slice(first, first + below.length), below);
+    // The links to the instances come in between.
+    const activity = stops.findLastIndex((stop) => stop.includes('"Timeline"'));
+    expectStops(stops.slice(activity, activity + lists.length), lists);
     expect(stops).toContainEqual(expect.stringContaining('group "Operations"'));
     clock.go();
     await evacuated;

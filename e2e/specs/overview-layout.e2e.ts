@@ -1,9 +1,7 @@
 import type { Locator } from '@playwright/test';
-import { type Board, expect, expectAccessible, test } from '../fixtures.ts';
+import { expect, expectAccessible, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 7, speed: 10 } }, certificate: 'admin' });
-
-const stepsOf = ({ page }: Board): Locator => page.getByRole('region', { name: 'What to do' });
 
 async function expectInView(...parts: Locator[]): Promise<void> {
   // Fractional heights can put a fraction of a pixel outside a scroll container.
@@ -34,14 +32,10 @@ test('fits the verdict, the next step, 7 members and the latest activity in 1440
 
   await sim.control.kill('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
-  await expect(
-    stepsOf(board)
-      .getByRole('button', { name: /^Copy command/ })
-      .first(),
-  ).toBeVisible();
+  await expect(board.problems.getByRole('button', { name: /^Copy command/ }).first()).toBeVisible();
   await expect(board.cell('node-3', 'Uptime')).toHaveText('–');
   await expect(board.row('node-3')).toContainText('Metrics read at');
-  await expectInView(board.verdict, stepsOf(board), ...(await board.rows.all()), board.totals, latest);
+  await expectInView(board.verdict, board.problems, ...(await board.rows.all()), board.totals, latest);
   expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(900);
   await expect(board.activity).toHaveAttribute('data-more');
   await expect.poll(() => cutDepth(board.activity)).toBeLessThan(1);
@@ -72,11 +66,11 @@ test('shows the first members on the first screen of a phone', async ({ board, p
 
   await sim.control.kill('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
-  await expectInView(stepsOf(board).getByRole('listitem').first());
+  await expectInView(board.problems.getByRole('listitem').first());
   await expectMembersInView();
 
-  await stepsOf(board).getByRole('button', { name: 'Show details' }).click();
-  await expect(stepsOf(board).getByText('sudo systemctl start lxd')).toBeVisible();
+  expect((await board.row('node-3').boundingBox())?.height, 'two lines').toBeLessThan(64);
+  await expect(board.problems.getByText('sudo systemctl start lxd')).toBeVisible();
   await expectAccessible(page, 'next steps on a phone');
 
   await expect(board.statusFilter).toBeHidden();

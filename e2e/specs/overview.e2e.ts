@@ -16,6 +16,7 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
   );
   await expect(board.verdict).toContainText('Quorum holds, 3 of 3 voters');
   await expect(board.verdict).toContainText('3 of 3 voters up: can lose 1');
+  await expect(board.verdict).toContainText(/Last incident\s*None recorded/);
   await expect(board.header).toContainText(/live · \d s ago/);
 
   await expect(page.getByText('The cluster survives the loss of any one member.')).toBeVisible();
@@ -85,8 +86,9 @@ test.describe('the numbers', () => {
 
     await expect(board.statusFilter).toContainText(/Online\s*5/);
     await expect(board.totals).toContainText(/Load\s*\d+\.\d\d on \d+ threads/);
-    await expect(board.totals).toContainText(/Memory\s*\d+%\s*of \d+\sGiB/);
-    await expect(board.totals).toContainText(/Fullest pool\s*83%\s*local on node-2/);
+    await expect(board.totals).toContainText(/Memory\s*[\d.]+\sGiB free of \d+\sGiB/);
+    const named = board.page.getByRole('region', { name: 'Instances' }).getByRole('definition').nth(1);
+    await expect(named.getByRole('link')).toHaveCount(total);
     await expect(board.totals).toContainText(/Running instances\s*\d+\s*of \d+/);
 
     await board.columnHeader('Storage').click();
@@ -107,7 +109,7 @@ test.describe('the numbers', () => {
     { tag: '@slow' },
     async ({ board, sim }) => {
       await board.open();
-      await expect(board.reasons).toContainText('Memory is 94% used on node-3.');
+      await expect(board.problems).toContainText('Memory is 94% used on node-3.');
       await expect(board.page).toHaveTitle(/OK/);
       await expect(board.cell('node-3', 'Memory')).toContainText('nearly full');
       await sim.control.fillPool('node-3', 'local', 0.96);

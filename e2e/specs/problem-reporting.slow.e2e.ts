@@ -23,9 +23,9 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
   await board.open();
   await expect(board.row('node-3')).toContainText(/\d of \d/);
   await sim.control.kill('node-3');
-  const help = page.getByRole('region', { name: 'What to do' });
+  const help = board.problems;
   await expect(help).toContainText('probably still running');
-  await expect(help).toContainText('Last known state');
+  await expect(help).toContainText(/Affects \S+/);
   await expect(board.row('node-3')).toContainText(/\d unknown/);
   await expect.poll(() => chat.messages.join()).toContain('probably still running');
 
@@ -33,7 +33,7 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
   await sim.control.start('node-3');
   await expect(board.title).toContainText('Storage pool local is unavailable on node-3');
   await expect(help).toContainText('storage show --target node-3 local');
-  await expect(help).toContainText('Used by');
+  await expect(help).toContainText(/Affects \S+/);
   await expect.poll(() => chat.messages.join()).toContain('Storage pool local is unavailable on node-3');
   await expectAccessible(page, 'unavailable pool');
   await expectNoSidewaysScroll(page, 'unavailable pool');
@@ -61,9 +61,7 @@ test('reports a watched instance that stops without a request', async ({ board, 
     'href',
     new RegExp(`/instances/${project}/${name}`),
   );
-  await expect(page.getByRole('region', { name: 'What to do' })).toContainText(
-    `start --project ${project} ${name}`,
-  );
+  await expect(board.problems).toContainText(`start --project ${project} ${name}`);
   await expect.poll(() => chat.messages.join()).toMatch(new RegExp(`${name} .*without a request`));
   const report = await (await page.request.get(EXPORT)).text();
   expect(report).toMatch(new RegExp(`${name} was stopped on node-\\d`));

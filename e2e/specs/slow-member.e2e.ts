@@ -22,7 +22,7 @@ test(
       .toBe(false);
     await sim.control.slow('node-3', SLOW_MS);
     await expect(board.cell('node-3', 'Reachable')).toHaveText(/^1\.\d susually [\d.]+ ms$/);
-    await expect(board.verdict).toContainText(/node-3 is slow to respond: .* usually [\d.]+ m?s\./);
+    await expect(board.problems).toContainText(/node-3 is slow to respond: .* usually [\d.]+ m?s\./);
     await expect(board.names.first()).toHaveText('node-3');
 
     await page.goto('/clusters/prod/timeline?range=15m&as=table');

@@ -26,7 +26,7 @@ test('a member that LXD blocks asks for attention, and one in maintenance does n
   await expect(board.probeCell('node-3')).toContainText('connection refused');
   await expect(board.statusCell('node-3')).toContainText('Evacuated');
   await expect(board.title).toHaveText(/^node-3 is down for maintenance\. Evacuated .* ago\.$/);
-  await expect(board.page.getByRole('region', { name: 'What to do' })).toHaveCount(0);
+  await expect(board.problems.getByRole('button', { name: /^Copy command/ })).toHaveCount(0);
   await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
 });
 

@@ -11,7 +11,6 @@ const render = (code: ReasonCode, text: string): string =>
       <Reasons
         reasons={[{ code, text, level: 'notice', members: ['node-7'], sinceMs: NOW_MS - MINUTE }]}
         nowMs={NOW_MS}
-        className=""
       />
     </MemoryRouter>,
   );

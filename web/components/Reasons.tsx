@@ -4,22 +4,16 @@ import { SinceWhen } from './Timestamp.tsx';
 import { Sentence } from './Sentence.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
-type ReasonsProps = {
-  reasons: readonly Reason[];
-  nowMs: number;
-  /** Set on a member's own page, where the text is shown in full and the name is not linked. */
-  ofMember?: boolean;
-  className: string;
-};
+type ReasonsProps = { reasons: readonly Reason[]; nowMs: number };
 
 const statesItsTime = ({ code, subjects }: Reason): boolean =>
   code === 'instance-stopped' || (code === 'instance-restart-loop' && subjects?.length === 1);
 
-/** Lists the reasons for a health verdict. Informational reasons are shown in a muted color. */
-export function Reasons({ reasons, nowMs, ofMember = false, className }: ReasonsProps) {
+/** Lists the reasons for a member's verdict. Informational reasons are shown in a muted color. */
+export function Reasons({ reasons, nowMs }: ReasonsProps) {
   if (reasons.length === 0) return null;
   return (
-    <ul aria-label="Reasons" className={`flex min-w-0 flex-col ${className}`}>
+    <ul aria-label="Reasons" className="flex min-w-0 flex-col gap-1">
       {reasons.map((reason, index) => (
         <li
           // The text cannot be the key: it contains a duration, so a link inside it would lose focus every
@@ -35,13 +29,8 @@ export function Reasons({ reasons, nowMs, ofMember = false, className }: Reasons
           ) : (
             <StatusShape shape={LEVEL_STYLES[reason.level].shape} className="mt-[3px] size-3.5" />
           )}
-          <p className={`min-w-0 ${ofMember ? '' : 'line-clamp-3'}`}>
-            <Sentence
-              text={reason.text}
-              members={reason.members}
-              subjects={reason.subjects}
-              unlinked={ofMember}
-            />
+          <p className="min-w-0">
+            <Sentence text={reason.text} members={reason.members} subjects={reason.subjects} unlinked />
             {!statesItsTime(reason) && (
               <>
                 {' '}

@@ -10,14 +10,16 @@ type SentenceProps = {
   subjects?: readonly ReasonSubject[] | undefined;
   /** Renders member names without links, for the member's own page. */
   unlinked?: boolean;
+  /** For pages whose URL names no cluster. */
+  cluster?: string;
 };
 
 const PUNCTUATION = /^[.,:;)]+/;
 
 /** A status sentence in which member and instance names link to their pages. */
-export function Sentence({ text, members, subjects = [], unlinked = false }: SentenceProps) {
+export function Sentence({ text, members, subjects = [], unlinked = false, cluster: given }: SentenceProps) {
   const paths = usePaths();
-  const { cluster = '' } = useParams();
+  const { cluster = given ?? '' } = useParams();
   const links = new Map<string, string | null>();
   for (const { kind, project = 'default', name } of subjects) {
     if (kind !== 'instance' || !text.includes(name)) continue;

@@ -29,7 +29,10 @@ function lastObservedSentence({ first, problems }: ProblemGroup): string {
   return `${clauseOf(problems, predicateOf(first, 'past'))} when last observed.`;
 }
 
-function toReason(problems: readonly Detected[], situation: Situation): Reason[] {
+/** A reason with the problems that it describes. */
+export type ReasonGroup = ProblemGroup & { reason: Reason };
+
+function toReason(problems: readonly Detected[], situation: Situation): ReasonGroup[] {
   const [first] = problems;
   if (first === undefined) return [];
   const { code, level, awaitsEvidence } = first;
@@ -42,27 +45,27 @@ function toReason(problems: readonly Detected[], situation: Situation): Reason[]
     kind === 'cluster' || kind === 'member' || name === null ? [] : { kind, name, ...place },
   );
   const since = earliest(problems.flatMap((problem) => problem.since ?? []));
-  return [
-    {
-      code,
-      level,
-      members: members.map(({ server_name }) => server_name),
-      ...(subjects.length > 0 && { subjects }),
-      text,
-      sinceMs: since?.atMs ?? null,
-      ...(since?.witnessed === false && { witnessed: false }),
-    },
-  ];
+  const reason: Reason = {
+    code,
+    level,
+    members: members.map(({ server_name }) => server_name),
+    ...(subjects.length > 0 && { subjects }),
+    text,
+    sinceMs: since?.atMs ?? null,
+    ...(since?.witnessed === false && { witnessed: false }),
+  };
+  return [{ ...group, reason }];
 }
 
-function render(problems: readonly Detected[], situation: Situation): Reason[] {
+function render(problems: readonly Detected[], situation: Situation): ReasonGroup[] {
   const groups = Map.groupBy(problems, (problem) =>
     JSON.stringify([problem.code, problem.level, KINDS[problem.code].groupBy?.(problem)]),
   );
   return [...groups.values()]
     .flatMap((group) => toReason(group, situation))
     .toSorted(
-      (a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level] || CODES.indexOf(a.code) - CODES.indexOf(b.code),
+      ({ reason: a }, { reason: b }) =>
+        LEVEL_RANK[b.level] - LEVEL_RANK[a.level] || CODES.indexOf(a.code) - CODES.indexOf(b.code),
     );
 }
 
@@ -70,14 +73,17 @@ function render(problems: readonly Detected[], situation: Situation): Reason[] {
  * Returns the reasons, worst first. A fault that awaits evidence of its recovery is listed only if the verdict
  * would otherwise be OK, because any other fault is more useful and usually explains the lack of evidence.
  */
-export function reasonsOf(problems: readonly Detected[], situation: Situation): Reason[] {
+export function reasonGroups(problems: readonly Detected[], situation: Situation): ReasonGroup[] {
   const reasons = render(
     problems.filter(({ awaitsEvidence }) => !awaitsEvidence),
     situation,
   );
-  if (reasons.some(({ level }) => level !== 'notice')) return reasons;
+  if (reasons.some(({ reason }) => reason.level !== 'notice')) return reasons;
   const unconfirmed = problems
     .filter(({ awaitsEvidence, level, planned }) => awaitsEvidence && level !== 'notice' && !planned)
     .map((problem): Detected => ({ ...atWorst(problem), level: 'degraded' }));
   return [...render(unconfirmed, situation), ...reasons];
 }
+
+export const reasonsOf = (problems: readonly Detected[], situation: Situation): Reason[] =>
+  reasonGroups(problems, situation).map(({ reason }) => reason);

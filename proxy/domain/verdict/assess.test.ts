@@ -39,6 +39,17 @@ describe('the level and the sentence', () => {
       '1 of 3 members is online and reachable; node-2 and node-3 are in maintenance.',
     ],
     [
+      'all evacuated',
+      {
+        members: [
+          evacuated('node-1', MINUTE, { roles: one.roles }),
+          evacuated('node-2'),
+          evacuated('node-3'),
+        ],
+      },
+      'All 3 members are in maintenance and reachable.',
+    ],
+    [
       'one not probed yet',
       { members: [one, two, three, spare('node-4', { probe: notProbed() })] },
       'All 4 members are online; node-4 has not been probed yet.',

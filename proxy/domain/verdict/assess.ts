@@ -68,7 +68,8 @@ function healthySentence(situation: Situation): string {
   const clauses = isStandalone(situation.snapshot)
     ? ['The server is online and reachable']
     : [onlineClause(count, count - evacuated.length, pending.length > 0)];
-  if (evacuated.length > 0) clauses.push(`${namesWithBe(evacuated)} in maintenance`);
+  if (evacuated.length > 0 && evacuated.length < count)
+    clauses.push(`${namesWithBe(evacuated)} in maintenance`);
   const returning = awaitingVote(situation);
   if (returning.length > 0) clauses.push(`${namesWithBe(returning)} waiting for a database vote`);
   if (unprobed.length > 0) clauses.push(`${namesWithHave(unprobed)} not been probed yet`);
@@ -86,9 +87,10 @@ function cannotSeeInstances({ snapshot, nowMs }: Situation): boolean {
 }
 
 function onlineClause(members: number, online: number, somePending: boolean): string {
-  const is = online === 1 ? 'is' : 'are';
-  const state = somePending ? `${is} online` : `${is} online and reachable`;
-  if (online < members) return `${online} of ${members} members ${state}`;
-  if (members === 1) return `The only member ${state}`;
-  return `${members === 2 ? 'Both' : `All ${members}`} members ${state}`;
+  const status = online === 0 ? 'in maintenance' : 'online';
+  const state = somePending ? status : `${status} and reachable`;
+  if (online > 0 && online < members)
+    return `${online} of ${members} members ${online === 1 ? 'is' : 'are'} ${state}`;
+  if (members === 1) return `The only member is ${state}`;
+  return `${members === 2 ? 'Both' : `All ${members}`} members are ${state}`;
 }

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useFollow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { RecoverySteps } from '../overview/RecoverySteps.tsx';
+import { ProblemList } from '../overview/ProblemList.tsx';
 
 /** Shows the overview's next steps for the cluster of an open incident. */
 export function IncidentSteps({ cluster }: { cluster: string }) {
@@ -13,5 +13,5 @@ export function IncidentSteps({ cluster }: { cluster: string }) {
 function LiveSteps({ cluster }: { cluster: string }) {
   useFollow(cluster);
   const { view, verdict, nowMs } = useDashboard(cluster, 'live');
-  return verdict.level !== 'ok' && <RecoverySteps snapshot={view.snapshot} verdict={verdict} nowMs={nowMs} />;
+  return verdict.level !== 'ok' && <ProblemList snapshot={view.snapshot} verdict={verdict} nowMs={nowMs} />;
 }

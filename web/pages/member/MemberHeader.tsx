@@ -60,7 +60,7 @@ export function MemberHeader() {
       <p className="text-lg text-pretty">
         <Sentence text={sentence} members={[member.server_name]} unlinked />
       </p>
-      <Reasons reasons={otherReasons} nowMs={nowMs} ofMember className="gap-1" />
+      <Reasons reasons={otherReasons} nowMs={nowMs} />
       <SilenceNote cluster={cluster} member={member.server_name} />
     </SubjectHeader>
   );

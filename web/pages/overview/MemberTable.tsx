@@ -61,7 +61,8 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
 }
 
 const nameOf = ({ member }: MemberRow): string => member.server_name;
-const rowClassOf = ({ changed }: MemberRow): string => (changed ? 'compact-row just-changed' : 'compact-row');
+const rowClassOf = ({ changed, unreachable }: MemberRow): string =>
+  `compact-row ${changed ? 'just-changed' : ''} ${unreachable ? 'down-row' : ''}`;
 
 /** Assumes the default font size. An accurate estimate avoids a second measurement. */
 const estimateHeightPx = (row: MemberRow, stacked: boolean): number =>
@@ -78,7 +79,11 @@ function renderExtraCells(
   return (
     <>
       {(lines.length > 0 || readAtMs !== null) && (
-        <td role="cell" colSpan={columns} className="evidence text-sm text-soft max-md:order-4">
+        <td
+          role="cell"
+          colSpan={columns}
+          className="evidence text-sm text-soft max-md:order-4 max-md:in-[.down-row]:hidden"
+        >
           {lines.slice(0, -1).map((line) => (
             <UntrustedText key={line} text={line} className="line-clamp-2" />
           ))}

@@ -1,10 +1,13 @@
 import { lazy } from 'react';
 import { useParams } from 'react-router';
+import { isFresh } from '~domain/freshness.ts';
+import { totalInstances } from '~domain/instances/instance.ts';
 import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { ActivityPanel } from './ActivityPanel.tsx';
 import { MembersPanel } from './MembersPanel.tsx';
+import { Outlook } from './Outlook.tsx';
 import { Totals } from './Totals.tsx';
 import { VerdictBand } from './VerdictBand.tsx';
 
@@ -19,7 +22,8 @@ const ChangedCertificate = lazy(async () => ({
   default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,
 }));
 const OpenIncident = lazy(async () => ({ default: (await import('./OpenIncident.tsx')).OpenIncident }));
-const RecoverySteps = lazy(async () => ({ default: (await import('./RecoverySteps.tsx')).RecoverySteps }));
+const ProblemList = lazy(async () => ({ default: (await import('./ProblemList.tsx')).ProblemList }));
+const InstancesPanel = lazy(async () => ({ default: (await import('./InstancesPanel.tsx')).InstancesPanel }));
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const OperationsAndWarnings = lazy(async () => ({
   default: (await import('./OperationsAndWarnings.tsx')).OperationsAndWarnings,
@@ -27,6 +31,9 @@ const OperationsAndWarnings = lazy(async () => ({
 
 /** The first major version of LXD and Incus that can have the features in `ServicesPanel`. */
 const MIN_SERVICES_VERSION = 6;
+
+/** A longer list would be too large to load again after every change. */
+const MAX_NAMED_INSTANCES = 500;
 
 /** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
@@ -36,6 +43,10 @@ export function OverviewPage() {
   useLevelTitle(verdict.level, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
   const hasOperationsOrWarnings = snapshot.operations.length > 0 || snapshot.warnings.length > 0;
+  const instances = snapshot.members
+    .flatMap(({ vitals }) => vitals.instances ?? [])
+    .reduce((sum, counts) => sum + totalInstances(counts), 0);
+  const outlook = verdict.level === 'ok' && <Outlook snapshot={snapshot} nowMs={nowMs} />;
   if (moment?.state === 'before') {
     return (
       <Suspense>
@@ -46,16 +57,17 @@ export function OverviewPage() {
   return (
     <main className="board flex flex-1 flex-col gap-3">
       <div className="flex gap-3 max-xl:flex-col">
-        <VerdictBand verdict={verdict} nowMs={nowMs}>
+        <VerdictBand verdict={verdict} nowMs={nowMs} aside={outlook}>
           {snapshot.incident !== undefined && (
             <Suspense>
               <OpenIncident incident={snapshot.incident} stale={proxyLost} nowMs={nowMs} />
             </Suspense>
           )}
         </VerdictBand>
-        {verdict.level !== 'ok' && moment === undefined && (
+        {/* A browser that has lost the proxy cannot load the list's code. */}
+        {verdict.reasons.length > 0 && isFresh(snapshot, snapshot, nowMs) && (
           <Suspense>
-            <RecoverySteps snapshot={snapshot} verdict={verdict} nowMs={nowMs} />
+            <ProblemList snapshot={snapshot} verdict={verdict} nowMs={nowMs} isPast={moment !== undefined} />
           </Suspense>
         )}
       </div>
@@ -75,6 +87,11 @@ export function OverviewPage() {
             <Totals snapshot={snapshot} nowMs={nowMs} />
           </div>
           <div className="board-side">
+            {instances > 0 && instances <= MAX_NAMED_INSTANCES && (
+              <Suspense>
+                <InstancesPanel snapshot={snapshot} nowMs={nowMs} />
+              </Suspense>
+            )}
             <ActivityPanel view={view} nowMs={nowMs} />
             {hasOperationsOrWarnings && (
               <Suspense>

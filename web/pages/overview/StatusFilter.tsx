@@ -32,7 +32,7 @@ function shapeNow(status: string, stale: StatusFilterProps['stale']): StatusShap
   return stale.lxd ? 'unknown' : shapeOf(status);
 }
 
-/** Shows a toggle with a count for each status. A selected status stays visible when its count drops to 0. */
+/** Shows a toggle with a count for each status. A selected status stays visible without a count. */
 export function StatusFilter({ members, stale, filter, onChange }: StatusFilterProps) {
   const counts = countStatuses(members);
   const selectedButAbsent = filter.statuses.filter(
@@ -41,7 +41,7 @@ export function StatusFilter({ members, stale, filter, onChange }: StatusFilterP
   return (
     <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
       {stale.lxd && <span className="text-sm text-soft">Last known:</span>}
-      {[...counts, ...selectedButAbsent.map((status) => [status, 0] as const)].map(([status, count]) => (
+      {[...counts, ...selectedButAbsent.map((status) => [status, null] as const)].map(([status, count]) => (
         <Button
           key={status}
           look="tool"

@@ -1,12 +1,10 @@
 import { type ReactNode, lazy } from 'react';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { ResilienceLine } from './ResilienceLine.tsx';
-import { type ClusterTotals as Numbers, totalsOf } from './totals.ts';
+import { totalsOf } from './totals.ts';
 import { share } from '~domain/resources/usage.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { ACCESS_TOPICS, isInAccessNotice } from '../../lib/access-topics.ts';
-import { formatBytes, formatCount, formatLoad, formatShare } from '../../lib/units.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { formatBytes, formatCount, formatLoad } from '../../lib/units.ts';
 import { Meter } from '../../ui/Meter.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 
@@ -17,7 +15,7 @@ const AccessNotice = lazy(async () => ({ default: (await import('./AccessNotice.
 /** Shows cluster-wide totals. A total that excludes some members shows how many it covers. */
 export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const totals = totalsOf(snapshot, nowMs);
-  const { members, cpu, load, memory, storage, fullest, instances } = totals;
+  const { members, cpu, load, memory, storage, instances } = totals;
   return (
     <section
       aria-label="Totals"
@@ -36,17 +34,10 @@ export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: 
           </Figure>
         )}
         <Figure label="Memory" of={memory} members={members}>
-          {memory !== null && <Used {...memory} />}
+          {memory !== null && <Headroom {...memory} />}
         </Figure>
         <Figure label="Storage" of={storage} members={members}>
-          {storage !== null && <Used {...storage} />}
-        </Figure>
-        <Figure
-          label={fullest?.stale ? 'Fullest pool, last known' : 'Fullest pool'}
-          of={null}
-          members={members}
-        >
-          {fullest !== null && <Fullest fullest={fullest} />}
+          {storage !== null && <Headroom {...storage} />}
         </Figure>
         <Figure label="Running instances" of={instances} members={members}>
           {instances !== null && (
@@ -80,7 +71,6 @@ export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: 
           <AccessNotice snapshot={snapshot} />
         </Suspense>
       )}
-      <ResilienceLine />
     </section>
   );
 }
@@ -112,27 +102,11 @@ function Figure({ label, of, members, children }: FigureProps) {
 
 const Suffix = ({ text }: { text: string }) => <span className="font-normal text-soft">{text}</span>;
 
-function Used({ usedBytes, totalBytes }: { usedBytes: number; totalBytes: number }) {
-  const used = share(usedBytes, totalBytes);
+function Headroom({ usedBytes, totalBytes }: { usedBytes: number; totalBytes: number }) {
   return (
     <>
-      <Meter share={used} className={BAR} />
-      {formatShare(used)}
-      <span title={`${formatBytes(usedBytes)} used`} className="font-normal text-soft">
-        of {formatBytes(totalBytes)}
-      </span>
-    </>
-  );
-}
-
-function Fullest({ fullest }: { fullest: NonNullable<Numbers['fullest']> }) {
-  return (
-    <>
-      {formatShare(fullest.share)}
-      <span className="min-w-0 font-normal text-soft">
-        <UntrustedText text={fullest.pool} />
-        <UntrustedText prefix=" on " text={fullest.member} />
-      </span>
+      <Meter share={share(usedBytes, totalBytes)} className={BAR} />
+      {formatBytes(totalBytes - usedBytes)} free <Suffix text={`of ${formatBytes(totalBytes)}`} />
     </>
   );
 }

@@ -13,8 +13,9 @@ import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './
 
 const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
 
-/** Narrow screens have no column headers, so metrics go on the last line, each prefixed with its name. */
-const NARROW_METRIC = 'max-md:order-5 max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
+/** Narrow screens have no column headers, so metrics are named. A failed probe takes their line. */
+const NARROW_METRIC =
+  'max-md:order-5 max-md:in-[.down-row]:hidden max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
 
 export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
   name: {
@@ -37,7 +38,7 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
   seen: {
     label: 'Reachable',
     track: 'minmax(7.5rem,12rem)',
-    narrow: 'max-md:order-3 max-md:min-w-11',
+    narrow: 'max-md:order-3 max-md:min-w-11 max-md:in-[.down-row]:order-5',
     cell: reachableCell,
   },
   database: {

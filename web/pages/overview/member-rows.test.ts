@@ -139,15 +139,14 @@ describe('filter', () => {
     expect(names(visibleMembers(old, filter, WORST_FIRST, NOW_MS + 60_000))).toEqual(['node-4']);
   });
 
-  it('counts every word of every member, ours last', () => {
+  it('counts each member once, with failed probes last', () => {
     expect(countStatuses(members)).toEqual([
       ['Blocked', 1],
       ['Evacuated', 1],
-      ['Offline', 1],
-      ['Online', 3],
+      ['Online', 2],
       ['silent', 2],
     ]);
-    expect(members.map((member) => statusesOf(member).length)).toEqual([1, 1, 2, 2, 1, 1]);
+    expect(members.map((member) => statusesOf(member).length)).toEqual([1, 1, 1, 2, 1, 1]);
   });
 });
 

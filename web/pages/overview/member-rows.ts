@@ -102,18 +102,19 @@ export const otherRoles = (member: Member): string[] =>
   member.roles.filter((role) => !DATABASE_ROLES.has(role));
 
 /**
- * Returns the statuses to filter by: the last reported status, plus the probe state if the probe failed.
+ * Returns the statuses to filter by. The first is the one that is counted, and a failed probe overrides Online.
  * Stale statuses still match, so that the filter results do not change as data ages.
  */
-export function statusesOf({ status, probe }: Member): string[] {
-  return probe.state === 'silent' || probe.state === 'wrong' ? [status, probe.state] : [status];
+export function statusesOf({ status, probe }: Member): [string, ...string[]] {
+  if (probe.state !== 'silent' && probe.state !== 'wrong') return [status];
+  return status === 'Online' ? [probe.state] : [probe.state, status];
 }
 
-/** Counts members per status. Reported statuses come before probe states. */
+/** Counts each member once. Reported statuses come before probe states. */
 export function countStatuses(members: readonly Member[]): [status: string, count: number][] {
   const probeStates = new Set(['silent', 'wrong']);
   const counts = new Map<string, number>();
-  for (const status of members.flatMap(statusesOf)) counts.set(status, (counts.get(status) ?? 0) + 1);
+  for (const [status] of members.map(statusesOf)) counts.set(status, (counts.get(status) ?? 0) + 1);
   return [...counts].toSorted(
     ([a], [b]) => Number(probeStates.has(a)) - Number(probeStates.has(b)) || compareNatural(a, b),
   );

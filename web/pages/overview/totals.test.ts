@@ -19,9 +19,6 @@ import type { MemberMetrics } from '~wire/member-metrics.ts';
 const having = (name: string, differs: Partial<MemberMetrics> = {}): Member =>
   online(name, undefined, { vitals: vitals(differs) });
 const old = NOW_MS - 31 * SECOND;
-const space = (name: string, usedGib: number, totalGib = 100) => ({
-  fullestPool: { name, usedBytes: usedGib * GIB, totalBytes: totalGib * GIB },
-});
 const pool = (name: string, remote: boolean | null, usedGib: number): PoolTotal => ({
   name,
   driver: null,
@@ -41,7 +38,6 @@ describe('the numbers of a whole cluster', () => {
       load: { load: 3, threads: 16, of: 2 },
       memory: { usedBytes: 32 * GIB, totalBytes: 128 * GIB, of: 2 },
       storage: { usedBytes: 400 * GIB, totalBytes: 1000 * GIB, of: 2 },
-      fullest: { pool: 'local', share: 0.2, member: 'node-1', stale: false },
       instances: { running: 6, error: 0, unknown: 0, total: 8, of: 2 },
     });
   });
@@ -67,7 +63,6 @@ describe('the numbers of a whole cluster', () => {
       load: null,
       memory: null,
       storage: null,
-      fullest: null,
       instances: null,
     });
     const unread = { rings: { instances: ring(31 * SECOND) } };
@@ -75,36 +70,11 @@ describe('the numbers of a whole cluster', () => {
     const free = having('node-1', { memory: { totalBytes: GIB, usedBytes: null, freeBytes: 1 } });
     expect(totalsOf(snapshotOf({ members: [free] }), NOW_MS).memory).toBeNull();
   });
-
-  it('name the pool with the least room, and whose it is unless it is everybody’s', () => {
-    const members = [having('node-1', space('local', 50)), having('node-2', space('ceph', 70))];
-    const of = (pools: PoolTotal[]) => totalsOf(snapshotOf({ members, pools }), NOW_MS).fullest;
-    expect(of([pool('ceph', true, 70)])).toEqual({ pool: 'ceph', share: 0.7, member: null, stale: false });
-    expect(of([pool('ceph', null, 70)])).toEqual({
-      pool: 'ceph',
-      share: 0.7,
-      member: 'node-2',
-      stale: false,
-    });
-  });
 });
 
 it('excludes the recent load and memory of an unreachable member', () => {
   const members = [having('node-1'), online('node-2', undefined, { vitals: vitals(), probe: silent() })];
   expect(totalsOf(snapshotOf({ members }), NOW_MS)).toMatchObject({ load: { of: 1 }, memory: { of: 1 } });
-});
-
-it('marks the fullest pool as stale if its reading is old', () => {
-  const members = [
-    having('node-1', space('ceph', 48)),
-    having('node-2', { ...space('local', 66), poolsAtMs: old }),
-  ];
-  expect(totalsOf(snapshotOf({ members }), NOW_MS).fullest).toEqual({
-    pool: 'local',
-    share: 0.66,
-    member: 'node-2',
-    stale: true,
-  });
 });
 
 it('no sum is of more members than there are', () => {

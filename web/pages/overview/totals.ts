@@ -5,7 +5,6 @@
 import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { share } from '~domain/resources/usage.ts';
 import { isUnreachable } from './member-rows.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */
@@ -21,8 +20,6 @@ export type ClusterTotals = {
   memory: Sum<{ usedBytes: number; totalBytes: number }> | null;
   /** Sum of all pools. A remote pool is counted once. */
   storage: Sum<{ usedBytes: number; totalBytes: number }> | null;
-  /** The pool with the highest usage. `member` is null for a remote pool. Old readings count, as in the members table, and set `stale`. */
-  fullest: { pool: string; share: number; member: string | null; stale: boolean } | null;
   instances: Sum<{ running: number; error: number; unknown: number; total: number }> | null;
 };
 
@@ -37,7 +34,7 @@ export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotal
     cpu: cpuOf(snapshot),
     load: loadOf(reachable, nowMs),
     memory: memoryOf(reachable, nowMs),
-    ...storageOf(snapshot, nowMs),
+    storage: storageOf(snapshot, nowMs),
     instances: instancesOf(snapshot, nowMs),
   };
 }
@@ -78,33 +75,13 @@ function memoryOf({ members, rings }: ClusterSnapshot, nowMs: number): ClusterTo
   };
 }
 
-function storageOf(snapshot: ClusterSnapshot, nowMs: number): Pick<ClusterTotals, 'storage' | 'fullest'> {
-  const { members, rings, pools } = snapshot;
-  const readings = members.flatMap((member) => {
-    const { fullestPool: pool, poolsAtMs } = member.vitals;
-    if (pool === null) return [];
-    const isFresh = isReadingFresh(poolsAtMs, rings.pools, nowMs);
-    return { member, pool: pool.name, share: share(pool.usedBytes, pool.totalBytes), isFresh };
-  });
-  const reported = readings.filter(({ isFresh }) => isFresh);
-  const [first] = reported;
-  if (first === undefined) return { storage: null, fullest: null };
-  const fullest = readings.reduce((max, next) => (next.share > max.share ? next : max), first);
-  const isRemote = pools.find(({ name }) => name === fullest.pool)?.remote === true;
-  const storage = {
-    usedBytes: sum(pools, ({ usedBytes }) => usedBytes),
-    totalBytes: sum(pools, ({ totalBytes }) => totalBytes),
-    of: reported.length,
-  };
-  return {
-    storage: storage.totalBytes === 0 ? null : storage,
-    fullest: {
-      pool: fullest.pool,
-      share: fullest.share,
-      member: isRemote ? null : fullest.member.server_name,
-      stale: !fullest.isFresh || (!isRemote && isUnreachable(fullest.member, snapshot, nowMs)),
-    },
-  };
+function storageOf({ members, rings, pools }: ClusterSnapshot, nowMs: number): ClusterTotals['storage'] {
+  const reported = members.filter(
+    ({ vitals }) => vitals.fullestPool !== null && isReadingFresh(vitals.poolsAtMs, rings.pools, nowMs),
+  );
+  const totalBytes = sum(pools, (pool) => pool.totalBytes);
+  if (reported.length === 0 || totalBytes === 0) return null;
+  return { usedBytes: sum(pools, (pool) => pool.usedBytes), totalBytes, of: reported.length };
 }
 
 function instancesOf({ members, rings }: ClusterSnapshot, nowMs: number): ClusterTotals['instances'] {

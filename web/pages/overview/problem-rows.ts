@@ -1,0 +1,121 @@
+/** Turns the open problems into the rows of the problem list. */
+import { isDown } from '~domain/conditions.ts';
+import { countOf, namesIn } from '~domain/instances/instance-evidence.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { evacuationBehind } from '~domain/maintenance/maintenance.ts';
+import { type Diagnosis, diagnoseUnreachable } from '~domain/members/unreachable.ts';
+import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
+import type { Detected } from '~domain/problems/kind.ts';
+import { workloadKey } from '~domain/problems/kinds/workload.ts';
+import { downSince, earliest, instanceCount, nameList } from '~domain/problems/phrases.ts';
+import { type ReasonGroup, openProblems, reasonGroups } from '~domain/problems/reasons.ts';
+import { memberDownKey } from '~domain/problems/record.ts';
+import type { Situation } from '~domain/problems/situation.ts';
+import type { Reason } from '~wire/verdict.ts';
+import { daemonServices } from '../../lib/cli.ts';
+import { type ProblemAction, actionOf } from './problem-actions.ts';
+
+export type ProblemRow = Omit<Reason, 'code'> & {
+  key: string;
+  impact: string | null;
+  action: ProblemAction | null;
+};
+
+/** A larger group usually has a common cause, so it stays one row with the action for its first subject. */
+const MAX_SPLIT = 3;
+const MAX_NAMES = 8;
+
+/** Describes the instances that depend on the subjects. Returns null if none is known. */
+function impactOf(problems: readonly Detected[], { snapshot, memberNamed }: Situation): string | null {
+  const [only] = problems.length === 1 ? problems : [];
+  const host = memberNamed(only?.subject.member ?? null);
+  if (host !== undefined && (only?.code === 'evacuated' || only?.code === 'down-for-maintenance')) {
+    const { total = 0, moved = 0, stopped } = evacuationBehind(host)?.progress ?? {};
+    return total === 0 ? null : `The evacuation moved ${instanceCount(moved)} and stopped ${stopped}.`;
+  }
+  const lists = problems.flatMap(({ key, subject: { kind, name, project, member } }) => {
+    if (key === memberDownKey(member)) {
+      const workload = snapshot.problems?.find((each) => each.key === workloadKey(member) && !each.end);
+      return workload ? { count: countOf(workload, 'pending'), names: namesIn(workload, 'pending') } : [];
+    }
+    const users = memberNamed(member)?.unavailable?.find(
+      (each) => each.kind === kind && each.name === name && each.project === project,
+    )?.instances;
+    return users ? { count: users.count, names: users.names.map(qualifiedName) } : [];
+  });
+  const names = lists.flatMap((list) => list.names).slice(0, MAX_NAMES);
+  const more = lists.reduce((sum, { count }) => sum + count, 0) - names.length;
+  return names.length === 0 ? null : `Affects ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`;
+}
+
+const isHostUp = ({ cause }: Diagnosis): boolean => cause === 'daemon-down' || cause === 'daemon-down-idle';
+
+function outageRow(diagnosis: Diagnosis, open: readonly Detected[], situation: Situation): ProblemRow {
+  const members = diagnosis.members.map(({ server_name }) => server_name);
+  const keys = new Set(members.map(memberDownKey));
+  const problems = open.filter(({ key }) => keys.has(key));
+  const since = earliest(problems.flatMap((each) => each.since ?? [])) ?? downSince(diagnosis.members[0]);
+  const commands = daemonServices(situation.snapshot.cluster.product).map(
+    ({ installation, start, status }) => ({
+      description: `On ${nameList(members)}${installation === null ? '' : ` (${installation})`}`,
+      command: isHostUp(diagnosis) ? start : status,
+    }),
+  );
+  return {
+    key: `down/${diagnosis.cause}`,
+    level: situation.quorum.state === 'lost' ? 'critical' : 'degraded',
+    text: diagnosis.finding,
+    members,
+    sinceMs: since?.atMs ?? null,
+    ...(since?.witnessed === false && { witnessed: false }),
+    impact: impactOf(problems, situation),
+    action: { text: diagnosis.advice, commands },
+  };
+}
+
+/** A problem that the headline states gets a short clause, and a row only if the row adds to the headline. */
+function rowsOf(group: ReasonGroup, headline: string, situation: Situation): ProblemRow[] {
+  const isHeadline = headline.startsWith(group.reason.text);
+  const byAction = Map.groupBy(
+    group.problems,
+    (problem) => group.problems.length <= MAX_SPLIT && actionOf(problem, situation)?.text,
+  );
+  return [...byAction.values()]
+    .flatMap((problems) => (byAction.size === 1 ? group : reasonGroups(problems, situation)))
+    .flatMap(({ reason, first, problems }) => {
+      const row = {
+        ...reason,
+        key: first.key,
+        impact: impactOf(problems, situation),
+        action: actionOf(first, situation),
+      };
+      if (!isHeadline) return row;
+      if (row.action === null && row.level !== 'notice') return [];
+      const place = first.subject.kind === 'instance' ? ` (on ${nameList(reason.members)})` : '';
+      return { ...row, text: `${clauseOf(problems, predicateOf(first, 'present'))}${place}.` };
+    });
+}
+
+/** Members that are down come first, led by those that only need their daemon started. The rest is worst first. */
+export function problemRows(situation: Situation, headline: string): ProblemRow[] {
+  const { snapshot, nowMs } = situation;
+  const open = openProblems(situation);
+  const down = snapshot.members.filter((member) => isDown(member, snapshot, nowMs));
+  const downKeys = new Set(down.map(({ server_name }) => memberDownKey(server_name)));
+  // Starting the members is what restores quorum, and their outage explains any lack of evidence.
+  const isCovered = ({ key, code, awaitsEvidence }: Detected): boolean =>
+    down.length > 0 && (downKeys.has(key) || code === 'quorum-lost' || awaitsEvidence === true);
+  const others = open.filter((problem) => !isCovered(problem));
+  return [
+    ...diagnoseUnreachable(down, snapshot, nowMs)
+      .toSorted((a, b) => Number(isHostUp(b)) - Number(isHostUp(a)))
+      .map((diagnosis) => outageRow(diagnosis, open, situation)),
+    ...reasonGroups(others, situation)
+      .toSorted((a, b) => urgencyOf(b) - urgencyOf(a))
+      .flatMap((group) => rowsOf(group, headline, situation)),
+  ];
+}
+
+/** Planned work must not be collapsed behind other notices. */
+const urgencyOf = ({ first }: ReasonGroup): number =>
+  first.level === 'notice' ? Number(first.planned === true) : 2;
