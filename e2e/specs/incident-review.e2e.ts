@@ -25,7 +25,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
   await expect(panel('Summary')).toContainText(/when node-3 became unavailable.*still open/);
-  await expect(panel('What to do')).toContainText('node-3');
+  await expect(panel('Problems')).toContainText('node-3');
   const lanes = panel('Impact').getByRole('listitem').getByRole('link');
   await expect(lanes.first()).toHaveText('node-3');
   await expect(lanes.nth(1)).toHaveAttribute('href', /^\/clusters\/prod\/instances\//);
@@ -42,7 +42,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
 
   await sim.control.start('node-3');
   await expect(panel('Summary')).toContainText(/node-3 was back.*resolved/, { timeout: 30_000 });
-  await expect(panel('What to do')).toHaveCount(0);
+  await expect(panel('Problems')).toHaveCount(0);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
   expect(await (await page.request.get(href ?? '')).text()).toContain('The incident was resolved at');
 

@@ -26,13 +26,13 @@ export function Outlook({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs:
   });
   const showsIncident = at === 'live' && snapshot.incident === undefined;
   return (
-    <dl className="grid grid-cols-1 content-center text-sm @5xl:w-104 @5xl:border-l @5xl:border-edge @5xl:pl-6">
+    <dl className="grid grid-cols-1 content-center items-baseline gap-x-4 text-sm/6 @lg:@max-5xl:grid-cols-[auto_minmax(0,1fr)] @5xl:w-104 @5xl:border-l @5xl:border-edge @5xl:pl-6">
       <dt className="text-soft">
         <Link to={paths.resilience(cluster)} className={LINK}>
           What if a member fails?
         </Link>
       </dt>
-      <dd className="one-line text-base">
+      <dd className="one-line md:text-base/6">
         <UntrustedText text={resilience.isSuccess ? resilience.data.summary : '–'} />
       </dd>
       {showsIncident && <LastIncident cluster={cluster} nowMs={nowMs} />}
@@ -52,8 +52,8 @@ function LastIncident({ cluster, nowMs }: { cluster: string; nowMs: number }) {
   const last = data?.items[0];
   return (
     <>
-      <dt className="mt-2 text-soft">Last incident</dt>
-      <dd className="one-line text-base">
+      <dt className="text-soft">Last incident</dt>
+      <dd className="one-line md:text-base/6">
         {last === undefined ? (
           data ? (
             'None recorded'
@@ -62,7 +62,8 @@ function LastIncident({ cluster, nowMs }: { cluster: string; nowMs: number }) {
           )
         ) : (
           <Link to={paths.incident(last.id)} className="underline decoration-edge underline-offset-3">
-            {formatDuration(nowMs - last.startedAtMs)} ago: <UntrustedText text={last.title} />
+            {formatDuration(nowMs - last.startedAtMs)} ago:{' '}
+            <UntrustedText text={last.pastTitle ?? last.title} />
           </Link>
         )}
       </dd>

@@ -16,7 +16,7 @@ import type { ProblemAction } from './problem-actions.ts';
 import { problemRows } from './problem-rows.ts';
 
 /** Further rows are collapsed, to keep the members in view. */
-const MAX_FAULTS = 4;
+const MAX_URGENT = 4;
 const MAX_NOTICES = 2;
 
 /** Only linked, because the recovery commands are harmful while the missing voters can still return. */
@@ -36,13 +36,14 @@ export function ProblemList({ snapshot, verdict, nowMs, isPast = false }: Proble
   // A browser that has lost the proxy must not blame the cluster.
   if (rows.length === 0 || !isFresh(snapshot, snapshot, nowMs)) return null;
   const faults = rows.filter(({ level }) => level !== 'notice').length;
-  const kept = faults === 0 ? MAX_NOTICES : Math.min(faults, MAX_FAULTS);
+  const urgent = rows.filter(({ level, isPlanned }) => level !== 'notice' || isPlanned).length;
+  const kept = urgent === 0 ? MAX_NOTICES : Math.min(urgent, MAX_URGENT);
   const more = rows.length - kept;
   const { state, needed, voters } = verdict.quorum;
   return (
     <section
       aria-label="Problems"
-      className="panel min-w-0 rounded-md border border-line bg-surface px-5 py-1 xl:flex-[1.3]"
+      className={`panel min-w-0 rounded-md border border-line bg-surface px-5 py-1 ${faults > 0 ? 'xl:flex-[1.3]' : 'xl:flex-[0.7]'}`}
     >
       <h2 className="sr-only">Problems</h2>
       <ol className="divide-y divide-line">

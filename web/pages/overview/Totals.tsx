@@ -22,7 +22,7 @@ export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: 
       className="panel flex shrink-0 flex-wrap items-center justify-between gap-x-6 gap-y-2 rounded-md border border-line bg-surface px-5 py-2"
     >
       <h2 className="sr-only">Totals</h2>
-      <dl className="flex flex-wrap nth-last-2:grow xl:justify-between items-start gap-x-8 gap-y-2 max-sm:grid max-sm:w-full max-sm:grid-cols-2 max-sm:gap-x-4">
+      <dl className="flex flex-wrap last:grow xl:justify-between items-start gap-x-8 gap-y-2 max-sm:grid max-sm:w-full max-sm:grid-cols-2 max-sm:gap-x-4">
         {load === null ? (
           <Figure label="CPU" of={cpu} members={members}>
             {cpu !== null && <Suffix text={`${formatCount(cpu.threads)} threads`} />}

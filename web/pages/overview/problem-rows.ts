@@ -17,6 +17,7 @@ import { type ProblemAction, actionOf } from './problem-actions.ts';
 
 export type ProblemRow = Omit<Reason, 'code'> & {
   key: string;
+  isPlanned?: boolean;
   impact: string | null;
   action: ProblemAction | null;
 };
@@ -86,6 +87,7 @@ function rowsOf(group: ReasonGroup, headline: string, situation: Situation): Pro
       const row = {
         ...reason,
         key: first.key,
+        isPlanned: first.planned === true,
         impact: impactOf(problems, situation),
         action: actionOf(first, situation),
       };
