@@ -180,7 +180,7 @@ test.describe('with login', () => {
 });
 
 test(
-  'an alert is in the timeline, and the browser notifies of its beginning and its end',
+  'an incident is in the timeline, and the browser notifies of its beginning and its end',
   { tag: '@slow' },
   async ({ page, rollcall, sim }) => {
     await page.clock.install();
@@ -210,6 +210,7 @@ test(
     const row = page.getByRole('table', { name: 'Timeline' }).getByRole('row').nth(1);
     await expect(row).toContainText(/node-2/);
     await page.goto('/clusters/prod/timeline');
-    await expect(page.getByRole('application').getByText('Alerts')).toBeVisible();
+    await page.getByRole('link', { name: /^Incident: .*node-2/ }).click();
+    await expect(page).toHaveURL(/\/incidents\/.+/);
   },
 );

@@ -9,6 +9,7 @@ import {
   stretchIn,
   stretchQuery,
 } from '../fixtures.ts';
+import { goToLane } from '../fixtures/timeline.ts';
 
 const HOUR_MS = 3_600_000;
 test.use({ past: { members: 3, days: 4 }, beatMs: 2000 });
@@ -38,7 +39,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
     await expect(cursorDetails).toContainText(/Cluster status/);
     const read = async (): Promise<string> => (await cursorDetails.innerText()).match(TIME)?.[0] ?? '';
     const last = await read();
-    for (let row = 0; row < 7; row += 1) await page.keyboard.press('ArrowDown');
+    await goToLane(page, 'node-3');
     await expect(cursorDetails).toContainText('node-3');
     await page.keyboard.press('ArrowLeft');
     await expect.poll(read).not.toBe(last);
@@ -126,7 +127,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
       await expect(keys).toContainText(words);
     await page.keyboard.press('Escape');
     await page.getByRole('application').focus();
-    for (let row = 0; row < 6; row += 1) await page.keyboard.press('ArrowDown');
+    await goToLane(page, 'node-2');
     await expect(cursorDetails).toContainText('node-2');
     await page.keyboard.press('m');
     await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-2$/);

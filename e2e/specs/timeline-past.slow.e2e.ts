@@ -8,6 +8,7 @@ import {
   historyTest as test,
   stretchQuery,
 } from '../fixtures.ts';
+import { goToLane } from '../fixtures/timeline.ts';
 import { storeUnreadableEvent } from '../fixtures/history.ts';
 
 const HOUR_MS = 3_600_000;
@@ -98,9 +99,7 @@ test.describe('a past that is known', () => {
       const label = lanes.getByRole('link', { name: 'node-3' }).locator('../..');
       await expect(label).toContainText('left');
       await expect(label).toContainText('not a member');
-      await lanes.focus();
-      await page.keyboard.press('End');
-      for (let row = 0; row < 7; row += 1) await page.keyboard.press('ArrowDown');
+      await goToLane(page, 'node-3');
       await expect(cursorDetails).toContainText(/node-3\s*not a member/);
       await page.keyboard.press('ArrowLeft');
       await page.keyboard.press('ArrowLeft');
@@ -156,7 +155,7 @@ test.describe('a past that is known', () => {
         await page.keyboard.press('Escape');
         await expect(filter.getByRole('button', { name: '8 of 11 types' })).toBeVisible();
         await expect(lanes).not.toContainText('Cluster status');
-        await expect(lanes).toContainText('Operations');
+        await expect(lanes).toContainText('Events');
         await expectAccessible(page, 'filtered');
 
         await page.getByRole('button', { name: 'Table', exact: true }).click();

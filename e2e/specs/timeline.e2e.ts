@@ -28,11 +28,13 @@ test('tells who was away, from when to when, by the keys alone', async ({ board,
     readings.some((text) => /Offline\s*\d\d:\d\d:\d\d to \d\d:\d\d:\d\d, \d+ s/.test(text)),
     readings.join('\n'),
   ).toBe(true);
-  expect(
-    readings.some((text) => text.includes('unreachable')),
-    readings.join('\n'),
-  ).toBe(true);
   expect(readings.at(-1)).toContain('at least');
+
+  await page.keyboard.press('e');
+  await expect(page.getByRole('button', { name: 'Evidence for node-3', expanded: true })).toBeVisible();
+  for (const key of ['ArrowDown', 'ArrowDown', 'End', 'ArrowLeft', 'ArrowLeft'])
+    await page.keyboard.press(key);
+  await expect(cursorDetails).toContainText(/node-3\s*Probe\s*unreachable/);
 
   await page.keyboard.press('m');
   await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);
@@ -96,11 +98,11 @@ test(
 test('the legend lists only what the range contains', async ({ page, sim }) => {
   await openTimeline(page);
   const legend = page.getByRole('group', { name: 'Legend' });
-  await expect(legend.getByRole('list', { name: 'Members' })).toContainText('Online');
-  await expect(legend).not.toContainText(/Offline|Degraded|Evacuated/);
+  await expect(legend).toContainText('OK');
+  await expect(legend).not.toContainText(/Down|Degraded|Maintenance/);
   await sim.control.kill('node-3');
-  await expect(legend.getByRole('list', { name: 'Cluster' })).toContainText('Degraded');
-  await expect(legend.getByRole('list', { name: 'Members' })).toContainText('Unreachable');
+  await expect(legend).toContainText('Degraded');
+  await expect(legend).toContainText('Down');
 });
 
 test('a pointer reads what it is at', async ({ page }) => {
@@ -179,14 +181,16 @@ test.describe('what nobody saw', () => {
   test.use({ failedRequestsExpected: true });
 
   test('is not known, and stays so', { tag: '@slow' }, async ({ page, rollcall }) => {
-    const { cursorDetails } = await openTimeline(page, '?range=all');
+    const { cursorDetails } = await openTimeline(page, '?range=all&evidence=node-2');
     await goToLane(page, 'node-2');
     await expect(cursorDetails).toContainText(/node-2\s*Online/);
     rollcall.freeze();
     await expect(page.getByRole('region', { name: 'Stale data' })).toBeVisible();
     await page.keyboard.press('End');
     await expect(cursorDetails).toContainText('status unknown');
+    for (const key of ['ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
     await expect(cursorDetails).toContainText('not probed');
+    for (const key of ['ArrowUp', 'ArrowUp']) await page.keyboard.press(key);
     await expectAccessible(page, 'old data');
 
     // Wait until the pause is long enough to be recorded as a data gap.

@@ -20,12 +20,6 @@ export const alertsQuery = () =>
     structuralSharing: true,
   });
 
-export const clusterAlertsQuery = (cluster: string) =>
-  queryOptions({
-    ...alertsQuery(),
-    select: ({ alerts }) => alerts.filter((alert) => alert.cluster === cluster),
-  });
-
 /** Longer than the proxy waits for a receiver, so that the user sees the proxy's explanation. */
 const TEST_TIMEOUT_MS = 60_000;
 

@@ -53,6 +53,22 @@ export const incidentsQuery = (selection: IncidentSelection) =>
     ...POLLED,
   });
 
+/** The latest incidents of a cluster that overlap the range. A null end is the present. */
+export const rangeIncidentsQuery = (cluster: string, fromMs: number, toMs: number | null) =>
+  queryOptions({
+    queryKey: [...INCIDENTS_KEY, 'range', cluster, fromMs, toMs],
+    queryFn({ signal }) {
+      const params = new URLSearchParams({
+        cluster,
+        from: formatRfc3339(fromMs),
+        limit: String(MAX_FOLLOWED),
+      });
+      if (toMs !== null) params.set('to', formatRfc3339(toMs));
+      return get(IncidentsResponse, withBasePath(`/api/incidents${suffixOf(params)}`), signal);
+    },
+    ...POLLED,
+  });
+
 export const incidentQuery = (id: string) =>
   queryOptions({
     queryKey: incidentKey(id),

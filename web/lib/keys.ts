@@ -95,7 +95,8 @@ export const LANE_SHORTCUTS: (typeof SHORTCUTS)[number] = {
     { keys: 'Enter', description: 'Select this time' },
     { keys: 's', description: 'Start or end a selection' },
     { keys: 'z', description: 'Zoom to the selection' },
-    { keys: 'm', description: 'Open the member' },
+    { keys: 'e', description: 'Show or hide the evidence' },
+    { keys: 'm', description: 'Open the member or instance' },
     { keys: 'Escape', description: 'Clear selection, then time, then exit' },
   ],
 };

@@ -53,12 +53,21 @@ export const FORM = enumParam('as', FORMS);
 export const LANE_CHOICES = ['all', 'changed'] as const;
 export const LANES = enumParam('lanes', LANE_CHOICES);
 
+/** A member's name cannot contain a slash. */
+const EVIDENCE: Param<readonly string[]> = {
+  read: (params) => params.get('evidence')?.split('/') ?? [],
+  write: (members) => ({ evidence: members.join('/') }),
+};
+
 export type TimelineView = {
   period: Period;
   selection: Selection;
   form: (typeof FORMS)[number];
   lanes: (typeof LANE_CHOICES)[number];
   filter: TimelineFilter;
+  /** The members whose server status and probe are shown. */
+  expanded: readonly string[];
+  toggleEvidence(member: string): void;
   setPeriod(period: Period): void;
   setAt(at: At): void;
   setSelection(selection: Selection): void;
@@ -78,6 +87,7 @@ export function useTimelineView(): TimelineView {
   const [form, setForm] = useParam(FORM, REPLACE_OPTIONS);
   const [lanes, setLanes] = useParam(LANES, REPLACE_OPTIONS);
   const [filter, , setFilter] = useParam(TIMELINE_FILTER, FILTER_OPTIONS);
+  const [expanded, , setExpanded] = useParam(EVIDENCE, FILTER_OPTIONS);
   const [, setAt] = useParam(AT, REPLACE_OPTIONS);
   return {
     period,
@@ -85,6 +95,9 @@ export function useTimelineView(): TimelineView {
     form,
     lanes,
     filter,
+    expanded,
+    toggleEvidence: (member) =>
+      setExpanded((all) => (all.includes(member) ? all.filter((each) => each !== member) : [...all, member])),
     setPeriod,
     setAt,
     setSelection,

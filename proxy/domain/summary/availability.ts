@@ -94,7 +94,7 @@ type Lanes = {
 };
 
 /** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
-function levelsOf(history: StatusHistory): StatusHistory['levels'] {
+export function levelsOf(history: StatusHistory): StatusHistory['levels'] {
   let { levels } = history;
   for (const problem of problemsWithin(history, history.fromMs, history.toMs)) {
     if (problem.level !== 'critical') continue;

@@ -2,7 +2,8 @@ import { type Bounds, type ValueInterval, toPx, within } from '../../lib/interva
 
 type LeadershipProps = {
   leaders: readonly ValueInterval<string | null>[];
-  rows: readonly { name: string }[];
+  /** The name is null for a row that is not a member's. */
+  rows: readonly { name: string | null }[];
   bounds: Bounds;
   widthPx: number;
   rowPx: number;

@@ -6,7 +6,6 @@ import {
   intervalAt,
   endLane,
   lastSeen,
-  isQuiet,
   lanesOf,
   laneProbeShape,
   statusKind,
@@ -57,7 +56,6 @@ describe('a lane', () => {
       [40_000, 'attention'],
       [10_000, 'online'],
     ]);
-    expect(isQuiet(slow, { fromMs: ago(30_000), toMs: ago(20_000) })).toBe(false);
   });
 
   it('goes no further than it was seen', () => {
@@ -73,16 +71,6 @@ describe('a lane', () => {
     expect(odd('constructor').status).toHaveLength(1);
     expect(odd('toString').status).toEqual([]);
     expect(odd('constructor')).toBe(odd('constructor'));
-  });
-
-  it('is quiet when neither witness saw any trouble', () => {
-    const bounds = (fromMs: number, toMs: number) => ({ fromMs: ago(fromMs), toMs: ago(toMs) });
-    expect(isQuiet(lane, bounds(500_000, 60_000))).toBe(true);
-    expect(isQuiet(lane, bounds(500_000, 59_000))).toBe(false);
-    expect(isQuiet(lane, bounds(50_000, 45_000))).toBe(false);
-    expect(isQuiet(lane, bounds(10_000, 0))).toBe(false);
-    const blind = lanesOf({ a: [span(1000, 'Online', 'pending'), span(500, null, 'unknown')] })('a');
-    expect(isQuiet(blind, bounds(1000, 0))).toBe(true);
   });
 });
 

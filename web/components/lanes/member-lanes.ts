@@ -55,7 +55,7 @@ export function lanesOf(members: Readonly<Record<string, readonly StatusSpan[]>>
 }
 
 /** When the reported status and the probe result were last observed. */
-export type LastSeen = { lxdMs: number; oursMs: number };
+type LastSeen = { lxdMs: number; oursMs: number };
 
 /**
  * Returns the time up to which the reported status and the probe result are each known: `nowMs` if the value
@@ -117,16 +117,6 @@ export const laneProbeLabel = (ours: LaneProbeState): string => PROBE_LABELS[our
 
 export const intervalAt = <S extends Bounds>(stretches: readonly S[], atMs: number): S | null =>
   stretches[indexAt(stretches, atMs)] ?? null;
-
-const PROBLEM_SHAPES: ReadonlySet<StatusShapeKind> = new Set(['offline', 'evacuated', 'attention']);
-
-/**
- * Whether neither the reported status nor the probe shows a problem within `bounds`. Unknown intervals do not
- * count as problems.
- */
-export const isQuiet = ({ status, ours }: Lane, bounds: Bounds): boolean =>
-  !within(status, bounds).some(({ value }) => PROBLEM_SHAPES.has(statusShape(value))) &&
-  !within(ours, bounds).some(({ value }) => PROBLEM_SHAPES.has(laneProbeShape(value)));
 
 /** Whether the member was in the cluster at any time within `bounds`. */
 export const wasMember = ({ status }: Lane, bounds: Bounds): boolean =>

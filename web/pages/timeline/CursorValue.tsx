@@ -1,13 +1,7 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { DATA_GAP_LABELS } from '~wire/history-point.ts';
-import {
-  intervalAt as stretchAt,
-  laneProbeShape,
-  laneProbeLabel,
-  statusShape,
-  laneStatusLabel,
-} from '../../components/lanes/member-lanes.ts';
+import { intervalAt } from '../../components/lanes/member-lanes.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { type Zone, formatClock, formatDay, formatInstant } from '../../lib/instant.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
@@ -17,7 +11,7 @@ import { useZone } from '../../url/display.tsx';
 import type { HistoryExtent } from './bounds.ts';
 import { type Cursor, type CursorEntry, cursorMs, eventsNear, stateAt } from './cursor.ts';
 import type { TimelineEvent } from './timeline-event.ts';
-import type { TimelineMemberRow, TimelineData } from './timeline-data.ts';
+import type { TimelineData } from './timeline-data.ts';
 
 /** Events within this distance of the cursor are included in its description. */
 const NEAR_PX = 6;
@@ -43,7 +37,7 @@ export function CursorValue({ cursor, timeline, bounds, widthPx, extent, selecti
       aria-label="Cursor details"
       role="status"
       aria-live={cursor?.by === 'keys' ? 'polite' : 'off'}
-      className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-4 gap-y-0.5 border-b border-line px-5 py-2 max-sm:h-20 max-sm:content-start max-sm:overflow-hidden max-sm:text-sm"
+      className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-4 gap-y-0.5 border-b border-line px-5 py-2 max-sm:h-15 max-sm:py-0 max-sm:content-center-safe max-sm:overflow-hidden max-sm:text-sm"
     >
       {cursor === null ? (
         <span className="text-sm text-faint">
@@ -92,75 +86,37 @@ type RowProps = {
 
 const EMPTY_LABELS = {
   events: 'No events.',
-  operations: 'No operations.',
   warnings: 'No warnings.',
-  alerts: 'No alerts.',
   notes: 'Notes',
 } as const;
-const NO_DATA_LABEL = 'No data for this time.';
 
 function Row({ row, atMs, near, timeline }: RowProps) {
-  const content = timeline.rowAt(row);
-  const { nowMs } = timeline;
-  if (content === null) return null;
-  switch (content.kind) {
-    case 'verdict':
-      return (
-        <>
-          <span className="font-medium">Cluster status</span>
-          <EntryList
-            entries={stateAt(timeline.levels, atMs, nowMs, (level) => ({
-              text: LEVEL_STYLES[level].label,
-              shape: LEVEL_STYLES[level].shape,
-            }))}
-            placeholder={NO_DATA_LABEL}
-            nowMs={nowMs}
-          />
-        </>
-      );
-    case 'member':
-      return <MemberDetails member={content.member} atMs={atMs} near={near} timeline={timeline} />;
-    default:
-      return (
-        <EntryList
-          entries={near(timeline.eventsIn(content.kind))}
-          showMember
-          placeholder={
-            content.kind === 'warnings' && timeline.lasting.length > 0
-              ? 'Only the warnings that last throughout this range.'
-              : EMPTY_LABELS[content.kind]
-          }
-          nowMs={nowMs}
-        />
-      );
+  const { nowMs, headRows, lanes, levels, leaders } = timeline;
+  const head = headRows[row];
+  if (head !== undefined && head !== 'verdict') {
+    const placeholder =
+      head === 'warnings' && timeline.lasting.length > 0
+        ? 'Only the warnings that last throughout this range.'
+        : EMPTY_LABELS[head];
+    return (
+      <EntryList entries={near(timeline.eventsIn(head))} showMember placeholder={placeholder} nowMs={nowMs} />
+    );
   }
-}
-
-type MemberDetailsProps = Omit<RowProps, 'row'> & { member: TimelineMemberRow };
-
-function MemberDetails({ member, atMs, near, timeline }: MemberDetailsProps) {
-  const { name } = member;
-  const { nowMs } = timeline;
-  const { status, ours } = timeline.laneOf(member);
-  const statusEntries = stateAt(status, atMs, nowMs, (word) => ({
-    text: laneStatusLabel(word),
-    shape: statusShape(word),
-  }));
-  const probeEntries = stateAt(ours, atMs, nowMs, (word) => ({
-    text: laneProbeLabel(word),
-    shape: laneProbeShape(word),
-  }));
-  const isMember = stretchAt(ours, atMs)?.value !== 'absent';
+  const lane = lanes[row - headRows.length];
+  if (head === undefined && lane === undefined) return null;
+  const states = lane?.states ?? levels.map((each) => ({ ...each, value: LEVEL_STYLES[each.value] }));
+  const state = stateAt(states, atMs, nowMs, ({ label, shape }) => ({ text: label, shape }));
+  const isLeader = lane?.subject.kind === 'member' && intervalAt(leaders, atMs)?.value === lane.name;
   return (
     <>
-      <UntrustedText text={name} className="one-line max-w-80 font-medium" />
+      <UntrustedText text={lane?.name ?? 'Cluster status'} className="one-line max-w-80 font-medium" />
+      {lane?.evidence !== undefined && <span className="text-soft">{lane.evidence}</span>}
+      <EntryList entries={state} placeholder="No data for this time." nowMs={nowMs} />
+      {isLeader && <span>database leader</span>}
       <EntryList
-        entries={isMember ? [...statusEntries, ...probeEntries] : statusEntries}
-        placeholder={NO_DATA_LABEL}
+        entries={lane ? near(lane.events) : near(timeline.eventsIn('verdict')).slice(0, 1)}
         nowMs={nowMs}
       />
-      {stretchAt(timeline.leaders, atMs)?.value === name && <span>database leader</span>}
-      <EntryList entries={near(timeline.eventsOf(name))} nowMs={nowMs} />
     </>
   );
 }

@@ -16,7 +16,7 @@ type CustomRangeProps = { bounds: Bounds; extent: HistoryExtent; onApply(period:
 export function CustomRange(props: CustomRangeProps) {
   const [isOpen, setOpen] = useState(false);
   return (
-    <div>
+    <div className="timeline-option">
       <Button look="tool" popoverTarget="timeline-range" aria-label="Custom range">
         <Icon name="clock" className="size-3.5" />
         Custom

@@ -18,20 +18,19 @@ const KIND_LABELS: Readonly<Record<TimelineKind, string>> = {
   events: 'Events',
   operations: 'Operations',
   warnings: 'Warnings',
-  alerts: 'Alerts',
+  alerts: 'Incidents',
 };
 
 const LANE_LABELS = { all: 'All members', changed: 'With problems' } as const;
 
-/** `isExpanded` applies only to narrow screens, where the filters are behind a button. */
-export function FilterTools({ view, isExpanded }: { view: TimelineView; isExpanded: boolean }) {
+export function FilterTools({ view }: { view: TimelineView }) {
   const { filter, setFilter: onChange } = view;
   const { kinds } = filter;
   return (
     <div
       role="group"
       aria-label="Filter"
-      className={`flex min-w-0 grow flex-wrap items-center gap-2 px-5 py-2 ${isExpanded ? '' : 'max-sm:hidden'}`}
+      className="timeline-option flex min-w-0 grow flex-wrap items-center gap-2 px-5 py-2"
     >
       <TextFilter
         label="Filter by member"

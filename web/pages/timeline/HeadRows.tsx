@@ -3,7 +3,7 @@ import { zoneName } from '../../lib/instant.ts';
 import type { Tick } from '../../lib/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import { Axis } from './Axis.tsx';
-import { BarsRow, TicksRow, WarningsRow } from './EventRows.tsx';
+import { EventRow } from './EventRows.tsx';
 import { SlideLayer } from './SlideLayer.tsx';
 import { VerdictRow } from './VerdictRow.tsx';
 import { AXIS_PX, HEAD_ROW_PX, type HeadRow, headHeightPx } from './geometry.ts';
@@ -13,9 +13,7 @@ import type { RenderedScale, TimelineScale } from './slide.ts';
 const ROW_LABELS: Readonly<Record<HeadRow, string>> = {
   verdict: 'Cluster status',
   events: 'Events',
-  operations: 'Operations',
   warnings: 'Warnings',
-  alerts: 'Alerts',
   notes: 'Notes',
 };
 
@@ -36,28 +34,9 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
   const line = { bounds: drawn.bounds, widthPx: drawn.widthPx };
   const zone = useZone();
   const contentOf = (row: HeadRow): ReactNode => {
-    switch (row) {
-      case 'verdict':
-        return <VerdictRow {...line} levels={timeline.levels} gaps={timeline.gaps} />;
-      case 'events':
-        return (
-          <>
-            <BarsRow
-              {...line}
-              events={timeline.eventsIn(row).filter(({ atMs, endMs }) => endMs !== atMs)}
-              endMs={timeline.endMs}
-            />
-            <TicksRow {...line} events={timeline.eventsIn(row)} />
-          </>
-        );
-      case 'warnings':
-        return <WarningsRow {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
-      case 'operations':
-      case 'alerts':
-        return <BarsRow {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
-      case 'notes':
-        return notes(line);
-    }
+    if (row === 'verdict') return <VerdictRow {...line} levels={timeline.levels} gaps={timeline.gaps} />;
+    if (row === 'notes') return notes(line);
+    return <EventRow {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
   };
   return (
     <div

@@ -6,28 +6,24 @@ import { useSize } from '../../ui/useSize.ts';
 import type { At } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 import type { TimelineView } from '../../url/period.ts';
-import { includesKind } from '../../url/timeline-filter.ts';
 import { Gaps } from './Gaps.tsx';
 import { HeadRows } from './HeadRows.tsx';
 import { LaneLabel } from './LaneLabel.tsx';
 import { LastingWarnings } from './LastingWarnings.tsx';
 import { BrushMark, Crosshair, SelectedTimeMark } from '../../components/lanes/Overlays.tsx';
 import { CursorValue } from './CursorValue.tsx';
-import { RunLinks } from './RunLinks.tsx';
+import { EventLinks } from './EventLinks.tsx';
 import { SlideLayer } from './SlideLayer.tsx';
 import { Tracks } from './Tracks.tsx';
 import { type HistoryExtent, periodBetween } from './bounds.ts';
 import { AXIS_PX, HEAD_ROW_PX, headHeightPx, laneHeightPx } from './geometry.ts';
 import type { DragMode } from './gesture.ts';
 import { type LanePosition, actionForKey } from './lane-keys.ts';
-import {
-  intervalAt as stretchAt,
-  statusShape,
-  laneStatusLabel,
-} from '../../components/lanes/member-lanes.ts';
+import { intervalAt } from '../../components/lanes/member-lanes.ts';
 import { type Cursor, cursorMs } from './cursor.ts';
 import type { TimelineData } from './timeline-data.ts';
-import { useCompactTimeline } from './useCompactTimeline.ts';
+import type { SubjectLane } from './subject-lanes.ts';
+import { eventsWithin } from './timeline-event.ts';
 import { useGestures } from './useGestures.ts';
 import type { TimelineScale } from './slide.ts';
 import { useSlide } from './useSlide.ts';
@@ -47,14 +43,12 @@ type LanesProps = {
   notes(line: TimelineScale): ReactNode;
 };
 
-const LABEL_PX = { wide: 184, narrow: 112 } as const;
+const LABEL_PX = { wide: 208, narrow: 120 } as const;
 const NARROW_PX = 640;
 
-/**
- * Renders one timeline row (lane) per member, below the cluster-wide rows. The member rows are virtualized.
- */
+/** Renders one virtualized lane per subject, below the cluster-wide rows. */
 export function Lanes({
-  timeline: fullTimeline,
+  timeline,
   cluster,
   view,
   bounds: committedBounds,
@@ -70,9 +64,6 @@ export function Lanes({
   const [cursor, setCursor] = useState<Cursor | null>(null);
   /** Start of the keyboard selection in progress, or null if there is none. */
   const [anchorMs, setAnchorMs] = useState<number | null>(null);
-  const { filter } = view;
-  const isNarrow = (size?.widthPx ?? Infinity) < NARROW_PX;
-  const timeline = useCompactTimeline(fullTimeline, cluster, committedBounds, isNarrow);
   const labelPx = (size?.widthPx ?? 0) < NARROW_PX ? LABEL_PX.narrow : LABEL_PX.wide;
   const widthPx = Math.max(1, (size?.widthPx ?? 0) - labelPx);
   const content = useRef<HTMLDivElement>(null);
@@ -82,7 +73,7 @@ export function Lanes({
   const headRows = timeline.headRows.length;
   const headPx = headHeightPx(headRows);
   const lanes = useVirtualRows({
-    count: timeline.rows.length,
+    count: timeline.lanes.length,
     scroller,
     keyOf: String,
     estimateHeightPx: useCallback(() => rowPx, [rowPx]),
@@ -111,6 +102,10 @@ export function Lanes({
     view.setSelection(endMs > fromMs ? { fromMs, toMs: endMs } : null);
   };
 
+  const pathOf = ({ subject: { kind, name, project = 'default', member } }: SubjectLane): string => {
+    if (kind === 'instance') return paths.instance(cluster, project, name ?? '');
+    return member === null ? paths.cluster(cluster) : paths.member(cluster, member);
+  };
   const goTo = ({ row, atMs }: LanePosition): void => {
     setCursor({ row, by: 'keys', atMs });
     if (row >= headRows) lanes.scrollTo(row - headRows, headPx);
@@ -140,7 +135,11 @@ export function Lanes({
           view.setPeriod(periodBetween(view.selection.fromMs, view.selection.toMs, extent));
         break;
       case 'open':
-        void navigate(paths.member(cluster, action.member));
+        void navigate(pathOf(action.lane));
+        break;
+      case 'evidence':
+        view.toggleEvidence(action.member);
+        goTo({ ...position, row: headRows + timeline.lanes.findIndex(({ name }) => name === action.member) });
         break;
       case 'leave':
         dismiss();
@@ -160,10 +159,6 @@ export function Lanes({
   };
 
   const { ticks, stepMs } = useTicks(drawn);
-  const sources = useMemo(
-    () => ({ status: includesKind(filter, 'status'), ours: includesKind(filter, 'answers') }),
-    [filter],
-  );
   const line = useMemo(() => ({ bounds: drawn.bounds, widthPx: drawn.widthPx }), [drawn]);
   const [first = 0, last = -1] = [lanes.rows.at(0)?.index, lanes.rows.at(-1)?.index];
   const visibleLanes = useMemo(
@@ -180,7 +175,7 @@ export function Lanes({
   const toDrawnPx = (atMs: number): number => toPx(atMs, drawn.bounds, drawn.widthPx);
   const { brush } = gestures;
   const lastMs = Math.min(bounds.toMs, timeline.endMs) - 1;
-  const leader = stretchAt(timeline.leaders, lastMs)?.value;
+  const leader = intervalAt(timeline.leaders, lastMs)?.value;
   return (
     <>
       <CursorValue
@@ -230,23 +225,26 @@ export function Lanes({
           onPointerLeave={() => setCursor((previous) => (previous?.by === 'pointer' ? null : previous))}
         >
           {visibleLanes.map(({ index, top }) => {
-            const row = timeline.rows[index];
+            const row = timeline.lanes[index];
             if (row === undefined) return null;
-            const status = stretchAt(timeline.laneOf(row).status, lastMs)?.value ?? null;
             return (
               <div
-                key={row.name}
+                key={row.key}
                 style={{ top, height: rowPx }}
-                className={`absolute inset-x-0 flex border-b border-line ${activeCursor?.row === index + headRows ? 'bg-hover/60' : ''}`}
+                className={`absolute inset-x-0 flex border-b border-line ${activeCursor?.row === index + headRows ? 'bg-hover/60' : row.evidence ? 'bg-sunken' : ''}`}
               >
-                <LaneLabel
-                  name={row.name}
-                  to={paths.member(cluster, row.name)}
-                  shape={statusShape(status)}
-                  statusLabel={laneStatusLabel(status)}
-                  role={row.member === null ? 'left' : leader === row.name ? 'leader' : null}
-                  widthPx={labelPx}
-                />
+                <div
+                  style={{ width: labelPx }}
+                  className="flex cursor-default items-center gap-1 border-r border-line px-2 max-sm:pl-0"
+                >
+                  <LaneLabel
+                    lane={row}
+                    to={pathOf(row)}
+                    atMs={lastMs}
+                    isLeader={leader === row.name}
+                    view={view}
+                  />
+                </div>
               </div>
             );
           })}
@@ -256,8 +254,6 @@ export function Lanes({
               timeline={timeline}
               ticks={ticks}
               visibleLanes={visibleLanes}
-              sources={sources}
-              leader={includesKind(filter, 'leader')}
               firstMs={extent.firstMs}
               rowPx={rowPx}
               topPx={headPx}
@@ -289,12 +285,7 @@ export function Lanes({
           {activeMs !== null && <Crosshair px={labelPx + toPx(activeMs, bounds, widthPx)} />}
         </div>
       </div>
-      <RunLinks
-        cluster={cluster}
-        events={timeline.eventsIn('operations')}
-        bounds={bounds}
-        nowMs={timeline.nowMs}
-      />
+      <EventLinks cluster={cluster} events={eventsWithin(timeline.events, bounds)} nowMs={timeline.nowMs} />
       <LastingWarnings warnings={timeline.lasting} />
     </>
   );

@@ -41,7 +41,7 @@ export function PeriodTools({ view: { period, setPeriod }, bounds, extent, child
       <div
         role="group"
         aria-label="Pan and zoom"
-        className="flex h-7 shrink-0 rounded-sm border border-line text-soft"
+        className="timeline-option flex h-7 shrink-0 rounded-sm border border-line text-soft"
       >
         {steps.map(([label, symbol, next]) => (
           <Button

@@ -57,7 +57,7 @@ export function TimelinePage() {
   useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
   const view = useTimelineView();
   const [dragMode, setDragMode] = useState<DragMode>('mark');
-  const [showsFilters, setShowsFilters] = useState(false);
+  const [showsOptions, setShowsOptions] = useState(false);
 
   const { extent, bounds, loaded, filter, history, namesInRange, names, timeline } = useLanes(
     cluster,
@@ -131,30 +131,30 @@ export function TimelinePage() {
   ].filter(Boolean).length;
   const tools = (
     <>
-      <p className="text-sm text-soft max-sm:order-last max-sm:w-full">
+      <p className="text-sm text-soft">
         <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
         {view.period.kind === 'last' ? 'now' : <Timestamp atMs={bounds.toMs} nowMs={nowMs} />},{' '}
         {formatDuration(bounds.toMs - bounds.fromMs)}
       </p>
-      <div className="ml-auto flex items-center gap-2">
-        <Button
-          look="tool"
-          aria-expanded={showsFilters}
-          onClick={() => setShowsFilters(!showsFilters)}
-          className="sm:hidden"
-        >
-          {filterCount === 0 ? 'Filter' : `Filter (${filterCount})`}
-        </Button>
+      <div className="timeline-option ml-auto flex items-center gap-2">
         <ViewTools view={view} dragMode={dragMode} onDragModeChange={setDragMode} />
       </div>
     </>
   );
   return (
-    <main className="review-board">
+    <main className="review-board" data-options={showsOptions}>
       <TrackTextures />
-      <header className="flex flex-wrap items-end justify-between gap-x-6 gap-y-2">
+      <header className="flex flex-wrap items-end gap-2 *:first:mr-auto max-sm:*:last:contents">
         <ClusterTitle cluster={snapshot.cluster.name} title="Timeline" />
         <PeriodTools view={view} bounds={bounds} extent={extent}>
+          <Button
+            look="tool"
+            aria-expanded={showsOptions}
+            onClick={() => setShowsOptions(!showsOptions)}
+            className="sm:hidden"
+          >
+            {filterCount === 0 ? 'Options' : `Options (${filterCount})`}
+          </Button>
           <ExportMenu
             cluster={cluster}
             bounds={reviewBounds}
@@ -168,9 +168,9 @@ export function TimelinePage() {
       <Panel title="Members" count={count} tools={tools}>
         {/* The selection shares this row, so that on wide screens it does not move the lanes under the pointer. */}
         <div
-          className={`flex shrink-0 flex-wrap items-center border-line sm:border-b ${showsFilters || selection !== null ? 'border-b' : ''}`}
+          className={`flex shrink-0 flex-wrap items-center border-line sm:border-b ${showsOptions || selection !== null ? 'border-b' : ''}`}
         >
-          <FilterTools view={view} isExpanded={showsFilters} />
+          <FilterTools view={view} />
           <SelectionBar cluster={cluster} at={at} view={view} extent={extent} />
         </div>
         {view.form === 'lanes' ? (
@@ -196,7 +196,9 @@ export function TimelinePage() {
             nowMs={nowMs}
           />
         )}
-        {names.length === 0 && !loaded.pending && <NoLanes view={view} hasData={namesInRange.length > 0} />}
+        {timeline.lanes.length === 0 && !loaded.pending && (
+          <NoLanes view={view} hasData={namesInRange.length > 0} />
+        )}
         <footer className="flex shrink-0 flex-col gap-1 border-t border-line px-5 py-2">
           {view.form === 'lanes' && <Legend timeline={timeline} bounds={bounds} />}
           <HistoryNote history={loaded} extent={extent} bounds={bounds} />

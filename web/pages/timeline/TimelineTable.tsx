@@ -10,7 +10,7 @@ import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { TimelineFilter } from '../../url/timeline-filter.ts';
 import type { TimelineEvent } from './timeline-event.ts';
 import type { TimelineHistory, TimelineData } from './timeline-data.ts';
-import { RunLink } from './RunLinks.tsx';
+import { EventText } from './EventLinks.tsx';
 import { entriesOf } from './table-entries.ts';
 
 type TimelineTableProps = {
@@ -87,17 +87,13 @@ const createColumns = (
     label: 'Event',
     track: 'minmax(0,2fr)',
     narrow: 'max-md:order-3 max-md:col-span-3',
-    cell: ({ shape, text, by, maintenanceRun: run }) => (
+    cell: (event) => (
       <span className="flex items-center gap-2 max-md:justify-end">
-        {shape !== null && <StatusShape shape={shape} className="size-3" />}
+        {event.shape !== null && <StatusShape shape={event.shape} className="size-3" />}
         <span className="one-line">
-          {run === undefined ? (
-            <UntrustedText text={text} />
-          ) : (
-            <RunLink cluster={cluster} run={run} text={text} />
-          )}
+          <EventText cluster={cluster} event={event} />
           <span className="text-soft">
-            <UntrustedText prefix=" by " text={by} />
+            <UntrustedText prefix=" by " text={event.by} />
           </span>
         </span>
       </span>

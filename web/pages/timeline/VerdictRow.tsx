@@ -1,5 +1,5 @@
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { type Bounds, indexAt, toSegments } from '../../lib/intervals.ts';
+import { type Bounds, indexAt, toSegments, within } from '../../lib/intervals.ts';
 import { Chips } from '../../components/lanes/Chips.tsx';
 import { Track } from '../../components/lanes/Track.tsx';
 import { DATA_GAP_LABELS } from '~wire/history-point.ts';
@@ -25,10 +25,13 @@ export function VerdictRow({ levels, gaps, bounds, widthPx }: VerdictRowProps) {
         bounds={bounds}
         widthPx={widthPx}
         bands={BANDS}
-        labelOf={({ value, fromMs }) => (value === 'ok' || isInGap(fromMs) ? null : LEVEL_STYLES[value])}
+        labelOf={({ value, fromMs }) =>
+          value === 'ok' || (value === 'unknown' && isInGap(fromMs)) ? null : LEVEL_STYLES[value]
+        }
       />
       <Chips
-        intervals={gaps}
+        // A label would cover an outage that was discovered afterwards.
+        intervals={gaps.filter((gap) => within(levels, gap).every(({ value }) => value !== 'critical'))}
         bounds={bounds}
         widthPx={widthPx}
         bands={BANDS}

@@ -30,7 +30,6 @@ const NOTHING = { changes: [], events: [], operations: [], warnings: [], members
 const told = (differs: Partial<EventSources>): EventSources => ({
   changes: [],
   occurrences: [],
-  alerts: [],
   live: null,
   ...differs,
 });
@@ -44,7 +43,6 @@ describe('what happened', () => {
         change(2, { member: null, kind: 'cluster-groups' }),
       ],
       occurrences: [],
-      alerts: [],
       live: { ...NOTHING, events: [lifecycle(7), lifecycle(1, { requestor: null })] },
     });
     expect(happenings.map(({ kind, member, by }) => [kind, member, by])).toEqual([
@@ -67,7 +65,6 @@ describe('what happened', () => {
     const happenings = collectEvents({
       changes: [change(3)],
       occurrences: [recorded],
-      alerts: [],
       live: { ...NOTHING, changes: [change(3)], events: [lifecycle(4)] },
     });
     expect(happenings.map(({ kind }) => kind)).toEqual(['roles', 'events']);
@@ -77,7 +74,6 @@ describe('what happened', () => {
     const happenings = collectEvents({
       changes: [change(3)],
       occurrences: [],
-      alerts: [],
       live: {
         ...NOTHING,
         events: [

@@ -1,5 +1,5 @@
-/** Merges changes, lifecycle events, operations, warnings and alerts into one list of timeline events. */
-import type { Alert } from '~wire/alerts.ts';
+/** Merges changes, lifecycle events, operations, warnings and incidents into one list of timeline events. */
+import type { IncidentSummary } from '~wire/incident.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/activity/change.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
@@ -7,8 +7,9 @@ import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { isMemberOutage, isReported, occurrenceId } from '~domain/problems/interval.ts';
-import { atWorst } from '~domain/problems/record.ts';
+import { atWorst, isWithdrawn } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
+import { levelShape } from '../../components/lanes/member-lanes.ts';
 import { type NearbyInstances, actorOf, describeEvents } from '../../lib/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
@@ -90,19 +91,24 @@ function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEven
   });
 }
 
-function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): TimelineEvent {
-  return createTimelineEvent({
-    key: `alert-${id}`,
+const fromIncident = ({ id, severity, title, startedAtMs, endedAtMs }: IncidentSummary): TimelineEvent =>
+  createTimelineEvent({
+    key: `incident-${id}`,
     kind: 'alerts',
-    atMs: beganAtMs,
+    atMs: startedAtMs,
     endMs: endedAtMs,
-    member: members.length === 1 ? (members[0] ?? null) : null,
-    text,
-    shape: level === 'critical' ? 'offline' : 'attention',
+    text: `Incident: ${title}`,
+    shape: levelShape(severity),
+    incident: id,
   });
-}
 
-/** A member's outage gets no bar, because its lane shows it. */
+/** Returns the latest version of each problem, in its most serious phase. */
+export const latestProblems = ({ problems = [] }: Pick<EventSources, 'problems'>): ProblemRecord[] =>
+  [...new Map(problems.map((each) => [occurrenceId(each), each])).values()]
+    .filter((each) => !isWithdrawn(each))
+    .map(atWorst);
+
+/** A member's outage gets no entry, because the table lists its status and probe. */
 function fromProblem(problem: ProblemRecord): TimelineEvent[] {
   if (!isReported(problem) || isMemberOutage(problem)) return [];
   const { subject, since, end, level } = problem;
@@ -116,14 +122,15 @@ function fromProblem(problem: ProblemRecord): TimelineEvent[] {
       member: subject.member,
       text: end?.afterMs === undefined ? clause : `${clause} (end not observed)`,
       shape: level === 'critical' ? 'offline' : 'attention',
+      problem,
     }),
   ];
 }
 
 /** Returns the deduplicated events, sorted by start time, oldest first. */
-export function collectEvents(sources: EventSources): TimelineEvent[] {
-  const { spans, rest } = foldRuns(sources);
-  const { changes, occurrences, alerts, live } = rest;
+export function collectEvents(sources: EventSources, expandsRuns = false): TimelineEvent[] {
+  const { spans, rest } = foldRuns(sources, expandsRuns);
+  const { changes, occurrences, incidents = [], live } = rest;
   const received = [
     ...(live?.events ?? []),
     ...occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
@@ -134,11 +141,11 @@ export function collectEvents(sources: EventSources): TimelineEvent[] {
     ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
     ...events.map((event) => fromEvent(event, nearby)),
     ...spans,
-    ...(sources.problems ?? []).map(atWorst).flatMap(fromProblem),
+    ...latestProblems(sources).flatMap(fromProblem),
     ...operationSpans(occurrences, live?.operations ?? []),
     ...actionSpans(occurrences, live?.actions ?? []),
     ...warningSpans(occurrences, live?.warnings ?? [], live?.members ?? []),
-    ...alerts.map(fromAlert),
+    ...incidents.map(fromIncident),
   ];
   const unique = new Map(all.map((each) => [each.key, each]));
   return [...unique.values()].toSorted((a, b) => a.atMs - b.atMs);

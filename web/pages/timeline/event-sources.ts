@@ -1,6 +1,6 @@
-import type { Alert } from '~wire/alerts.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
+import type { IncidentSummary } from '~wire/incident.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
@@ -10,7 +10,7 @@ import type { ProblemRecord } from '~wire/problem.ts';
 export type EventSources = {
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
-  alerts: readonly Alert[];
+  incidents?: readonly IncidentSummary[] | undefined;
   /** A later version of an occurrence replaces an earlier one. */
   problems?: readonly ProblemRecord[];
   runs?: readonly MaintenanceRun[] | undefined;

@@ -3,7 +3,8 @@ import type { Bounds } from '../../lib/intervals.ts';
 import type { Period } from '../../url/period.ts';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from './bounds.ts';
 import { nextStop, stopsOf } from './cursor.ts';
-import type { TimelineMemberRow, TimelineData } from './timeline-data.ts';
+import type { TimelineData } from './timeline-data.ts';
+import type { SubjectLane } from './subject-lanes.ts';
 
 /** Number of rows that Page Up and Page Down skip. */
 const PAGE_ROWS = 10;
@@ -17,7 +18,8 @@ export type LaneKeyAction =
   | { kind: 'moment'; atMs: number }
   | { kind: 'mark'; atMs: number }
   | { kind: 'zoom' }
-  | { kind: 'open'; member: string }
+  | { kind: 'open'; lane: SubjectLane }
+  | { kind: 'evidence'; member: string }
   | { kind: 'leave' };
 
 type KeyContext = { timeline: TimelineData; bounds: Bounds; extent: HistoryExtent };
@@ -29,9 +31,11 @@ export function actionForKey(
   { row, atMs }: LanePosition,
   { timeline, bounds, extent }: KeyContext,
 ): LaneKeyAction | null {
+  const { headRows, lanes } = timeline;
+  const lane = lanes[row - headRows.length];
   const toRow = (target: number): LaneKeyAction => ({
     kind: 'go',
-    position: { row: Math.min(Math.max(target, 0), timeline.rowCount - 1), atMs },
+    position: { row: Math.min(Math.max(target, 0), headRows.length + lanes.length - 1), atMs },
   });
   const toTime = (targetMs: number): LaneKeyAction => ({ kind: 'go', position: { row, atMs: targetMs } });
   const toPeriod = (period: Period | null): LaneKeyAction | null =>
@@ -76,10 +80,10 @@ export function actionForKey(
       return { kind: 'mark', atMs };
     case 'z':
       return { kind: 'zoom' };
-    case 'm': {
-      const content = timeline.rowAt(row);
-      return content?.kind === 'member' ? { kind: 'open', member: content.member.name } : null;
-    }
+    case 'm':
+      return lane === undefined ? null : { kind: 'open', lane };
+    case 'e':
+      return lane?.subject.kind === 'member' ? { kind: 'evidence', member: lane.name } : null;
     case 'Escape':
       return { kind: 'leave' };
     default:
@@ -87,27 +91,13 @@ export function actionForKey(
   }
 }
 
-function linesOf(row: TimelineMemberRow, scene: TimelineData): Bounds[][] {
-  const { status, ours } = scene.laneOf(row);
-  return [status, ours];
-}
-
 function stopsIn(row: number, scene: TimelineData, bounds: Bounds): number[] {
-  const content = scene.rowAt(row);
-  if (content === null) return [];
-  switch (content.kind) {
-    case 'verdict':
-      return stopsOf([scene.levels], [], bounds);
-    case 'member':
-      return stopsOf(linesOf(content.member, scene), scene.eventsOf(content.member.name), bounds);
-    default:
-      return stopsOf([], scene.eventsIn(content.kind), bounds);
-  }
+  const head = scene.headRows[row];
+  if (head === 'verdict') return stopsOf([scene.levels], [], bounds);
+  if (head !== undefined) return stopsOf([], scene.eventsIn(head), bounds);
+  const lane = scene.lanes[row - scene.headRows.length];
+  return lane === undefined ? [] : stopsOf([lane.states], lane.events, bounds);
 }
 
 const allStops = (scene: TimelineData, bounds: Bounds): number[] =>
-  stopsOf(
-    [scene.levels, scene.leaders, ...scene.rows.flatMap((row) => linesOf(row, scene))],
-    scene.events,
-    bounds,
-  );
+  stopsOf([scene.levels, scene.leaders, ...scene.lanes.map(({ states }) => states)], scene.events, bounds);

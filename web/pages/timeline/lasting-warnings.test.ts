@@ -15,7 +15,7 @@ const live = { changes: [], events: [], operations: [], members: [], actions: []
 const history = buildHistory(
   null,
   true,
-  { changes: [], occurrences: [], alerts: [], live },
+  { changes: [], occurrences: [], live },
   { member: '', text: '', kinds: [] },
 );
 const lasting = lastingWarnings(history.events, bounds);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { actionOfRun } from '~domain/maintenance/maintenance-history.ts';
 import { actionLines } from '~domain/summary/event-lines.ts';
+import { lifecycle } from '~domain/testing/snapshots.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import { collectEvents } from './collect-events.ts';
@@ -32,7 +33,7 @@ const ACTIVE: MaintenanceRun = {
 };
 
 const collect = (sources: Partial<EventSources>) =>
-  collectEvents({ changes: [], occurrences: [], alerts: [], live: null, ...sources });
+  collectEvents({ changes: [], occurrences: [], live: null, ...sources });
 
 it('shows a finished run as one entry in place of its evacuation', () => {
   const change = {
@@ -53,6 +54,14 @@ it('shows a finished run as one entry in place of its evacuation', () => {
       text: 'ana ran rolling maintenance (2 of 2 members done)',
     },
   ]);
+});
+
+it('collapses the events that the run caused, and no others', () => {
+  const events = [lifecycle(1, { atMs: 12_000, maintenanceOf: 'node-1' }), lifecycle(2, { atMs: 13_000 })];
+  const live = { changes: [], events, operations: [], warnings: [], members: [] };
+  const sources = { changes: [], occurrences: [evacuation('a'), wholeRun('done')], live };
+  expect(collectEvents(sources).map(({ atMs }) => atMs)).toEqual([5000, 13_000]);
+  expect(collectEvents(sources, true).map(({ atMs }) => atMs)).toEqual([5000, 10_000, 12_000, 13_000]);
 });
 
 it('shows an active run without an end', () => {

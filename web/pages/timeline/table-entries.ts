@@ -3,7 +3,7 @@ import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { type Bounds, type ValueInterval, within } from '../../lib/intervals.ts';
 import type { TimelineFilter, TimelineKind } from '../../url/timeline-filter.ts';
 import { DATA_GAP_LABELS } from '~wire/history-point.ts';
-import { type TimelineEvent, eventFromInterval } from './timeline-event.ts';
+import { type TimelineEvent, eventFromInterval, eventsWithin } from './timeline-event.ts';
 import {
   levelShape,
   laneProbeShape,
@@ -35,7 +35,7 @@ export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: Timeli
     })),
     ...rows.flatMap((row) => {
       const { name: member, status, ours } = row.lane;
-      const lane = timeline.laneOf(row);
+      const lane = row.ended;
       // Drop the trailing intervals that `endLane` adds. They only mean that no newer data has arrived.
       const reported = lane.status.slice(0, status.length);
       const probed = lane.ours.slice(0, ours.length).filter(({ value }) => value !== 'absent');
@@ -52,9 +52,7 @@ export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: Timeli
         })),
       ];
     }),
-    ...events.filter(
-      ({ atMs, endMs }) => atMs < bounds.toMs && Math.max(endMs ?? Infinity, atMs + 1) > bounds.fromMs,
-    ),
+    ...eventsWithin(events, bounds),
   ];
   // Data gaps ignore the type and member filters. Otherwise, missing data would look like a period without
   // changes.

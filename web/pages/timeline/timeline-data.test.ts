@@ -10,12 +10,11 @@ import {
   online,
   snapshotOf,
 } from '~domain/testing/snapshots.ts';
-import { statusShape, laneStatusLabel } from '../../components/lanes/member-lanes.ts';
 import type { TimelineFilter } from '../../url/timeline-filter.ts';
 import type { HistoryExtent } from './bounds.ts';
 import { type LanePosition, actionForKey } from './lane-keys.ts';
 import { cursorMs, eventsNear, stateAt, nextStop, stopsOf } from './cursor.ts';
-import { type LiveClusterState, buildHistory, buildTimelineData, withoutEmptyRows } from './timeline-data.ts';
+import { type LiveClusterState, buildHistory, buildTimelineData } from './timeline-data.ts';
 import { entriesOf } from './table-entries.ts';
 
 const ago = (ms: number): number => NOW_MS - ms;
@@ -48,8 +47,7 @@ const trails: StatusHistory = {
 };
 const ALL: TimelineFilter = { member: '', text: '', kinds: [] };
 const live = { changes: [], events: view.events, operations: [], warnings: [], members: [] };
-const told = { changes: [], occurrences: [], alerts: [], live };
-const past = buildHistory(trails, true, told, ALL);
+const told = { changes: [], occurrences: [], live };
 const names = members.map(({ server_name }) => server_name);
 const sceneAt = (filter: TimelineFilter, differs: Partial<LiveClusterState> = {}) =>
   buildTimelineData(
@@ -57,6 +55,8 @@ const sceneAt = (filter: TimelineFilter, differs: Partial<LiveClusterState> = {}
     buildHistory(trails, true, told, filter),
     { view, verdict: verdictOf({ members }), nowMs: NOW_MS, ...differs },
     filter,
+    undefined,
+    ['node-2'],
   );
 const timeline = sceneAt(ALL);
 const bounds = { fromMs: ago(5 * MINUTE), toMs: NOW_MS };
@@ -70,7 +70,7 @@ describe('a time in which no member gave a list', () => {
     ];
     const { blind: spots, gaps } = buildTimelineData(
       names,
-      buildHistory({ ...trails, blind }, true, { changes: [], occurrences: [], alerts: [], live }, ALL),
+      buildHistory({ ...trails, blind }, true, { changes: [], occurrences: [], live }, ALL),
       { view, verdict: verdictOf({ members }), nowMs: NOW_MS },
       ALL,
     );
@@ -80,29 +80,13 @@ describe('a time in which no member gave a list', () => {
 });
 
 describe('the rows', () => {
-  it('are those of the cluster and then the members', () => {
-    expect([0, 1, 4, 5, 34, 35].map((row) => timeline.rowAt(row)?.kind)).toEqual([
-      'verdict',
-      'events',
-      'notes',
-      'member',
-      'member',
-      undefined,
-    ]);
-    expect(timeline.rowCount).toBe(35);
-  });
-
-  it('can omit the empty cluster rows', () => {
-    const before = { fromMs: 0, toMs: 1 };
-    const compact = withoutEmptyRows(timeline, before, false);
-    expect([0, 1].map((row) => compact.rowAt(row)?.kind)).toEqual(['verdict', 'member']);
-    expect(compact.rowCount).toBe(31);
-    expect(withoutEmptyRows(timeline, before, true).headRows).toEqual(['verdict', 'notes']);
-    expect(withoutEmptyRows(timeline, { fromMs: 0, toMs: NOW_MS }, false).headRows).toContain('events');
+  it('include the evidence of expanded members', () => {
+    const labels = timeline.lanes.slice(0, 5).map(({ name, evidence }) => evidence ?? name);
+    expect(labels).toEqual(['node-1', 'node-2', 'Server status', 'Probe', 'node-3']);
   });
 
   it('are those that are wanted', () => {
-    expect(sceneAt({ ...ALL, kinds: ['status', 'warnings'] }).headRows).toEqual(['warnings', 'notes']);
+    expect(sceneAt({ ...ALL, kinds: ['status', 'warnings'] }).headRows).toEqual(['notes']);
     expect(sceneAt({ ...ALL, kinds: ['config'] }).headRows).toEqual(['events', 'notes']);
     expect(sceneAt({ ...ALL, kinds: ['config'] }).events).toEqual([]);
     expect(sceneAt({ ...ALL, text: 'WEB-1 start' }).events).toHaveLength(1);
@@ -112,8 +96,8 @@ describe('the rows', () => {
 });
 
 describe('the keys', () => {
-  const NODE_2 = 6;
-  const press = (key: string, place: LanePosition = { row: NODE_2, atMs: NOW_MS - 1 }, shift = false) =>
+  const PROBE = 6;
+  const press = (key: string, place: LanePosition = { row: PROBE, atMs: NOW_MS - 1 }, shift = false) =>
     actionForKey(key, shift, place, { timeline, bounds, extent });
   const placeAfter = (key: string, place?: LanePosition): LanePosition | undefined => {
     const wish = press(key, place);
@@ -127,14 +111,14 @@ describe('the keys', () => {
     expect(placeAfter('PageDown', { row: 30, atMs: NOW_MS })?.row).toBe(34);
   });
 
-  it('go from change to change of either witness, and to the ends', () => {
+  it('go from change to change in a lane, and to the ends', () => {
     const stops: number[] = [];
-    let place: LanePosition = { row: NODE_2, atMs: NOW_MS - 1 };
+    let place: LanePosition = { row: PROBE, atMs: NOW_MS - 1 };
     for (let step = 0; step < 5; step += 1) {
       place = placeAfter('ArrowLeft', place) ?? place;
       stops.push(NOW_MS - place.atMs);
     }
-    expect(stops).toEqual([20_000, 60_000, 90_000, 300_000, 300_000]);
+    expect(stops).toEqual([20_000, 90_000, 300_000, 300_000, 300_000]);
     expect(placeAfter('ArrowRight', place)?.atMs).toBe(ago(90_000));
     expect(placeAfter('Home')?.atMs).toBe(bounds.fromMs);
     expect(placeAfter('End')?.atMs).toBe(NOW_MS - 1);
@@ -154,7 +138,7 @@ describe('the keys', () => {
   it('look closer and wider, open a member, and leave', () => {
     expect(press('+')).toMatchObject({ kind: 'period' });
     expect(press('-')).toEqual({ kind: 'period', period: { kind: 'last', range: 'all' } });
-    expect(press('m')).toEqual({ kind: 'open', member: 'node-2' });
+    expect(press('m')).toMatchObject({ kind: 'open', lane: { name: 'node-2' } });
     expect(press('m', { row: 0, atMs: NOW_MS })).toBeNull();
     expect(press('Enter')).toEqual({ kind: 'moment', atMs: NOW_MS - 1 });
     expect(press('s')).toEqual({ kind: 'mark', atMs: NOW_MS - 1 });
@@ -170,11 +154,8 @@ describe('the keys', () => {
 
 describe('a reading', () => {
   it('says since when and for how long, and what it does not know', () => {
-    const { status } = timeline.laneOf(
-      timeline.rows[1] ?? { name: '', member: online('x'), lane: past.laneOf('x') },
-    );
     const readAt = (atMs: number) =>
-      stateAt(status, atMs, NOW_MS, (word) => ({ text: laneStatusLabel(word), shape: statusShape(word) }));
+      stateAt(timeline.lanes[2]?.states ?? [], atMs, NOW_MS, ({ label, shape }) => ({ text: label, shape }));
     const offline = { text: 'Offline', atMs: ago(60_000), endMs: ago(20_000), atLeast: false };
     expect(readAt(ago(40_000))).toMatchObject([offline]);
     expect(readAt(ago(1000))).toMatchObject([{ atMs: ago(20_000), endMs: null }]);
@@ -263,6 +244,6 @@ describe('what ends', () => {
     expect(then.endMs).toBe(ago(MINUTE));
     expect(then.levels.at(-1)?.toMs).toBe(ago(MINUTE));
     const [row] = then.rows;
-    expect(row && then.laneOf(row).status.at(-1)).toMatchObject({ toMs: ago(MINUTE), value: 'Online' });
+    expect(row?.ended.status.at(-1)).toMatchObject({ toMs: ago(MINUTE), value: 'Online' });
   });
 });

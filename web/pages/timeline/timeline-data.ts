@@ -2,23 +2,22 @@
 import type { ClusterView } from '~wire/delta.ts';
 import type { DataGap } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import type { Member } from '~wire/snapshot.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import type { Level, Verdict } from '~wire/verdict.ts';
+import { isRetrospective } from '~domain/problems/interval.ts';
+import { levelsOf } from '~domain/summary/availability.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../lib/intervals.ts';
-import { type TimelineFilter, type TimelineKind, includesKind } from '../../url/timeline-filter.ts';
+import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
 import { HEAD_ROWS, type HeadRow } from './geometry.ts';
 import type { TimelineEvent } from './timeline-event.ts';
-import { type LastSeen, type Lane, endLane, lastSeen, lanesOf } from '../../components/lanes/member-lanes.ts';
-import { collectEvents } from './collect-events.ts';
+import { type Lane, endLane, lastSeen, lanesOf } from '../../components/lanes/member-lanes.ts';
+import { collectEvents, latestProblems } from './collect-events.ts';
+import { memberStates, problemsByMember, resourceStates } from './lane-states.ts';
+import { type SubjectLane, evidenceLanes, resourceLanes } from './subject-lanes.ts';
 import { matchesEvent } from './filter.ts';
 import type { EventSources } from './event-sources.ts';
-
-/** `member` is null if the member is no longer in the cluster. */
-export type TimelineMemberRow = { name: string; member: Member | null; lane: Lane };
-
-export type TimelineRow = { kind: HeadRow } | { kind: 'member'; member: TimelineMemberRow };
 
 /** The part of the timeline data that does not change on each clock tick. */
 export type TimelineHistory = {
@@ -28,28 +27,30 @@ export type TimelineHistory = {
   toMs: number;
   names: readonly string[];
   laneOf(name: string): Lane;
+  problemsOf(member: string): readonly ProblemRecord[];
   levels: readonly ValueInterval<Level>[];
   leaders: readonly ValueInterval<string | null>[];
   blind: readonly DataGap[];
   events: readonly TimelineEvent[];
-  /** Cluster-wide events are stored under the null key. */
+  /** Cluster-wide events and problems are stored under the null key. */
   byMember: ReadonlyMap<string | null, TimelineEvent[]>;
-  byRow: ReadonlyMap<HeadRow, TimelineEvent[]>;
+  byRow: ReadonlyMap<HeadRow | 'lanes', TimelineEvent[]>;
   /** The warnings that last for the whole visible range. */
   lasting: readonly TimelineEvent[];
 };
 
-const EMPTY_HISTORY: Pick<StatusHistory, 'toMs' | 'blind' | 'members' | 'leaders' | 'levels'> = {
+const EMPTY_HISTORY: Pick<StatusHistory, 'toMs' | 'blind' | 'members' | 'leaders'> = {
   toMs: 0,
   blind: [],
   members: {},
   leaders: [],
-  levels: [],
 };
 
-/** Operations, warnings and alerts have their own rows. All other kinds share the events row. */
-const rowOf = (kind: TimelineKind): HeadRow =>
-  kind === 'operations' || kind === 'warnings' || kind === 'alerts' ? kind : 'events';
+function rowOf({ kind, problem }: TimelineEvent): HeadRow | 'lanes' {
+  if (problem !== undefined) return problem.subject.kind === 'cluster' ? 'verdict' : 'lanes';
+  if (kind === 'alerts') return 'verdict';
+  return kind === 'warnings' ? kind : 'events';
+}
 
 /** Combines the status history with the events that match the filter. */
 export function buildHistory(
@@ -58,13 +59,19 @@ export function buildHistory(
   sources: EventSources,
   filter: TimelineFilter,
 ): TimelineHistory {
-  const { toMs, members, levels, leaders, blind } = trails ?? EMPTY_HISTORY;
-  const events = collectEvents(sources).filter((event) => matchesEvent(filter, event));
+  const { toMs, members, leaders, blind } = trails ?? EMPTY_HISTORY;
+  const problems = latestProblems(sources);
+  // The recorded levels lack the outages that were discovered afterwards.
+  const levels = trails === null ? [] : levelsOf({ ...trails, problems: problems.filter(isRetrospective) });
+  // A filter that can hide a run must still find the events in it.
+  const expandsRuns = filter.text !== '' || filter.member !== '' || !includesKind(filter, 'operations');
+  const events = collectEvents(sources, expandsRuns).filter((event) => matchesEvent(filter, event));
   return {
     live,
     toMs,
     names: Object.keys(members),
     laneOf: lanesOf(members),
+    problemsOf: problemsByMember(problems),
     levels: toIntervals(levels, ({ level }) => level),
     leaders: toIntervals(leaders, ({ member }) => member),
     blind,
@@ -75,8 +82,8 @@ export function buildHistory(
 }
 
 const groupEvents = (events: readonly TimelineEvent[]): Pick<TimelineHistory, 'byMember' | 'byRow'> => ({
-  byMember: Map.groupBy(events, ({ member }) => member),
-  byRow: Map.groupBy(events, ({ kind }) => rowOf(kind)),
+  byMember: Map.groupBy(events, ({ member, problem }) => (problem === undefined ? member : null)),
+  byRow: Map.groupBy(events, rowOf),
 });
 
 /** Moves the warnings with these keys out of the rows. High-severity warnings are also still drawn. */
@@ -93,12 +100,14 @@ export function collapseWarnings(history: TimelineHistory, keys: readonly string
 export type LiveClusterState = { view: Pick<ClusterView, 'snapshot'>; verdict: Verdict; nowMs: number };
 
 export type TimelineData = {
-  rows: readonly TimelineMemberRow[];
+  /** Each member's evidence, as recorded and extended to `endMs`. */
+  rows: readonly { name: string; lane: Lane; ended: Lane }[];
+  /** A cursor's row counts `headRows` first, then these. */
+  lanes: readonly SubjectLane[];
   headRows: readonly HeadRow[];
   levels: readonly ValueInterval<Level>[];
   leaders: readonly ValueInterval<string | null>[];
-  /** Data gaps. `open` is true if a gap has no known end. */
-  blind: readonly (ValueInterval<DataGap['cause']> & { open: boolean })[];
+  blind: readonly ValueInterval<DataGap['cause']>[];
   /** The data gaps in which Rollcall collected no data at all. They are drawn over the lanes. */
   gaps: TimelineData['blind'];
   events: readonly TimelineEvent[];
@@ -106,36 +115,20 @@ export type TimelineData = {
   nowMs: number;
   /** End of the available data. */
   endMs: number;
-  eventsOf(member: string): readonly TimelineEvent[];
   eventsIn(row: HeadRow): readonly TimelineEvent[];
-  /** Returns the times of the member's latest reported status and latest probe. */
-  lastSeen(row: TimelineMemberRow): LastSeen;
-  /** Returns the member's status history, extended to `endMs`. */
-  laneOf(row: TimelineMemberRow): Lane;
-  rowCount: number;
-  /**
-   * Returns the row at `index`, counting from the first cluster-wide row, or null if the index is out of
-   * range.
-   */
-  rowAt(index: number): TimelineRow | null;
 };
 
 const NO_EVENTS: readonly TimelineEvent[] = [];
 
-/**
- * Returns the cluster-wide rows to show. Notes are never filtered out. Alerts are rare, so their row appears
- * only when there are any.
- */
+/** Returns the cluster-wide rows to show. Notes are never filtered out. */
 function headRowsOf(filter: TimelineFilter, { byRow }: TimelineHistory): HeadRow[] {
-  const events = (['members', 'roles', 'config', 'events'] as const).some((kind) =>
+  const events = (['members', 'roles', 'config', 'events', 'operations'] as const).some((kind) =>
     includesKind(filter, kind),
   );
   const visible: Readonly<Record<HeadRow, boolean>> = {
     verdict: includesKind(filter, 'verdict'),
     events,
-    operations: includesKind(filter, 'operations'),
-    warnings: includesKind(filter, 'warnings'),
-    alerts: (byRow.get('alerts') ?? NO_EVENTS).length > 0,
+    warnings: byRow.has('warnings'),
     notes: true,
   };
   return HEAD_ROWS.filter((row) => visible[row]);
@@ -147,71 +140,53 @@ export function buildTimelineData(
   history: TimelineHistory,
   { view, verdict, nowMs }: LiveClusterState,
   filter: TimelineFilter,
+  bounds: Bounds = { fromMs: 0, toMs: nowMs },
+  expanded: readonly string[] = [],
 ): TimelineData {
   const { snapshot } = view;
   const { live, toMs: knownToMs } = history;
   const endMs = live ? nowMs : knownToMs;
   const present = new Map(snapshot.members.map((member) => [member.server_name, member]));
-  const rows = names.map((name): TimelineMemberRow => ({
-    name,
-    member: present.get(name) ?? null,
-    lane: history.laneOf(name),
-  }));
-  const heard = ({ member }: TimelineMemberRow): LastSeen =>
-    live && member !== null ? lastSeen(member, snapshot, nowMs) : { lxdMs: knownToMs, oursMs: knownToMs };
+  const rows = names.map((name) => {
+    const [member, lane] = [present.get(name), history.laneOf(name)];
+    const seen = live && member ? lastSeen(member, snapshot, nowMs) : { lxdMs: knownToMs, oursMs: knownToMs };
+    return { name, lane, ended: endLane(lane, seen, endMs) };
+  });
+  const memberLanes = rows.flatMap(({ name, ended }) => {
+    const lane: SubjectLane = {
+      key: `member/${name}`,
+      name,
+      subject: { kind: 'member', name, member: name },
+      hasLeft: !present.has(name),
+      states: memberStates(ended, history.problemsOf(name), endMs),
+      events: history.byMember.get(name) ?? NO_EVENTS,
+    };
+    return expanded.includes(name) ? [lane, ...evidenceLanes(lane, ended, filter)] : [lane];
+  });
   const listMs = snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs;
   const stale = snapshot.members.some((member) => reportedStatusOf(member, snapshot, nowMs).stale);
   const untilMs = (lost: boolean): number => (live ? (lost ? listMs : nowMs) : knownToMs);
-  const headRows = headRowsOf(filter, history);
-  const lanes = new Map<TimelineMemberRow, Lane>();
   const blind = history.blind.map(({ fromMs, toMs, cause }) => ({
     fromMs,
     toMs: toMs ?? endMs,
     value: cause,
-    open: toMs === null,
   }));
+  const unobserved = [...blind, { fromMs: untilMs(stale), toMs: endMs }];
+  const recorded = { fromMs: history.levels[0]?.fromMs ?? endMs, toMs: endMs };
+  const problems = history.byRow.get('lanes')?.flatMap(({ problem }) => problem ?? []) ?? [];
+  const others = resourceLanes(problems, bounds, (own) => resourceStates(own, unobserved, recorded));
   return {
     rows,
+    lanes: [...memberLanes, ...others],
+    headRows: headRowsOf(filter, history),
     levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
-    leaders: endedAt(history.leaders, null, untilMs(stale), endMs),
+    leaders: endedAt(includesKind(filter, 'leader') ? history.leaders : [], null, untilMs(stale), endMs),
     blind,
     gaps: blind.filter(({ value }) => isUnrecordedGap({ cause: value })),
     events: history.events,
     lasting: history.lasting,
     nowMs,
     endMs,
-    eventsOf: (name) => history.byMember.get(name) ?? NO_EVENTS,
     eventsIn: (row) => history.byRow.get(row) ?? NO_EVENTS,
-    lastSeen: heard,
-    laneOf(row) {
-      const lane = lanes.get(row) ?? endLane(row.lane, heard(row), endMs);
-      lanes.set(row, lane);
-      return lane;
-    },
-    ...indexRows(headRows, rows),
   };
-}
-
-const indexRows = (
-  headRows: readonly HeadRow[],
-  rows: readonly TimelineMemberRow[],
-): Pick<TimelineData, 'headRows' | 'rowCount' | 'rowAt'> => ({
-  headRows,
-  rowCount: headRows.length + rows.length,
-  rowAt(index) {
-    const head = headRows[index];
-    if (head !== undefined) return { kind: head };
-    const member = rows[index - headRows.length];
-    return member === undefined ? null : { kind: 'member', member };
-  },
-});
-
-/** Removes the cluster-wide rows that have nothing to draw within `bounds`. */
-export function withoutEmptyRows(timeline: TimelineData, bounds: Bounds, hasNotes: boolean): TimelineData {
-  const isVisible = ({ atMs, endMs }: TimelineEvent): boolean =>
-    atMs <= bounds.toMs && (endMs ?? Infinity) >= bounds.fromMs;
-  const headRows = timeline.headRows.filter(
-    (row) => row === 'verdict' || (row === 'notes' ? hasNotes : timeline.eventsIn(row).some(isVisible)),
-  );
-  return { ...timeline, ...indexRows(headRows, timeline.rows) };
 }

@@ -1,4 +1,5 @@
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import type { Bounds } from '../../lib/intervals.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 
@@ -17,9 +18,14 @@ export type TimelineEvent = {
   by: string | null;
   /** The status icon, or null if the event is not a problem. */
   shape: StatusShapeKind | null;
-  /** The ID of the maintenance run that the event represents. */
+  /** The maintenance run, incident or problem that the event represents. */
   maintenanceRun?: string;
+  incident?: string;
+  problem?: ProblemRecord;
 };
+
+export const eventsWithin = (events: readonly TimelineEvent[], { fromMs, toMs }: Bounds): TimelineEvent[] =>
+  events.filter(({ atMs, endMs }) => atMs < toMs && Math.max(endMs ?? Infinity, atMs + 1) > fromMs);
 
 const severityOf = ({ shape }: TimelineEvent): number =>
   shape === 'offline' ? 2 : shape === 'attention' ? 1 : 0;

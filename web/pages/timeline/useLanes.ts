@@ -3,9 +3,11 @@ import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { useStableValue } from '../../ui/useStableValue.ts';
 import type { TimelineView } from '../../url/period.ts';
 import { compareNatural } from '../../lib/natural.ts';
+import { within } from '../../lib/intervals.ts';
+import { memberStates } from './lane-states.ts';
 import { fetchRangeOf } from './fetch-range.ts';
 import { type HistoryExtent, boundsOf } from './bounds.ts';
-import { isQuiet, wasMember } from '../../components/lanes/member-lanes.ts';
+import { wasMember } from '../../components/lanes/member-lanes.ts';
 import { buildHistory, buildTimelineData, collapseWarnings } from './timeline-data.ts';
 import { useTimelineHistory } from './useTimelineHistory.ts';
 import { lastingWarnings } from './lasting-warnings.ts';
@@ -21,7 +23,7 @@ export function useLanes(
   dashboard: ClusterDashboard,
   listedFirst?: ReadonlySet<string>,
 ) {
-  const { view: clusterView, verdict, nowMs } = dashboard;
+  const { view: clusterView, nowMs } = dashboard;
   const { snapshot } = clusterView;
   const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
   const extent: HistoryExtent = { firstMs, nowMs };
@@ -49,11 +51,15 @@ export function useLanes(
     return [...new Set([...history.names, ...now])].toSorted(compareNatural);
   }, [snapshot.members, history]);
   const namesInRange = allNames.filter((name) => wasMember(history.laneOf(name), bounds));
+  const hasProblem = (name: string): boolean =>
+    within(memberStates(history.laneOf(name), history.problemsOf(name), nowMs), bounds).some(
+      ({ value: { shape } }) => shape !== null && shape !== 'online' && shape !== 'unknown',
+    );
   const names = namesInRange.filter(
-    (name) => matchesMember(filter, name) && (view.lanes === 'all' || !isQuiet(history.laneOf(name), bounds)),
+    (name) => matchesMember(filter, name) && (view.lanes === 'all' || hasProblem(name)),
   );
   if (listedFirst !== undefined)
     names.sort((a, b) => Number(listedFirst.has(b)) - Number(listedFirst.has(a)));
-  const timeline = buildTimelineData(names, history, { view: clusterView, verdict, nowMs }, filter);
+  const timeline = buildTimelineData(names, history, dashboard, filter, bounds, view.expanded);
   return { extent, bounds, loaded, filter, history, namesInRange, names, timeline };
 }

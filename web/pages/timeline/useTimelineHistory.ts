@@ -1,11 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import type { Alert } from '~wire/alerts.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { clusterAlertsQuery } from '../../api/alerts.ts';
 import {
   type QueryRange,
   type PagedList,
@@ -13,6 +11,7 @@ import {
   rangeEventsQuery,
   rangeStatusHistoryQuery,
 } from '../../api/history-queries.ts';
+import { rangeIncidentsQuery } from '../../api/incidents.ts';
 import { keepPreviousForCluster } from '../../api/keep-previous.ts';
 import { runsQuery } from '../../api/maintenance.ts';
 import { useThrottledValue } from '../../ui/useThrottledValue.ts';
@@ -35,7 +34,6 @@ export type LoadedHistory = {
   failure: Error | null;
 };
 
-const NO_ALERTS: readonly Alert[] = [];
 const NO_MEMBERS: ClusterView['snapshot']['members'] = [];
 
 /** Loads the history, and keeps the previous data while a new range is loading. */
@@ -58,13 +56,16 @@ export function useTimelineHistory(
   // `useMemo` below valid.
   const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
   const reachesNow = tail !== null;
-  const { data: alerts = NO_ALERTS } = useQuery(clusterAlertsQuery(cluster));
+  const incidents = useQuery({
+    ...rangeIncidentsQuery(cluster, (closed ?? tail)?.fromMs ?? 0, reachesNow ? null : (closed?.toMs ?? 1)),
+    placeholderData: (previous) => (previous?.items[0]?.cluster === cluster ? previous : undefined),
+  }).data?.items;
   const runs = useQuery(runsQuery(cluster)).data?.runs;
   const sources = useMemo(
     (): EventSources => ({
       changes: [...(newer.changes?.items ?? []), ...(older.changes?.items ?? [])],
       occurrences: [...(newer.events?.items ?? []), ...(older.events?.items ?? [])],
-      alerts,
+      incidents,
       runs,
       problems: [...(trails?.problems ?? []), ...(reachesNow ? (problems ?? []) : [])],
       live: reachesNow
@@ -76,7 +77,7 @@ export function useTimelineHistory(
       older.events,
       newer.changes,
       newer.events,
-      alerts,
+      incidents,
       runs,
       trails,
       problems,

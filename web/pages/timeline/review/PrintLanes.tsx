@@ -2,45 +2,38 @@ import type { ReactNode } from 'react';
 import type { StatusHistory } from '~wire/series.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import { compareNatural } from '../../../lib/natural.ts';
-import { type Bounds, endedAt, toIntervals } from '../../../lib/intervals.ts';
+import { type Bounds, endedAt } from '../../../lib/intervals.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Axis } from '../Axis.tsx';
 import { Gaps } from '../Gaps.tsx';
 import { Leadership } from '../../../components/lanes/Leadership.tsx';
-import { MemberLane } from '../../../components/lanes/MemberLane.tsx';
+import { StateTrack } from '../StateTrack.tsx';
+import { memberStates } from '../lane-states.ts';
+import { buildHistory } from '../timeline-data.ts';
 import { Grid } from '../../../components/lanes/Overlays.tsx';
 import { PatternScope, TrackTextures } from '../../../components/lanes/Track.tsx';
 import { VerdictRow } from '../VerdictRow.tsx';
 import { HEAD_ROW_PX } from '../geometry.ts';
-import { lanesOf, wasMember } from '../../../components/lanes/member-lanes.ts';
+import { wasMember } from '../../../components/lanes/member-lanes.ts';
 import { useTicks } from '../useTicks.ts';
 
 /** These two widths fill an A4 page between its margins at 96 px per inch. */
 const LABEL_PX = 110;
 const LINE_PX = 580;
-const SOURCES = { status: true, ours: true };
+const NO_FILTER = { member: '', text: '', kinds: [] };
 
 /** Renders the lanes for printing. They are not virtualized and can span several pages. */
 export function PrintLanes({ trails, bounds }: { trails: StatusHistory; bounds: Bounds }) {
   const line = { bounds, widthPx: LINE_PX };
   const { ticks, stepMs } = useTicks(line);
   const endMs = trails.toMs;
-  const levels = endedAt(
-    toIntervals(trails.levels, ({ level }) => level),
-    'unknown',
-    endMs,
-    endMs,
-  );
-  const leaders = endedAt(
-    toIntervals(trails.leaders, ({ member }) => member),
-    null,
-    endMs,
-    endMs,
-  );
+  const sources = { changes: [], occurrences: [], problems: trails.problems ?? [], live: null };
+  const history = buildHistory(trails, false, sources, NO_FILTER);
+  const levels = endedAt(history.levels, 'unknown', endMs, endMs);
+  const leaders = endedAt(history.leaders, null, endMs, endMs);
   const gaps = trails.blind
     .filter(isUnrecordedGap)
-    .map(({ fromMs, toMs, cause }) => ({ fromMs, toMs: toMs ?? endMs, value: cause, open: false }));
-  const laneOf = lanesOf(trails.members);
+    .map(({ fromMs, toMs, cause }) => ({ fromMs, toMs: toMs ?? endMs, value: cause }));
   return (
     <PatternScope value="paper">
       <TrackTextures />
@@ -52,19 +45,15 @@ export function PrintLanes({ trails, bounds }: { trails: StatusHistory; bounds: 
       </Row>
       {Object.keys(trails.members)
         .toSorted(compareNatural)
-        .map((name) => ({ name, member: null, lane: laneOf(name) }))
-        .filter(({ lane }) => wasMember(lane, bounds))
+        .map((name) => history.laneOf(name))
+        .filter((lane) => wasMember(lane, bounds))
         .map((row) => (
           <Row key={row.name} label={<UntrustedText text={row.name} />}>
             <Grid {...line} ticks={ticks} firstMs={bounds.fromMs} />
-            <MemberLane
+            <StateTrack
               {...line}
-              lane={row.lane}
-              endMs={endMs}
-              lxdMs={endMs}
-              oursMs={endMs}
+              states={memberStates(row, history.problemsOf(row.name), endMs)}
               events={[]}
-              shown={SOURCES}
               rowPx={HEAD_ROW_PX}
             />
             <Leadership {...line} leaders={leaders} rows={[row]} rowPx={HEAD_ROW_PX} topPx={0} />

@@ -84,8 +84,8 @@ function ReportDocument({ name, product, history, notes, lines, range, link, now
       </ReportSection>
       <ReportSection title="Lanes">
         <p className="pb-1 text-sm text-soft">
-          Bar: status in {product} (higher is worse, hatched is no data). Line below: Rollcall’s probe (thick
-          if the member was unreachable or its response was unexpected). Thin line on top: database leader.
+          Thin: OK. Hollow: maintenance. Striped: degraded. Solid: down or critical. Hatched: unknown. Line on
+          top: database leader.
         </p>
         <PrintLanes trails={history.trails} bounds={range} />
       </ReportSection>
