@@ -144,7 +144,7 @@ export function TimelinePage() {
   return (
     <main className="review-board" data-options={showsOptions}>
       <TrackTextures />
-      <header className="flex flex-wrap items-end gap-2 *:first:mr-auto max-sm:*:last:contents">
+      <header className="flex flex-wrap items-end gap-2 *:first:grow max-sm:*:last:contents">
         <ClusterTitle cluster={snapshot.cluster.name} title="Timeline" />
         <PeriodTools view={view} bounds={bounds} extent={extent}>
           <Button

@@ -91,13 +91,20 @@ function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEven
   });
 }
 
-const fromIncident = ({ id, severity, title, startedAtMs, endedAtMs }: IncidentSummary): TimelineEvent =>
+const fromIncident = ({
+  id,
+  severity,
+  title,
+  pastTitle,
+  startedAtMs,
+  endedAtMs,
+}: IncidentSummary): TimelineEvent =>
   createTimelineEvent({
     key: `incident-${id}`,
     kind: 'alerts',
     atMs: startedAtMs,
     endMs: endedAtMs,
-    text: `Incident: ${title}`,
+    text: `Incident: ${pastTitle ?? title}`,
     shape: levelShape(severity),
     incident: id,
   });

@@ -13,16 +13,8 @@ import { useTimelineHistory } from './useTimelineHistory.ts';
 import { lastingWarnings } from './lasting-warnings.ts';
 import { matchesMember } from './filter.ts';
 
-/**
- * Loads the history of the view's range and builds the lanes. `dashboard` must be the live one. The members in
- * `listedFirst` come before the others.
- */
-export function useLanes(
-  cluster: string,
-  view: TimelineView,
-  dashboard: ClusterDashboard,
-  listedFirst?: ReadonlySet<string>,
-) {
+/** Loads the history of the view's range and builds the lanes. `dashboard` must be the live one. */
+export function useLanes(cluster: string, view: TimelineView, dashboard: ClusterDashboard) {
   const { view: clusterView, nowMs } = dashboard;
   const { snapshot } = clusterView;
   const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
@@ -58,8 +50,6 @@ export function useLanes(
   const names = namesInRange.filter(
     (name) => matchesMember(filter, name) && (view.lanes === 'all' || hasProblem(name)),
   );
-  if (listedFirst !== undefined)
-    names.sort((a, b) => Number(listedFirst.has(b)) - Number(listedFirst.has(a)));
   const timeline = buildTimelineData(names, history, dashboard, filter, bounds, view.expanded);
   return { extent, bounds, loaded, filter, history, namesInRange, names, timeline };
 }
