@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } }, certificate: 'admin' });
@@ -17,7 +18,7 @@ test(
     const lines = board.activity.getByRole('listitem');
     await expect(lines.filter({ hasText: 'created 3 instances' })).toContainText('a, b and c');
     await expect(lines.filter({ hasText: 'started b' })).toContainText('on node-1');
-    await expect(lines.filter({ hasText: 'gizmo-turned wheel' })).toContainText('on node-3');
+    await expect(lines.filter({ hasText: 'turned gizmo wheel' })).toContainText('on node-3');
     await expect(board.activity).toContainText('description none → seen by us');
     await expectAccessible(page, 'events');
 
@@ -122,4 +123,52 @@ test('shows an evacuation that was started outside Rollcall as one entry', async
   await expect(activity.getByRole('listitem').filter({ hasText: 'node-3 evacuation' })).toHaveText([
     /evacuation finished/,
   ]);
+});
+
+const DB = { project: 'default', name: 'db-1' };
+
+const preparedTest = test.extend({
+  async clusters({ clusters }, use) {
+    for (const { control } of clusters.values()) {
+      await control.createInstance({ ...DB, member: 'node-2', status: 'Running' });
+      await control.configureInstance({ ...DB, config: { 'boot.autostart': 'true' } });
+      for (const { name } of await control.members())
+        await control.raiseWarning({
+          member: name,
+          type: 'Missing swap accounting',
+          message: 'swap limits are ignored',
+        });
+    }
+    await use(clusters);
+  },
+});
+
+preparedTest.describe('with actions', () => {
+  preparedTest.use({ acting: true, certificate: 'viewer' });
+
+  preparedTest(
+    'shows a shared warning, a stop and a start as one row each',
+    { tag: '@slow' },
+    async ({ board, page, sim }) => {
+      await board.open();
+      await board.started();
+      const warnings = page.getByRole('list', { name: 'Warnings' }).getByRole('listitem');
+      await expect(warnings.filter({ hasText: 'Missing swap' })).toHaveText([/all members/]);
+      const rows = board.activity.getByRole('listitem').filter({ hasText: 'db-1' });
+      await sim.control.exitInstance(DB);
+      await expect(rows).toHaveText([/db-1 stopped without a request/]);
+      await page.request.post('/api/clusters/prod/actions', {
+        headers: { 'X-Rollcall': '1' },
+        data: {
+          id: randomUUID(),
+          action: { kind: 'change-instances', change: 'start', instances: [DB], force: false },
+        },
+      });
+      await expect(page).toHaveTitle(/OK/);
+      await expect(rows).toHaveText([/started db-1.*by a Rollcall operator/, /db-1 stopped/]);
+      await expect
+        .poll(async () => (await page.request.get('/api/clusters/prod/export')).text())
+        .toContain('db-1 is running again');
+    },
+  );
 });

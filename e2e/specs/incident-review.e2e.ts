@@ -24,7 +24,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await sim.control.kill('node-3');
   await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
-  await expect(panel('Summary')).toContainText(/when node-3 became unavailable.*still open/);
+  await expect(panel('Summary')).toContainText(/node-3 was (?:offline|unreachable) for .*still open/);
   await expect(panel('Problems')).toContainText('node-3');
   const lanes = panel('Impact').getByRole('listitem').getByRole('link');
   await expect(lanes.first()).toHaveText('node-3');
@@ -41,10 +41,10 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expectNoSidewaysScroll(page, 'open incident');
 
   await sim.control.start('node-3');
-  await expect(panel('Summary')).toContainText(/node-3 was back.*resolved/, { timeout: 30_000 });
+  await expect(panel('Summary')).toContainText(/node-3 came back.*resolved/, { timeout: 30_000 });
   await expect(panel('Problems')).toHaveCount(0);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
-  expect(await (await page.request.get(href ?? '')).text()).toContain('The incident was resolved at');
+  expect(await (await page.request.get(href ?? '')).text()).toContain('The incident is resolved');
 
   await expect(log).toContainText([/Problem/, /Note/, /Recovery.*node-3/]);
   await log.first().getByRole('link').click();

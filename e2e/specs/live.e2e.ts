@@ -39,10 +39,8 @@ test('a member that hangs, and comes back, is seen without asking for anything',
     .getByRole('listitem')
     .filter({ has: board.page.getByRole('link', { name: 'node-6', exact: true }) });
   await expect(story).toHaveText([
-    /Offline → Online/,
-    /node-6 reachable/,
-    /Online → Offline.*Last heartbeat/,
-    /node-6 unreachable/,
+    /node-6 reachable.*reported Online/,
+    /node-6 unreachable.*reported Offline/,
   ]);
   expect(requests).toEqual([]);
 });

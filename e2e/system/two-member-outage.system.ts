@@ -192,11 +192,13 @@ describe('an outage of two members of a real LXD cluster', () => {
     expect(mails[0]?.text).toContain(`since ${second.start} UTC`);
     const lost = mails.find(({ subject }) => subject.includes('is critical'));
     expect(lost?.subject).toMatch(/quorum is lost.*lxd-2 and lxd-3/);
-    expect(lost?.text).toContain(`Quorum is lost since ${quorum.start} UTC`);
+    expect(lost?.text).toContain(
+      `Quorum is lost: 1 of 3 voters reachable, 2 needed. This began at ${quorum.start} UTC`,
+    );
     const restored = mails.find(({ subject }) => subject.includes('quorum restored'));
     expect(restored?.text).toContain(`Quorum restored after ${quorum.duration}.`);
     expect(restored?.text).toContain('Still degraded');
-    expect(restored?.text).toContain(`lxd-2 is offline since ${second.start} UTC`);
+    expect(restored?.text).toContain(`lxd-2 has been offline since ${second.start} UTC`);
     expect(textsOf(mails)).toContain(`lxd-3 is back after ${third.duration}.`);
     expect(mails.at(-2)?.text).toContain(COMMENT);
     expect(mails.at(-1)?.text).toContain(`Resolved after ${second.duration}: lxd-2 is back`);
@@ -234,7 +236,7 @@ describe('an outage of two members of a real LXD cluster', () => {
       ...['db-1', 'web-1', 'files-1', 'app-1'],
       `lxd-3 was back at ${third.end} UTC, after ${third.duration}`,
       `lxd-2 was back at ${second.end} UTC, after ${second.duration}`,
-      `resolved at ${second.end} UTC`,
+      'The incident is resolved.',
       'no member list',
     ])
       expect(opening).toContain(fact);

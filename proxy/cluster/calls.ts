@@ -1,5 +1,7 @@
 /** Sends on-demand read and write requests to a cluster or one of its members. */
+import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
+import { toFingerprint } from '../config/certificates.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import { type Endpoints, silentOrigins } from '../lxd/endpoints.ts';
@@ -93,6 +95,8 @@ export type ActionCalls = ClusterCalls & { withoutLogIn: boolean };
 export type ActionClient = {
   /** Null if no actions certificate is configured. */
   calls(): ActionCalls | null;
+  /** The fingerprint of the actions certificate, which servers report as the requestor. */
+  fingerprint(): string | null;
   /** Switches to the actions certificate and pin of this configuration. */
   use(config: ClusterConfig): void;
   close(): Promise<void>;
@@ -102,7 +106,7 @@ export function createActionClient(
   config: ClusterConfig,
   deps: Omit<ClusterCallsDeps, 'client'>,
 ): ActionClient {
-  let acting: { client: LxdClient; calls: ActionCalls } | null = null;
+  let acting: { client: LxdClient; calls: ActionCalls; fingerprint: string } | null = null;
   const close = async (): Promise<void> => {
     const { client } = acting ?? {};
     acting = null;
@@ -120,10 +124,11 @@ export function createActionClient(
     const pooled = createClusterCalls({ ...deps, client });
     const send: ClusterCalls['send'] = (request) =>
       request.timeoutMs === undefined ? pooled.send(request) : sendDetached(request, identity, deps);
-    acting = { client, calls: { ...pooled, send, withoutLogIn } };
+    const fingerprint = toFingerprint(new X509Certificate(pair.clientCertPem));
+    acting = { client, fingerprint, calls: { ...pooled, send, withoutLogIn } };
   };
   use(config);
-  return { calls: () => acting?.calls ?? null, use, close };
+  return { calls: () => acting?.calls ?? null, fingerprint: () => acting?.fingerprint ?? null, use, close };
 }
 
 /**

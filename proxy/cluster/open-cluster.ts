@@ -5,6 +5,7 @@ import { systemClock } from '../util/clock.ts';
 import type { NetworkIdentity } from '../util/network-identity.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/stored-pin.ts';
+import { withOperator } from '../domain/activity/operator.ts';
 import { withoutDismissed } from '../domain/instances/instance-problems.ts';
 import { endedRunOf } from '../domain/maintenance/maintenance-history.ts';
 import { DAY_MS } from '../domain/time.ts';
@@ -163,7 +164,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     ...(endedRun !== null && now() - endedRun.endedAtMs < DAY_MS && { endedMaintenanceRun: endedRun }),
   });
   const publish = (snapshot: ClusterSnapshot, newEvents: readonly LifecycleEvent[] = []): void => {
-    const { view: next, delta } = views.publish(annotate(snapshot), newEvents);
+    const attributed = newEvents.map((event) => withOperator(event, actions, actor.fingerprint()));
+    const { view: next, delta } = views.publish(annotate(snapshot), attributed);
     hasUnsavedChanges ||= delta.changes.length > 0 || delta.events.length > 0;
     recording.add(next, delta);
   };

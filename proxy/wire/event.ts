@@ -23,6 +23,8 @@ export const LifecycleEvent = z.object({
   movedTo: z.exactOptional(z.string()),
   /** If an evacuation or restore caused this event, the name of the member that was evacuated or restored. */
   maintenanceOf: z.exactOptional(z.string()),
+  /** Set if an action in Rollcall caused this event: the user's name, or null if it is unknown. */
+  operator: z.exactOptional(z.nullable(z.string())),
 });
 export type LifecycleEvent = z.infer<typeof LifecycleEvent>;
 

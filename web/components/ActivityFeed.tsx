@@ -1,6 +1,7 @@
 import { Fragment, memo, useDeferredValue, useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
+import { distinctActivity } from '~domain/activity/distinct.ts';
 import { involvesMember } from '~domain/activity/event.ts';
 import { MIGRATED, foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
 import { nameList } from '~domain/problems/phrases.ts';
@@ -30,12 +31,12 @@ const NONE: readonly RecordedEvent[] = [];
 export function ActivityFeed({ changes, events = NONE, nowMs, member, className = '' }: ActivityFeedProps) {
   // Merge the events of each instance move before filtering by member, because they come from two different
   // members.
-  const shown = useMemo(
-    () => foldMoves(events).filter((event) => member === undefined || involvesMember(event, member)),
-    [events, member],
-  );
-  const nearby = useMemo(() => instancesIn(shown), [shown]);
-  const lines = useDeferredList(useMemo(() => mergeActivity(changes, shown), [changes, shown]));
+  const shown = useMemo(() => {
+    const own = foldMoves(events).filter((event) => member === undefined || involvesMember(event, member));
+    return distinctActivity(changes, own);
+  }, [changes, events, member]);
+  const nearby = useMemo(() => instancesIn(shown.events), [shown]);
+  const lines = useDeferredList(useMemo(() => mergeActivity(shown.changes, shown.events), [shown]));
   if (lines.length === 0)
     return (
       <EmptyState title="No activity yet.">

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/activity/change.ts';
+import { withOutcome } from '~domain/activity/problem-changes.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import { instanceOfChange } from '../lib/instance-of-change.ts';
@@ -50,48 +51,31 @@ type ChangeDescriptionProps = { change: RecordedChange; cluster?: string; hideMe
 export function ChangeDescription({ change, cluster, hideMember = false }: ChangeDescriptionProps) {
   const zone = useZone();
   const instance = instanceOfChange(change);
-  if (instance !== null) {
-    return (
-      <>
-        <p className="line-clamp-3 text-pretty">
-          <InstanceLink
-            instance={instance}
-            label={change.before ?? ''}
-            cluster={cluster}
-            className="font-medium"
-          />{' '}
-          <UntrustedText text={change.after} />
-        </p>
-        <p className="flex flex-wrap gap-x-2.5 text-sm text-faint">
-          {change.sinceMs !== null && <span>{formatBetween(change.sinceMs, change.atMs, zone)}</span>}
-          <UntrustedText text={change.note} />
-          {change.member !== null && !hideMember && (
-            <span>
-              on <MemberLink name={change.member} cluster={cluster} />
-            </span>
-          )}
-        </p>
-      </>
-    );
-  }
+  const shown = withOutcome(change);
+  const { member, before, after, note, sinceMs, atMs } = shown;
+  const link = { cluster, className: 'font-medium' };
+  const hasMember = member !== null && !hideMember;
   return (
     <>
       <p className="line-clamp-3 text-pretty">
-        {change.member !== null && !hideMember && (
-          <>
-            <MemberLink name={change.member} cluster={cluster} className="font-medium" />{' '}
-          </>
-        )}
-        <UntrustedText text={describeChange(change)} />
+        {instance !== null && <InstanceLink instance={instance} label={before ?? ''} {...link} />}
+        {instance === null && hasMember && <MemberLink name={member} {...link} />}{' '}
+        <UntrustedText text={instance === null ? describeChange(shown) : after} />
       </p>
-      {change.sinceMs !== null && (
+      {sinceMs !== null && (
         <p className="text-sm text-soft">
-          {formatBetween(change.sinceMs, change.atMs, zone)}, during a data gap
+          {formatBetween(sinceMs, atMs, zone)}
+          {instance === null && ', during a data gap'}
         </p>
       )}
-      {change.note !== null && change.note !== '' && (
+      {note !== null && note !== '' && (
         <p className="line-clamp-2 text-sm text-faint">
-          <UntrustedText text={plainMessage(change.note)} />
+          <UntrustedText text={plainMessage(note)} />
+        </p>
+      )}
+      {instance !== null && hasMember && (
+        <p className="text-sm text-faint">
+          on <MemberLink name={member} cluster={cluster} />
         </p>
       )}
     </>

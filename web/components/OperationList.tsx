@@ -1,4 +1,5 @@
 import { formatDuration } from '~domain/text/duration.ts';
+import type { ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal, moveTarget } from '~domain/activity/operation.ts';
 import { requestorLabel } from '../lib/format-event.ts';
@@ -14,6 +15,7 @@ import { StatusShape } from './StatusShape.tsx';
 
 type OperationListProps = {
   operations: readonly Operation[];
+  runs: readonly ActionRun[] | undefined;
   cluster: string;
   nowMs: number;
   /** Set on a member's page, so that the list does not repeat the member's name. */
@@ -21,7 +23,7 @@ type OperationListProps = {
 };
 
 /** Running and recently finished operations. */
-export function OperationList({ operations, cluster, nowMs, member }: OperationListProps) {
+export function OperationList({ operations, runs, cluster, nowMs, member }: OperationListProps) {
   const mayAct = useCanAct(cluster);
   return (
     <ul aria-label="Operations">
@@ -29,6 +31,8 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
         const { id, description, status, location, progress, err, may_cancel } = operation;
         const share = isFinal(operation) ? null : progressShare(progress);
         const target = moveTarget(operation, operations);
+        const run = runs?.find((each) => each.operation === id);
+        const operator = run && (run.by ?? 'a Rollcall operator');
         return (
           <li key={id} className="flex flex-col gap-0.5 border-t border-line px-5 py-2 first:border-t-0">
             <p className="flex flex-wrap items-center gap-x-2.5">
@@ -66,7 +70,7 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
               )}
               {operation.requestor !== null && (
                 <span title={operation.requestor}>
-                  by <UntrustedText text={requestorLabel(operation.requestor)} />
+                  by <UntrustedText text={operator ?? requestorLabel(operation.requestor)} />
                 </span>
               )}
               {!isFinal(operation) &&

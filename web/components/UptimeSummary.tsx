@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { formatShare } from '~domain/summary/availability.ts';
+import { predatesOutage } from '~domain/summary/outdated.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { uptimeQuery } from '../api/uptime.ts';
@@ -16,15 +17,18 @@ const MIN_GAP_SHARE = 0.0001;
  */
 const MIN_RANGE_FACTOR = 1.05;
 
-type UptimeSummaryProps = { snapshot: Pick<ClusterSnapshot, 'cluster' | 'recording'>; member?: string };
+type UptimeSummaryProps = { snapshot: ClusterSnapshot; member?: string };
 
 /**
  * Cluster availability or member reachability over the last 1, 30 and 90 days, limited to the recorded
  * history.
  */
-export function UptimeSummary({ snapshot: { cluster, recording }, member }: UptimeSummaryProps) {
+export function UptimeSummary({
+  snapshot: { cluster, recording, problems = [] },
+  member,
+}: UptimeSummaryProps) {
   const { data } = useQuery(uptimeQuery(cluster.key, useAt()));
-  if (data === undefined) return null;
+  if (data === undefined || predatesOutage(data.nowMs, problems, member)) return null;
   const recordedDays = (data.nowMs - (recording.firstMs ?? data.nowMs)) / DAY_MS;
   const summaries = data.ranges.flatMap(({ days, cluster: whole, members }, index) => {
     const share = member === undefined ? whole : members[member];

@@ -10,7 +10,8 @@ import { warningOffers } from './actions/offers.ts';
 import { useCanAct } from './actions/useCanAct.ts';
 import { MemberLink } from './MemberLink.tsx';
 import { Timestamp } from './Timestamp.tsx';
-import { memberOfWarning } from '~domain/activity/warning.ts';
+import { nameList } from '~domain/problems/phrases.ts';
+import { groupWarnings, memberOfWarning } from '~domain/activity/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 
 type WarningListProps = {
@@ -41,28 +42,32 @@ function SeverityShape({ severity }: { severity: string }) {
 /** The cluster's unresolved warnings. */
 export const WarningList = ({ warnings, ...rest }: WarningListProps) => (
   <ul aria-label="Warnings">
-    {warnings.map((warning) => (
-      <WarningItem key={warning.uuid} warning={warning} {...rest} />
-    ))}
+    {groupWarnings(warnings).map(
+      (copies) =>
+        copies[0] && <WarningItem key={copies[0].uuid} warning={copies[0]} copies={copies} {...rest} />,
+    )}
   </ul>
 );
 
-type WarningItemProps = Omit<WarningListProps, 'warnings'> & { warning: Warning };
+type WarningItemProps = Omit<WarningListProps, 'warnings'> & { warning: Warning; copies: readonly Warning[] };
 
 /** Takes two lines until it is expanded. A member's page has room to start with the details. */
-function WarningItem({ warning, members, cluster, nowMs, member }: WarningItemProps) {
-  const mayAct = useCanAct(cluster);
+function WarningItem({ warning, copies, ...rest }: WarningItemProps) {
+  const { members, member } = rest;
   const [expanded, setExpanded] = useState(member !== undefined);
-  const { type, severity, status, count, last_message, location, entity_url, project } = warning;
-  const about = memberOfWarning(warning, members);
-  const subject = subjectName(entity_url) || (about === location ? '' : (about ?? ''));
+  const { type, severity, status, last_message, entity_url } = warning;
+  const names = [...new Set(copies.flatMap((copy) => memberOfWarning(copy, members) ?? []))].toSorted();
+  const isShared = names.length > 1 && members.every(({ server_name }) => names.includes(server_name));
+  const entity = subjectName(entity_url);
+  const place = isShared ? 'all members' : nameList(names.filter((name) => name !== member));
+  const subject = [names.includes(entity) ? '' : entity, place].filter(Boolean).join(' on ');
   return (
     <li className="relative flex flex-col border-t border-line px-5 py-1.5 first:border-t-0">
       <p className="flex items-baseline gap-x-2.5">
         <SeverityShape severity={severity} />
         <span className="flex min-w-0 flex-1 flex-wrap gap-x-2.5">
           <UntrustedText text={type} className="min-w-0 font-medium" />
-          {subject !== '' && subject !== member && <UntrustedText text={subject} className="min-w-0" />}
+          {subject !== '' && <UntrustedText text={subject} className="min-w-0" />}
         </span>
         <span className="min-w-0 text-sm text-soft">
           <UntrustedText text={severity} />
@@ -83,33 +88,39 @@ function WarningItem({ warning, members, cluster, nowMs, member }: WarningItemPr
           <UntrustedText text={last_message} />
         </p>
       )}
-      {expanded && (
-        <p className="mt-0.5 flex flex-wrap gap-x-3 pl-[1.375rem] text-sm text-faint">
-          <span>{count === 1 ? 'once' : `${formatCount(count)} times`}</span>
-          {warning.firstSeenAtMs !== null && count > 1 && (
-            <span>
-              first seen <Timestamp atMs={warning.firstSeenAtMs} nowMs={nowMs} />
-            </span>
-          )}
-          {warning.lastSeenAtMs !== null && (
-            <span>
-              {count > 1 ? 'last seen ' : 'at '}
-              <Timestamp atMs={warning.lastSeenAtMs} nowMs={nowMs} />
-            </span>
-          )}
-          {location !== '' && location !== member && (
-            <span>
-              reported by <MemberLink name={location} />
-            </span>
-          )}
-          {project !== '' && (
-            <span>
-              project <UntrustedText text={project} />
-            </span>
-          )}
-          {mayAct && warningOffers(warning).map((offer) => <ActionButton key={offer.label} offer={offer} />)}
-        </p>
-      )}
+      {expanded && copies.map((copy) => <Details key={copy.uuid} warning={copy} {...rest} />)}
     </li>
+  );
+}
+
+function Details({ warning, cluster, nowMs, member }: Omit<WarningItemProps, 'copies'>) {
+  const mayAct = useCanAct(cluster);
+  const { count, location, project } = warning;
+  return (
+    <p className="mt-0.5 flex flex-wrap gap-x-3 pl-[1.375rem] text-sm text-faint">
+      <span>{count === 1 ? 'once' : `${formatCount(count)} times`}</span>
+      {warning.firstSeenAtMs !== null && count > 1 && (
+        <span>
+          first seen <Timestamp atMs={warning.firstSeenAtMs} nowMs={nowMs} />
+        </span>
+      )}
+      {warning.lastSeenAtMs !== null && (
+        <span>
+          {count > 1 ? 'last seen ' : 'at '}
+          <Timestamp atMs={warning.lastSeenAtMs} nowMs={nowMs} />
+        </span>
+      )}
+      {location !== '' && location !== member && (
+        <span>
+          reported by <MemberLink name={location} />
+        </span>
+      )}
+      {project !== '' && (
+        <span>
+          project <UntrustedText text={project} />
+        </span>
+      )}
+      {mayAct && warningOffers(warning).map((offer) => <ActionButton key={offer.label} offer={offer} />)}
+    </p>
   );
 }

@@ -33,8 +33,9 @@ describe('an event in words', () => {
     ['config-updated', '/1.0', "changed the server's configuration"],
     ['cluster-token-created', '/1.0/cluster/members', 'created a join token'],
     ['operation-cancelled', '/1.0/operations/1b2c', 'canceled an operation'],
-    ['instance-frobnicated', '/1.0/instances/web-1', 'instance-frobnicated web-1'],
-    ['gizmo-created', '/1.0/gizmos/a', 'gizmo-created a'],
+    ['instance-frobnicated', '/1.0/instances/web-1', 'frobnicated web-1'],
+    ['instance-ready', '/1.0/instances/web-1', 'finished booting web-1'],
+    ['gizmo-created', '/1.0/gizmos/a', 'created gizmo a'],
     ['constructor', '/1.0/gizmos/a', 'constructor a'],
     ['created', '/1.0/gizmos/a', 'created a'],
   ])('%s of %s', (action, source, words) => {
@@ -56,7 +57,7 @@ describe('an event in words', () => {
     const config = at('config-updated', '/1.0');
     expect(say(config, config)).toBe("changed the server's configuration 2 times");
     const odd = at('gizmo-turned', '/1.0/gizmos/a');
-    expect(say(odd, odd)).toBe('gizmo-turned 2 times');
+    expect(say(odd, odd)).toBe('turned gizmo a 2 times');
   });
 
   it('can be had of anything', () => {
@@ -75,11 +76,11 @@ describe('an event in words', () => {
 
 describe('who asked for it', () => {
   it.each([
-    [{ username: FINGERPRINT, protocol: 'tls', address: '10.0.0.9' }, '5aefa2e81b15 (tls)'],
-    [{ username: 'root', protocol: 'unix', address: '@' }, 'root (unix)'],
-    [{ username: 'jo@example.org', protocol: 'oidc', address: '' }, 'jo@example.org (oidc)'],
+    [{ username: FINGERPRINT, protocol: 'tls', address: '10.0.0.9' }, 'certificate 5aefa2e81b15'],
+    [{ username: 'root', protocol: 'unix', address: '@' }, 'root'],
+    [{ username: 'jo@example.org', protocol: 'oidc', address: '' }, 'jo@example.org'],
     [{ username: 'jo', protocol: '', address: '' }, 'jo'],
-    [{ username: '', protocol: 'unix', address: '@' }, 'unix'],
+    [{ username: '', protocol: 'unix', address: '@' }, 'a local user'],
     [{ username: '', protocol: '', address: '' }, null],
     [null, null],
   ])('%j', (requestor, words) => {

@@ -1,4 +1,4 @@
-/** Describes LXD lifecycle events. Unknown actions are shown with their LXD name. */
+/** Describes LXD lifecycle events. */
 import type { LifecycleEvent } from '~wire/event.ts';
 import { instanceLabel } from '~domain/instances/instance.ts';
 import { MIGRATED, describeMove } from '~domain/instances/instance-events.ts';
@@ -17,29 +17,18 @@ export type EventDescription = { before: string; name: string; after: string };
  */
 export type NearbyInstances = readonly Pick<Instance, 'project' | 'name'>[];
 
-/** Maps the last part of an action name to a verb. */
+/** Replaces the last part of an action name where it is not the usual verb. */
 const VERBS: ReadonlyMap<string, string> = new Map([
-  ...[
-    ...['acknowledged', 'added', 'attached', 'created', 'deleted', 'detached', 'evacuated', 'paused'],
-    ...['refreshed', 'removed', 'renamed', 'reset', 'restarted', 'restored', 'resumed', 'started', 'stopped'],
-  ].map((verb) => [verb, verb] as const),
   ['migrated', 'moved'],
   ['pushed', 'uploaded'],
   ['retrieved', 'downloaded'],
+  ['run', 'ran'],
   ['shutdown', 'shut down'],
   ['updated', 'changed'],
 ]);
 
-/**
- * Maps a resource type to the noun used in messages. The noun for instances is empty, because their names appear
- * without a noun.
- */
+/** Replaces the resource type where it is not the usual noun. Instance names appear without a noun. */
 const NOUNS: ReadonlyMap<string, string> = new Map([
-  ...[
-    ...['certificate', 'cluster-group', 'cluster-link', 'identity', 'image', 'image-alias', 'network'],
-    ...['network-forward', 'network-peer', 'network-zone', 'profile', 'project'],
-    ...['storage-bucket', 'storage-pool'],
-  ].map((type) => [type, type.replaceAll('-', ' ')] as const),
   ['cluster-member', 'member'],
   ['instance', ''],
   ['instance-backup', 'backup'],
@@ -81,6 +70,7 @@ const IN_INSTANCE_PHRASES: ReadonlyMap<string, string> = new Map([
   ['instance-file-deleted', 'deleted a file in'],
   ['instance-file-pushed', 'uploaded a file to'],
   ['instance-file-retrieved', 'read a file from'],
+  ['instance-ready', 'finished booting'],
   ['instance-metadata-updated', 'changed the image metadata of'],
 ]);
 
@@ -96,10 +86,9 @@ export const requestorLabel = (username: string): string =>
   FINGERPRINT.test(username) ? `certificate ${shortName(username)}` : username;
 
 function parseAction(action: string): { verb: string; noun: string } | null {
-  const cut = action.lastIndexOf('-');
-  const verb = VERBS.get(action.slice(cut + 1));
-  const noun = NOUNS.get(action.slice(0, Math.max(cut, 0)));
-  return verb === undefined || noun === undefined ? null : { verb, noun };
+  const [, type, verb] = /^([a-z-]{1,40})-([a-z]{1,20}ed|reset|shutdown|run)$/.exec(action) ?? [];
+  if (type === undefined || verb === undefined) return null;
+  return { verb: VERBS.get(verb) ?? verb, noun: NOUNS.get(type) ?? type.replaceAll('-', ' ') };
 }
 
 /** The event's subject as the LXD CLI names it: `web-1`, `shop/db`, or `web-1/daily` for a snapshot. */
@@ -129,11 +118,8 @@ export function describeEvents(
   const inside = IN_INSTANCE_PHRASES.get(action);
   const known = inside === undefined ? parseAction(action) : { verb: inside, noun: '' };
   if (known === null) {
-    return {
-      before: '',
-      name: count === 1 ? `${action} ${nameOf(events[0], nearby)}` : action,
-      after: times(count),
-    };
+    const subject = count === 1 ? ` ${nameOf(events[0], nearby)}` : '';
+    return { before: '', name: action.replaceAll('-', ' ') + subject, after: times(count) };
   }
   const { verb, noun } = known;
   // Count distinct subjects, because an action can be repeated on the same one.
@@ -150,10 +136,9 @@ export function describeEvents(
 
 const times = (count: number): string => (count === 1 ? '' : `${count} times`);
 
-/** The requestor, such as `5aefa2e81b15 (tls)` or `root (unix)`. Null if LXD does not report one. */
-export function actorOf({ requestor }: LifecycleEvent): string | null {
-  if (requestor === null) return null;
-  const { username, protocol } = requestor;
-  if (username === '') return protocol === '' ? null : protocol;
-  return protocol === '' ? shortName(username) : `${shortName(username)} (${protocol})`;
+/** Who requested the event, such as `ana` or `certificate 5aefa2e81b15`. Null unless it was a client. */
+export function actorOf({ requestor, operator }: LifecycleEvent): string | null {
+  if (operator !== undefined) return operator ?? 'a Rollcall operator';
+  if (requestor === null || requestor.protocol === 'cluster') return null;
+  return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? 'a local user' : null);
 }

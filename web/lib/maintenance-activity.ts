@@ -1,5 +1,11 @@
 /** Groups the changes and events of each evacuation or restore into one activity entry. */
-import { MIGRATED, describeMove, instanceKey, instanceOf } from '~domain/instances/instance-events.ts';
+import {
+  MIGRATED,
+  STOP_EVENTS,
+  describeMove,
+  instanceKey,
+  instanceOf,
+} from '~domain/instances/instance-events.ts';
 import { isMaintenanceStart } from '~domain/maintenance/maintenance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
@@ -47,8 +53,6 @@ export function groupMaintenance(
 }
 
 export type InstanceStep = { key: string; instance: InstanceRef | null; label: string; outcome: string };
-
-const STOP_EVENTS: ReadonlySet<string> = new Set(['instance-shutdown', 'instance-stopped']);
 
 /** Returns the net effect on each instance. For example, a stop, a move and a restart count as one move. */
 export function instanceSteps(events: readonly RecordedEvent[], nearby: NearbyInstances): InstanceStep[] {

@@ -97,7 +97,7 @@ function defineTests(software: Software, identity: IdentityName, browser: Browse
     await pageShows(stopped);
     expect(await rollcall.verdict()).toMatchObject({ level: 'degraded' });
     await alertShows(stopped);
-    expect(await reportShows(stopped)).not.toContain('No outage was recorded');
+    expect(await reportShows(/db-1 stopped without a request/)).not.toContain('No outage was recorded');
     await rollcall.open(`${OVERVIEW}/instances/default/db-1`);
     await pageShows(/without a request/);
 

@@ -5,6 +5,7 @@ import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { UnavailableResource } from '../../wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
+import { OUTCOMES } from '../problems/outcomes.ts';
 import { isSensed } from '../problems/sensed.ts';
 import { describeDependents, resourceKey } from '../resources/unavailable.ts';
 
@@ -82,6 +83,28 @@ export function resourceChanges(old: Member, member: Member, gapStartMs: number 
 
 const problemKey = (problem: InstanceProblem): string => `${problem.kind}/${qualifiedName(problem)}`;
 
+function outcomeOf({ project, name }: InstanceProblem, { problems = [] }: ClusterSnapshot): string | null {
+  const [latest] = problems
+    .filter(
+      ({ subject }) => subject.kind === 'instance' && subject.name === name && subject.project === project,
+    )
+    .filter((each) => !isSensed(each))
+    .toSorted((a, b) => b.seenAtMs - a.seenAtMs);
+  const outcome = latest?.end?.outcome;
+  if (outcome === undefined) return null;
+  return outcome === 'recovered' ? 'is running again' : OUTCOMES[outcome][0];
+}
+
+/** For display, replaces the stored phrase for the end of a problem with how it ended. */
+export function withOutcome<T extends Change>(change: T): T {
+  const { kind, after, note } = change;
+  if (!PROBLEM_CHANGES.includes(kind)) return change;
+  if (after === RESOURCE_PHASES.ended) return { ...change, after: 'available again' };
+  return after === INSTANCE_PROBLEM_PHASES.ended && note !== null
+    ? { ...change, after: note, note: null }
+    : change;
+}
+
 export function instanceProblemChanges(before: ClusterSnapshot, after: ClusterSnapshot): ProblemChange[] {
   if (before.instanceProblems === after.instanceProblems) return [];
   const [previous, current] = [before.instanceProblems ?? [], after.instanceProblems ?? []];
@@ -91,7 +114,7 @@ export function instanceProblemChanges(before: ClusterSnapshot, after: ClusterSn
     ...missingFrom(previous, current, qualifiedName).map((problem) => ({
       ...subject(problem),
       after: INSTANCE_PROBLEM_PHASES.ended,
-      note: null,
+      note: outcomeOf(problem, after),
       sinceMs: null,
     })),
     ...missingFrom(current, previous, problemKey).map((problem) => ({

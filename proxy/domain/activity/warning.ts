@@ -18,3 +18,18 @@ export function memberOfWarning(warning: Warning, members: readonly MemberAddres
   );
   return (byPath ?? byAddress)?.server_name ?? (warning.location === '' ? null : warning.location);
 }
+
+/** Groups the copies of a warning that several members have raised. */
+export function groupWarnings(warnings: readonly Warning[]): Warning[][] {
+  const groups = Map.groupBy(warnings, ({ type, severity, status, last_message, project, entity_url }) =>
+    JSON.stringify([
+      type,
+      severity,
+      status,
+      last_message,
+      project,
+      entity_url.replace(MEMBER_PATH, '').split('?')[0],
+    ]),
+  );
+  return [...groups.values()];
+}

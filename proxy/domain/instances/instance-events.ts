@@ -7,6 +7,7 @@ import { MINUTE_MS } from '../time.ts';
 type InstanceName = Pick<Instance, 'project' | 'name'>;
 
 export const MIGRATED = 'instance-migrated';
+export const STOP_EVENTS: ReadonlySet<string> = new Set(['instance-shutdown', 'instance-stopped']);
 
 /**
  * Matches the temporary name that LXD 5.0 uses to move an instance: it creates a copy, deletes the original

@@ -37,5 +37,7 @@ export function clauseOf(
 ): string {
   const names = [...new Set(problems.map(subjectName))];
   const form = names.length === 1 ? 0 : 1;
-  return `${NOUNS[problems[0]?.subject.kind ?? 'cluster'][form]}${list(names)} ${predicate[form]}`;
+  const [first] = problems;
+  const noun = first === undefined ? '' : (KINDS[first.code].noun ?? NOUNS[first.subject.kind][form]);
+  return `${noun}${list(names)} ${predicate[form]}`;
 }

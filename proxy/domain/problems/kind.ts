@@ -38,8 +38,11 @@ export type Recovery =
   | 'recovering'
   | { outcome: ProblemEnd['outcome']; at?: Since; params?: ProblemRecord['params'] };
 
-/** A predicate for one subject and for several, such as `is offline` and `are offline`. */
-export type Predicate = readonly [one: string, many: string];
+/**
+ * A predicate for one subject and for several, such as `is offline` and `are offline`. `perfect` is the form
+ * that `since` can follow.
+ */
+export type Predicate = readonly [one: string, many: string, perfect?: Predicate];
 
 export type Tense = 'present' | 'past' | 'resolved';
 
@@ -70,7 +73,11 @@ export type ProblemKind = {
   label: string;
   /** The grammatical subject of `wording`. Defaults to the name of the problem's subject. */
   name?(problem: Described): string;
-  wording: Record<Tense, Predicate | ((problem: Described) => Predicate)>;
+  /** Precedes the names. Defaults to the kind of subject, such as `Instance `. */
+  noun?: string;
+  wording: Record<Tense, Predicate | ((problem: Described) => Predicate)> & { recovering?: Predicate };
+  /** A sentence that follows the recovery in a notification. */
+  aftermath?(problem: Described): string;
   /** Problems of one level share a sentence unless this returns different values. */
   groupBy?(problem: Detected): unknown;
   /** The sentence in the verdict, or null if the page states the problem elsewhere. */
@@ -79,7 +86,7 @@ export type ProblemKind = {
   nextStep: ((problem: Described) => string) | null;
 };
 
-export const is = (state: string): Predicate => [`is ${state}`, `are ${state}`];
+export const is = (state: string): Predicate => [`is ${state}`, `are ${state}`, has(`been ${state}`)];
 export const was = (state: string): Predicate => [`was ${state}`, `were ${state}`];
 export const has = (state: string): Predicate => [`has ${state}`, `have ${state}`];
 export const did = (phrase: string): Predicate => [phrase, phrase];

@@ -11,7 +11,7 @@ import type { EpisodeProblem } from '../../domain/summary/episodes.ts';
 
 export const incidentSections = (incident: IncidentResponse, clock: Clock): string[] => [
   section('Acknowledgment', acknowledgment(incident, clock)),
-  section('Incident history', history(incident, clock)),
+  section('Updates', updates(incident, clock)),
   section('Notifications', notifications(incident, clock)),
 ];
 
@@ -44,11 +44,14 @@ function acknowledgment({ acknowledgment: given }: IncidentResponse, clock: Cloc
   return `${clock.both(given.atMs)}, by ${markdownText(given.by ?? 'an operator')}${comment}`;
 }
 
-const history = (incident: IncidentResponse, clock: Clock): string =>
-  table(
-    [...clock.titles, 'Change', 'Details'],
-    incident.history.map(({ atMs, kind, text }) => [...clock.cells(atMs), kind, markdownText(text)]),
-  );
+/** Other sections have the start, the end and the current acknowledgment. */
+function updates({ history, acknowledgment: given }: IncidentResponse, clock: Clock): string {
+  const rows = history
+    .filter(({ kind }) => kind !== 'opened' && kind !== 'resolved')
+    .filter(({ kind, atMs }) => kind !== 'acknowledged' || atMs !== given?.atMs)
+    .map(({ atMs, text }) => [...clock.cells(atMs), markdownText(text)]);
+  return rows.length === 0 ? '' : table([...clock.titles, 'Update'], rows);
+}
 
 function notifications({ deliveries }: IncidentResponse, clock: Clock): string {
   if (deliveries.length === 0) return 'None.';

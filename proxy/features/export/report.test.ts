@@ -136,16 +136,21 @@ it('is a document that says what happened, when, and how that is known', async (
   expect(await reportOf()).toBe(
     `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
 
-**node-3 was offline for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. The incident began at 03:12:00 UTC, when node-3 became unavailable. 1 instance was last seen running on node-3 (web); its state during the outage is unknown. node-3 was back at 03:19:00 UTC, after 7 min. There is no data for 3 min (Rollcall was stopped).
+**node-3 was offline for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. 1 instance was last seen running on node-3 (web); its state during the outage is unknown. node-3 came back. There is no data for 3 min (Rollcall was stopped).
 
 - Cluster: prod, LXD 6.1
 - From: 2026-11-20 03:00:00.000 UTC (2026-11-20 04:00:00 +01:00)
 - To: 2026-11-20 03:30:00.000 UTC (2026-11-20 04:30:00 +01:00), 30 min later
 - Time zone: UTC, and Europe/Berlin
 
-## Summary
+## Problems
 
-- node-3 was offline for 7 min
+| Description | Severity | Start | End | Duration |
+| --- | --- | --- | --- | --- |
+| node-3 was offline | degraded | 2026-11-20 03:12:00.000 UTC (2026-11-20 04:12:00 +01:00) | 2026-11-20 03:19:00.000 UTC (2026-11-20 04:19:00 +01:00) | 7 min |
+
+## Other activity
+
 - 1 operation failed: Migrating instance
 - no data for 3 min: Rollcall was stopped
 
@@ -155,12 +160,6 @@ Minor items:
 - 1 warning began: Offline cluster member
 - 1 lifecycle event
 - 1 note
-
-## Problems
-
-| Description | Severity | Start | End | Duration |
-| --- | --- | --- | --- | --- |
-| node-3 was offline | degraded | 2026-11-20 03:12:00.000 UTC (2026-11-20 04:12:00 +01:00) | 2026-11-20 03:19:00.000 UTC (2026-11-20 04:19:00 +01:00) | 7 min |
 
 ## Affected instances
 
@@ -439,7 +438,7 @@ describe('the first paragraph', () => {
     });
     const report = await reportWith([pool], {}, [start]);
     expect(report).toContain('**Storage pool data was unavailable on node-2 for 4 min**');
-    expect(report).toContain('for 4 min (db-1 depends on it)');
+    expect(report).toContain('| storage pool data is unavailable | db-1 depends on it. |');
   });
 
   it('reports an unwatched instance that stopped before the range', async () => {

@@ -6,6 +6,8 @@ import {
   formatShare,
 } from '../../domain/summary/availability.ts';
 import { type ChronicleEntry, chronicle } from '../../domain/activity/chronicle.ts';
+import { distinctChanges } from '../../domain/activity/distinct.ts';
+import { withOutcome } from '../../domain/activity/problem-changes.ts';
 import { formatPreciseDuration } from '../../domain/text/duration.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import { type RangeHistory, summarize } from '../../domain/summary/summary.ts';
@@ -20,7 +22,7 @@ import { formatUtc } from './format-time.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
 import { openingParagraph } from './opening/paragraph.ts';
-import { isReported, problemsWithin } from '../../domain/problems/interval.ts';
+import { isReported, occurrenceId, problemsWithin } from '../../domain/problems/interval.ts';
 import type { Report } from './report-data.ts';
 
 export function incidentReport(report: Report): string {
@@ -30,7 +32,6 @@ export function incidentReport(report: Report): string {
     `# ${markdownText(report.cluster.name)}: ${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`,
     openingParagraph(report).map(formatPassage).join(' '),
     head(report, clock),
-    section('Summary', summary(report)),
     ...problemSections(report, clock),
     ...(incident === null ? [] : incidentSections(incident, clock)),
     section('Affected instances', instanceTable(report.findings.instances)),
@@ -76,50 +77,47 @@ export function summaryOf({ happenings, fromMs, toMs, incident }: Report): Summa
   return summarize({ ...happenings, trails: { ...trails, problems } }, fromMs, toMs);
 }
 
-function summary(report: Report): string {
-  const lines = summaryOf(report);
-  if (lines.length === 0) return report.incident === null ? 'Nothing happened, and no data is missing.' : '';
-  return summaryList(lines, ({ text }) => markdownText(text));
-}
-
-function problemSections(
-  { happenings, fromMs, toMs, madeAtMs, incident, findings }: Report,
-  clock: Clock,
-): string[] {
+/** The summary covers only what the two tables do not list. */
+function problemSections(report: Report, clock: Clock): string[] {
+  const { happenings, fromMs, toMs, madeAtMs, incident, findings } = report;
   const all = problemsWithin(happenings.trails, fromMs, toMs);
   const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
   const work = all.filter(({ planned }) => planned);
+  const listed = new Set([...problems, ...work].map(occurrenceId));
+  const trails = { ...happenings.trails, problems: all.filter((each) => !listed.has(occurrenceId(each))) };
+  const lines = summaryOf({ ...report, happenings: { ...happenings, trails } });
+  const empty = incident === null && listed.size === 0 ? 'Nothing happened, and no data is missing.' : '';
   return [
     section('Problems', problemTable(problems, clock, madeAtMs, incident?.omittedProblems)),
     section('Planned work', problemTable(work, clock, madeAtMs)),
+    section(
+      listed.size === 0 ? 'Summary' : 'Other activity',
+      lines.length === 0 ? empty : summaryList(lines, ({ text }) => markdownText(text)),
+    ),
   ];
 }
+
+const statusOf = ({ sentence, quorum, reasons }: Verdict): string =>
+  reasons[0]?.code === 'quorum-lost' ? sentence : `${sentence} ${quorum.sentence}`;
 
 function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
   const row = (atMs: number, verdict: Verdict | null): string[] => [
     ...clock.cells(atMs),
     verdict?.level ?? 'none',
-    verdict === null
-      ? 'no data: recording had not started'
-      : markdownText(`${verdict.sentence} ${verdict.quorum.sentence}`),
+    verdict === null ? 'no data: recording had not started' : markdownText(statusOf(verdict)),
   ];
   return table([...clock.titles, 'Cluster status', 'Description'], [row(fromMs, start), row(toMs, end)]);
 }
 
 const LISTED_EVENTS: ReadonlySet<EventCategory> = new Set(['action', 'move', 'operation-failed']);
 
-/**
- * Whether the report lists the entry individually. Other entries are counted in the summary and included in
- * the CSV and JSON formats. The state of Rollcall's own requests (`part`) is only in those formats.
- */
-const isChange = (entry: ChronicleEntry): boolean =>
-  entry.source === 'change' ? entry.item.kind !== 'part' : entry.source !== 'note';
-
+/** Other entries are counted in the summary, and listed in the CSV and JSON formats. */
 function changes({ happenings, fromMs, toMs, cut }: Report, clock: Clock): string {
   const occurrences = foldMoveOccurrences(happenings.occurrences).filter((each) =>
     LISTED_EVENTS.has(categoryOf(each)),
   );
-  const entries = chronicle({ ...happenings, occurrences }, fromMs, toMs).filter(isChange);
+  const distinct = distinctChanges(happenings.changes).map(withOutcome);
+  const entries = chronicle({ ...happenings, changes: distinct, occurrences, notes: [] }, fromMs, toMs);
   if (entries.length === 0) return 'None.';
   const rows = entries.map((entry) => [
     ...clock.cells(entry.atMs),

@@ -144,7 +144,7 @@ describe('the review of an incident', () => {
         '5 instances were last seen running on node-2 and node-3 (db, mail, web-1, web-2 and web-3); their state during the outage is unknown. ' +
         'ana acknowledged the incident at 02:42:47 UTC. ' +
         'node-3 was back at 02:43:27 UTC, after 50 s. node-2 was back at 02:44:37 UTC, after 2 min 30 s and a reboot. ' +
-        'The incident was resolved at 02:44:37 UTC, after 2 min 30 s.',
+        'The incident is resolved.',
     );
   });
 
@@ -211,7 +211,7 @@ describe('the review of an incident', () => {
       occurrences: [failure(-5, 'node-2', 'Migrating instance')],
     });
     const text = await opening();
-    expect(text).toMatch(/did not see it fail.* resolved at 02:44:37 UTC, after at least 2 min 30 s/);
+    expect(text).toMatch(/for at least 2 min 30 s.* to 02:44:37 UTC.* did not see it fail.* is resolved/);
     expect(text).not.toMatch(/began|Migrating/);
   });
 

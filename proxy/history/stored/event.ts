@@ -11,4 +11,5 @@ export const StoredEvent = z.object({
   previousName: z.exactOptional(z.string()),
   movedTo: z.exactOptional(z.string()),
   maintenanceOf: z.exactOptional(z.string()),
+  operator: z.exactOptional(z.nullable(z.string())),
 });

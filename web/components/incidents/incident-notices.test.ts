@@ -44,12 +44,15 @@ it('reports each start, change and end once', () => {
 });
 
 it('states only the open problems after a partial recovery', () => {
-  expect(describe({})).toEqual({ title: 'prod: Degraded', body: 'lxd-2 is offline since 00:00:01 UTC.' });
+  expect(describe({})).toEqual({
+    title: 'prod: Degraded',
+    body: 'lxd-2 is offline, starting at 00:00:01 UTC.',
+  });
 });
 
 it('counts the problems that do not fit', () => {
   const problems = Array.from({ length: 200 }, (_, index) => problem(`lxd-${index}`));
-  expect(describe({ problems }).body).toMatch(/lxd-2 is offline .* 197 more problems are open\.$/);
+  expect(describe({ problems }).body).toMatch(/lxd-2 is offline, .* 197 more problems are open\.$/);
 });
 
 it('says "Resolved" when the incident has ended', () => {

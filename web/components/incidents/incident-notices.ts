@@ -52,7 +52,7 @@ export function describeIncident(
     .slice(0, MAX_LISTED_PROBLEMS)
     .map(
       (problem) =>
-        `${problem.text} since ${problem.witnessed ? '' : 'before '}${formatInstant(problem.startedAtMs, zone, nowMs)}.`,
+        `${problem.text}, starting ${problem.witnessed ? 'at' : 'before'} ${formatInstant(problem.startedAtMs, zone, nowMs)}.`,
     );
   const more = open.length - sentences.length;
   if (more > 0) sentences.push(`${more} more ${more === 1 ? 'problem is' : 'problems are'} open.`);

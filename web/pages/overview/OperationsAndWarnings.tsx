@@ -1,4 +1,5 @@
 import { countRunningOperations, isFinal } from '~domain/activity/operation.ts';
+import { groupWarnings } from '~domain/activity/warning.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { OperationList } from '../../components/OperationList.tsx';
 import { WarningList } from '../../components/WarningList.tsx';
@@ -22,12 +23,17 @@ export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSn
             role="group"
             aria-label="Operations"
           >
-            <OperationList operations={operations} cluster={cluster.key} nowMs={nowMs} />
+            <OperationList
+              operations={operations}
+              runs={snapshot.actions}
+              cluster={cluster.key}
+              nowMs={nowMs}
+            />
           </div>
         </Panel>
       )}
       {warnings.length > 0 && (
-        <Panel title="Warnings" count={String(warnings.length)}>
+        <Panel title="Warnings" count={String(groupWarnings(warnings).length)}>
           <div
             ref={hideCutRow}
             className="max-h-96 min-h-0 overflow-y-auto xl:max-h-none"

@@ -48,7 +48,7 @@ describe('what happened', () => {
     expect(happenings.map(({ kind, member, by }) => [kind, member, by])).toEqual([
       ['events', 'node-1', null],
       ['config', null, null],
-      ['events', 'node-1', 'ops (tls)'],
+      ['events', 'node-1', 'ops'],
       ['roles', 'node-1', null],
     ]);
     expect(happenings.map(({ text }) => text)).toEqual([

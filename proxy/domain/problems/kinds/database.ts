@@ -127,6 +127,7 @@ export const cutOff: ProblemKind = {
   wording: {
     present: (problem) => did(`cannot reach ${anyHidden(problem)}`),
     past: (problem) => did(`could not reach ${anyHidden(problem)}`),
+    recovering: is('regaining contact with the cluster'),
     resolved: did('can reach the cluster again'),
   },
   sentence({ first }) {

@@ -124,7 +124,7 @@ export const fewVoters: ProblemKind = {
   wording: {
     present: bySubject(is('short of voters'), is('not voting')),
     past: bySubject(was('short of voters'), did('did not vote')),
-    resolved: bySubject(has('enough voters again'), is('no longer missing as a voter')),
+    resolved: bySubject(has('enough voters again'), is('voting again or replaced')),
   },
   groupBy: ({ params }) => params['cause'],
   sentence({ members }, situation) {
@@ -190,7 +190,7 @@ export const failureDomain: ProblemKind = {
   wording: {
     present: is('needed for quorum'),
     past: was('needed for quorum'),
-    resolved: is('no longer needed for quorum'),
+    resolved: did('can now fail without a loss of quorum'),
   },
   groupBy: ({ key }) => key,
   sentence: ({ first, members }, { quorum }) =>

@@ -5,7 +5,17 @@ import { formatDuration } from '../../text/duration.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
 import { isEvacuationIncomplete, runningMaintenance } from '../../maintenance/maintenance.ts';
-import { type Finding, type ProblemKind, has, is, seenAt, subjectOf, was } from '../kind.ts';
+import {
+  type Described,
+  type Finding,
+  type Predicate,
+  type ProblemKind,
+  is,
+  seenAt,
+  subjectOf,
+  textParam,
+  was,
+} from '../kind.ts';
 import { durationSuffix, instanceCount, namesOf, namesWithHave, singularOrPlural } from '../phrases.ts';
 import { memberDownKey } from '../record.ts';
 import { byMemberList, byRestore } from '../recovery.ts';
@@ -53,6 +63,26 @@ function incompleteSince({ maintenance, statusSince }: Member, { snapshot }: Sit
     : since;
 }
 
+/** These problems can end in several ways, so the record keeps the state that followed. */
+const withNextState: ProblemKind['recovery'] = (problem, situation) => {
+  const recovery = byMemberList(problem, situation);
+  const member = situation.memberNamed(problem.subject.member);
+  if (typeof recovery === 'string' || member === undefined) return recovery;
+  return { ...recovery, params: { nextState: runningMaintenance(member) ?? member.status } };
+};
+
+const NEXT_STATES: ReadonlyMap<string, string> = new Map([
+  ['evacuate', 'being evacuated again'],
+  ['restore', 'being restored'],
+  ['Online', 'back in service'],
+  ['', 'in a different state'],
+]);
+
+function inNextState(problem: Described): Predicate {
+  const state = textParam(problem, 'nextState');
+  return is(NEXT_STATES.get(state) ?? state.toLowerCase());
+}
+
 export const evacuationIncomplete: ProblemKind = {
   detect: (situation) =>
     membersWhere(situation, ({ stale }) => !stale)
@@ -64,13 +94,15 @@ export const evacuationIncomplete: ProblemKind = {
         isPlanned: isCheckedByRun(member, situation.snapshot),
       })),
   recovery: (problem, situation) =>
-    situation.snapshot.rings.instances.status === 'pending' ? 'unobserved' : byMemberList(problem, situation),
+    situation.snapshot.rings.instances.status === 'pending'
+      ? 'unobserved'
+      : withNextState(problem, situation),
   notifies: 'faults',
   label: 'evacuation incomplete',
   wording: {
     present: is('incompletely evacuated'),
     past: was('incompletely evacuated'),
-    resolved: has('no unfinished evacuation anymore'),
+    resolved: inNextState,
   },
   groupBy: ({ key }) => key,
   sentence: ({ members: [member] }, situation) =>
@@ -88,13 +120,13 @@ export const maintenanceFailed: ProblemKind = {
       ? []
       : [{ subject: subjectOf(member), level: 'degraded', since: seenAt(run.pause.atMs) }];
   },
-  recovery: byMemberList,
+  recovery: withNextState,
   notifies: 'faults',
   label: 'not restored',
   wording: {
     present: is('not fully restored after maintenance'),
     past: was('not fully restored after maintenance'),
-    resolved: is('no longer holding up the maintenance run'),
+    resolved: inNextState,
   },
   sentence: ({ members }, { snapshot }) =>
     `${namesOf(members)} did not recover from maintenance. ${snapshot.maintenanceRun?.pause?.message ?? ''}`,
@@ -128,11 +160,14 @@ export const evacuatedTooLong: ProblemKind = {
       return situation.nowMs > since.atMs ? [{ subject: subjectOf(member), level: 'degraded', since }] : [];
     }),
   // The problem also ends if the limit is raised.
-  recovery: byMemberList,
+  recovery: withNextState,
   wording: {
     present: is('overdue for a restore'),
     past: was('overdue for a restore'),
-    resolved: is('no longer overdue for a restore'),
+    resolved: (problem) =>
+      textParam(problem, 'nextState') === 'Evacuated'
+        ? is('within the time limit again')
+        : inNextState(problem),
   },
   sentence({ members }, situation) {
     const duration = durationSuffix(members, ({ statusSince }) => statusSince, situation.nowMs);

@@ -101,7 +101,7 @@ export const blocked: ProblemKind = {
   wording: {
     present: (problem) => is(isUpgrade(problem) ? 'being upgraded' : 'blocked'),
     past: (problem) => was(isUpgrade(problem) ? 'being upgraded' : 'blocked'),
-    resolved: is('no longer blocked'),
+    resolved: is('unblocked'),
   },
   groupBy: isUpgrade,
   sentence({ first, members }, { snapshot, nowMs }) {

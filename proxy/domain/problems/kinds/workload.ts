@@ -4,7 +4,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { isHidden } from '../../database/cut-off.ts';
 import { areInstancesLive } from '../../freshness.ts';
 import { countOf, namesIn } from '../../instances/instance-evidence.ts';
-import { type Described, type Finding, type Predicate, type ProblemKind, did, is, was } from '../kind.ts';
+import { type Described, type Finding, type Predicate, type ProblemKind, did } from '../kind.ts';
 import { instanceCount, nameList } from '../phrases.ts';
 import {
   DATABASE_KEY,
@@ -68,15 +68,27 @@ function resultsOf(problem: Described): string {
   const results = Object.entries(RESULTS).flatMap(([list, result]) =>
     countOf(problem, list) === 0 ? [] : `${listed(problem, list)} ${result}`,
   );
-  const all = [...(problem.params['hostRebooted'] === true ? ['the host rebooted'] : []), ...results];
-  return all.length === 0 ? '' : ` (${all.join('; ')})`;
+  const all = [
+    ...(problem.params['hostRebooted'] === true ? [`${problem.subject.member} rebooted`] : []),
+    ...results,
+  ];
+  return all.join('; ');
 }
+
+const hasAny = (problem: Described, ...lists: string[]): boolean =>
+  lists.some((list) => countOf(problem, list) > 0);
 
 function pastOf(problem: Described): Predicate {
   const wasDown =
-    ['restarted', 'healed', 'failed'].some((list) => countOf(problem, list) > 0) ||
+    hasAny(problem, 'restarted', 'healed', 'failed') ||
     countOf(problem, 'pending') > countOf(problem, 'unknown');
-  return was(`${wasDown ? 'down' : 'unreachable'}${resultsOf(problem)}`);
+  const results = resultsOf(problem);
+  return did(`were ${wasDown ? 'down' : 'unreachable'}${results && ` (${results})`}`);
+}
+
+function resolvedOf(problem: Described): Predicate {
+  if (hasAny(problem, 'failed', 'removed')) return did('are accounted for');
+  return did(hasAny(problem, 'restarted', 'healed') ? 'are running again' : 'are reachable again');
 }
 
 export const workloadDown: ProblemKind = {
@@ -121,17 +133,17 @@ export const workloadDown: ProblemKind = {
   causedBy: ({ subject, since }, others) => outageBehind(subject.member, since.atMs, others),
   notifies: 'none',
   label: 'awaiting instances',
-  name: ({ subject }) => `The workload of ${subject.member}`,
+  noun: 'The instances on ',
   wording: {
     present: (problem) =>
-      is(`${isSeenDown(problem) ? 'still down' : 'not known to be running'} (${listed(problem, 'pending')})`),
+      did(
+        `are ${isSeenDown(problem) ? 'still down' : 'not known to be running'} (${listed(problem, 'pending')})`,
+      ),
     past: pastOf,
-    resolved: (problem) =>
-      countOf(problem, 'keptRunning') > 0 &&
-      Object.keys(RESULTS).every((list) => list === 'keptRunning' || countOf(problem, list) === 0)
-        ? did('kept running')
-        : is(`running again${resultsOf(problem)}`),
+    recovering: did('are recovering'),
+    resolved: resolvedOf,
   },
+  aftermath: (problem) => resultsOf(problem) && `${resultsOf(problem)}.`,
   groupBy: ({ key }) => key,
   sentence({ first }, situation) {
     const { member } = first.subject;

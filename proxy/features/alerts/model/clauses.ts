@@ -5,6 +5,7 @@ import { clauseOf, predicateOf } from '../../../domain/problems/describe.ts';
 import { type Predicate, type Tense, is, was } from '../../../domain/problems/kind.ts';
 import { OUTCOMES } from '../../../domain/problems/outcomes.ts';
 import { nameList } from '../../../domain/problems/phrases.ts';
+import { KINDS } from '../../../domain/problems/registry.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { ProblemSubject } from '../../../wire/incident.ts';
 import { UNMATCHED } from './adoption.ts';
@@ -15,6 +16,7 @@ import type { EndedProblem } from './tracking.ts';
 /** Channels limit the size of a message, so lists end with a count. */
 const MAX_GROUPS = 4;
 const MAX_NAMES = 6;
+const MAX_VERDICT_NAMES = 3;
 
 /** Text from a cluster or a user may contain line breaks and invisible characters. */
 export const sentences = (...parts: string[]): string =>
@@ -55,10 +57,14 @@ export const asEnded: Phrasing = (problem) => {
 const asCurrent: Phrasing = (problem) => {
   const { status, isFlapping, outcome } = problem;
   if (outcome !== null) return OUTCOMES[outcome];
-  const [one, many] = inTense(status === 'present' ? 'present' : 'past')(problem);
+  const [one, many, perfect] = inTense(status === 'present' ? 'present' : 'past')(problem);
   if (status === 'unobserved') return [`${one} when last observed`, `${many} when last observed`];
-  if (status !== 'present') return is(isFlapping ? 'recovering after flapping' : 'recovering');
-  return isFlapping ? [`is flapping and ${one}`, `are flapping and ${many}`] : [one, many];
+  if (status !== 'present') {
+    const own = hasKind(problem) ? KINDS[problem.code].wording.recovering : undefined;
+    return own ?? is(isFlapping ? 'recovering after flapping' : 'recovering');
+  }
+  const state = perfect ?? [one, many];
+  return isFlapping ? [`is flapping and ${state[0]}`, `are flapping and ${state[1]}`] : state;
 };
 
 function groupsOf<T extends TrackedProblem>(problems: readonly T[], phrasing: Phrasing): T[][] {
@@ -75,12 +81,23 @@ function longList(names: readonly string[]): string {
     : `${names.slice(0, MAX_NAMES - 1).join(', ')} and ${names.length - MAX_NAMES + 1} others`;
 }
 
+/** Returns the members that host the instances, unless `text` already names them. */
+function hostsOf(group: readonly TrackedProblem[], text: string): string {
+  const hosts = new Set(
+    group.flatMap(({ subject }) => (subject.kind === 'instance' && subject.member) || []),
+  );
+  const words = text.split(/[.,]?(?: |$)/);
+  return [...hosts].every((host) => words.includes(host)) ? '' : nameList([...hosts]);
+}
+
 function clause(group: readonly TrackedProblem[], phrasing: Phrasing, lead: string, list = nameList): string {
   const [first] = group;
   if (first === undefined) return '';
   const predicate = phrasing(first);
+  // An instance can recover on another member.
+  const hosts = phrasing === asEnded ? '' : hostsOf(group, predicate[0]);
   const text = hasKind(first)
-    ? clauseOf(group.filter(hasKind), predicate, list)
+    ? clauseOf(group.filter(hasKind), predicate, (names) => list(names) + (hosts && ` on ${hosts}`))
     : `${UNMATCHED.name} ${predicate[0]}`;
   return continued(lead, text, first.subject);
 }
@@ -93,20 +110,23 @@ function describe<T extends TrackedProblem>(
   problems: readonly T[],
   phrasing: Phrasing,
   lead: string,
-  suffixOf: (group: readonly T[]) => string,
+  complete: (clause: string, group: readonly T[]) => string,
 ): string {
   const groups = groupsOf(problems, phrasing);
   const shown = groups.length === MAX_GROUPS + 1 ? groups : groups.slice(0, MAX_GROUPS);
   const more = groups.slice(shown.length).flat().length;
   return sentences(
-    ...shown.map(
-      (group, index) => `${clause(group, phrasing, index === 0 ? lead : '', longList)}${suffixOf(group)}.`,
+    ...shown.map((group, index) =>
+      complete(clause(group, phrasing, index === 0 ? lead : '', longList), group),
     ),
     more === 0 ? '' : `${more} more problems.`,
   );
 }
 
-function sinceSuffix(problems: readonly TrackedProblem[], nowMs: number): string {
+function startOf(
+  problems: readonly TrackedProblem[],
+  nowMs: number,
+): { time: string; isShared: boolean } | null {
   const starts = problems
     .filter(({ status }) => status === 'present')
     .map(({ change, isFlapping, presentSinceMs, startedAtMs, witnessed }) => ({
@@ -115,14 +135,44 @@ function sinceSuffix(problems: readonly TrackedProblem[], nowMs: number): string
     }))
     .toSorted((a, b) => a.atMs - b.atMs);
   const [first, last] = [starts[0], starts.at(-1)];
-  if (first === undefined || last === undefined) return '';
+  if (first === undefined || last === undefined) return null;
   const time = formatTime(first.atMs, nowMs);
-  const which = time === formatTime(last.atMs, nowMs) ? '' : ', the first';
-  return `${which} since ${time}${first.witnessed ? '' : ' or earlier'}`;
+  return {
+    time: `${time}${first.witnessed ? '' : ' or earlier'}`,
+    isShared: time === formatTime(last.atMs, nowMs),
+  };
+}
+
+function withStart(text: string, group: readonly TrackedProblem[], nowMs: number): string {
+  const start = startOf(group, nowMs);
+  if (start === null) return `${text}.`;
+  if (!start.isShared) return `${text}, the first since ${start.time}.`;
+  const isPerfect = group.every((problem) => inTense('present')(problem)[2] !== undefined);
+  return `${text}${isPerfect ? ' since' : ', starting at'} ${start.time}.`;
 }
 
 export const describeState = (problems: readonly TrackedProblem[], nowMs: number, lead = ''): string =>
-  describe(problems, asCurrent, lead, (group) => sinceSuffix(group, nowMs));
+  describe(problems, asCurrent, lead, (text, group) => withStart(text, group, nowMs));
+
+/** Prefers the verdict's sentence, which has the figures, and adds the member and the start if it lacks them. */
+export const describeWithFigures = (
+  problems: readonly TrackedProblem[],
+  nowMs: number,
+  figuresOf: (group: readonly TrackedProblem[]) => string,
+): string =>
+  describe(problems, asCurrent, '', (text, group) => {
+    const [figures, start] = [figuresOf(group), startOf(group, nowMs)];
+    const isCovered =
+      group.length <= MAX_VERDICT_NAMES &&
+      group.every((each) => !each.isFlapping && figuresOf([each]) !== '');
+    if (!isCovered || start === null) return sentences(withStart(text, group, nowMs), figures);
+    const hosts = hostsOf(group, figures);
+    return sentences(
+      figures,
+      figures.includes(start.time) ? '' : `This began at ${start.time}.`,
+      hosts && `The ${group.length === 1 ? 'instance is' : 'instances are'} on ${hosts}.`,
+    );
+  });
 
 const lengthOf = ({ startedAtMs, endedAtMs }: EndedProblem): number => endedAtMs - startedAtMs;
 
@@ -136,11 +186,16 @@ export const spanOf = (
   ...(endedAtMs !== null && clearAfterMs !== null && { endedAfterMs: Math.min(clearAfterMs, endedAtMs) }),
 });
 
-/** Omits a duration that equals `stated`, which `lead` already contains. */
+/** `stated` is a duration that `lead` already contains. It also stands for that of a consequence. */
 export const describeEnds = (ended: readonly EndedProblem[], lead = '', stated = ''): string =>
-  describe(ended, asEnded, lead, (group) => {
+  describe(ended, asEnded, lead, (text, group) => {
     const longest = group.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
     const duration = formatSpan(spanOf(longest, longest.endedAtMs));
     const isSame = new Set(group.map((each) => formatPreciseDuration(lengthOf(each)))).size === 1;
-    return duration === stated ? '' : `${isSame ? '' : ', the slowest'} after ${duration}`;
+    const isStated = duration === stated || (stated !== '' && longest.follows !== null);
+    const recovered = group.filter(hasKind).filter(({ outcome }) => outcome === null);
+    return sentences(
+      isStated ? `${text}.` : `${text}${isSame ? '' : ', the slowest'} after ${duration}.`,
+      ...recovered.slice(0, MAX_NAMES).map((each) => KINDS[each.code].aftermath?.(each) ?? ''),
+    );
   });

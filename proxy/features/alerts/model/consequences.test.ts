@@ -44,7 +44,9 @@ it('keeps one incident open until the workload is back', () => {
   expect(cluster.start('node-4').run(20)).toMatchObject([
     { kind: 'updated', text: 'node-4 was offline for 40 s. node-4 is back. Still down: db-1.' },
   ]);
-  const resolved = { kind: 'ended', incident: { startedAtMs: NOW_MS, endedAtMs: NOW_MS + 60_000 } };
+  const text =
+    'Resolved after 1 min: the instances on node-4 are running again. db-1 restarted. During the incident, node-4 was offline for 40 s.';
+  const resolved = { kind: 'ended', text, incident: { startedAtMs: NOW_MS, endedAtMs: NOW_MS + 60_000 } };
   expect(showWorkload(cluster, { restarted: ['db-1'] }, { outcome: 'recovered' }).run(20)).toMatchObject([
     resolved,
     resolved,

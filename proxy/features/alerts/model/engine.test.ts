@@ -22,7 +22,9 @@ describe('problems', () => {
       title: 'prod is degraded: node-2 is unreachable',
       link: `https://rollcall.example.org/incidents/${began?.incident?.id}`,
     });
-    expect(began?.text).toMatch(/^node-2 is unreachable since 03:12:07 UTC\. Quorum holds.*host may be down/);
+    expect(began?.text).toMatch(
+      /^node-2 has been unreachable since 03:12:07 UTC\. Quorum holds.*host may be down/,
+    );
     expect(cluster.start('node-2').run(30)).toMatchObject([
       { kind: 'ended', text: 'Resolved after 42 s: node-2 is back.' },
     ]);
@@ -49,7 +51,7 @@ describe('problems', () => {
       { kind: 'updated', title: 'prod: quorum restored; still degraded: node-2 is offline' },
     ]);
     expect(messages[0]?.text).toContain(
-      'Quorum restored after 46 s. node-3 is back after 46 s. Still degraded: node-2 is offline since 03:12:07 UTC.',
+      'Quorum restored after 46 s. node-3 is back after 46 s. Still degraded: node-2 has been offline since 03:12:07 UTC.',
     );
     expect(titles(cluster.stop('node-4').run(30))).toEqual(['prod is degraded: node-4 is unreachable']);
   });
@@ -152,9 +154,9 @@ describe('problems', () => {
   it('reports each watched instance, and no unwatched one', () => {
     const cluster = new Scenario();
     cluster.overrides = { instanceProblems: [stopped('scratch', false), stopped('db-1')] };
-    expect(titles(cluster.run(20))).toEqual(['prod is degraded: instance db-1 is stopped']);
+    expect(titles(cluster.run(20))).toEqual(['prod is degraded: instance db-1 on node-2 is stopped']);
     cluster.overrides = { instanceProblems: [stopped('db-1'), stopped('db-2')] };
-    expect(titles(cluster.run(20))).toEqual(['prod is degraded: instance db-2 is stopped']);
+    expect(titles(cluster.run(20))).toEqual(['prod is degraded: instance db-2 on node-2 is stopped']);
   });
 
   it('reports a recording failure', () => {

@@ -16,6 +16,7 @@ import {
   continued,
   describeEnds,
   describeState,
+  describeWithFigures,
   inTense,
   sentences,
   spanOf,
@@ -47,6 +48,8 @@ const STATES: Readonly<Record<Severity, string>> = {
 
 const isPresent = ({ status }: TrackedProblem): boolean => status === 'present';
 const isHolding = ({ status }: TrackedProblem): boolean => status !== 'clear';
+/** Any other problem is over, and is reported once its end is confirmed. */
+const isUnsettled = (problem: TrackedProblem): boolean => isHolding(problem) || problem.isFlapping;
 const isConsequence = ({ follows }: TrackedProblem): boolean => follows !== null;
 
 /** Returns the matching items, or all items if none match. */
@@ -97,20 +100,31 @@ export const describeChanges = (
     figuresOf(changed.filter(isConsequence), situation),
   );
 
-/** Returns current figures and next steps. For a member that is down, the probe gives more specific ones. */
+/** Returns the member if its probe fails. The diagnosis is then more specific than the verdict. */
+function silentMember(problem: TrackedProblem, situation: Situation | null): Member[] {
+  const member = situation?.memberNamed(problem.subject.member);
+  const isSilent = member?.probe.state === 'silent' && shapeOf(member.status) !== 'evacuated';
+  return isSilent && isMemberOutage(problem) && isPresent(problem) ? [member] : [];
+}
+
+const describeStarts = (problems: readonly TrackedProblem[], { situation, nowMs }: Report): string =>
+  describeWithFigures(problems, nowMs, (group) =>
+    figuresOf(
+      group.filter((each) => silentMember(each, situation).length === 0),
+      situation,
+    ),
+  );
+
+/** Returns the consequences, diagnoses and next steps. */
 function describeDetails(problems: readonly TrackedProblem[], { situation, open, nowMs }: Report): string {
   if (situation === null) return '';
-  const unreachable = (problem: TrackedProblem): Member[] => {
-    const member = situation.memberNamed(problem.subject.member);
-    const isSilent = member?.probe.state === 'silent' && shapeOf(member.status) !== 'evacuated';
-    return isSilent && isMemberOutage(problem) && isPresent(problem) ? [member] : [];
-  };
+  const unreachable = (problem: TrackedProblem): Member[] => silentMember(problem, situation);
   // Any member that is down can help to restore quorum.
   const down = (problems.some(({ key }) => key === DATABASE_KEY) ? open : problems).flatMap(unreachable);
   const diagnoses = diagnoseUnreachable(down, situation.snapshot, nowMs).slice(0, MAX_STEPS);
   const others = problems.filter((problem) => unreachable(problem).length === 0);
   return sentences(
-    figuresOf([...others, ...open.filter(isConsequence)], situation),
+    figuresOf(open.filter(isConsequence), situation),
     ...diagnoses.flatMap(({ finding, advice }) => [finding, advice]),
     nextSteps(others.filter(({ key }) => key !== DATABASE_KEY || down.length === 0)),
   );
@@ -124,7 +138,7 @@ function quorumRisk({ situation }: Report): string {
 }
 
 export const describeAlert = (problems: readonly TrackedProblem[], report: Report): string =>
-  sentences(describeState(problems, report.nowMs), describeDetails(problems, report));
+  sentences(describeStarts(problems, report), describeDetails(problems, report));
 
 /** Names a severity only for the problems that the cluster's status counts too. */
 function stillState(open: readonly TrackedProblem[]): string {
@@ -135,10 +149,11 @@ function stillState(open: readonly TrackedProblem[]): string {
 }
 
 function currentState({ open, situation, nowMs }: Report): string {
+  if (!open.some(isUnsettled)) return 'Rollcall is confirming that the recovery lasts.';
   const figures = figuresOf(open.filter(isConsequence), situation);
   const own = open.filter((each) => !isConsequence(each));
   const stated = figures === '' && !own.some(isHolding) ? open : own;
-  return sentences(figures, describeState(stated, nowMs, `${stillState(open)}:`));
+  return sentences(figures, describeState(stated.filter(isUnsettled), nowMs, `${stillState(open)}:`));
 }
 
 const isClosed = (ended: readonly EndedProblem[], situation: Situation | null): boolean =>
@@ -177,9 +192,9 @@ function describeEarlier({ problems }: Incident, ended: readonly EndedProblem[])
 }
 
 function wordStarts({ changed, ended }: Changes, report: Report): Wording {
-  const { name, open, situation, nowMs } = report;
+  const { name, open, nowMs } = report;
   const keys = new Set(changed.map(({ key }) => key));
-  const others = open.filter((each) => !keys.has(each.key) && !isConsequence(each));
+  const others = open.filter((each) => !keys.has(each.key) && !isConsequence(each) && isUnsettled(each));
   // A title about the whole cluster would otherwise omit the members that are down.
   const isClusterWide = changed.toSorted(compareSeriousness)[0]?.subject.kind === 'cluster';
   const down = open.filter((each) => isClusterWide && isMemberOutage(each) && isPresent(each));
@@ -187,7 +202,9 @@ function wordStarts({ changed, ended }: Changes, report: Report): Wording {
   return {
     title: titleOf(changed, asTitle, lead) + titleOf(down, () => is('down'), ','),
     text: sentences(
-      describeChanges({ changed, ended }, situation, nowMs),
+      describeStarts(changed, report),
+      dampingNote(changed),
+      describeEnds(ended.filter(isEndNews)),
       describeState(others, nowMs, 'Also:'),
       quorumRisk(report),
       describeDetails(changed, report),

@@ -61,11 +61,13 @@ export function describeEpisode(
       ? ['While the cluster was unreachable, the state of its members and instances was unknown.']
       : []),
     ...listProblems(others, time, nowMs, incident?.omittedProblems),
-    ...describeRecovery(problems.filter(isMemberOutage), findings, time, nowMs, acknowledged),
+    ...describeRecovery(episode, findings, time, nowMs, acknowledged),
   ];
   if (incident !== null) {
-    const state = end === undefined ? `still open at ${time(nowMs)} UTC` : `resolved ${formatEnd(end, time)}`;
-    sentences.push(`The incident was ${state}, after ${formatLength(episode, nowMs)}.`);
+    const stated = [worst, ...others.slice(0, MAX_DESCRIBED), ...problems.filter(isMemberOutage)];
+    if (end === undefined) sentences.push(`The incident was still open at ${time(nowMs)} UTC.`);
+    else if (stated.some((each) => each.end?.atMs === end.atMs)) sentences.push('The incident is resolved.');
+    else sentences.push(`The incident was resolved ${formatEnd(end, time)}.`);
   }
   return [headline, ...sentences.map((text) => ({ text }))];
 }

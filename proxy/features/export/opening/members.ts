@@ -18,13 +18,14 @@ const membersOf = (outages: readonly EpisodeProblem[]): string =>
   namesOf(outages.map(({ subject }) => subject));
 
 export function describeStart(
-  { problems, since }: Episode,
+  { problems, since, worst }: Episode,
   { preceding }: Findings,
   time: TimeFormat,
 ): string[] {
   const outages = problems.filter(isMemberOutage);
+  const isInHeadline = (outage: EpisodeProblem): boolean => outage === worst && outage.since.witnessed;
   const first = outages.find((each) => each.since.atMs <= since.atMs);
-  const later = outages.filter((each) => each !== first);
+  const later = outages.filter((each) => each !== first && !isInHeadline(each));
   const last = later.at(-1);
   const describe = (outage: EpisodeProblem): string => {
     const [member, at] = [outage.subject.member, `at ${time(outage.since.atMs)} UTC`];
@@ -34,7 +35,7 @@ export function describeStart(
       : `${member} became unavailable ${at}.`;
   };
   return [
-    ...(first === undefined ? [] : [describe(first)]),
+    ...(first === undefined || isInHeadline(first) ? [] : [describe(first)]),
     ...(preceding === null
       ? []
       : [`Before the incident, at ${time(preceding.atMs)} UTC, ${preceding.text}.`]),
@@ -123,14 +124,14 @@ const ENDINGS: Readonly<Record<ProblemEnd['outcome'], string>> = {
 
 /** Merges `others` with the ends of the outages in chronological order. */
 export function describeRecovery(
-  outages: readonly EpisodeProblem[],
+  { problems, worst }: Episode,
   { restarts, impacts }: Findings,
   time: TimeFormat,
   nowMs: number,
   others: readonly TimedSentence[],
 ): string[] {
-  const detailOf = ({ subject: { member }, since, isRepeated }: EpisodeProblem, endMs: number): string => {
-    if (isRepeated === true) return ' of repeated failures';
+  const outages = problems.filter(isMemberOutage);
+  const restartOf = ({ subject: { member }, since }: EpisodeProblem, endMs: number): string => {
     const kinds = restarts
       .filter(
         (each) =>
@@ -139,14 +140,23 @@ export function describeRecovery(
       .map(({ kind }) => kind);
     if (kinds.length === 0 || impacts.some((each) => each.member === member && each.hostRebooted === true))
       return '';
-    return kinds.includes('reboot') ? ' and a reboot' : ' and a daemon restart';
+    return kinds.includes('reboot') ? 'a reboot' : 'a daemon restart';
   };
   const back = outages.filter(({ end }) => end?.outcome === 'recovered');
   const together = new Set(back.length > MAX_DESCRIBED ? back : []);
   const ends = outages.flatMap((outage): TimedSentence[] => {
     const { subject, end } = outage;
     if (end === undefined || together.has(outage)) return [];
-    const length = formatLength(outage, nowMs) + detailOf(outage, end.atMs);
+    const restart = restartOf(outage, end.atMs);
+    // The headline has the time and the duration.
+    if (outage === worst && end.afterMs === undefined) {
+      const ending = end.outcome === 'recovered' ? 'came back' : ENDINGS[end.outcome];
+      return [
+        { atMs: end.atMs, describe: () => `${subject.member} ${ending}${restart && ` after ${restart}`}.` },
+      ];
+    }
+    const detail = outage.isRepeated === true ? ' of repeated failures' : restart && ` and ${restart}`;
+    const length = formatLength(outage, nowMs) + detail;
     return [
       {
         atMs: end.atMs,

@@ -51,7 +51,13 @@ export function EventsTab() {
       <div className="flex min-w-0 flex-col gap-4">
         <Panel title="Operations" count={countLabel(operations)}>
           {operations.length > 0 ? (
-            <OperationList operations={operations} cluster={cluster} nowMs={nowMs} member={name} />
+            <OperationList
+              operations={operations}
+              runs={snapshot.actions}
+              cluster={cluster}
+              nowMs={nowMs}
+              member={name}
+            />
           ) : (
             rings.operations.status === 'ok' && <p className="px-5 py-3 text-soft">No running operations.</p>
           )}

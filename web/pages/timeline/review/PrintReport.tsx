@@ -2,6 +2,8 @@ import { type ReactNode, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
 import { type MemberAvailability, availability, formatShare } from '~domain/summary/availability.ts';
 import { type ChronicleEntry, chronicle } from '~domain/activity/chronicle.ts';
+import { distinctChanges } from '~domain/activity/distinct.ts';
+import { withOutcome } from '~domain/activity/problem-changes.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { Note } from '~wire/history.ts';
 import type { SummaryEntry } from '~wire/review.ts';
@@ -60,8 +62,9 @@ const MAX_ENTRIES = 1000;
 
 function ReportDocument({ name, product, history, notes, lines, range, link, nowMs }: PrintReportProps) {
   const zone = useZone();
+  const changes = distinctChanges(history.changes).map(withOutcome);
   // Notes are printed in their own section.
-  const entries = chronicle({ ...history, notes: [] }, range.fromMs, range.toMs);
+  const entries = chronicle({ ...history, changes, notes: [] }, range.fromMs, range.toMs);
   const stats = availability(history.trails, range.fromMs, range.toMs);
   const time = (atMs: number): string => formatFull(atMs, zone);
   return (

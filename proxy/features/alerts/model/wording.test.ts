@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { NOW_MS } from '../../../domain/testing/snapshots.ts';
+import { Scenario } from '../../../testing/incident-scenario.ts';
+
+const since = { atMs: NOW_MS, witnessed: true };
+
+it('states a problem once, with its start', () => {
+  const cluster = new Scenario();
+  cluster.memberOverrides['node-4'] = {
+    unavailable: [{ kind: 'pool', name: 'data', since, instances: null }],
+  };
+  const text = cluster.run(20)[0]?.text;
+  expect(text?.match(/unavailable/g)).toHaveLength(1);
+  expect(text).toContain('This began at 03:12:07 UTC.');
+});
+
+it.each([
+  [{}, 'node-4 is back in service'],
+  [{ status: 'Evacuated', statusSince: since, leftRunning: 0 }, 'node-4 is evacuated'],
+])('names the state that ended an incomplete evacuation: %j', (next, recovery) => {
+  const cluster = new Scenario();
+  cluster.memberOverrides['node-4'] = { status: 'Evacuated', statusSince: since, leftRunning: 2 };
+  cluster.run(20);
+  cluster.memberOverrides['node-4'] = next;
+  expect(cluster.run(20).find(({ kind }) => kind === 'ended')?.text).toContain(recovery);
+});
