@@ -1,5 +1,6 @@
 /** Describes LXD lifecycle events. */
 import type { LifecycleEvent } from '~wire/event.ts';
+import { shortFingerprint } from '~domain/access/trust.ts';
 import { instanceLabel } from '~domain/instances/instance.ts';
 import { MIGRATED, describeMove } from '~domain/instances/instance-events.ts';
 import type { Instance } from '~wire/instance.ts';
@@ -46,10 +47,7 @@ function pluralOf(noun: string): string {
 }
 
 /** Fixed phrases for actions that do not fit "verb noun name", or whose subject has no readable name. */
-const PHRASES: ReadonlyMap<string, readonly [one: string, many: string]> = new Map<
-  string,
-  readonly [string, string]
->([
+const PHRASES = new Map<string, readonly [one: string, many: string]>([
   ['cluster-certificate-updated', ['changed the cluster certificate', 'changed the cluster certificate']],
   ['cluster-disabled', ['left the cluster', 'left the cluster']],
   ['cluster-enabled', ['enabled clustering', 'enabled clustering']],
@@ -75,11 +73,9 @@ const IN_INSTANCE_PHRASES: ReadonlyMap<string, string> = new Map([
 ]);
 
 const FINGERPRINT = /^[0-9a-f]{64}$/;
-const SHORT_FINGERPRINT_LENGTH = 12;
 
 /** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
-const shortName = (name: string): string =>
-  FINGERPRINT.test(name) ? name.slice(0, SHORT_FINGERPRINT_LENGTH) : name;
+const shortName = (name: string): string => (FINGERPRINT.test(name) ? shortFingerprint(name) : name);
 
 /** The server identifies a TLS client only by the fingerprint of its certificate. */
 export const requestorLabel = (username: string): string =>
