@@ -229,7 +229,7 @@ test.describe('with a certificate that may see instances', () => {
       await expect(commands, 'it would have to do that itself').not.toContainText('evacuate');
       // The cluster overview shows the same advice and links to the member.
       await menuOf(page).getByRole('link', { name: 'Overview' }).click();
-      await expect(board.problems).toContainText(/Affects \S+/);
+      await expect(board.problems.getByText(/^Affects /)).toContainText(name);
       await expect(board.problems).toContainText('systemctl start');
       await board.problems.getByRole('link', { name: 'node-3' }).click();
       const lastKnown = help.getByRole('link', { name: `${running.length} running` });

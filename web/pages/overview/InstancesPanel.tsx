@@ -11,6 +11,7 @@ import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
 import { sortRows } from '../../lib/rows.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { hideCutRow } from '../../ui/whole-rows.ts';
 import { useAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { sortMembers } from './member-rows.ts';
@@ -33,7 +34,7 @@ export function InstancesPanel({ snapshot, nowMs }: { snapshot: ClusterSnapshot;
   const byMember = Map.groupBy(sorted, ({ location }) => location);
   return (
     <Panel title="Instances" count={isLive ? 'by member' : 'last known placement'}>
-      <dl className="min-h-0 divide-y divide-line overflow-y-auto max-xl:max-h-96">
+      <dl ref={hideCutRow} className="min-h-0 divide-y divide-line overflow-y-auto max-xl:max-h-96">
         {data?.value &&
           sortMembers(members, { column: null, descending: false }, snapshot, nowMs).map(
             ({ server_name: member }) => {
