@@ -43,6 +43,8 @@ test.describe('a month of sixty members', () => {
     await checkedStep(page, 'fits every screen, light and dark', async () => {
       await openTimeline(page, '?range=7d');
       for (const form of ['Lanes', 'Table']) {
+        // The first pass ends at the phone's size.
+        if (form === 'Table') await page.getByRole('button', { name: 'Options' }).click();
         await page.getByRole('button', { name: form, exact: true }).click();
         for (const viewport of VIEWPORTS) {
           await page.setViewportSize(viewport);
