@@ -169,7 +169,7 @@ const checker = restrict(
 
 /** Tools require a default export from their configuration files. */
 const defaultExports: OxlintOverride = {
-  files: ['**/*.config.ts', '.size-limit.ts'],
+  files: ['**/*.config.ts'],
   rules: { 'import/no-default-export': 'off' },
 };
 

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, normalizePath, type Plugin } from 'vite';
 import { streamPage } from './proxy/http/page/html-stream.ts';
 import { ClusterResponse, ClustersResponse } from './proxy/wire/api.ts';
 import type { FirstPage } from './proxy/wire/first-page.ts';
@@ -37,8 +37,6 @@ export default defineConfig({
   build: {
     outDir: 'dist',
     assetsDir: 'assets',
-    // .size-limit.ts reads the manifest to find the files of the first page.
-    manifest: true,
     // Lazy chunks mostly import chunks that are already loaded.
     modulePreload: false,
     // The content security policy does not allow data: URLs.
@@ -53,8 +51,10 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'start', tags: ['$initial'] },
-            { debugName: 'common', name: (id, graph) => (isCommon(id, graph) ? 'common' : null) },
-            { debugName: 'chart', name: (id, graph) => (usesPackage(id, 'uplot', graph) ? 'chart' : null) },
+            { debugName: 'common', name: (id, graph) => (commonModules(graph).has(id) ? 'common' : null) },
+            { name: 'long-lists', test: /\/(?:VirtualRows|MemberGroups)\.tsx$/ },
+            { debugName: 'shared', name: (id, graph) => (isShared(id, graph) ? 'shared' : null) },
+            { debugName: 'chart', name: (id, graph) => (usesPackage(id, ['uplot'], graph) ? 'chart' : null) },
             { name: 'wall', test: /\/web\/pages\/wall\/(?!help\/)/ },
             {
               name: 'dialogs',
@@ -76,24 +76,45 @@ export default defineConfig({
   },
 });
 
-type ModuleGraph = { getModuleInfo(id: string): { importedIds: readonly string[] } | null };
+type ModuleGraph = {
+  getModuleInfo(id: string): Record<'importedIds' | 'dynamicallyImportedIds', readonly string[]> | null;
+};
 
-/** Whether a module belongs to an npm package or imports it statically, directly or indirectly. */
-function usesPackage(id: string, name: string, graph: ModuleGraph): boolean {
+/** Whether a module belongs to one of the npm packages or imports it statically, directly or indirectly. */
+function usesPackage(id: string, names: readonly string[], graph: ModuleGraph): boolean {
   const modules = new Set([id]);
   for (const module of modules) {
-    if (module.includes(`/node_modules/${name}/`)) return true;
+    if (names.some((name) => module.includes(`/node_modules/${name}/`))) return true;
     for (const imported of graph.getModuleInfo(module)?.importedIds ?? []) modules.add(imported);
   }
   return false;
 }
 
-const COMMON_FOLDERS = /\/web\/(?:api|components|lib|ui|url|pages\/overview)\/|\/web\/pages\/[^/]+$/;
-const LARGE_PACKAGES = ['@base-ui', 'uplot'];
+const LARGE_PACKAGES = ['@base-ui', '@tanstack/react-virtual', 'uplot'];
 
-/** Every page loads the common chunk right after it starts, so that chunk must not pull in a large library. */
-const isCommon = (id: string, graph: ModuleGraph): boolean =>
-  COMMON_FOLDERS.test(id) && !LARGE_PACKAGES.some((name) => usesPackage(id, name, graph));
+let common: Set<string> | undefined;
+
+/**
+ * Everything that the frame and the overview can import, except other pages and parts that need a large library. Every page loads these
+ * modules right after it starts, so they are available if the proxy becomes unreachable.
+ */
+function commonModules(graph: ModuleGraph): ReadonlySet<string> {
+  if (common !== undefined) return common;
+  common = new Set([normalizePath(`${import.meta.dirname}/web/main.tsx`)]);
+  for (const module of common) {
+    const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(module) ?? {};
+    for (const id of importedIds) common.add(id);
+    if (module.endsWith('/web/routes.tsx')) continue;
+    for (const id of dynamicallyImportedIds) if (!usesPackage(id, LARGE_PACKAGES, graph)) common.add(id);
+  }
+  return common;
+}
+
+const SHARED_FOLDERS = /\/web\/(?:api|components|lib|ui|url)\/|\/web\/pages\/[^/]+$/;
+
+/** All pages except the overview load the shared chunk, so it must not pull in a large library. */
+const isShared = (id: string, graph: ModuleGraph): boolean =>
+  SHARED_FOLDERS.test(id) && !usesPackage(id, LARGE_PACKAGES, graph);
 
 /**
  * Inlines web/fallback/ into index.html, because it must work even if no asset loads. The proxy adds the hashes of inline scripts and styles

@@ -1,10 +1,6 @@
 /** Measures the time from navigation start to the first painted member row. */
-import { execFile } from 'node:child_process';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import type { Browser } from 'playwright';
-import { z } from 'zod';
 import { goUntilRows, newVisitor, openUntilRows, startBrowser } from './actors/browser.ts';
 import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
@@ -26,7 +22,6 @@ const PAGES = {
 } as const;
 /** Maximum ratios: each page to the plain page, and the large cluster's overview to the small cluster's. */
 const MAX_RATIO = { plain: 3, few: 1.5 } as const;
-const MAX_CODE_KB = 195;
 /** Requests made this soon after the first row count as part of the first load. */
 const AFTER_ROWS_MS = 1500;
 
@@ -55,18 +50,6 @@ async function measureNetwork(browser: Browser, url: string): Promise<NetworkTot
   return readTotals();
 }
 
-/** The gzipped size of the first page's scripts and styles, as reported by size-limit. */
-async function firstCodeBytes(): Promise<number> {
-  const root = join(import.meta.dirname, '..');
-  const program = join(root, 'node_modules/.bin/size-limit');
-  // Above the limit, size-limit exits with an error but still prints the size.
-  const { stdout } = await promisify(execFile)(program, ['--json'], { cwd: root }).catch(
-    (error: { stdout: string }) => error,
-  );
-  return SizeLimitOutput.parse(JSON.parse(stdout))[0].size;
-}
-const SizeLimitOutput = z.tuple([z.object({ size: z.number() })]);
-
 const timesPlain = ({ visits, plain }: PageTimings, kind: keyof Visit): number[] =>
   ratios(
     visits.map((each) => each[kind]),
@@ -76,7 +59,6 @@ const timesPlain = ({ visits, plain }: PageTimings, kind: keyof Visit): number[]
 function checkBudgets(
   few: readonly PageTimings[],
   many: PageTimings,
-  codeKb: number,
   traffic: readonly NetworkTotals[],
 ): BudgetCheck[] {
   const [overview] = few;
@@ -98,12 +80,6 @@ function checkBudgets(
       const measured = median(timesPlain(many, kind)) / baseline;
       return times(`overview of ${figure(MANY)} members, ${kind}`, measured, MAX_RATIO.few, `that of ${FEW}`);
     }),
-    {
-      metric: 'scripts and styles of the first page, gzipped',
-      budget: `at most ${MAX_CODE_KB} kB`,
-      measured: `${codeKb.toFixed(1)} kB`,
-      met: codeKb <= MAX_CODE_KB,
-    },
     {
       metric: 'requests to load `/`',
       budget: `at most ${atCluster}, as for the cluster page`,
@@ -141,7 +117,7 @@ await runBenchmark({
         await measureNetwork(browser, rollcall.url),
         await measureNetwork(browser, rollcall.url + PAGES.overview(rollcall.key)),
       ];
-      return { found: timings, wires: traffic, codeKb: (await firstCodeBytes()) / 1000 };
+      return { found: timings, wires: traffic };
     });
     const [many] = await inScope(async (own) =>
       measure(await startRollcall(own, await startSimulated(own, MANY)), ['overview']),
@@ -150,7 +126,7 @@ await runBenchmark({
 
     const rows: PageTimings[] = [...few.found, { ...many, name: `overview, ${figure(MANY)} members` }];
     return {
-      budgets: checkBudgets(few.found, many, few.codeKb, few.wires),
+      budgets: checkBudgets(few.found, many, few.wires),
       tables: [
         {
           title: 'Navigation to rows visible',

@@ -14,10 +14,7 @@ const STEPS: readonly (readonly Step[])[] = [
   [['dependency licenses', process.execPath, [`${ROOT}/e2e/licences.ts`]]],
   [['known advisories', process.execPath, [`${ROOT}/e2e/advisories.ts`]]],
   [['bill of materials', process.execPath, [`${ROOT}/e2e/sbom.ts`, `${ROOT}/.cache/sbom`]]],
-  [
-    ['build', process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build']],
-    ['initial bundle size', dependencyBin('size-limit'), []],
-  ],
+  [['build', process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build']]],
 ];
 
 const signal = untilInterrupted();

@@ -23,6 +23,7 @@ import { createProxyClock } from './lib/clock.ts';
 import { setLocalZone } from './lib/instant.ts';
 import { replayEarlyEvents } from './lib/replay-early-events.ts';
 import { restoreInlineStyles } from './lib/rendered-styles.ts';
+import { preloadPagesOnIntent } from './preload-pages.ts';
 import { appRoutes } from './routes.tsx';
 import { parseDisplay, importAppearanceFromUrl, syncAppearanceCookie } from './url/display.tsx';
 import { BASE_PATH, redirectToBasePath, withBasePath, pagePath } from './url/base-path.ts';
@@ -84,6 +85,7 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
     basename: BASE_PATH,
     ...(hydrationData && { hydrationData }),
   });
+  preloadPagesOnIntent(routes, live);
   let isReady = false;
   const app = (): ReactNode => (
     <App

@@ -9,6 +9,7 @@ import {
   type ShouldRevalidateFunctionArgs,
   redirect,
 } from 'react-router';
+import { enterDisplay } from './api/enter-display.ts';
 import { clusterQuery, clustersQuery } from './api/queries.ts';
 import { ClusterFrame } from './pages/ClusterFrame.tsx';
 import { ErrorPage } from './pages/ErrorPage.tsx';
@@ -52,22 +53,15 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
     return null;
   }
 
-  /**
-   * Must run before any API request, because a wall opened from a display link authenticates with that link.
-   */
-  async function enterWall() {
-    await (await import('./api/enter-display.ts')).enterDisplay();
-  }
-
-  /** The wall always shows live data, so it ignores `at`. */
+  /** A display link must authenticate before any API request. The wall is always live, so it ignores `at`. */
   async function loadWall({ params }: LoaderFunctionArgs) {
-    await enterWall();
+    await enterDisplay();
     await Promise.all([queryClient.ensureQueryData(clusterQuery(params['cluster'] ?? '')), loadClusters()]);
     return null;
   }
 
   async function loadWalls() {
-    await enterWall();
+    await enterDisplay();
     return loadClusters();
   }
 

@@ -157,7 +157,7 @@ test.describe('more members than are drawn at once', () => {
     { tag: '@slow' },
     async ({ board, page, rollcall }) => {
       await expect.poll(async () => (await rollcall.cluster('prod')).snapshot.members).toHaveLength(61);
-      const loadRest = await delayChunk(page, 'common');
+      const loadRest = await delayChunk(page, 'long-lists');
       await board.open('/clusters/prod?sort=name');
       const linkOf = (member: string) => board.row(member).getByRole('link');
       await expect(board.rows).toHaveCount(60);

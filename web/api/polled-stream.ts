@@ -1,14 +1,13 @@
 import type { FrameSource } from './live.ts';
+import { pollFrames } from './poll-frames.ts';
 
-/** Emulates an `EventSource` by polling. The polling code is lazy-loaded because few pages need it. */
+/** Emulates an `EventSource` by polling. */
 export function openPolledStream(url: string): FrameSource {
   const listeners = new Map<string, (event: MessageEvent) => void>();
   const closed = new AbortController();
   const emit = (event: string, data?: string): void =>
     listeners.get(event)?.(new MessageEvent(event, { data }));
-  import('./poll-frames.ts')
-    .then(({ pollFrames }) => pollFrames(url, emit, closed.signal))
-    .catch(() => emit('error'));
+  pollFrames(url, emit, closed.signal).catch(() => emit('error'));
   return {
     addEventListener: (type, listener) => void listeners.set(type, listener),
     close: () => closed.abort(),

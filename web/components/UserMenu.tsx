@@ -1,14 +1,10 @@
-import { lazy } from 'react';
 import { useViewer } from '../api/live-context.tsx';
 import { Button } from '../ui/Button.tsx';
 import { Icon } from '../ui/Icon.tsx';
 import { Popover } from '../ui/Popover.tsx';
-import { Suspense } from '../ui/Suspense.tsx';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { DisplaySwitches } from './DisplaySwitches.tsx';
-
-/** Loaded only for logged-in users. */
-const SessionItems = lazy(async () => ({ default: (await import('./SessionItems.tsx')).SessionItems }));
+import { SessionItems } from './SessionItems.tsx';
 
 /** The theme, the time zone and, if the user is logged in, the session. */
 export function UserMenu() {
@@ -24,11 +20,7 @@ export function UserMenu() {
         <Icon name="chevron" className="-mr-0.5 size-3.5 text-faint max-md:hidden" />
       </Button>
       <Popover id="user-menu" label="User menu" align="end" className="w-72">
-        {viewer !== null && (
-          <Suspense>
-            <SessionItems viewer={viewer} />
-          </Suspense>
-        )}
+        {viewer !== null && <SessionItems viewer={viewer} />}
         <DisplaySwitches />
       </Popover>
     </>

@@ -2,18 +2,13 @@ import { lazy } from 'react';
 import { Outlet, useParams } from 'react-router';
 import { useFollow } from '../api/live-context.tsx';
 import { LEVEL_STYLES } from '../lib/levels.ts';
+import { MaintenanceRunLine } from '../components/MaintenanceRunLine.tsx';
+import { RecordingNote } from '../components/RecordingNote.tsx';
 import { StaleBanner } from '../components/StaleBanner.tsx';
 import { useDashboard } from '../components/useDashboard.ts';
 import { Suspense } from '../ui/Suspense.tsx';
 import { useAt } from '../url/at.tsx';
 
-/** Loaded lazily because it is only needed when recording fails. */
-const RecordingNote = lazy(async () => ({
-  default: (await import('../components/RecordingNote.tsx')).RecordingNote,
-}));
-const MaintenanceRunLine = lazy(async () => ({
-  default: (await import('../components/MaintenanceRunLine.tsx')).MaintenanceRunLine,
-}));
 const ActionRuns = lazy(async () => ({
   default: (await import('../components/actions/ActionRuns.tsx')).ActionRuns,
 }));
@@ -39,14 +34,10 @@ export function ClusterFrame() {
       </p>
       {live && <StaleBanner board={dashboard} />}
       {live && recording.state === 'failing' && (
-        <Suspense>
-          <RecordingNote recording={recording} nowMs={dashboard.nowMs} />
-        </Suspense>
+        <RecordingNote recording={recording} nowMs={dashboard.nowMs} />
       )}
       {live && maintenanceRun !== undefined && maintenanceRun.id !== openRun && (
-        <Suspense>
-          <MaintenanceRunLine run={maintenanceRun} stale={dashboard.stale} />
-        </Suspense>
+        <MaintenanceRunLine run={maintenanceRun} stale={dashboard.stale} />
       )}
       <Outlet />
       {live && actions.length > 0 && (

@@ -1,18 +1,14 @@
-import { Suspense, lazy, useEffect } from 'react';
+import { useEffect } from 'react';
 import { useRevalidator } from 'react-router';
 import { redirectToLogin, isNotLoggedIn } from '../api/session.ts';
+import { KnownClusters } from '../components/KnownClusters.tsx';
 import { Button } from '../ui/Button.tsx';
 import { Message } from '../ui/Message.tsx';
 import { Prose } from '../ui/Prose.tsx';
 import { usePageFailure } from './usePageFailure.ts';
 
-/** Safe to load lazily: it is only rendered after the proxy has responded. */
-const KnownClusters = lazy(async () => ({
-  default: (await import('../components/KnownClusters.tsx')).KnownClusters,
-}));
-
 export function ErrorPage() {
-  const { error, title, unknownCluster, message, remedy, thrown } = usePageFailure();
+  const { error, title, unknownCluster, message, remedy, thrown, retry } = usePageFailure();
   const revalidator = useRevalidator();
   const loggedOut = isNotLoggedIn(error);
 
@@ -33,16 +29,10 @@ export function ErrorPage() {
       )}
       {thrown !== null && <pre className="text-sm wrap-anywhere whitespace-pre-wrap">{thrown}</pre>}
       {unknownCluster ? (
-        <Suspense>
-          <KnownClusters />
-        </Suspense>
+        <KnownClusters />
       ) : (
         <p className="text-base">
-          <Button
-            look="primary"
-            disabled={revalidator.state === 'loading'}
-            onClick={() => void revalidator.revalidate()}
-          >
+          <Button look="primary" disabled={revalidator.state === 'loading'} onClick={retry}>
             {revalidator.state === 'loading' ? 'Retrying …' : 'Try again'}
           </Button>
         </p>

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 import { useRevalidator, useRouteError } from 'react-router';
 import { ProxyFailure } from '../api/client.ts';
 import { useConnection } from '../api/live-context.tsx';
+import { reloadWhenReachable } from '../api/reload.ts';
 import { usePageTitle } from '../ui/usePageTitle.ts';
 
 /**
@@ -14,6 +15,7 @@ export type PageFailure = {
   message: string;
   remedy: string | null;
   thrown: string | null;
+  retry: () => void;
 };
 
 /**
@@ -29,16 +31,16 @@ export function usePageFailure(): PageFailure {
   const title = unknownCluster ? 'Cluster not found' : 'This page could not be loaded';
   usePageTitle(title);
 
-  // Retry without user input, because the screen may be unattended. Browsers cache a failed module import for
-  // the life of the document, so that case needs a full reload.
-  const retry = useEffectEvent(() => {
-    if (unreachable) void revalidator.revalidate();
-    else if (failure === null) location.reload();
+  // Browsers cache a failed module import for the life of the document, so that case needs a full reload.
+  const retry = (): void => (failure === null ? reloadWhenReachable() : void revalidator.revalidate());
+  // Retry without user input, because the screen may be unattended.
+  const onConnected = useEffectEvent(() => {
+    if (unreachable || failure === null) retry();
   });
   const wasLost = useRef(false);
   useEffect(() => {
     if (state === 'lost') wasLost.current = true;
-    if (state === 'live' && (wasLost.current || unreachable)) retry();
+    if (state === 'live' && (wasLost.current || unreachable)) onConnected();
   }, [state, unreachable]);
 
   const lost = state === 'lost';
@@ -49,6 +51,7 @@ export function usePageFailure(): PageFailure {
     message: failure?.message ?? (lost ? UNREACHABLE_MESSAGE : 'An unexpected error occurred.'),
     remedy: unknownCluster ? null : (failure?.remedy ?? null),
     thrown: failure === null && !lost ? String(error) : null,
+    retry,
   };
 }
 
