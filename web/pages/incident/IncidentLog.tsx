@@ -12,10 +12,10 @@ import { useAt } from '../../url/at.tsx';
 import { useDisplay } from '../../url/display.tsx';
 import { pagePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
-import { NoteEditor } from '../timeline/notes/NoteEditor.tsx';
-import { readDraft } from '../timeline/notes/draft.ts';
-import { notesRangeOf, notesWithin } from '../timeline/notes/notes-range.ts';
-import { pinsOf } from '../timeline/notes/pins.ts';
+import { NoteEditor } from '../../components/notes/NoteEditor.tsx';
+import { readDraft } from '../../components/notes/draft.ts';
+import { notesRangeOf, notesWithin } from '../../components/notes/notes-range.ts';
+import { pinsOf } from '../../components/notes/pins.ts';
 import { Rows } from './Rows.tsx';
 import { rangeOf, withMargin } from './incident-range.ts';
 import {

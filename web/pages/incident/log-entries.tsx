@@ -7,7 +7,7 @@ import type { ProblemTransition, ReviewResponse } from '~wire/review.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { Markdown } from '../timeline/notes/Markdown.tsx';
+import { Markdown } from '../../components/notes/Markdown.tsx';
 
 /** The entry links to the dashboard at `visibleAtMs`, which defaults to `atMs`. */
 export type LogEntry = { atMs: number; visibleAtMs?: number; label: string; body: ReactNode };

@@ -9,12 +9,12 @@ import type { Bounds } from '../../../lib/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
-import { Markdown } from './Markdown.tsx';
-import { NoteEditor } from './NoteEditor.tsx';
-import { PinnedTo } from './PinnedTo.tsx';
+import { Markdown } from '../../../components/notes/Markdown.tsx';
+import { NoteEditor } from '../../../components/notes/NoteEditor.tsx';
+import { PinnedTo } from '../../../components/notes/PinnedTo.tsx';
 import { Revisions } from './Revisions.tsx';
-import { readDraft } from './draft.ts';
-import { type NotePin, pinsOf } from './pins.ts';
+import { readDraft } from '../../../components/notes/draft.ts';
+import { type NotePin, pinsOf } from '../../../components/notes/pins.ts';
 
 type NoteItemProps = {
   cluster: string;

@@ -10,11 +10,11 @@ import type { Bounds } from '../../../lib/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { NoteEditor } from './NoteEditor.tsx';
+import { NoteEditor } from '../../../components/notes/NoteEditor.tsx';
 import { NoteItem } from './NoteItem.tsx';
-import { readDraft } from './draft.ts';
-import { notesRangeOf, notesWithin } from './notes-range.ts';
-import { pinsOf } from './pins.ts';
+import { readDraft } from '../../../components/notes/draft.ts';
+import { notesRangeOf, notesWithin } from '../../../components/notes/notes-range.ts';
+import { pinsOf } from '../../../components/notes/pins.ts';
 
 type NotesPanelProps = {
   cluster: string;

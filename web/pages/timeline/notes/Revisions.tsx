@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import { revisionsQuery } from '../../../api/notes.ts';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Markdown } from './Markdown.tsx';
-import { PinnedTo } from './PinnedTo.tsx';
+import { Markdown } from '../../../components/notes/Markdown.tsx';
+import { PinnedTo } from '../../../components/notes/PinnedTo.tsx';
 
 type RevisionsProps = { cluster: string; id: number; nowMs: number };
 

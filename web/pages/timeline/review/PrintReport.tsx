@@ -14,7 +14,7 @@ import { zoneTitle } from '../../../lib/zone-labels.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useZone } from '../../../url/display.tsx';
-import { Markdown } from '../notes/Markdown.tsx';
+import { Markdown } from '../../../components/notes/Markdown.tsx';
 import { PrintLanes } from './PrintLanes.tsx';
 import { ClusterAvailabilityLine } from './AvailabilityPanel.tsx';
 import { SummaryLines } from './SummaryPanel.tsx';

@@ -5,7 +5,7 @@ import type { Bounds } from '../../../lib/intervals.ts';
 import { useZone } from '../../../url/display.tsx';
 import { CopyMenuItem } from '../CopyMenuItem.tsx';
 import { NotesPanel } from '../notes/NotesPanel.tsx';
-import { notesRangeOf, notesWithin } from '../notes/notes-range.ts';
+import { notesRangeOf, notesWithin } from '../../../components/notes/notes-range.ts';
 import { AvailabilityPanel } from './AvailabilityPanel.tsx';
 import { type ReviewHistory, PrintReport } from './PrintReport.tsx';
 import { SummaryPanel } from './SummaryPanel.tsx';
