@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
+import { incidentTitle } from '~domain/summary/incident-title.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { IncidentsResponse } from '~wire/incident.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
@@ -62,8 +63,7 @@ function LastIncident({ cluster, nowMs }: { cluster: string; nowMs: number }) {
           )
         ) : (
           <Link to={paths.incident(last.id)} className="underline decoration-edge underline-offset-3">
-            {formatDuration(nowMs - last.startedAtMs)} ago:{' '}
-            <UntrustedText text={last.pastTitle ?? last.title} />
+            {formatDuration(nowMs - last.startedAtMs)} ago: <UntrustedText text={incidentTitle(last)} />
           </Link>
         )}
       </dd>
