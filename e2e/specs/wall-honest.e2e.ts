@@ -111,14 +111,14 @@ test(
     // The two unreachable members have a current status. The third has only its last known status.
     await expect(tiles.filter({ hasText: 'unreachable' })).toHaveCount(2);
     await expect(tiles.and(page.locator('.loud'))).toHaveCount(2);
-    await expect(database.locator('.tone-offline')).toHaveCount(2);
-    await expect(database.locator('.tone-unknown')).toHaveCount(1);
+    await expect(title).toContainText('Quorum is lost');
+    await expect(database).toHaveCount(0);
     // Without the proxy, problems also become last known states.
     await rollcall.kill();
     await expect(verdict).toContainText(/No fresh data\s*since \d\d:\d\d:\d\d UTC/);
     await expect(page.locator('.loud')).toHaveCount(0);
     await expect(tiles.filter({ hasText: 'was unreachable' })).toHaveCount(2);
-    await expect(database.locator('.tone-unknown')).toHaveCount(3);
+    await expect(database).toContainText('unknown');
   },
 );
 

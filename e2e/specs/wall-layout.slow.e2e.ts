@@ -169,9 +169,7 @@ test('more voters than three are beside how many of them may go', async ({ page,
   for (const voters of VOTERS) {
     await page.goto(`${boards.url}/wall/voters-${voters}?shift=off`);
     await expect(title).toContainText('node-3 has been offline');
-    await expect(database).toContainText(`${voters} voters`);
-    // Icons are omitted above seven voters, because they would be too small.
-    await expect(database.locator('svg')).toHaveCount(voters > 7 ? 0 : voters);
+    await expect(database).toContainText(`${voters - 1} of ${voters} voters up`);
     for (const screen of SCREENS) {
       await resizeWall(page, screen);
       await expectReadableLayout(page, screen, `${voters} voters, ${screen.width} wide`);
@@ -266,7 +264,7 @@ test('tiles show instances as marks or counts, and as unknown on a dead member',
   await expect(marksOn(0)).toHaveCount(4);
   await expect(tiles.nth(1)).toContainText('900');
   await expect(marksOn(1)).toHaveCount(0);
-  await expect(tiles.nth(2)).toContainText('4 instances unknown');
+  await expect(tiles.nth(2)).toContainText('4 unknown, 3 were running');
   await expect(tiles.nth(2)).not.toContainText(/leader|mem|load/);
   for (const screen of ALL_SCREENS) {
     await resizeWall(page, screen);

@@ -127,6 +127,7 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/events': past,
       '/api/clusters/{cluster}/export': [200, 400, 401, 403, 404, 503],
       '/api/clusters/{cluster}/review': [200, 400, 401, 403, 404, 503],
+      '/api/clusters/{cluster}/instance-states': [200, 304, 401, 403, 404],
       '/api/clusters/{cluster}/instance-usage': past,
       '/api/clusters/{cluster}/instances': past,
       '/api/clusters/{cluster}/projects/{project}/instances/{instance}': past,

@@ -21,6 +21,7 @@ export const memberApiPaths = {
     `${memberPath(cluster, member)}/instances${atSuffix(at)}`,
   allInstances: (cluster: string, at: At = 'live'): string =>
     `${apiPaths.cluster(cluster)}/instances${atSuffix(at)}`,
+  instanceStates: (cluster: string): string => `${apiPaths.cluster(cluster)}/instance-states`,
   series: (cluster: string, member: string, range: SeriesRange, at: At = 'live'): string =>
     `${memberPath(cluster, member)}/series${suffixOf(withAt(new URLSearchParams({ range }), at))}`,
   /** These endpoints are forwarded to the cluster and return its response. */

@@ -269,6 +269,7 @@ describe('a wall', () => {
     const clustersNow = [
       '/api/clusters/lab',
       '/api/clusters/edge',
+      '/api/clusters/edge/instance-states',
       '/api/stream?cluster=lab&compress=1&once=1',
     ];
     for (const url of [...clustersNow, '/api/session', '/healthz', '/readyz']) {
@@ -289,6 +290,7 @@ describe('a wall', () => {
     '/api/clusters/lab/members/node-1/hardware',
     '/api/clusters/lab/members/node-1/instances',
     '/api/clusters/lab/members/node-1/series',
+    '/api/clusters/lab/instances',
     '/api/clusters/lab/notes',
     '/api/clusters/lab/notes/1/revisions',
     '/api/clusters/lab/export',

@@ -1,106 +1,63 @@
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { formatCount } from '../../lib/units.ts';
 import { FittingText } from './FittingText.tsx';
-import type { MarkGrid } from './wall-grid.ts';
-import { type InstanceState, type WallInstances, groupLabel } from './wall-instances.ts';
+import { type MemberGrid, MARK_EM, markCapacity, nameColumns } from './wall-grid.ts';
+import type { NamedInstance, WallInstances } from './wall-instances.ts';
 
-type TileInstancesProps = { instances: WallInstances | null; marks: MarkGrid };
+type TileInstancesProps = {
+  instances: WallInstances | null;
+  grid: MemberGrid;
+  namesEm: number;
+  /** False if another line of the tile names the problems. */
+  namesProblems?: boolean;
+};
 
-const NO_DATA = ['No instance data', 'No data'];
+const PROBLEM_CLASSES = 'tone-attention font-semibold text-tone';
 
-/** Two lines have room for this many counts with their labels. */
-const MAX_LABELED_GROUPS = 4;
-
-/** The statuses whose icons the instance pages use for the same states. */
-const STATUSES = {
-  error: 'Error',
-  unknown: 'Unknown',
-  running: 'Running',
-  frozen: 'Frozen',
-  other: 'Starting',
-  stopped: 'Stopped',
-} as const;
-
-/** Shows a mark per instance, with the counts and the problems on separate lines below. */
-export function InstanceBlock({ instances, marks }: TileInstancesProps) {
-  if (instances === null) return <FittingText plain texts={NO_DATA} className="text-soft" />;
-  const { groups, total, countLabels, problemLabels, lastKnownLabel } = instances;
+/** Shows the instances by name if all names fit, otherwise as marks, otherwise as counts. */
+export function TileInstances({ instances, grid, namesEm, namesProblems = true }: TileInstancesProps) {
+  if (instances === null)
+    return <FittingText plain texts={['No instance data', 'No data']} className="text-soft" />;
+  const { groups, total, named, countLabels, problemLabels, hasWatchedProblem } = instances;
+  const columns = nameColumns(grid, named, namesEm);
+  const isBlock = grid.instances === 'block';
+  const showsProblems = columns === 0 && namesProblems && problemLabels.length > 0;
+  const showsCounts = isBlock || !showsProblems;
   return (
-    <div className="flex flex-col">
-      {total <= marks.capacity ? (
-        <>
-          {total > 0 && <Marks instances={instances} marks={marks} />}
-          <FittingText plain texts={countLabels} className="text-soft" />
-        </>
-      ) : (
-        <p className="flex flex-wrap gap-x-[0.5em] text-soft">
-          {groups.map((group) => (
-            <span key={group.state} className="flex items-center gap-[0.15em]">
-              <Mark state={group.state} />
-              {groups.length > MAX_LABELED_GROUPS ? formatCount(group.count) : groupLabel(group)}
-            </span>
-          ))}
-        </p>
+    <div className={isBlock ? '' : 'flex items-center gap-[0.3em]'}>
+      {columns === 0 && showsCounts && total > 0 && total <= markCapacity(grid) && (
+        <span data-instance-marks style={{ fontSize: `${MARK_EM}em` }} className="flex shrink-0 flex-wrap">
+          {groups.flatMap(({ status, count }) =>
+            Array.from({ length: count }, (_, index) => <Mark key={`${status}-${index}`} status={status} />),
+          )}
+        </span>
       )}
-      {problemLabels.length > 0 && <ProblemNames instances={instances} />}
-      {lastKnownLabel !== null && <FittingText plain texts={[lastKnownLabel, '']} className="text-soft" />}
+      {showsCounts && <FittingText plain texts={countLabels} className="flex-1 text-soft" />}
+      {showsProblems && (
+        <FittingText texts={problemLabels} className={hasWatchedProblem ? PROBLEM_CLASSES : ''} />
+      )}
+      {columns > 0 && (
+        <div data-instance-names style={{ fontSize: `${namesEm}em`, columns, columnGap: '0.4em' }}>
+          {named.map((instance) => (
+            <Name key={instance.name} {...instance} />
+          ))}
+        </div>
+      )}
     </div>
   );
 }
 
-/**
- * Shows the instances on one line. Problem names replace the counts and all marks but one, unless
- * `namesProblems` is false because another line of the tile has them.
- */
-export function InstanceLine({
-  instances,
-  marks,
-  namesProblems = true,
-}: TileInstancesProps & { namesProblems?: boolean }) {
-  if (instances === null) return <FittingText plain texts={NO_DATA} className="text-soft" />;
-  const { groups, total, countLabels, problemLabels } = instances;
-  const showsNames = namesProblems && problemLabels.length > 0;
-  const [worst] = groups;
-  return (
-    <p className="flex items-center gap-[0.3em]">
-      {worst !== undefined &&
-        (showsNames || total > marks.capacity ? (
-          <Mark state={worst.state} />
-        ) : (
-          <Marks instances={instances} marks={marks} />
-        ))}
-      {showsNames ? (
-        <ProblemNames instances={instances} className="flex-1" />
-      ) : (
-        <FittingText plain texts={countLabels} className="flex-1 text-soft" />
-      )}
-    </p>
-  );
-}
+const Name = ({ name, status, note, isFault }: NamedInstance) => (
+  <p className={`flex break-inside-avoid items-center gap-[0.3em] ${isFault ? PROBLEM_CLASSES : ''}`}>
+    <Mark status={status} size="size-[0.8em]" />
+    <FittingText texts={[name]} />
+    <FittingText texts={[note]} className={`shrink-0 ${isFault ? '' : 'text-soft'}`} />
+  </p>
+);
 
-function ProblemNames({ instances, className = '' }: { instances: WallInstances; className?: string }) {
-  return (
-    <FittingText
-      texts={instances.problemLabels}
-      className={`${instances.hasWatchedProblem ? 'tone-attention font-medium text-tone' : ''} ${className}`}
-    />
-  );
-}
-
-function Marks({ instances: { groups }, marks }: { instances: WallInstances; marks: MarkGrid }) {
-  return (
-    <span data-instance-marks style={{ fontSize: `${marks.sizeEm}em` }} className="flex shrink-0 flex-wrap">
-      {groups.flatMap(({ state, count }) =>
-        Array.from({ length: count }, (_, index) => <Mark key={`${state}-${index}`} state={state} />),
-      )}
-    </span>
-  );
-}
-
-const Mark = ({ state }: { state: InstanceState }) =>
-  state === 'failing' ? (
-    <StatusShape shape="attention" className="size-[1em]" />
+const Mark = ({ status, size = 'size-[1em]' }: { status: string; size?: string }) =>
+  status === 'Failing' ? (
+    <StatusShape shape="attention" className={size} />
   ) : (
-    <InstanceShape status={STATUSES[state]} className="size-[1em]" />
+    <InstanceShape status={status} className={size} />
   );

@@ -1,7 +1,10 @@
+import { useQuery } from '@tanstack/react-query';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { NO_INSTANCES, totalInstances } from '~domain/instances/instance.ts';
 import { memberFaults } from '~domain/members/listed-members.ts';
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
 import { productName } from '~domain/members/member-status.ts';
+import { instanceStatesQuery } from '../../api/member-queries.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
@@ -10,13 +13,16 @@ import { WallTile } from './WallTile.tsx';
 import { createTextMeasurer } from './fit.ts';
 import { marksOf } from './marks.ts';
 import { isPortrait, useWallDisplay } from './wall-display.ts';
-import { markGrid, memberGrid } from './wall-grid.ts';
+import { memberGrid, nameSize } from './wall-grid.ts';
 import { type WallMember, toWallMembers, membersWithProblems } from './wall-members.ts';
 import { commonDomain, shortName } from './wall-names.ts';
 import { WALL_METRIC_KINDS, type WallMetricKind } from './wall-metrics.ts';
 
 /** Reserves a minimum height for the members, even if the verdict is long. */
 const AREA_STYLE = { flex: '1 0 max(6em, 20cqh + 1.5em)', padding: 'min(0.75em, 5cqw)' } as const;
+
+/** A larger cluster has no room for the names of its instances, so they are not requested. */
+const MAX_NAMED = { members: 12, instances: 300 } as const;
 
 /** Shows all members, in the most detailed layout that fits. */
 export function WallMembers({ board: { view, stale, nowMs } }: { board: ClusterDashboard }) {
@@ -25,6 +31,10 @@ export function WallMembers({ board: { view, stale, nowMs } }: { board: ClusterD
     () => snapshot.members.toSorted((a, b) => compareNatural(a.server_name, b.server_name)),
     [snapshot.members],
   );
+  const total = sorted.reduce((sum, { vitals }) => sum + totalInstances(vitals.instances ?? NO_INSTANCES), 0);
+  const enabled = total > 0 && total <= MAX_NAMED.instances && sorted.length <= MAX_NAMED.members;
+  const { data, isError } = useQuery({ ...instanceStatesQuery(snapshot.cluster.key), enabled });
+  const list = enabled && (stale || !isError) ? (data?.value ?? []) : [];
   if (sorted.length === 0) {
     const none = `${productName(snapshot.cluster)} lists no members.`;
     return (
@@ -34,13 +44,8 @@ export function WallMembers({ board: { view, stale, nowMs } }: { board: ClusterD
     );
   }
   const marks = marksOf(view.changes, view.flapping, nowMs, snapshot.members);
-  const members = toWallMembers(sorted, {
-    snapshot,
-    nowMs,
-    stale,
-    marks,
-    faults: memberFaults(snapshot, nowMs),
-  });
+  const faults = memberFaults(snapshot, nowMs);
+  const members = toWallMembers(sorted, { snapshot, nowMs, stale, marks, faults, list });
   return (
     <div style={AREA_STYLE} className="overflow-hidden">
       <MemberLayout members={members} />
@@ -99,8 +104,8 @@ function MemberLayout({ members }: { members: readonly WallMember[] }) {
   const { widthPx, heightPx, nameEm } = area;
   const showsDetails = display.show.includes('numbers');
   const kinds = showsDetails ? kindsOf(members) : [];
-  const totals = showsDetails ? members.flatMap(({ instances }) => instances?.total ?? []) : [];
-  const content = { metricCount: kinds.length, hasInstances: totals.length > 0 };
+  const names = showsDetails ? members.flatMap(({ instances }) => (instances ? [instances.named] : [])) : [];
+  const content = { metricCount: kinds.length, hasInstances: names.length > 0 };
   const gridIn = (width: number, height: number) =>
     memberGrid(members.length, nameEm, { widthPx: width, heightPx: height }, unitPx, content);
   let grid = gridIn(widthPx, heightPx);
@@ -116,7 +121,7 @@ function MemberLayout({ members }: { members: readonly WallMember[] }) {
     grid = portrait ? gridIn(widthPx, heightPx * left - unitPx) : gridIn(widthPx * left - unitPx, heightPx);
   }
   const { form, columns, rows, fontPx, gapPx } = grid;
-  const marks = markGrid(grid, totals);
+  const namesEm = nameSize(grid, names);
   return (
     <div ref={ref} style={{ gap: '1em' }} className={`flex h-full ${portrait ? 'flex-col' : ''}`}>
       {showProblemList && (
@@ -136,7 +141,7 @@ function MemberLayout({ members }: { members: readonly WallMember[] }) {
         className="grid min-h-0 min-w-0 flex-1"
       >
         {members.map((member) => (
-          <WallTile key={member.name} {...{ member, grid, marks, kinds, domain }} />
+          <WallTile key={member.name} {...{ member, grid, namesEm, kinds, domain }} />
         ))}
       </ul>
     </div>

@@ -18,7 +18,7 @@ export function WallResponder({ incident, nowMs }: { incident: IncidentSummary |
     <section
       aria-label="Acknowledgment"
       style={{ padding: '0.3em min(0.75em, 5cqw) 0' }}
-      className="flex shrink-0 items-center gap-[0.4em] font-semibold"
+      className="wall-detail flex shrink-0 items-center gap-[0.4em] font-semibold"
     >
       <Icon name="check" className="size-[1em]! text-accent" />
       <FittingText texts={[...withComment, since, who]} className="flex-1" />

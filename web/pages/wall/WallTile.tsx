@@ -1,8 +1,8 @@
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { FittingText } from './FittingText.tsx';
-import { InstanceBlock, InstanceLine } from './TileInstances.tsx';
+import { TileInstances } from './TileInstances.tsx';
 import { TileMetrics } from './TileMetrics.tsx';
-import { type MarkGrid, type MemberGrid, STATUS_EM } from './wall-grid.ts';
+import { type MemberGrid, STATUS_EM, nameColumns } from './wall-grid.ts';
 import { type MemberShape, type WallMember, problemLabels, statusNotes } from './wall-members.ts';
 import { shortName } from './wall-names.ts';
 import type { WallMetricKind } from './wall-metrics.ts';
@@ -10,7 +10,7 @@ import type { WallMetricKind } from './wall-metrics.ts';
 type WallTileProps = {
   member: WallMember;
   grid: MemberGrid;
-  marks: MarkGrid;
+  namesEm: number;
   /** The metrics that at least one member reports. */
   kinds: readonly WallMetricKind[];
   domain: string;
@@ -24,13 +24,14 @@ const LAYOUT_CLASSES = {
 } as const;
 
 /** Renders a member in the grid's layout. Only members with problems get a background color. */
-export function WallTile({ member, grid, marks, kinds, domain }: WallTileProps) {
+export function WallTile({ member, grid, namesEm, kinds, domain }: WallTileProps) {
   const { form, showsProblem, fontPx, unitPx } = grid;
   const secondary = { fontSize: `${grid.secondaryEm}em` };
   const { name, status, probeLabel, probeState, mark, severity, worse, hostedLabels, instances } = member;
   const changeNote = mark === null ? '' : '; changed recently';
   const hostedNote = hostedLabels.length === 0 ? '' : `; ${hostedLabels[0]}`;
   const instanceNote = instances === null ? '' : `; ${instances.countLabels[0]}`;
+  const hasUnknown = instances?.groups[0]?.status === 'Unknown' && instances.total > 0;
   const isCentered = form === 'tile' && grid.instances === 'none' && grid.metrics === 'none';
   const probeText = probeState === 'unknown' ? probeLabel : `probe: ${probeLabel}`;
   const texts = [shortName(name, domain)];
@@ -41,6 +42,7 @@ export function WallTile({ member, grid, marks, kinds, domain }: WallTileProps) 
       key={mark?.changedAtMs}
       // Outlines a member that has just developed a problem.
       data-mark={severity > 0 && mark?.kind === 'fresh' ? 'fresh' : undefined}
+      data-unnamed={(hasUnknown && nameColumns(grid, instances.named, namesEm) === 0) || undefined}
       aria-label={`${name}: ${status}; ${probeText}${hostedNote}${instanceNote}${changeNote}`}
       className={`flex min-w-0 overflow-hidden whitespace-nowrap ${LAYOUT_CLASSES[form]} ${isCentered ? 'justify-center' : ''} ${tileClasses(worse, form === 'heat')}`}
     >
@@ -71,7 +73,7 @@ export function WallTile({ member, grid, marks, kinds, domain }: WallTileProps) 
             <FittingText texts={labels} />
           </p>
           {grid.instances === 'line' && (
-            <InstanceLine instances={instances} marks={marks} namesProblems={hostedLabels.length === 0} />
+            <TileInstances {...{ instances, grid, namesEm }} namesProblems={hostedLabels.length === 0} />
           )}
         </div>
       )}
@@ -80,8 +82,7 @@ export function WallTile({ member, grid, marks, kinds, domain }: WallTileProps) 
           <StatusAndProbe member={member} grid={grid} />
           {!isCentered && (
             <div style={secondary} className="flex flex-1 flex-col">
-              {grid.instances === 'block' && <InstanceBlock instances={instances} marks={marks} />}
-              {grid.instances === 'line' && <InstanceLine instances={instances} marks={marks} />}
+              {grid.instances !== 'none' && <TileInstances {...{ instances, grid, namesEm }} />}
               {grid.metrics !== 'none' && member.metrics.length > 0 && (
                 <TileMetrics metrics={member.metrics} kinds={kinds} layout={grid.metrics} />
               )}

@@ -1,4 +1,7 @@
 import { useLayoutEffect, useRef } from 'react';
+import { countOf, namesIn } from '~domain/instances/instance-evidence.ts';
+import { instanceCount } from '~domain/problems/phrases.ts';
+import { isOpenProblem } from '~domain/problems/record.ts';
 import { type ReasonStart, levelSince } from '~domain/verdict/assess.ts';
 import { SinceWhen } from '../../components/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
@@ -6,7 +9,6 @@ import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
-import { formatCount } from '../../lib/units.ts';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
 import { contentFits, largestFitting } from './fit.ts';
@@ -38,6 +40,7 @@ const ESTIMATED_SIZES = [
 const DEFAULT_HEIGHT = '27cqh';
 /** A longer cluster name is set smaller, so that it stays on the line of the status. */
 const MAX_LARGE_NAME = 14;
+const MAX_AFFECTED_NAMES = 12;
 const PAD = 'min(0.7em, 5cqw)';
 
 /**
@@ -53,12 +56,22 @@ function sinceOf({ view, verdict, stale }: ClusterDashboard): ReasonStart {
 function instanceErrorNote({ verdict, view, nowMs, stale }: ClusterDashboard): string | null {
   if (verdict.reasons.some(({ code, level }) => code === 'instance-error' && level !== 'notice')) return null;
   const count = countInstancesInError(view.snapshot, nowMs, stale);
-  return count === 0 ? null : `${formatCount(count)} ${count === 1 ? 'instance' : 'instances'} in error.`;
+  return count === 0 ? null : `${instanceCount(count)} in error.`;
 }
 
-/** Returns the headline and the line below it, which is null if it would repeat the headline. */
+/** Returns the instances that outages affect, with labels from longest to shortest. */
+function affectedInstances({ view, stale }: ClusterDashboard): { count: number; labels: string[] } {
+  const open = stale ? [] : (view.snapshot.problems ?? []).filter(isOpenProblem);
+  const workloads = open.filter(({ code }) => code === 'workload-down');
+  const count = workloads.reduce((sum, each) => sum + countOf(each, 'pending'), 0);
+  const names = workloads.flatMap((each) => namesIn(each, 'pending')).slice(0, MAX_AFFECTED_NAMES);
+  const labels = names.map(
+    (_, index) => names.slice(0, index + 1).join(', ') + (index + 1 < count ? `, +${count - index - 1}` : ''),
+  );
+  return { count, labels: [...labels.toReversed(), ''] };
+}
+
 function verdictText({ verdict, view }: ClusterDashboard): { sentence: string; below: string | null } {
-  const { quorum } = verdict;
   const [worst, other, ...others] = verdict.reasons.filter((reason) => reason.level !== 'notice');
   // If there is exactly one other problem, show its full text, because viewers of a wall display cannot
   // expand details.
@@ -69,7 +82,7 @@ function verdictText({ verdict, view }: ClusterDashboard): { sentence: string; b
     sentence: keepUnits(
       (view.snapshot.cluster.demo ? 'DEMO: ' : '') + (showBoth ? worst.text : verdict.sentence),
     ),
-    below: showBoth ? other.text : quorum.sentence === verdict.sentence ? null : quorum.sentence,
+    below: showBoth ? other.text : null,
   };
 }
 
@@ -80,13 +93,14 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
   const since = sinceOf(board);
   const { sentence, below: detail } = verdictText(board);
   const below = [detail, instanceErrorNote(board)].filter((text) => text !== null).join(' ');
+  const affected = affectedInstances(board);
   const { name } = view.snapshot.cluster;
   const display = useWallDisplay();
   const hydrating = useHydrating();
   const guess = ESTIMATED_SIZES.find(([maxLength]) => sentence.length <= maxLength)?.[1];
   const banner = useRef<HTMLElement>(null);
   const title = useRef<HTMLHeadingElement>(null);
-  const line = useRef<HTMLParagraphElement>(null);
+  const line = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const { current: box } = banner;
     const { current: heading } = title;
@@ -106,7 +120,7 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
       ? [SENTENCE_SIZE.min, SENTENCE_SIZE.max]
       : [SENTENCE_SIZE.fallback, SENTENCE_SIZE.min];
     largestFitting(min, max, fits);
-  }, [sentence, below, since.sinceMs, stale, display, hydrating]);
+  }, [sentence, below, affected.count, since.sinceMs, stale, display, hydrating]);
   return (
     <section
       ref={banner}
@@ -127,7 +141,7 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
         <span className="text-[1.3em] font-semibold text-tone">
           {stale ? 'No fresh data' : LEVEL_STYLES[verdict.level].label}
         </span>
-        <span className={`wall-since ${stale ? 'text-[1.2em] font-semibold text-ink' : 'text-soft'}`}>
+        <span className={`wall-since text-[1.2em] ${stale ? 'font-semibold text-ink' : ''}`}>
           <SinceWhen of={since} nowMs={nowMs} />
         </span>
         <FittingText
@@ -142,11 +156,15 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
       >
         <WallSentence text={sentence} />
       </h1>
-      {below !== '' && (
-        <p ref={line} className={`shrink-0 ${verdict.level === 'ok' ? 'text-soft' : ''}`}>
-          {below}
-        </p>
-      )}
+      <div ref={line} className="wall-detail shrink-0 empty:hidden">
+        {affected.count > 0 && (
+          <p className="flex gap-[0.6em]">
+            <span className="font-semibold">{instanceCount(affected.count)} affected</span>{' '}
+            <FittingText texts={affected.labels} className="wall-affected flex-1" />
+          </p>
+        )}
+        {below !== '' && <p>{below}</p>}
+      </div>
     </section>
   );
 }

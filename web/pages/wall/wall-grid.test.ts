@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { markGrid, memberGrid } from './wall-grid.ts';
+import { markCapacity, memberGrid, nameColumns, nameSize } from './wall-grid.ts';
 
 /** The member area and the smallest readable font size on a landscape and a portrait screen. */
 const WIDE = { area: { widthPx: 1884, heightPx: 590 }, unitPx: 24 };
@@ -83,19 +83,13 @@ describe('the members', () => {
   });
 });
 
-describe('instance marks', () => {
-  it('shrink to fit the busiest member', () => {
-    const [few, many] = [markGrid(gridFor(3), [2, 4]), markGrid(gridFor(3), [2, 60])];
-    expect(many.capacity).toBeGreaterThanOrEqual(60);
-    expect(many.sizeEm).toBeLessThan(few.sizeEm);
-  });
-
-  it('are on all one-line tiles or on none', () => {
-    expect(markGrid(gridFor(30), [2, 4]).capacity).toBeGreaterThanOrEqual(4);
-    expect(markGrid(gridFor(30), [2, 40]).capacity).toBe(0);
-  });
-
-  it('do not shrink for a member that needs counts at any size', () => {
-    expect(markGrid(gridFor(3), [4, 5000])).toEqual(markGrid(gridFor(3), [4]));
-  });
+it('shrinks instance names to fit, then falls back to marks and then counts', () => {
+  const grid = gridFor(3);
+  const all = Array.from({ length: 60 }, () => ({ name: 'web-10', note: '' }));
+  const [few, many] = [all.slice(0, 5), all.slice(0, 24)];
+  expect(nameColumns(grid, few, nameSize(grid, [few]))).toBe(1);
+  expect(nameSize(grid, [few, many])).toBeLessThan(nameSize(grid, [few]));
+  expect(nameSize(grid, [few, all])).toBe(nameSize(grid, [few]));
+  expect(nameColumns(grid, all, nameSize(grid, [all]))).toBe(0);
+  expect([3, 30].map((count) => markCapacity(gridFor(count)) >= all.length)).toEqual([true, false]);
 });

@@ -70,7 +70,7 @@ function tileLayout(options: TileOptions, metricCount: number): CellLayout {
 
 /** Ordered from most to least detailed. Without instances, the name and status grow to fill the tile. */
 const TILES_WITH_INSTANCES: readonly TileOptions[] = [
-  { instances: 'block', metrics: 'rows', widthEm: 10.2, secondaryEm: 0.55 },
+  { instances: 'block', metrics: 'columns', widthEm: 10.6, secondaryEm: 0.52 },
   { instances: 'block', metrics: 'columns', widthEm: 10.6, secondaryEm: 0.62 },
   { instances: 'block', metrics: 'columns', widthEm: 12, secondaryEm: 0.76 },
   { instances: 'line', metrics: 'columns', widthEm: 11, secondaryEm: 0.76 },
@@ -179,33 +179,42 @@ function bestGrid(form: CellLayout, count: number, nameEm: number, area: Size, u
   return best;
 }
 
-/** A member with more than `capacity` instances shows counts. `sizeEm` is relative to the secondary lines. */
-export type MarkGrid = { sizeEm: number; capacity: number };
-
-/** Mark sizes, as multiples of the secondary font size. */
-const MARK_SIZES_EM = [1.7, 1.4, 1.15, 1, 0.85] as const;
-const LINE_MARK_EM = 0.85;
+/** The sizes below are relative to the secondary lines. */
+export const MARK_EM = 0.85;
 /** The width to reserve for the count when it shares a line with the marks. */
 const LINE_LABEL_EM = 5.2;
+/** An instance's name is truncated if it needs more than `max`. */
+const NAME_EM = { letter: 0.54, padding: 1.8, max: 14, sizes: [1.3, 1.15, 1, 0.85, 0] } as const;
 
-/**
- * Returns one mark size for all tiles: the largest at which no more members need counts than at the smallest.
- * `totals` is the number of instances on each member.
- */
-export function markGrid(grid: MemberGrid, totals: readonly number[]): MarkGrid {
-  const { cell, fontPx, secondaryEm, heightEm, instances } = grid;
-  const widthEm = (cell.widthPx / fontPx - TILE_PADDING_EM.x) / secondaryEm;
-  if (instances !== 'block') {
-    // On one line, a tile with counts looks like a tile with one instance, so all tiles use the same form.
-    const capacity = Math.floor((widthEm - LINE_LABEL_EM) / LINE_MARK_EM);
-    return { sizeEm: LINE_MARK_EM, capacity: totals.every((total) => total <= capacity) ? capacity : 0 };
-  }
-  // The marks get one line, plus the height by which the cell exceeds the layout's minimum.
-  const availableEm = LINE_HEIGHT + Math.max(0, cell.heightPx / fontPx - heightEm) / secondaryEm;
-  return MARK_SIZES_EM.map((sizeEm) => ({
-    sizeEm,
-    capacity: Math.floor(widthEm / sizeEm) * Math.floor(availableEm / sizeEm),
-  })).reduce((larger, smaller) =>
-    totals.some((total) => total > larger.capacity && total <= smaller.capacity) ? smaller : larger,
-  );
+/** The space beside the counts in a block: two lines, plus what the cell has beyond the layout's minimum. */
+const instanceArea = ({ cell, fontPx, secondaryEm, heightEm }: MemberGrid) => ({
+  width: (cell.widthPx / fontPx - TILE_PADDING_EM.x) / secondaryEm,
+  height: 2 * LINE_HEIGHT + Math.max(0, cell.heightPx / fontPx - heightEm) / secondaryEm,
+});
+
+export function markCapacity(grid: MemberGrid): number {
+  const { width, height } = instanceArea(grid);
+  if (grid.instances !== 'block') return Math.floor((width - LINE_LABEL_EM) / MARK_EM);
+  return Math.floor(width / MARK_EM) * Math.floor((height - LINE_HEIGHT) / MARK_EM);
+}
+
+type Names = readonly { name: string; note: string }[];
+
+/** Returns the number of columns that the names need, or 0 if they do not fit. */
+export function nameColumns(grid: MemberGrid, names: Names, sizeEm: number): number {
+  const { width, height } = instanceArea(grid);
+  const columns = Math.ceil(names.length / Math.floor(height / sizeEm / LINE_HEIGHT));
+  const letters = Math.max(0, ...names.map(({ name, note }) => name.length + note.length));
+  const columnEm = Math.min(NAME_EM.max, letters * NAME_EM.letter + NAME_EM.padding);
+  return grid.instances === 'block' && columns * columnEm * sizeEm <= width ? columns : 0;
+}
+
+/** Returns one readable size for all tiles: the largest at which the most tiles have names. */
+export function nameSize(grid: MemberGrid, tiles: readonly Names[]): number {
+  const readableEm = (grid.unitPx + 0.1) / grid.fontPx / grid.secondaryEm;
+  const namedAt = (sizeEm: number): number =>
+    tiles.filter((names) => nameColumns(grid, names, sizeEm)).length;
+  return NAME_EM.sizes
+    .map((sizeEm) => Math.max(sizeEm, readableEm))
+    .reduce((larger, smaller) => (namedAt(smaller) > namedAt(larger) ? smaller : larger));
 }

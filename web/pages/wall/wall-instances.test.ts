@@ -1,21 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import { MINUTE, NOW_MS, snapshotOf } from '~domain/testing/snapshots.ts';
-import type { InstanceProblem } from '~wire/instance-problem.ts';
+import { problemOf } from '~domain/testing/problem-records.ts';
 import { wallInstances } from './wall-instances.ts';
 
 const frame = snapshotOf();
-const context = { frame, nowMs: NOW_MS, isObserved: true, problems: [] };
+const context = { frame, nowMs: NOW_MS, isObserved: true, problems: [], list: [] };
 const counts = { ...NO_INSTANCES, running: 3, stopped: 2, error: 1, containers: 6 };
 
-const problem = (name: string, kind: InstanceProblem['kind'], watched = true): InstanceProblem => ({
-  project: 'default',
+const problem = (name: string, kind: 'stopped' | 'restart-loop') =>
+  problemOf(`instance-${kind}`, 'instance', name, 'default');
+const statuses = { a: 'Stopped', b: 'Running', c: 'Running', d: 'Running', e: 'Error', f: 'Stopped' };
+const list = Object.entries(statuses).map(([name, status]) => ({
   name,
-  kind,
-  member: 'node-1',
-  since: { atMs: NOW_MS, witnessed: true },
-  watched,
-});
+  status,
+  project: 'default',
+  location: 'node-2',
+}));
 
 describe('wallInstances', () => {
   it('counts instances by state, problems first', () => {
@@ -31,13 +32,19 @@ describe('wallInstances', () => {
     const problems = [problem('db-1', 'stopped'), problem('db-2', 'stopped'), problem('ci', 'restart-loop')];
     expect(wallInstances(counts, { ...context, problems })).toMatchObject({
       groups: [
-        { state: 'error', count: 1 },
-        { state: 'failing', count: 3 },
-        { state: 'running', count: 2 },
+        { status: 'Error', count: 1 },
+        { status: 'Failing', count: 3 },
+        { status: 'Running', count: 2 },
       ],
-      problemLabels: expect.arrayContaining(['db-1, db-2 stopped, +1', 'db-1 stopped, +2', 'db-1, +2']),
+      problemLabels: expect.arrayContaining(['db-1, db-2 stopped, +1', '2 stopped']),
       hasWatchedProblem: true,
     });
+  });
+
+  it('names instances, problems first, unless the list contradicts the counts', () => {
+    const listed = { ...context, list, problems: [problem('f', 'stopped')] };
+    expect(wallInstances(counts, listed)?.named.map(({ name }) => name)).toEqual('febcda'.split(''));
+    expect(wallInstances({ ...counts, running: 2, stopped: 3 }, listed)?.named).toEqual([]);
   });
 
   it.each([
@@ -45,10 +52,11 @@ describe('wallInstances', () => {
     ['the instance list is stale', { nowMs: NOW_MS + 60 * MINUTE }],
   ])('reports unknown instances if %s', (_title, change) => {
     const problems = [problem('db-1', 'stopped')];
-    expect(wallInstances(counts, { ...context, problems, ...change })).toMatchObject({
-      groups: [{ state: 'unknown', count: 6 }],
+    expect(wallInstances(counts, { ...context, problems, list, ...change })).toMatchObject({
+      groups: [{ status: 'Unknown', count: 6 }],
       problemLabels: [],
-      lastKnownLabel: '3 were running',
+      named: list.map(() => ({ status: 'Unknown' })),
+      countLabels: expect.arrayContaining(['6 unknown, 3 were running']),
     });
   });
 
@@ -59,14 +67,15 @@ describe('wallInstances', () => {
       expect(
         wallInstances(counts, { ...context, frame: behind, problems: [problem('db-1', 'stopped')] }),
       ).toMatchObject({
-        groups: [{ state: 'unknown', count: 6 }],
+        groups: [{ status: 'Unknown', count: 6 }],
         problemLabels: expect.arrayContaining(['db-1 stopped']),
       });
     },
   );
 
   it('has no last known state for instances that were never observed', () => {
-    expect(wallInstances({ ...NO_INSTANCES, unknown: 2, containers: 2 }, context)?.lastKnownLabel).toBeNull();
+    const unknown = { ...NO_INSTANCES, unknown: 2, containers: 2 };
+    expect(wallInstances(unknown, context)?.countLabels[0]).toBe('2 instances unknown');
   });
 
   it('reports no instances only if it can see all projects', () => {

@@ -1,46 +1,31 @@
-/** Builds the marks and labels for the instances on a member's tile. */
+/** Builds the names, marks and counts for the instances on a member's tile. */
 import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
 import { isLimitedToProjects } from '~domain/access/grant.ts';
-import { instanceLabel, totalInstances } from '~domain/instances/instance.ts';
-import type { InstanceProblem, InstanceProblemKind } from '~wire/instance-problem.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { UNKNOWN, totalInstances } from '~domain/instances/instance.ts';
+import type { Detected } from '~domain/problems/kind.ts';
+import { instanceCount } from '~domain/problems/phrases.ts';
+import { KINDS } from '~domain/problems/registry.ts';
+import type { InstanceState } from '~wire/instance-states.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import type { SnapshotFrame } from '~wire/snapshot.ts';
+import { compareNatural } from '../../lib/natural.ts';
 import { formatCount } from '../../lib/units.ts';
+import { hostedProblemLabels } from './hosted-problems.ts';
 
-/** `failing` is an unexpected stop or a restart loop. `other` is a transient status, such as Starting. */
-export type InstanceState = 'error' | 'failing' | 'unknown' | 'running' | 'frozen' | 'other' | 'stopped';
-export type InstanceGroup = { state: InstanceState; count: number };
+/** Besides the server's statuses, `status` can be Failing for a problem and Other for a transient status. */
+type InstanceGroup = { status: string; count: number };
+export type NamedInstance = { name: string; status: string; note: string; isFault: boolean };
 
-/** Lists of labels are ordered from longest to shortest. */
+/** Instances with problems come first. Labels are ordered from longest to shortest. */
 export type WallInstances = {
-  /** Problems first. Empty groups are omitted. */
   groups: InstanceGroup[];
   total: number;
+  /** Empty unless the instance list agrees with the counts, which arrive first. */
+  named: NamedInstance[];
   countLabels: string[];
-  /** Names the instances with problems. Empty if there are none. */
   problemLabels: string[];
-  /** Whether one of the problems affects the verdict. */
   hasWatchedProblem: boolean;
-  /** The last known state of unknown instances. */
-  lastKnownLabel: string | null;
-};
-
-const PROBLEM_WORDS: Readonly<Record<InstanceProblemKind, string>> = {
-  stopped: 'stopped',
-  'not-restarted': 'not restarted',
-  error: 'in error',
-  'restart-loop': 'restarting',
-};
-
-/** No tile is wide enough for more names. */
-const MAX_NAMES = 4;
-
-const NO_DETAILS = {
-  groups: [],
-  total: 0,
-  problemLabels: [],
-  hasWatchedProblem: false,
-  lastKnownLabel: null,
 };
 
 type InstanceContext = {
@@ -48,102 +33,90 @@ type InstanceContext = {
   nowMs: number;
   /** False if the member is unreachable or its status is stale. */
   isObserved: boolean;
-  /** The member's open problems, most important first. */
-  problems: readonly InstanceProblem[];
+  problems: readonly Detected[];
+  list: readonly InstanceState[];
 };
 
 /** Returns null if the instances were never read or Rollcall may not read them. */
-export function wallInstances(
-  counts: InstanceCounts | null,
-  { frame, nowMs, isObserved, problems }: InstanceContext,
-): WallInstances | null {
+export function wallInstances(counts: InstanceCounts | null, context: InstanceContext): WallInstances | null {
+  const { frame, nowMs, isObserved, list } = context;
   const poll = frame.rings.instances;
   if (counts === null || poll.status === 'refused') return null;
   const total = totalInstances(counts);
-  if (!isObserved || counts.unknown !== undefined || !isReadingFresh(poll.observedAtMs, poll, nowMs))
-    return unknownInstances(counts, total);
-  const named = {
-    problemLabels: nameProblems(problems),
-    hasWatchedProblem: problems.some(({ watched }) => watched),
-  };
-  if (!areInstancesLive(poll, nowMs)) {
-    // The tile has one line for details, and open problems matter more than the last known state.
-    return {
-      ...unknownInstances(counts, total),
-      ...(problems.length > 0 && { ...named, lastKnownLabel: null }),
-    };
-  }
-  if (total === 0) {
-    const countLabels = isLimitedToProjects(frame.trust.grant)
-      ? ['No visible instances', 'None visible']
-      : ['No instances'];
-    return { ...NO_DETAILS, countLabels };
-  }
-  const groups = groupsOf(counts, problems);
-  const parts = groups.map(groupLabel);
+  const isRecent =
+    isObserved && counts.unknown === undefined && isReadingFresh(poll.observedAtMs, poll, nowMs);
+  const isLive = isRecent && areInstancesLive(poll, nowMs);
+  const problems = isRecent ? context.problems : [];
+  const groups = isLive ? groupsOf(counts, problems) : [{ status: UNKNOWN, count: total }];
+  const running = list.filter(({ status }) => status === 'Running').length;
+  const agrees = list.length === total && (!isLive || running === counts.running);
+  const none = isLimitedToProjects(frame.trust.grant)
+    ? ['No visible instances', 'None visible']
+    : ['No instances'];
   return {
     groups,
     total,
-    countLabels: [
-      ...parts.map((_, dropped) => parts.slice(0, parts.length - dropped).join(', ')),
-      formatCount(total),
-    ],
-    ...named,
-    lastKnownLabel: null,
+    named: agrees ? nameInstances(list, problems, isLive) : [],
+    countLabels: isLive ? (total === 0 ? none : groupLabels(groups, total)) : unknownLabels(counts, total),
+    problemLabels: hostedProblemLabels(problems),
+    hasWatchedProblem: problems.some(({ level }) => level !== 'notice'),
   };
 }
 
-export const groupLabel = ({ state, count }: InstanceGroup): string =>
-  `${formatCount(count)} ${state === 'error' ? 'in error' : state}`;
+function groupLabels(groups: readonly InstanceGroup[], total: number): string[] {
+  const parts = groups.map(
+    ({ status, count }) => `${formatCount(count)} ${status === 'Error' ? 'in error' : status.toLowerCase()}`,
+  );
+  return [
+    ...parts.map((_, dropped) => parts.slice(0, parts.length - dropped).join(', ')),
+    formatCount(total),
+  ];
+}
 
-function unknownInstances(counts: InstanceCounts, total: number): WallInstances {
-  if (total === 0) return { ...NO_DETAILS, countLabels: ['Instances unknown', 'Unknown'] };
+function unknownLabels(counts: InstanceCounts, total: number): string[] {
+  if (total === 0) return ['Instances unknown', 'Unknown'];
   const running = counts.unknown === undefined ? counts.running : counts.lastKnown?.running;
   const count = formatCount(total);
-  return {
-    ...NO_DETAILS,
-    groups: [{ state: 'unknown', count: total }],
-    total,
-    countLabels: [`${count} ${total === 1 ? 'instance' : 'instances'} unknown`, `${count} unknown`, count],
-    lastKnownLabel:
-      running === undefined
-        ? null
-        : `${running === 0 ? 'none' : formatCount(running)} ${running === 1 ? 'was' : 'were'} running`,
-  };
+  const labels = [`${instanceCount(total)} unknown`, `${count} unknown`, count];
+  if (running === undefined) return labels;
+  return [`${count} unknown, ${formatCount(running)} ${running === 1 ? 'was' : 'were'} running`, ...labels];
 }
 
-function groupsOf(counts: InstanceCounts, problems: readonly InstanceProblem[]): InstanceGroup[] {
-  const countOf = (...kinds: InstanceProblemKind[]): number =>
-    problems.filter(({ kind }) => kinds.includes(kind)).length;
+function groupsOf(counts: InstanceCounts, problems: readonly Detected[]): InstanceGroup[] {
+  const countOf = (...codes: Detected['code'][]): number =>
+    problems.filter(({ code }) => codes.includes(code)).length;
   // The counts do not identify instances, so each problem is taken from the status that it implies.
-  const stopped = Math.min(counts.stopped, countOf('stopped', 'not-restarted'));
-  const looping = Math.min(counts.running, countOf('restart-loop'));
-  const groups: InstanceGroup[] = [
-    { state: 'error', count: counts.error },
-    { state: 'failing', count: stopped + looping },
-    { state: 'running', count: counts.running - looping },
-    { state: 'frozen', count: counts.frozen },
-    { state: 'other', count: counts.other },
-    { state: 'stopped', count: counts.stopped - stopped },
-  ];
-  return groups.filter(({ count }) => count > 0);
+  const stopped = Math.min(counts.stopped, countOf('instance-stopped', 'instance-not-restarted'));
+  const looping = Math.min(counts.running, countOf('instance-restart-loop'));
+  return [
+    { status: 'Error', count: counts.error },
+    { status: 'Failing', count: stopped + looping },
+    { status: 'Running', count: counts.running - looping },
+    { status: 'Frozen', count: counts.frozen },
+    { status: 'Other', count: counts.other },
+    { status: 'Stopped', count: counts.stopped - stopped },
+  ].filter(({ count }) => count > 0);
 }
 
-function nameProblems(problems: readonly InstanceProblem[]): string[] {
-  const [first] = problems;
-  if (first === undefined) return [];
-  const names = problems
-    .filter(({ kind }) => kind === first.kind)
-    .slice(0, MAX_NAMES)
-    .map((problem) => instanceLabel(problem, problems));
-  const more = (named: number): string => (named < problems.length ? `, +${problems.length - named}` : '');
-  const word = PROBLEM_WORDS[first.kind];
-  return [
-    ...names.map((_, dropped) => {
-      const shown = names.slice(0, names.length - dropped);
-      return `${shown.join(', ')} ${word}${more(shown.length)}`;
-    }),
-    `${first.name} ${word}${more(1)}`,
-    `${first.name}${more(1)}`,
-  ];
+function nameInstances(
+  list: readonly InstanceState[],
+  problems: readonly Detected[],
+  isLive: boolean,
+): NamedInstance[] {
+  const named = list.map(({ project, name, status, lastKnown }) => {
+    const problem = problems.find(({ subject }) => subject.name === name && subject.project === project);
+    const last = lastKnown?.status ?? status;
+    const prefix = isLive && status !== UNKNOWN ? '' : 'was ';
+    const note = last === 'Running' || last === UNKNOWN ? '' : prefix + last.toLowerCase();
+    return {
+      name: qualifiedName({ project, name }),
+      status: isLive ? (problem && status !== 'Error' ? 'Failing' : status) : UNKNOWN,
+      note: problem ? KINDS[problem.code].label : note,
+      isFault: problem !== undefined && problem.level !== 'notice',
+    };
+  });
+  return named.toSorted((a, b) => rankOf(a) - rankOf(b) || compareNatural(a.name, b.name));
 }
+
+const rankOf = ({ isFault, status, note }: NamedInstance): number =>
+  [isFault, status === 'Error' || status === 'Failing', note === '', true].indexOf(true);

@@ -65,7 +65,7 @@ describe('a member on the wall', () => {
 
   it('loses its metrics, leader label and instance states when it is unreachable', () => {
     const leader = { ...well, vitals: vitals() };
-    const lost = { leader: false, metrics: [], instances: { groups: [{ state: 'unknown', count: 4 }] } };
+    const lost = { leader: false, metrics: [], instances: { groups: [{ status: 'Unknown', count: 4 }] } };
     expect(onWall([leader])[0]).toMatchObject({ leader: true, metrics: { length: 3 } });
     expect(onWall([{ ...leader, probe: silent() }])[0]).toMatchObject(lost);
     expect(onWall([{ ...leader, status: 'Offline' }])[0]).toMatchObject(lost);

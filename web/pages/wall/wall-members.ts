@@ -7,7 +7,10 @@ import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
 import { statusStart } from '~domain/members/outage-start.ts';
 import { isLeader } from '~domain/database/roles.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
-import type { InstanceProblem } from '~wire/instance-problem.ts';
+import { openProblems } from '~domain/problems/reasons.ts';
+import { isSensed } from '~domain/problems/sensed.ts';
+import { situationOf } from '~domain/problems/situation.ts';
+import type { InstanceState } from '~wire/instance-states.ts';
 import type { ClusterSnapshot, Member, Probe } from '~wire/snapshot.ts';
 import {
   type ProbeStatus,
@@ -103,28 +106,30 @@ type WallContext = {
   marks: ReadonlyMap<string, ChangeMark>;
   /** The result of `memberFaults`. */
   faults?: readonly Detected[];
+  list?: readonly InstanceState[];
 };
 
 export function toWallMembers(members: readonly Member[], context: WallContext): WallMember[] {
   const lastProblemOf = lastProbeProblem(context.snapshot);
-  const problems = Map.groupBy(context.snapshot.instanceProblems ?? [], ({ member }) => member);
-  const faults = Map.groupBy(context.faults ?? [], ({ subject }) => subject.member);
-  return members.map((member) =>
-    toWallMember(
-      member,
-      context,
-      lastProblemOf,
-      problems.get(member.server_name) ?? [],
-      faults.get(member.server_name) ?? [],
-    ),
+  const ofInstances = openProblems(situationOf(context.snapshot, context.nowMs)).filter(
+    (each) =>
+      each.subject.kind === 'instance' &&
+      !each.awaitsEvidence &&
+      !(isSensed(each) && each.level === 'notice'),
   );
+  const problems = Map.groupBy(ofInstances, ({ subject }) => subject.member);
+  const faults = Map.groupBy(context.faults ?? [], ({ subject }) => subject.member);
+  return members.map((member) => {
+    const name = member.server_name;
+    return toWallMember(member, context, lastProblemOf, problems.get(name) ?? [], faults.get(name) ?? []);
+  });
 }
 
 function toWallMember(
   member: Member,
-  { snapshot, nowMs, stale, marks }: WallContext,
+  { snapshot, nowMs, stale, marks, list: all = [] }: WallContext,
   lastProblemOf: ReturnType<typeof lastProbeProblem>,
-  problems: readonly InstanceProblem[],
+  problems: readonly Detected[],
   faults: readonly Detected[],
 ): WallMember {
   const { probe } = member;
@@ -144,6 +149,7 @@ function toWallMember(
   const probeLabel = formatProbe(member, state, probeProblem);
   const isLive = !stale && unreachableSinceMs(member) === null;
   const isObserved = isLive && !lxd.stale;
+  const list = all.filter(({ location }) => location === member.server_name);
   const worse = lxd.stale
     ? lastKnownShape(shape, probeProblem, flaps || isFull || probeStatus.slow === true)
     : memberState(member, snapshot, nowMs, flaps || faults.length > 0 || isEvacuationIncomplete(member));
@@ -160,7 +166,7 @@ function toWallMember(
     probeProblem,
     leader: isObserved && isLeader(member.roles),
     metrics: isLive ? wallMetrics(member.vitals, snapshot, nowMs) : [],
-    instances: wallInstances(member.vitals.instances, { frame: snapshot, nowMs, isObserved, problems }),
+    instances: wallInstances(member.vitals.instances, { frame: snapshot, nowMs, isObserved, problems, list }),
     isFull,
     hostedLabels,
     hasResourceProblem: labeled.some(({ subject }) => subject.kind !== 'instance'),
@@ -297,7 +303,7 @@ export function countInstancesInError(snapshot: ClusterSnapshot, nowMs: number, 
   const hosts = snapshot.members.filter(({ vitals }) => (vitals.instances?.error ?? 0) > 0);
   return toWallMembers(hosts, { snapshot, nowMs, stale, marks: new Map() })
     .flatMap(({ instances }) => instances?.groups ?? [])
-    .reduce((sum, { state, count }) => sum + (state === 'error' ? count : 0), 0);
+    .reduce((sum, { status, count }) => sum + (status === 'Error' ? count : 0), 0);
 }
 
 /** Returns the members with problems, worst first. */

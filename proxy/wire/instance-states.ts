@@ -1,0 +1,15 @@
+/** The part of the instance list that the wall shows, and therefore all that a display link may read. */
+import * as z from 'zod/mini';
+import { InstancesResponse } from './detail.ts';
+import { Instance } from './instance.ts';
+
+const InstanceState = z.pick(Instance, {
+  project: true,
+  name: true,
+  location: true,
+  status: true,
+  lastKnown: true,
+});
+export type InstanceState = z.infer<typeof InstanceState>;
+
+export const InstanceStates = z.extend(InstancesResponse, { value: z.nullable(z.array(InstanceState)) });
