@@ -87,6 +87,6 @@ it('mentions an instance in error that does not affect the verdict', () => {
   };
   const host = online('node-3', undefined, { vitals: vitals({ instances }) });
   const wallWith = (member: typeof host) => saidOf({ members: [...threeHealthy().slice(0, 2), member] }).wall;
-  expect(wallWith(host)).toMatch(/^OK.* 1 instance in error\.$/);
+  expect(wallWith(host)).toMatch(/^OK.*reachable\.1 instance in error\.$/);
   expect(wallWith({ ...host, probe: silent() })).not.toContain('in error');
 });
