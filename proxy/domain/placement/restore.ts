@@ -9,7 +9,12 @@ import { inServerOrder, interruptAtError, skipAfterError } from './order.ts';
 import { type PlacementRules, rulesFor } from './rules.ts';
 import type { PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
 
-export function planRestore(state: PlacementState, member: string): Plan {
+/** Whether a stopped instance was running until an evacuation moved it and failed to start it. */
+export type IsLeftStopped = (instance: PlacementInstance) => boolean;
+
+const WAS_RUNNING = 'The instance was running before the evacuation.';
+
+export function planRestore(state: PlacementState, member: string, isLeftStopped?: IsLeftStopped): Plan {
   const rules = rulesFor(state.server);
   const displaced = displacedFrom(state, member);
   const moves = displaced.map((instance) => planReturn(instance, member, state, rules));
@@ -23,7 +28,11 @@ export function planRestore(state: PlacementState, member: string): Plan {
         });
   const failing = returns.flatMap(({ instance, breaksOperation }) => (breaksOperation ? instance : []));
   return {
-    ...withLocalStarts(returns, state, member),
+    ...withLocalStarts(
+      failing.length === 0 ? startAfterReturn(returns, isLeftStopped) : returns,
+      state,
+      member,
+    ),
     crashes: displaced.filter((instance) => crashesDaemon(instance, rules)),
     failure: failing.length === 0 ? null : { at: failing, memberStatus: 'Evacuated' },
   };
@@ -33,7 +42,7 @@ export function planRestore(state: PlacementState, member: string): Plan {
  * Plans the `move-back` action, in which Rollcall itself stops, moves and starts each instance instead of
  * using the server's restore.
  */
-export function planMoveBack(state: PlacementState, member: string): Plan {
+export function planMoveBack(state: PlacementState, member: string, isLeftStopped?: IsLeftStopped): Plan {
   const rules = rulesFor(state.server);
   const returns = displacedFrom(state, member).map((instance) => {
     const isDeleted = instance.ephemeral && isRunning(instance);
@@ -44,8 +53,23 @@ export function planMoveBack(state: PlacementState, member: string): Plan {
       ? planColdReturn(instance, member)
       : planned(instance, 'unchanged', obstacle, { caveat: `Stays on ${instance.location}.` });
   });
-  return { ...withLocalStarts(returns, state, member), crashes: [], failure: null };
+  return {
+    ...withLocalStarts(startAfterReturn(returns, isLeftStopped), state, member),
+    crashes: [],
+    failure: null,
+  };
 }
+
+/** The server returns a stopped instance without starting it. Rollcall starts it once all moves have succeeded. */
+const startAfterReturn = (
+  returns: readonly PlannedInstance[],
+  isLeftStopped?: IsLeftStopped,
+): PlannedInstance[] =>
+  returns.map((each) =>
+    each.outcome === 'moves-stopped' && isLeftStopped?.(each.instance)
+      ? { ...each, outcome: 'starts', reason: WAS_RUNNING }
+      : each,
+  );
 
 const displacedFrom = ({ instances }: PlacementState, member: string): PlacementInstance[] =>
   inServerOrder(
@@ -147,7 +171,7 @@ function withLocalStarts(
 ): Pick<Plan, 'instances' | 'memoryShortfalls' | 'limits'> {
   const starts = inServerOrder(
     state.instances.filter((each) => each.location === member && wasRunning(each)),
-  ).map((instance) => planned(instance, 'starts', 'The instance was running before the evacuation.'));
+  ).map((instance) => planned(instance, 'starts', WAS_RUNNING));
   const instances = [...starts, ...returns];
   const { memoryShortfalls, limits } = checkMemory(instances, state);
   limits.push(...backupLimits(returns.map(({ instance }) => instance)));

@@ -108,7 +108,7 @@ async function buildSteps(
     if (!instances.ok) return err(unreachable(instances.error));
     return ok({ steps: stepsOf(action, { plan: preview.instances, instances: instances.value }), plan });
   }
-  return ok({ steps: stepsOf(action), plan });
+  return ok({ steps: stepsOf(action, { plan: preview.instances }), plan });
 }
 
 const unsupported = (reason: string): Rejection => ({ status: 400, error: apiError('not-offered', reason) });

@@ -90,6 +90,25 @@ it('moves instances back to a member that is Online again', async () => {
   ]);
 });
 
+it.each([
+  ['lxd-5.21', MOVE_BACK],
+  ['lxd-6', RESTORE],
+] as const)(
+  'starts an instance that the evacuation moved but failed to start (%s)',
+  async (version, action) => {
+    await start({ version, speed: 20, instances: 0 });
+    const movable = { member: 'node-2', config: { 'cluster.evacuate': 'migrate' } };
+    await sim.control.createInstance({ ...movable, name: 'archive', status: 'Stopped' });
+    await sim.control.createInstance({ ...movable, name: 'web', status: 'Running' });
+    await sim.control.setStartError({ name: 'web', error: 'Missing device' });
+    await carryOut(EVACUATE);
+    expect(await states()).toEqual(['archive Stopped away', 'web Stopped away']);
+    await sim.control.setStartError({ name: 'web', error: '' });
+    expect(await carryOut(action)).toMatchObject({ state: 'done' });
+    expect(await states()).toEqual(['archive Stopped here', 'web Running here']);
+  },
+);
+
 it('does not move instances back to a member that is Evacuated', async () => {
   await failEvacuation('lxd-6');
   const response = await begin(MOVE_BACK);

@@ -20,7 +20,7 @@ export type StepInputs = {
    * Evacuated.
    */
   restoreFirst?: boolean;
-  /** The planned instance moves. Used only by `move-back`. */
+  /** The planned instance moves. Used by `restore` and `move-back`. */
   plan?: readonly InstancePlan[];
   instances?: readonly ListedInstance[];
 };
@@ -43,10 +43,11 @@ export function stepsOf(action: Action, inputs: StepInputs = {}): Step[] {
       return restoreFirst ? [restore(action.member, false), evacuate] : [evacuate];
     }
     case 'restore':
-      return [restore(action.member, action.moveBack)];
+      return [restore(action.member, action.moveBack), ...startReturned(plan, action.member)];
     case 'move-back': {
       const listed = new Map(instances.map((each) => [instanceKey(each), each]));
-      return plan.flatMap((row) => moveBack(row, action.member, listed.get(instanceKey(row))));
+      const moves = plan.flatMap((row) => moveBack(row, action.member, listed.get(instanceKey(row))));
+      return [...moves, ...startReturned(plan, action.member)];
     }
     case 'edit-member':
       return current === undefined ? [] : [editMember(action, current)];
@@ -93,6 +94,12 @@ const changeState = ({ project, name }: InstanceName, action: StateChange, force
 const move = ({ project, name }: InstanceName, target: string): Step =>
   buildRequest(ALLOWED.moveInstance, [name, project, target], { name, migration: true });
 
+/** These instances have failed to start before. They come last, so that another failure prevents no move. */
+const startReturned = (plan: readonly InstancePlan[], member: string): Step[] =>
+  plan
+    .filter(({ outcome, location }) => outcome === 'starts' && location !== member)
+    .map((row) => changeState(row, 'start'));
+
 function moveBack(row: InstancePlan, member: string, listed: ListedInstance | undefined): Step[] {
   const cleanup = listed?.config[ORIGIN_KEY] === undefined ? [] : [clearOrigin(listed)];
   switch (row.outcome) {
@@ -101,7 +108,7 @@ function moveBack(row: InstancePlan, member: string, listed: ListedInstance | un
     case 'moves-stopped':
       return [move(row, member), ...cleanup];
     case 'starts':
-      return [changeState(row, 'start')];
+      return row.location === member ? [changeState(row, 'start')] : [move(row, member), ...cleanup];
     default:
       return [];
   }

@@ -403,3 +403,31 @@ describe('the effect on Rollcall itself', () => {
     expect(assessIn(EVACUATE, { snapshot, instances }).ownHost).toBeUndefined();
   });
 });
+
+it('starts a returning instance only if the evacuation left it stopped', () => {
+  const away = (name: string, power: string) =>
+    instance(name, {
+      location: 'node-1',
+      status: 'Stopped',
+      config: { 'volatile.evacuate.origin': 'node-3', 'volatile.last_state.power': power },
+    });
+  const members = [online('node-1'), online('node-2'), evacuated('node-3')];
+  const problem = {
+    project: 'default',
+    name: 'web',
+    kind: 'stopped',
+    member: 'node-1',
+    since: { atMs: NOW_MS, witnessed: true },
+    watched: true,
+    cause: { kind: 'evacuate', member: 'node-3', failed: true },
+  } as const;
+  const { instances } = previewIn(RESTORE, {
+    members,
+    instances: [away('web', 'STOPPED'), away('no-autostart', 'RUNNING')],
+    snapshot: { ...snapshotOf({ members }), instanceProblems: [problem] },
+  });
+  expect(Object.fromEntries(instances.map(({ name, outcome }) => [name, outcome]))).toEqual({
+    web: 'starts',
+    'no-autostart': 'moves-stopped',
+  });
+});

@@ -1,10 +1,10 @@
 /** Previews an evacuation, a restore or a move-back. */
 import { isAbsent, memberCondition } from '../../../domain/conditions.ts';
-import { instanceLabel } from '../../../domain/instances/instance.ts';
+import { instanceId, instanceLabel } from '../../../domain/instances/instance.ts';
 import { planEvacuation } from '../../../domain/placement/evacuation.ts';
-import { isRunning, planned } from '../../../domain/placement/instance.ts';
+import { isRunning, planned, wasRunning } from '../../../domain/placement/instance.ts';
 import { crashPreventionCommand } from '../../../domain/placement/method.ts';
-import { planMoveBack, planRestore } from '../../../domain/placement/restore.ts';
+import { type IsLeftStopped, planMoveBack, planRestore } from '../../../domain/placement/restore.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
 import type { PlacementInstance, Plan } from '../../../domain/placement/types.ts';
 import { nameList } from '../../../domain/problems/phrases.ts';
@@ -51,7 +51,11 @@ function findingsOf(action: MaintenanceAction, member: Member, context: Context)
   const plan =
     action.kind === 'evacuate'
       ? planEvacuation(state, name, action.mode)
-      : (action.kind === 'restore' ? planRestore : planMoveBack)(state, name);
+      : (action.kind === 'restore' ? planRestore : planMoveBack)(
+          state,
+          name,
+          leftStoppedBefore(action, context),
+        );
   const isEmpty = plan.instances.length === 0 && context.visibility === 'all';
   const nothing =
     action.kind === 'evacuate' ? `${name} has no instances.` : 'No instance is moved or started.';
@@ -65,6 +69,25 @@ function findingsOf(action: MaintenanceAction, member: Member, context: Context)
       ...(action.kind === 'evacuate' ? evacuationEffects(member, plan, context) : []),
     ],
   };
+}
+
+/**
+ * Uses two sources: a failed start can reset the server's record of the power state, and Rollcall records a
+ * problem only for the instances that it monitors.
+ */
+function leftStoppedBefore({ kind, member }: MaintenanceAction, { snapshot }: Context): IsLeftStopped {
+  const { instanceProblems = [], actions = [] } = snapshot;
+  const recorded = new Set(
+    instanceProblems
+      .filter(({ cause }) => cause?.kind === 'evacuate' && cause.member === member)
+      .map(instanceId),
+  );
+  const followsFailure =
+    kind === 'move-back' ||
+    actions.some(
+      ({ action, state }) => action.kind === 'evacuate' && action.member === member && state === 'failed',
+    );
+  return (instance) => recorded.has(instanceId(instance)) || (followsFailure && wasRunning(instance));
 }
 
 function refusalOf(action: MaintenanceAction, member: Member, context: Context): string | null {
