@@ -17,10 +17,10 @@ const instanceTest = test.extend({
   },
 });
 
-instanceTest.use({ certificate: 'admin' });
+instanceTest.use({ certificate: 'admin', acting: true });
 
 instanceTest(
-  'the instance page shows an unexpected stop, which an operator can dismiss',
+  'the instance page shows an unexpected stop, which an operator can dismiss and undo',
   async ({ page, rollcall, sim }) => {
     const state = page.getByRole('region', { name: 'State', exact: true });
     const problem = state.getByRole('group', { name: 'Open problem' });
@@ -43,6 +43,9 @@ instanceTest(
     await expectNoSidewaysScroll(page, 'an instance on a phone');
     await problem.getByRole('button', { name: 'Dismiss' }).click();
     await expect(problem).toBeHidden();
+    await state.getByRole('button', { name: 'Start' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start', exact: true }).click();
+    await expect(state).toContainText('Running on node-2');
 
     const response = await page.goto(`/clusters/prod/instances/shop/db-1?at=${runningAt}`);
     expect(response?.status()).toBe(200);

@@ -4,6 +4,7 @@ import { type StatusShapeKind, productName } from '~domain/members/member-status
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { useViewer } from '../../api/live-context.tsx';
+import { ActionButton } from '../../components/actions/ActionButton.tsx';
 import { ActionsMenu } from '../../components/actions/ActionsMenu.tsx';
 import { instanceOffers } from '../../components/actions/offers.ts';
 import { useCanAct } from '../../components/actions/useCanAct.ts';
@@ -36,8 +37,8 @@ const STATUS_TONES: ReadonlyMap<string, StatusShapeKind> = new Map([
 /** Shows the instance's name, state, open problem and actions. */
 export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProps) {
   const { project, name, value, part } = history;
-  const { nowMs } = dashboard;
-  const { cluster, rings, instanceProblems, problems } = dashboard.view.snapshot;
+  const { view, verdict, nowMs } = dashboard;
+  const { cluster, rings, instanceProblems, problems } = view.snapshot;
   const paths = usePaths();
   const canAct = useCanAct(cluster.key);
   const isOperator = useViewer()?.role !== 'viewer';
@@ -48,6 +49,11 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
     dashboard.stale || !areInstancesLive({ ...rings.instances, observedAtMs: part.observedAtMs }, nowMs);
   const status = value === null || stale ? 'Unknown' : value.status;
   const tone = isDegraded && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
+  const offers =
+    canAct && value !== null && !stale
+      ? instanceOffers([value], { snapshot: view.snapshot, verdict, nowMs })
+      : [];
+  const start = offers.find(({ preset }) => preset['change'] === 'start');
   return (
     <SubjectHeader
       label="State"
@@ -88,6 +94,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
       }
       actions={
         <>
+          {start !== undefined && <ActionButton offer={start} look="primary" />}
           <CopyButton text={name} label="Copy name" caption="Name" />
           <SilenceButton cluster={cluster.key} instance={{ project, name }} look="tool" />
           {canAct && value !== null && (

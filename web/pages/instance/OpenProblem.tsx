@@ -44,9 +44,9 @@ export function OpenProblem({ cluster, problem, isOperator, nowMs }: OpenProblem
       </div>
       {live && (
         <Button
+          look="tool"
           disabled={!isOperator || dismissal.isPending || dismissal.isSuccess}
           onClick={() => dismissal.mutate()}
-          className="bg-surface"
         >
           Dismiss
         </Button>

@@ -21,9 +21,8 @@ const BANDS = statusBands(RIBBON_PX);
 /** Shows the instance's status over time, with a tick for each event. */
 export function UptimePanel({ history, nowMs, tools }: UptimePanelProps) {
   const [asTable, setAsTable] = useState(false);
-  const { spans, events, toMs } = history;
-  const fromMs = spans[0]?.fromMs ?? history.fromMs;
-  const bounds = { fromMs, toMs: Math.max(toMs, fromMs + 1) };
+  const { spans, events, fromMs, toMs } = history;
+  const bounds = { fromMs, toMs };
   const { runningMs, observedMs, unknownMs } = uptimeOf(spans);
   const intervals = spans.map((span) => ({ fromMs: span.fromMs, toMs: span.toMs, value: span }));
   const draw = (widthPx: number) => (
@@ -52,7 +51,6 @@ export function UptimePanel({ history, nowMs, tools }: UptimePanelProps) {
   return (
     <Panel
       title="Uptime"
-      count={`last ${formatDuration(toMs - fromMs)}`}
       tools={
         <>
           {tools}

@@ -2,12 +2,7 @@
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
-import {
-  BINARY_STEPS,
-  type ChartData,
-  bridgeGaps,
-  firstShownStep,
-} from '../../components/charts/chart-data.ts';
+import { BINARY_STEPS, type ChartData, bridgeGaps } from '../../components/charts/chart-data.ts';
 import { formatBytes, formatCpu } from '../../lib/units.ts';
 
 const MIN_CPU_SCALE_CORES = 0.05;
@@ -16,14 +11,13 @@ export function instanceCharts({ fromMs, stepMs, cpuCores, memoryBytes }: Instan
   timesMs: number[];
   charts: ChartData[];
 } {
-  const from = firstShownStep([cpuCores, memoryBytes], cpuCores.length);
   // Draw the line across missing samples until the last sample would count as stale.
   const maxGap = Math.ceil((MAX_MISSED_POLLS * MINUTE_MS) / stepMs) - 1;
   const lines = (values: readonly (number | null)[]): ChartData['lines'] => [
-    { label: 'used', values: bridgeGaps(values.slice(from), maxGap), color: '--color-chart-1', filled: true },
+    { label: 'used', values: bridgeGaps(values, maxGap), color: '--color-chart-1', filled: true },
   ];
   return {
-    timesMs: cpuCores.slice(from).map((_value, index) => fromMs + (from + index) * stepMs),
+    timesMs: cpuCores.map((_value, index) => fromMs + index * stepMs),
     charts: [
       {
         title: 'CPU',
