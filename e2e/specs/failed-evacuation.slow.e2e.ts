@@ -45,6 +45,10 @@ for (const version of ['lxd-5.21', 'lxd-6'] as const) {
       const placements = panel.getByRole('group', { name: 'Instance locations afterward' });
       await expect(placements).toContainText(/Running on node-2\s*shop\/web/);
       await expect(placements).toContainText(/Running on node-[13]\s*api/);
+      const error = panel.getByText(/Failed to migrate/);
+      await expect(error).toBeHidden();
+      await panel.getByText('Error details').click();
+      await expect(error).toBeVisible();
       await expectAccessible(page, 'a failed evacuation');
 
       await panel.getByRole('button', { name: 'Retry evacuation' }).click();

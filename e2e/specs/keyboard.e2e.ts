@@ -68,6 +68,7 @@ test.describe('with a certificate that is told of operations', () => {
         'Instances',
         'Timeline',
         'Resilience',
+        'Maintenance',
         'Wall',
         'Incidents',
         'Add cluster',

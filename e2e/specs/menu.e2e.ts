@@ -6,13 +6,14 @@ const NAV_ITEMS = [
   ['Instances', 'Instances'],
   ['Timeline', 'Timeline'],
   ['Resilience', 'Resilience'],
+  ['Maintenance', 'Maintenance'],
   ['Incidents', 'Incidents'],
   ['Add cluster', 'Add a cluster'],
   ['Settings', 'Settings'],
   ['Help', 'Help'],
 ] as const;
 
-const UNDER_MORE = new Set(['Resilience', 'Wall', 'Add cluster', 'Settings', 'Help']);
+const UNDER_MORE = new Set(['Resilience', 'Maintenance', 'Wall', 'Add cluster', 'Settings', 'Help']);
 
 const PHONE = { width: 390, height: 844 };
 
@@ -22,6 +23,7 @@ const HELP_LINKS = {
   Instances: 'Instances',
   Timeline: 'Timeline',
   Resilience: 'Resilience',
+  Maintenance: 'Maintenance',
   Wall: 'All 3 members are online and reachable. Instances are not monitored.',
   Compare: 'Compare two times',
   Clusters: 'All 3 members are online and reachable. Instances are not monitored.',
@@ -49,7 +51,7 @@ test('the menu and the help page lead to every page at every width', async ({ bo
 
   for (const size of [{ width: 1440, height: 900 }, PHONE]) {
     await page.setViewportSize(size);
-    await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 9);
+    await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 10);
     const reveal = async (label: string): Promise<Locator> => {
       if (size === PHONE && UNDER_MORE.has(label)) await menu.getByRole('button', { name: 'More' }).click();
       return menu.getByRole('link', { name: label });
@@ -105,6 +107,7 @@ const NAV_HREFS = {
   Instances: '/clusters/prod/instances',
   Timeline: '/clusters/prod/timeline',
   Resilience: '/clusters/prod/resilience',
+  Maintenance: '/clusters/prod/maintenance',
   Wall: '/wall/prod',
   Incidents: '/incidents',
   'Add cluster': '/enrol',

@@ -72,7 +72,7 @@ test('takes a cluster through a run and reports the downtime', async ({ page, si
   await press(page, 'Pause');
   await expect(status).toContainText(`The run is paused at ${second}.`);
   await press(page, 'Resume');
-  await press(page, 'Continue');
+  await press(page, 'Continue without reboot');
   await expect(status).toContainText(`${leader} is ready for maintenance.`, STEP);
   await press(page, 'Skip member');
   await expect(page.getByRole('dialog')).toContainText('Rollcall restores it first');
@@ -86,6 +86,7 @@ test('takes a cluster through a run and reports the downtime', async ({ page, si
   );
   await expectNoSidewaysScroll(page, 'with the report');
   await expectAccessible(page, 'report');
+  await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('link', { name: 'Maintenance', exact: true }).click();
   await expect(page.getByRole('table', { name: 'Runs' })).toContainText('Completed');
 });

@@ -25,6 +25,8 @@ export const MaintenancePause = z.object({
   atMs: z.number(),
   /** Set with the kind `operator` if Rollcall paused the run to have an operator confirm it again. */
   needsConsent: z.exactOptional(z.literal(true)),
+  /** The error of a failed evacuation or restore. `message` includes it. */
+  error: z.exactOptional(z.string()),
 });
 export type MaintenancePause = z.infer<typeof MaintenancePause>;
 

@@ -25,13 +25,8 @@ const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined
   item('overview', 'Overview', 'overview', paths.cluster(key)),
   item('instances', 'Instances', 'instances', paths.instances(key)),
   item('timeline', 'Timeline', 'timeline', paths.timeline(scope), /^\/clusters\/[^/]+\/compare$/),
-  item(
-    'resilience',
-    'Resilience',
-    'resilience',
-    paths.resilience(key),
-    /^\/clusters\/[^/]+\/maintenance(\/|$)/,
-  ),
+  item('resilience', 'Resilience', 'resilience', paths.resilience(key)),
+  item('maintenance', 'Maintenance', 'maintenance', paths.maintenance(key)),
   item('wall', 'Wall', 'system', paths.wall(scope)),
 ];
 

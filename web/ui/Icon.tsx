@@ -20,6 +20,7 @@ const PATHS = {
   timeline: 'M2 4h7M5 8h9M3.5 12h5',
   incidents: 'M2.5 11.5h11L12 9.5v-3a4 4 0 0 0-8 0v3ZM6.7 14h2.6',
   resilience: 'M8 2 3 3.8V8c0 3 2.2 5 5 6 2.8-1 5-3 5-6V3.8Z',
+  maintenance: 'M13 9.5a5.2 5.2 0 1 1-.4-4M13 2.5v3.3H9.7',
   add: 'M8 3v10M3 8h10',
   close: 'm4 4 8 8M12 4l-8 8',
   more: 'M3 8h.1M8 8h.1M13 8h.1',

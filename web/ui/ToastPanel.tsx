@@ -23,7 +23,7 @@ export function ToastPanel({ title, summary, announcement, collapsed, onToggle, 
         <section
           ref={publishHeight}
           aria-label={title}
-          className={`toast flex max-h-[55dvh] flex-col ${collapsed ? '' : 'w-full'}`}
+          className={`toast flex max-h-[35dvh] flex-col md:max-h-[55dvh] ${collapsed ? '' : 'w-full'}`}
         >
           <div className="flex items-center gap-3 bg-accent-tint py-1.5 pr-1.5 pl-4">
             <h2 className="font-semibold">{title}</h2>

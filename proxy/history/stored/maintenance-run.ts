@@ -91,6 +91,7 @@ export const StoredMaintenanceRun = z.object({
       message: text,
       atMs: z.number(),
       needsConsent: z.exactOptional(z.literal(true)),
+      error: z.exactOptional(text),
     }),
   ),
   /** Set in the step `ready` while the gates do not allow a reboot. `reason` is null until they are checked. */

@@ -29,6 +29,7 @@ export const ActiveRunFact = z.object({
       message: text,
       atMs: number,
       needsConsent: z.exactOptional(z.literal(true)),
+      error: z.exactOptional(text),
     }),
   ),
 });

@@ -15,7 +15,8 @@ const PAGE_DESCRIPTIONS: Readonly<Partial<Record<NavItemName, string>>> = {
   instances: 'Which instance runs on which member.',
   timeline:
     'Outages, changes, events and notes over time, with a summary, availability and incident report export.',
-  resilience: 'What the failure of a member would cost, memory capacity, and rolling maintenance.',
+  resilience: 'What the failure of a member would cost, and memory capacity.',
+  maintenance: 'Evacuate and restore members one at a time, for example to reboot their hosts.',
   wall: 'Full-screen cluster status for a wall display.',
   incidents: 'Open and past incidents of all clusters, silences, alert channels and browser notifications.',
   add: 'Connect Rollcall to another cluster.',

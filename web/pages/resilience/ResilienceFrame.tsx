@@ -4,34 +4,21 @@ import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { Tab, Tabs } from '../../ui/Tabs.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
-import { usePaths } from '../../url/paths.ts';
 
-type ResilienceFrameProps = { tab: 'failures' | 'maintenance'; pageTitle: string; children: ReactNode };
+type ResilienceFrameProps = { title: string; isLiveOnly?: boolean; children: ReactNode };
 
-/** The heading and tabs of the resilience and maintenance pages. */
-export function ResilienceFrame({ tab, pageTitle, children }: ResilienceFrameProps) {
+/** The heading of the resilience and maintenance pages. */
+export function ResilienceFrame({ title, isLiveOnly = false, children }: ResilienceFrameProps) {
   const { cluster = '' } = useParams();
-  const paths = usePaths();
   const { view, verdict } = useDashboard(cluster);
   const { name } = view.snapshot.cluster;
   const isHistorical = useAt() !== 'live';
-  useLevelTitle(verdict.level, pageTitle, name);
+  useLevelTitle(verdict.level, title, name);
   return (
     <main className="flex flex-col gap-3">
-      <div className="flex flex-col gap-1">
-        <ClusterTitle cluster={name} title="Resilience" />
-        <Tabs label="Resilience">
-          <Tab to={paths.resilience(cluster)} isCurrent={tab === 'failures'}>
-            Failures
-          </Tab>
-          <Tab to={paths.maintenance(cluster)} isCurrent={tab === 'maintenance'}>
-            Maintenance
-          </Tab>
-        </Tabs>
-      </div>
-      {tab === 'maintenance' && isHistorical ? <LiveOnly /> : children}
+      <ClusterTitle cluster={name} title={title} />
+      {isLiveOnly && isHistorical ? <LiveOnly /> : children}
     </main>
   );
 }

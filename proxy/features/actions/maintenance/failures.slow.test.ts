@@ -51,7 +51,10 @@ async function failEvacuation(version: 'lxd-5.21' | 'lxd-6'): Promise<string> {
     message: expect.stringContaining('p-build'),
   });
   await send(id, { command: 'override', member: 'node-2', gates: ['capacity'] });
-  expect((await settled(id)).pause?.kind).toBe('failure');
+  expect((await settled(id)).pause).toMatchObject({
+    kind: 'failure',
+    error: expect.stringContaining('p-build'),
+  });
   expect(await writes()).toEqual([stateRequest('node-2')]);
   return id;
 }

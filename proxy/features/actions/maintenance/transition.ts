@@ -106,7 +106,9 @@ function apply(draft: Draft, event: RunEvent): void {
     case 'action-failed':
       member.overrides = [];
       endAction(draft);
-      return draft.pause('failure', describeFailure(draft, event.message));
+      draft.pause('failure', describeFailure(draft, event.message));
+      if (run.pause !== null) run.pause.error = event.message;
+      return;
     case 'found-evacuated':
       return becomeReady(draft);
     case 'found-restored':

@@ -4,6 +4,7 @@ import { memberOfAction } from '~domain/activity/action.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { ErrorDetails } from '../../../ui/ErrorDetails.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useDashboard } from '../../useDashboard.ts';
 import { LazyActionDialog } from '../LazyActionDialog.tsx';
@@ -21,7 +22,7 @@ type RunFailureProps = {
   inMaintenance?: boolean;
 };
 
-/** Shows why an action failed, the state in which it left the instances, and how to recover. */
+/** Shows the state in which a failed action left the instances, how to recover, and the error. */
 export function RunFailure({ run, inMaintenance = false }: RunFailureProps) {
   const { cluster = '' } = useParams();
   const { view, verdict, nowMs } = useDashboard(cluster);
@@ -37,45 +38,35 @@ export function RunFailure({ run, inMaintenance = false }: RunFailureProps) {
   const risk = isLatest && action.kind === 'evacuate' ? powerOffRisk(run, member) : null;
   const offers =
     !inMaintenance && isLatest && mayAct ? recoveryOffers(member, { snapshot, verdict, nowMs }) : [];
+  // If the action affected no instance, its error is all there is to report.
+  const hasEffect = placements.length > 0;
   return (
-    <div className={`flex flex-wrap items-end gap-x-6 gap-y-3 pb-1 ${inMaintenance ? '' : 'mt-1 sm:pl-6'}`}>
-      <div className="flex min-w-0 grow basis-96 flex-col gap-1 break-words">
-        {risk !== null && (
-          <p className="text-attention">
-            <strong className="font-semibold">
-              Do not power off <UntrustedText text={name} />.
-            </strong>{' '}
-            {risk}
-          </p>
-        )}
-        <p className="text-soft">
-          {message !== null && !inMaintenance && (
-            <UntrustedText text={/[.!?]$/.test(message) ? message : `${message}.`} full />
-          )}{' '}
-          {placements.length === 0 &&
-            progress !== null &&
-            progress.total > 0 &&
-            `${progress.done} of ${progress.total} instances were processed. `}
-          {member !== undefined && (
-            <>
-              <UntrustedText text={name} /> is now{' '}
-              <UntrustedText text={reportedStatusOf(member, snapshot, nowMs).word} />.
-            </>
-          )}
+    <div className={`flex flex-col gap-1 break-words ${inMaintenance ? '' : 'mt-1 sm:pl-6'}`}>
+      {risk !== null && (
+        <p className="text-attention">
+          <strong className="font-semibold">
+            Do not power off <UntrustedText text={name} />.
+          </strong>{' '}
+          {risk}
         </p>
-        {placements.length > 0 && (
-          <div role="group" aria-label="Instance locations afterward" className="mt-1 text-sm">
-            <p className="text-faint">Instance locations afterward</p>
-            <dl className="grid grid-cols-[fit-content(50%)_minmax(0,1fr)] gap-x-4">
-              {groupPlacements(placements, name).map((group) => (
-                <PlacementRow key={`${group.location} ${group.status}`} group={group} />
-              ))}
-            </dl>
-          </div>
+      )}
+      <p className="text-soft">
+        {message !== null && !inMaintenance && !hasEffect && (
+          <UntrustedText text={/[.!?]$/.test(message) ? message : `${message}.`} full />
+        )}{' '}
+        {!hasEffect &&
+          progress !== null &&
+          progress.total > 0 &&
+          `${progress.done} of ${progress.total} instances were processed. `}
+        {member !== undefined && (
+          <>
+            <UntrustedText text={name} /> is now{' '}
+            <UntrustedText text={reportedStatusOf(member, snapshot, nowMs).word} />.
+          </>
         )}
-      </div>
+      </p>
       {offers.length > 0 && (
-        <div className="flex flex-wrap gap-2">
+        <div className="my-1 flex flex-wrap gap-2">
           {offers.map((offer) => (
             <Button key={offer.label} onClick={() => setOpened(offer)}>
               {offer.label}
@@ -83,6 +74,17 @@ export function RunFailure({ run, inMaintenance = false }: RunFailureProps) {
           ))}
         </div>
       )}
+      {hasEffect && (
+        <div role="group" aria-label="Instance locations afterward" className="mt-1 text-sm">
+          <p className="text-faint">Instance locations afterward</p>
+          <dl className="grid grid-cols-[fit-content(50%)_minmax(0,1fr)] gap-x-4">
+            {groupPlacements(placements, name).map((group) => (
+              <PlacementRow key={`${group.location} ${group.status}`} group={group} />
+            ))}
+          </dl>
+        </div>
+      )}
+      {hasEffect && !inMaintenance && <ErrorDetails message={message} />}
       {opened !== null && <LazyActionDialog offer={opened} onClose={() => setOpened(null)} />}
     </div>
   );

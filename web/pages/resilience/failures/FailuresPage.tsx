@@ -32,7 +32,7 @@ export function FailuresPage() {
   if (moment?.state === 'before')
     return <NoHistory firstMs={moment.firstMs} cluster={snapshot.cluster.name} />;
   return (
-    <ResilienceFrame tab="failures" pageTitle="Resilience">
+    <ResilienceFrame title="Resilience">
       {query.data === undefined ? (
         <Pending query={query} subject="the prediction" />
       ) : (

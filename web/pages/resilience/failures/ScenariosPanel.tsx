@@ -149,7 +149,7 @@ function ScenarioRow({ scenario, children }: { scenario: FailureScenario; childr
   );
 }
 
-/** While collapsed, it sticks to the bottom of the window, so that it is visible beside a long list. */
+/** While collapsed, it stays in view below a long list, except on a phone, where it would cover the list. */
 function JointFailure({ members }: { members: readonly string[] }) {
   const { cluster = '' } = useParams();
   const query = useQuery({ ...scenarioQuery(cluster, members, useAt()), placeholderData: keepPreviousData });
@@ -158,7 +158,7 @@ function JointFailure({ members }: { members: readonly string[] }) {
       role="group"
       aria-label="Selected members"
       aria-busy={query.isPlaceholderData}
-      className="sticky bottom-(--bottom-bar) z-10 rounded-b-md border-t border-accent bg-accent-tint has-aria-expanded:static"
+      className="bottom-0 z-10 rounded-b-md border-t border-accent bg-accent-tint md:not-has-aria-expanded:sticky"
     >
       <p role="status" className="sr-only">
         {query.data?.summary}

@@ -23,7 +23,7 @@ export const loadMaintenance = prefetchLoader(({ queryClient, cluster }) => [
 ]);
 
 export const MaintenancePage = () => (
-  <ResilienceFrame tab="maintenance" pageTitle="Maintenance">
+  <ResilienceFrame isLiveOnly title="Maintenance">
     <Maintenance />
   </ResilienceFrame>
 );

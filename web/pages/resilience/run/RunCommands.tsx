@@ -15,8 +15,9 @@ type RunCommandsProps = {
 export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCommandsProps) {
   const member = run.members.find(({ name }) => name === run.current);
   if (member === undefined) return null;
+  const awaitsReboot = run.waitFor === 'reboot';
   const labels: Record<MaintenanceCommandName, string> = {
-    continue: 'Continue',
+    continue: awaitsReboot ? 'Continue without reboot' : 'Continue',
     resume: run.pause?.kind === 'failure' ? 'Resume and retry' : 'Resume',
     override: 'Override…',
     pause: 'Pause',
@@ -38,7 +39,7 @@ export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCo
     (command) => run.commands.includes(command) && (command !== 'skip' || canSkip),
   );
   const primary = accepted.find(
-    (command) => (command === 'continue' && run.hold === undefined) || command === 'resume',
+    (command) => (command === 'continue' && !awaitsReboot && run.hold === undefined) || command === 'resume',
   );
   return (
     <div role="group" aria-label="Commands" aria-busy={isPending} className="flex flex-wrap gap-2">

@@ -9,6 +9,7 @@ import { Sentence } from '../../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../../components/StatusShape.tsx';
 import { Timestamp } from '../../../components/Timestamp.tsx';
 import { useDashboard } from '../../../components/useDashboard.ts';
+import { ErrorDetails } from '../../../ui/ErrorDetails.tsx';
 import { Message } from '../../../ui/Message.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -85,6 +86,7 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
         </p>
       )}
       {children}
+      {!stale && <ErrorDetails message={run.pause?.error ?? null} />}
     </section>
   );
 }

@@ -31,7 +31,7 @@ export function RunPage() {
   const paths = usePaths();
   const query = useQuery(runQuery(cluster, id));
   return (
-    <ResilienceFrame tab="maintenance" pageTitle="Maintenance run">
+    <ResilienceFrame isLiveOnly title="Maintenance run">
       {isUnknownRun(query.error) ? (
         <EmptyState
           title="Run not found"

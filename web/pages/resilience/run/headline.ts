@@ -22,8 +22,18 @@ export function headlineOf(run: MaintenanceRun): Headline {
       title: `Do not reboot ${name}.`,
       detail:
         run.pause?.message ??
-        'It stays evacuated, and becomes ready when these gates pass. If the work is already finished, press Continue.',
+        'It stays evacuated, and becomes ready when these gates pass. If the work is already finished, you can continue.',
     };
+  if (run.pause?.error !== undefined)
+    return step === 'evacuating'
+      ? {
+          title: `The evacuation of ${name} did not complete.`,
+          detail: 'Fix the cause and resume, or skip the member to bring its instances back.',
+        }
+      : {
+          title: `The restore of ${name} did not complete.`,
+          detail: 'Some of its instances may be stopped or on other members. Fix the cause and resume.',
+        };
   if (run.pause !== null) {
     const titles = {
       operator: `The run is paused at ${name}.`,
@@ -49,7 +59,7 @@ export function headlineOf(run: MaintenanceRun): Headline {
         title: `${name} is ready for maintenance.`,
         detail:
           run.waitFor === 'reboot'
-            ? 'Update and reboot the host now. Rollcall restores the member after the reboot. If no reboot is needed, press Continue.'
+            ? 'Update and reboot the host now. Rollcall restores the member after the reboot.'
             : 'Do the work on the host now, then press Continue to restore the member.',
       };
     case 'returning':
