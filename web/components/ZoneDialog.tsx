@@ -25,7 +25,7 @@ export function ZoneDialog({ initialQuery, onClose }: { initialQuery: string; on
     onClose();
   };
   return (
-    <Modal label="Choose time zone" onClose={onClose}>
+    <Modal label="Choose time zone" hideHeader onClose={onClose}>
       <Autocomplete.Root
         open
         inline

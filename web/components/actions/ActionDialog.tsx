@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { Modal, ModalClose } from '../../ui/Modal.tsx';
+import { Modal } from '../../ui/Modal.tsx';
 import { ActionForm } from './dialog/ActionForm.tsx';
 import { EditForm } from './dialog/EditForm.tsx';
 import { StartResult } from './dialog/StartResult.tsx';
@@ -24,12 +23,6 @@ export function ActionDialog({ cluster, offer, onClose }: ActionDialogProps) {
   const Form = isEdit(offer) ? EditForm : ActionForm;
   return (
     <Modal label={`${offer.label} ${offer.name}`.trim()} onClose={onClose}>
-      <header className="flex items-center justify-between gap-3 border-b border-line px-5 py-2.5">
-        <h2 className="min-w-0 text-lg font-semibold break-words">
-          {offer.label} <UntrustedText text={offer.name} />
-        </h2>
-        <ModalClose />
-      </header>
       {result === null ? (
         <Form cluster={cluster} offer={offer} onStarted={onStarted} onCancel={onClose} />
       ) : (

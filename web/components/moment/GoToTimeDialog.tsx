@@ -3,7 +3,7 @@ import { useNow, useReadClock } from '../../api/live-context.tsx';
 import { formatFull } from '../../lib/instant.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { Modal, ModalClose } from '../../ui/Modal.tsx';
+import { Modal } from '../../ui/Modal.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
 import { permalinkAt } from '../../url/permalink.ts';
 import { useZone } from '../../url/display.tsx';
@@ -32,10 +32,6 @@ export function GoToTimeDialog({ onClose }: { onClose(): void }) {
   };
   return (
     <Modal label="Go to time" onClose={onClose}>
-      <div className="flex items-center justify-between border-b border-line px-5 py-2.5">
-        <h2 className="font-semibold">Go to time</h2>
-        <ModalClose />
-      </div>
       <div className="flex flex-col gap-3 overflow-y-auto px-5 py-4">
         <p className="text-soft">
           View this page at an earlier time. You can also paste a timestamp from a log.

@@ -39,7 +39,7 @@ export function CommandPalette({ initialQuery, onClose, onCommand }: CommandPale
   const results = find(typed, index);
   if (offer !== null) return <ActionDialog cluster={cluster} offer={offer} onClose={onClose} />;
   return (
-    <Modal label="Find" onClose={onClose}>
+    <Modal label="Find" hideHeader onClose={onClose}>
       <Autocomplete.Root
         open
         inline

@@ -6,7 +6,7 @@ import { GrantNote } from '../../components/GrantNote.tsx';
 import { CertificateValidity } from '../../components/CertificateValidity.tsx';
 import { shellQuote } from '~domain/text/shell.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { Modal, ModalClose } from '../../ui/Modal.tsx';
+import { Modal } from '../../ui/Modal.tsx';
 import { usePaths } from '../../url/paths.ts';
 
 type CertificatesDialogProps = { snapshot: ClusterSnapshot; nowMs: number; onClose(): void };
@@ -24,10 +24,6 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
   const update = `${cluster.product === 'incus' ? 'incus' : 'lxc'} cluster update-certificate`;
   return (
     <Modal label="Certificates" onClose={onClose}>
-      <header className="flex items-center justify-between gap-3 border-b border-line px-5 py-2.5">
-        <h2 className="text-lg font-semibold">Certificates</h2>
-        <ModalClose />
-      </header>
       <div className="flex min-h-0 flex-col gap-5 overflow-y-auto px-5 py-4">
         <Section title="Rollcall’s certificate">
           <GrantNote grant={trust.grant} server={cluster} />

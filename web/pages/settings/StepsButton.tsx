@@ -3,7 +3,7 @@ import { CommandLine } from '../../components/CommandLine.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import type { CommandStep } from '../../lib/read-only-certificate.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Modal, ModalClose } from '../../ui/Modal.tsx';
+import { Modal } from '../../ui/Modal.tsx';
 
 /** `page` is the part of the manual that explains the steps. */
 type StepsButtonProps = { label: string; steps: readonly CommandStep[]; page: string };
@@ -18,10 +18,6 @@ export function StepsButton({ label, steps, page }: StepsButtonProps) {
       </Button>
       {isOpen && (
         <Modal label={label} onClose={() => setOpen(false)}>
-          <div className="flex items-center justify-between gap-3 border-b border-line px-5 py-3">
-            <h2 className="font-semibold">{label}</h2>
-            <ModalClose />
-          </div>
           <div className="flex flex-col gap-4 overflow-y-auto px-5 py-4">
             {steps.map((step) => (
               <CommandLine key={step.description} {...step} />

@@ -1,13 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
 import { commandFor } from '../../../lib/cli.ts';
+import { FormLayout } from '../../../ui/FormLayout.tsx';
 import { CommandLine } from '../../CommandLine.tsx';
 import { useDashboard } from '../../useDashboard.ts';
 import { isMaintenance } from '../offers/maintenance-history.ts';
 import type { Offer } from '../offers/offer.ts';
 import { ConfirmationInput } from './ConfirmationInput.tsx';
 import { FormFields } from './FormFields.tsx';
-import { FormLayout } from './FormLayout.tsx';
 import { ErrorNotice, Notice, RefusalNotice } from './Notice.tsx';
 import { Preview } from './Preview.tsx';
 import { UnusedTokens } from './UnusedTokens.tsx';

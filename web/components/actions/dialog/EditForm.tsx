@@ -4,10 +4,10 @@ import { Action } from '~wire/action.ts';
 import { currentSettingsQuery } from '../../../api/cluster-actions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Failure } from '../../../ui/Failure.tsx';
+import { FormLayout } from '../../../ui/FormLayout.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useDashboard } from '../../useDashboard.ts';
 import { ActionForm, type ActionFormProps } from './ActionForm.tsx';
-import { FormLayout } from './FormLayout.tsx';
 import { ErrorNotice, Notice, RefusalNotice } from './Notice.tsx';
 import { editFields } from './edit-fields.ts';
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { Button } from '../../../ui/Button.tsx';
+import { Button } from './Button.tsx';
 
 type FormLayoutProps = {
   wide?: boolean;
@@ -13,16 +13,17 @@ type FormLayoutProps = {
   children: ReactNode;
 };
 
-/** The body scrolls. Notices, the confirmation and the buttons stay visible below it. */
+/** The form of a dialog. The body scrolls. Notices, the confirmation and the buttons stay visible below it. */
 export function FormLayout(props: FormLayoutProps) {
   const { wide = false, destructive = false, submitLabel, canSubmit, onSubmit, onCancel } = props;
   return (
     <form
+      noValidate
       data-modal={wide ? 'wide' : 'tall'}
       className="flex min-h-0 flex-col overflow-y-auto"
       onSubmit={(event) => {
         event.preventDefault();
-        onSubmit?.();
+        if (canSubmit) onSubmit?.();
       }}
     >
       <div className="relative flex min-h-16 flex-col gap-4 overflow-y-auto border-b border-line px-5 py-4 empty:hidden">
