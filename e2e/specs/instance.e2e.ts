@@ -17,7 +17,7 @@ const instanceTest = test.extend({
   },
 });
 
-instanceTest.use({ certificate: 'admin', acting: true });
+instanceTest.use({ certificate: 'viewer', acting: true });
 
 instanceTest(
   'the instance page shows an unexpected stop, which an operator can dismiss and undo',

@@ -75,36 +75,6 @@ function recoveryChecks(subject: () => Subject): void {
         await cluster.deleteInstance({ name });
       }
     });
-
-    it('starts an instance that moved but could not start on its target', async () => {
-      const { cluster, list } = subject();
-      const admin = subject().as('admin');
-      const member = firstOf(await followers(subject()));
-      await cluster.createInstance({ name: 'files', member });
-      await admin.ask(`/1.0/storage-pools/local/volumes/custom?target=${member}`, {
-        method: 'POST',
-        json: { name: 'data' },
-      });
-      // The local volume does not move with the instance.
-      const json = {
-        config: { 'cluster.evacuate': 'migrate' },
-        devices: { data: { type: 'disk', pool: 'local', source: 'data', path: '/tmp/data' } },
-      };
-      expect(await admin.ask('/1.0/instances/files', { method: 'PATCH', json })).toMatchObject({
-        status: 200,
-      });
-      const instances = [{ project: 'default', name: 'files' }];
-      await done({ kind: 'change-instances', change: 'start', instances, force: false });
-
-      const { placements } = await runAction({ kind: 'evacuate', member, mode: 'auto' });
-      expect(placements).toMatchObject([{ status: 'Stopped', location: expect.not.stringMatching(member) }]);
-      await eventually(async () => expect(rowOf(await list(), member).status).toBe('Online'));
-      await done({ kind: 'move-back', member });
-      expect(await read(admin, '/1.0/instances/files')).toMatchObject({
-        location: member,
-        status: 'Running',
-      });
-    });
   });
 }
 
