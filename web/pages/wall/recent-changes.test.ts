@@ -25,6 +25,21 @@ describe('the last changes', () => {
     expect(formatChangeTime(Date.UTC(2026, 10, 22, 3, 12, 7), 'utc', NOW_MS)).toBe('22 Nov 2026 03:12:07');
   });
 
+  it('omit failed requests and state how a problem ended', () => {
+    const ended = {
+      kind: 'instance-problem',
+      before: 'db',
+      after: 'no longer has a problem',
+      note: 'is running again',
+    } as const;
+    expect(
+      tell([
+        { ...turned(2, 'node-1'), kind: 'part' },
+        { ...turned(1, 'node-1'), ...ended },
+      ]),
+    ).toEqual(['node-1 instance db is running again']);
+  });
+
   it('are one line where many members did the same at once', () => {
     expect(tell(many(2))).toEqual(['node-0 and 1 other Online → Offline']);
     expect(tell(many(150))).toEqual(['node-0 and 149 others Online → Offline']);

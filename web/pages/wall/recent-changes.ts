@@ -4,6 +4,7 @@
  */
 import { type ChangeKind, MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/activity/change.ts';
+import { withOutcome } from '~domain/activity/problem-changes.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { Flapping } from '~wire/flapping.ts';
 import { flapCount } from '~domain/problems/flapping.ts';
@@ -55,8 +56,8 @@ export function recentChanges(
   const failovers = failoversByChange(changes);
   const lines = new Map<string, Line>();
   for (const change of changes) {
-    // The verdict is already shown in the banner.
-    if (change.kind === 'verdict') continue;
+    // The verdict is already shown in the banner, and it covers requests that keep failing.
+    if (change.kind === 'verdict' || change.kind === 'part') continue;
     const failover = failovers.get(change);
     const line =
       failover === undefined
@@ -83,7 +84,7 @@ const singleLine = (change: RecordedChange): Line => ({
   key: String(change.id),
   atMs: change.atMs,
   member: change.member,
-  text: describeChange(change),
+  text: describeChange(withOutcome(change)),
   others: new Set(),
   otherCount: null,
 });
