@@ -23,7 +23,7 @@ export function plannedInterruptions(
     return names.length === 0 ? [] : { label, text: `${names.slice(0, maxNames).join(', ')}${more}` };
   });
   const own = members.flatMap(({ warning }) =>
-    warning === undefined ? [] : { label: 'Monitoring is interrupted', text: warning },
+    warning === undefined ? [] : { label: 'Monitoring will be interrupted', text: warning },
   );
   return [
     ...instances,

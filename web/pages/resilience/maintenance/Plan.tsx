@@ -47,7 +47,7 @@ export function Plan({ members }: { members: readonly string[] }) {
         {plan.members.map(
           ({ name, warning }) =>
             warning !== undefined && (
-              <Notice key={name} shape="attention" title="Monitoring is interrupted.">
+              <Notice key={name} shape="attention" title="Monitoring will be interrupted.">
                 <UntrustedText text={warning} full />
               </Notice>
             ),
