@@ -68,6 +68,8 @@ const SHAPES = new Map(Object.entries(EXPECTED).map(([kind, shape]) => [kind, [c
   'move-back',
   MOVE_BACK.map(compile),
 );
+// A restore also starts the instances that a failed evacuation left stopped.
+SHAPES.get('restore')?.push(compile(EXPECTED['change-instances']));
 
 const DISPLACED = { project: 'a&target=b', name: 'a?b=c', location: 'node-3', status: 'Running' };
 const INPUTS: StepInputs = {

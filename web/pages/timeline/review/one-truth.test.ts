@@ -197,7 +197,7 @@ function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: 
   const rows = [start, end].map(({ moment, verdict: { level, sentence, quorum } }) =>
     moment.state === 'before'
       ? 'none | no data: recording had not started |'
-      : `${level} | ${markdownText(`${sentence} ${quorum.sentence}`)} |`,
+      : `${level} | ${markdownText(sentence.startsWith('Quorum is lost') ? sentence : `${sentence} ${quorum.sentence}`)} |`,
   );
   expect(file.split('\n').filter((line) => rows.some((row) => line.endsWith(row)))).toHaveLength(2);
 }
