@@ -3,10 +3,10 @@ import { type Predicate, is, was } from './kind.ts';
 
 /** The wording for a problem that ended without a recovery. */
 export const OUTCOMES: Readonly<Record<Exclude<ProblemEnd['outcome'], 'recovered'>, Predicate>> = {
-  removed: is('no longer part of the cluster'),
+  removed: was('removed from the cluster'),
   maintenance: is('now down for maintenance'),
   unmonitored: is('no longer monitored'),
-  dismissed: is('no longer expected to run'),
+  dismissed: ['had its problem dismissed', 'had their problems dismissed'],
   stopped: was('stopped on request'),
   superseded: is('now covered by another problem'),
 };

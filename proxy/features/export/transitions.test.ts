@@ -24,3 +24,10 @@ it('does not present a removal as a recovery', () => {
   const end = { afterMs: 1000, atMs: 9000, outcome: 'removed' } as const;
   expect(transitionsOf([{ ...OUTAGE, end }], [])[1]).toMatchObject({ level: null, witnessed: false });
 });
+
+it.each([
+  ['removed', 'node-2 was removed from the cluster'],
+  ['dismissed', 'node-2 had its problem dismissed'],
+] as const)('states what happened when a problem ends as %s', (outcome, text) => {
+  expect(transitionsOf([{ ...OUTAGE, end: { atMs: 9000, outcome } }], [])[1]?.text).toBe(text);
+});
