@@ -121,7 +121,14 @@ export const MaintenanceRun = z.object({
   /** The commands that the run accepts now. */
   commands: z.array(MaintenanceCommandName),
   /** Oldest first. `by` is set for the commands of a named user. */
-  log: z.array(z.object({ atMs: z.number(), by: z.nullable(z.string()), text: z.string() })),
+  log: z.array(
+    z.object({
+      atMs: z.number(),
+      by: z.nullable(z.string()),
+      text: z.string(),
+      error: z.exactOptional(z.string()),
+    }),
+  ),
 });
 export type MaintenanceRun = z.infer<typeof MaintenanceRun>;
 

@@ -103,7 +103,7 @@ export const StoredMaintenanceRun = z.object({
   /** The number of actions that have ended. The ID of the next action is derived from it. */
   endedActions: z.number(),
   members: z.array(Member),
-  log: z.array(z.object({ atMs: z.number(), by: textOrNull, text })),
+  log: z.array(z.object({ atMs: z.number(), by: textOrNull, text, error: z.exactOptional(text) })),
 });
 export type StoredMaintenanceRun = z.infer<typeof StoredMaintenanceRun>;
 

@@ -254,7 +254,9 @@ async function followAction(context: StepContext, request: NonNullable<RollingRu
   });
   if (action?.state === 'done') return done();
   const message = action?.message ?? 'Its result is no longer stored.';
-  if (action?.state === 'failed') return { kind: 'action-failed', message };
+  // An instance that moved and then failed to start may send no event from its new member.
+  const failed = async (): Observed => ({ kind: 'action-failed', message, sighting: await sight(context) });
+  if (action?.state === 'failed') return failed();
 
   // The result is unknown, so the action must not be sent again. The cluster's state decides.
   const placement = await readPlacement(cluster, member.name);
@@ -262,7 +264,5 @@ async function followAction(context: StepContext, request: NonNullable<RollingRu
   const isComplete = member.step === 'evacuating' ? isFullyEvacuated : isFullyRestored;
   if (placement.ok && isComplete(placement.value)) return done();
   const waitedMs = now() - Math.max(action?.endedAtMs ?? 0, context.tookOverAtMs);
-  return waitedMs < (placement.ok ? IN_FLIGHT_MS : READ_TIMEOUT_MS)
-    ? null
-    : { kind: 'action-failed', message };
+  return waitedMs < (placement.ok ? IN_FLIGHT_MS : READ_TIMEOUT_MS) ? null : failed();
 }

@@ -30,7 +30,7 @@ function randomEvent(random: Random): RunEvent {
     { kind: 'reboot-gates-checked', gates, waitMs: 10 },
     { kind: 'action-unsent' },
     { kind: 'action-done', sighting: null },
-    { kind: 'action-failed', message: 'failed' },
+    { kind: 'action-failed', message: 'failed', sighting: null },
     { kind: 'found-evacuated' },
     { kind: 'found-restored' },
     { kind: 'rebooted', reboot: { evidence: 'uptime', kernel: '6.9' } },

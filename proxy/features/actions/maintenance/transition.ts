@@ -17,7 +17,7 @@ export type RunEvent =
   /** The requested action was never stored, which proves that it was not sent. */
   | { kind: 'action-unsent' }
   | { kind: 'action-done'; sighting: Sighting | null }
-  | { kind: 'action-failed'; message: string }
+  | { kind: 'action-failed'; message: string; sighting: Sighting | null }
   /** Another client has completed the evacuation that had failed. */
   | { kind: 'found-evacuated' }
   | { kind: 'found-restored' }
@@ -106,9 +106,7 @@ function apply(draft: Draft, event: RunEvent): void {
     case 'action-failed':
       member.overrides = [];
       endAction(draft);
-      draft.pause('failure', describeFailure(draft, event.message));
-      if (run.pause !== null) run.pause.error = event.message;
-      return;
+      return pauseAfterFailure(draft, event.message);
     case 'found-evacuated':
       return becomeReady(draft);
     case 'found-restored':
@@ -218,9 +216,15 @@ function updateHold(draft: Draft, gates: Gate[], waitMs: number): void {
   }
 }
 
-function describeFailure({ member: { name, step } }: Draft, message: string): string {
-  const reason = /[.!?]$/.test(message) ? message : `${message}.`;
-  return step === 'evacuating'
-    ? `The evacuation of ${name} did not complete: ${reason} Resume to try again, or skip ${name} to bring its instances back.`
-    : `The restore of ${name} did not complete: ${reason} Resume to try again.`;
+function pauseAfterFailure({ run, member: { name, step }, nowMs: atMs }: Draft, error: string): void {
+  const [effect, nextStep] =
+    step === 'evacuating'
+      ? [
+          `The evacuation of ${name} did not complete`,
+          `Resume to try again, or skip ${name} to bring its instances back.`,
+        ]
+      : [`The restore of ${name} did not complete`, 'Resume to try again.'];
+  const reason = /[.!?]$/.test(error) ? error : `${error}.`;
+  run.pause = { kind: 'failure', message: `${effect}: ${reason} ${nextStep}`, atMs, error };
+  run.log.push({ atMs, by: null, text: `Paused. ${effect}.`, error });
 }
