@@ -194,6 +194,13 @@ describe('the command for an action', () => {
     expect(commandFor(action, 'lxd')).toBe(command);
   });
 
+  it('starts the instances that a restore returns stopped', () => {
+    const row = { ...web, status: 'Stopped', outcome: 'starts', reason: '', target: null } as const;
+    const plan = ['m', 'n'].map((location) => ({ ...row, name: `on-${location}`, location, eligible: [] }));
+    const command = commandFor({ kind: 'restore', member: 'm', moveBack: true }, 'lxd', plan);
+    expect(command).toBe('lxc cluster restore m && lxc start --project default on-n');
+  });
+
   it('has the words of the other client', () => {
     const thaw: Action = { kind: 'change-instances', change: 'unfreeze', instances: [web], force: false };
     expect(commandFor(thaw, 'incus')).toBe('incus resume --project default web-1');

@@ -1,6 +1,8 @@
 /** Builds `lxc` and `incus` commands that are safe to paste into a POSIX shell, with any resource name. */
+import { startedAfterReturn } from '~domain/placement/started-after-return.ts';
 import { clientOf, commandWithName, joinArgs } from '~domain/text/shell.ts';
 import type { Action } from '~wire/action.ts';
+import type { InstancePlan } from '~wire/instance-plan.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 
 /** The server product. If it is null (unknown), commands use the `lxc` client. */
@@ -99,7 +101,11 @@ const INSTANCE_COMMANDS = {
  * The CLI equivalent of an action. Undefined if no single command matches, and null if a name cannot be
  * entered in a terminal.
  */
-export function commandFor(action: Action, product: Product): string | null | undefined {
+export function commandFor(
+  action: Action,
+  product: Product,
+  plan: readonly InstancePlan[] = [],
+): string | null | undefined {
   const client = clientOf(product);
   const clusterCommand = (name: string, ...args: string[]) =>
     commandWithName(client, ['cluster', ...args], name);
@@ -109,8 +115,12 @@ export function commandFor(action: Action, product: Product): string | null | un
       return action.retry === true ? undefined : commandsOf(product).evacuate(action.member, action.mode);
     case 'move-back':
       return undefined;
-    case 'restore':
-      return commandsOf(product).restore(action.member, action.moveBack);
+    case 'restore': {
+      const { restore, start } = commandsOf(product);
+      const starts = startedAfterReturn(plan, action.member).map(start);
+      const commands = [restore(action.member, action.moveBack), ...starts];
+      return commands.includes(null) ? null : commands.join(' && ');
+    }
     case 'edit-member':
       return clusterCommand(action.member, 'edit');
     case 'rename-member':

@@ -3,6 +3,7 @@ import type { WriteRequest } from '../../cluster/calls.ts';
 import { isStandby, isVoter } from '../../domain/database/roles.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import type { Action, CurrentSettings } from '../../wire/action.ts';
+import { startedAfterReturn } from '../../domain/placement/started-after-return.ts';
 import type { InstancePlan } from '../../wire/instance-plan.ts';
 import type { ListedInstance } from './acting.ts';
 import { ALLOWED, ORIGIN_KEY, SHUTDOWN_TIMEOUT_S, buildRequest } from './requests.ts';
@@ -96,9 +97,7 @@ const move = ({ project, name }: InstanceName, target: string): Step =>
 
 /** These instances have failed to start before. They come last, so that another failure prevents no move. */
 const startReturned = (plan: readonly InstancePlan[], member: string): Step[] =>
-  plan
-    .filter(({ outcome, location }) => outcome === 'starts' && location !== member)
-    .map((row) => changeState(row, 'start'));
+  startedAfterReturn(plan, member).map((row) => changeState(row, 'start'));
 
 function moveBack(row: InstancePlan, member: string, listed: ListedInstance | undefined): Step[] {
   const cleanup = listed?.config[ORIGIN_KEY] === undefined ? [] : [clearOrigin(listed)];

@@ -57,8 +57,9 @@ export function ActionForm({
   const fields = showsFields ? offer.fields.filter(({ name }) => unsupported?.includes(name) !== true) : [];
 
   const refusal = offer.disabledReason ?? preview?.refusal ?? null;
+  const { product } = view.snapshot.cluster;
   const command =
-    action === null || refusal !== null ? undefined : commandFor(action, view.snapshot.cluster.product);
+    action === null || refusal !== null ? undefined : commandFor(action, product, preview?.instances);
   const isLoading = action !== null && preview === undefined && previewError === null;
   const hasTable = preview === undefined ? isLoading && isMaintenance(action) : preview.instances.length > 0;
   const isLocked = form.isStarting || form.isResponseLost;
