@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LifecycleEvent } from '~wire/event.ts';
 import { lifecycle } from '~domain/testing/snapshots.ts';
-import { actorOf, describeEvents, requestorLabel } from './format-event.ts';
+import { actorOf, describeEvents, eventWording, requestorLabel } from './format-event.ts';
 
 const FINGERPRINT = '5aefa2e81b155f8e295575b16611e111895db2c96d12f831e165d62a3391ad7c';
 
@@ -91,4 +91,9 @@ describe('who asked for it', () => {
 it('labels a fingerprint as a certificate and leaves a user name unchanged', () => {
   expect(requestorLabel(FINGERPRINT)).toBe('certificate 5aefa2e81b15');
   expect(requestorLabel('root')).toBe('root');
+});
+
+it('describes an event and its operator for the printed timeline', () => {
+  const event = { ...at('instance-shutdown', '/1.0/instances/db'), operator: 'ana' };
+  expect(eventWording(event, [])).toEqual({ text: 'shut down db', evidence: 'by ana' });
 });

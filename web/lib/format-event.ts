@@ -138,3 +138,11 @@ export function actorOf({ requestor, operator }: LifecycleEvent): string | null 
   if (requestor === null || requestor.protocol === 'cluster') return null;
   return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? 'a local user' : null);
 }
+
+type EventWording = { text: string; evidence: string | null };
+
+export function eventWording(event: LifecycleEvent, nearby: NearbyInstances): EventWording {
+  const { before, name, after } = describeEvents([event], nearby);
+  const actor = actorOf(event);
+  return { text: [before, name, after].filter(Boolean).join(' '), evidence: actor && `by ${actor}` };
+}

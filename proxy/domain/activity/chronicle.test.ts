@@ -48,3 +48,9 @@ it('has a blind spot that has not ended in every later range', () => {
   const trails = statusHistoryOf({ blind: [{ fromMs: 10, toMs: null, cause: 'unanswered' }] });
   expect(told({ trails, changes: [], occurrences: [], notes: [] }, 500, 600)).toHaveLength(1);
 });
+
+it('uses the given wording for lifecycle events', () => {
+  const history = { trails: statusHistoryOf({}), changes: [], occurrences: [happened(5)], notes: [] };
+  const wording = { text: 'started db', evidence: 'by ana' };
+  expect(chronicle(history, 0, 10, () => wording)).toMatchObject([wording]);
+});

@@ -10,6 +10,7 @@ import {
   instanceOf,
   instancesIn,
 } from '../instances/instance-events.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Note } from '../../wire/history.ts';
 import { DATA_GAP_LABELS, type DataGap } from '../../wire/history-point.ts';
@@ -37,6 +38,8 @@ export type ChronicleEntry = ChronicleSource & {
   evidence: string | null;
 };
 
+type Wording = Pick<ChronicleEntry, 'text' | 'evidence'>;
+
 /**
  * Returns entries oldest first. An entry that starts before the range and overlaps it keeps its original
  * start time.
@@ -45,13 +48,16 @@ export function chronicle(
   { trails, changes, occurrences, notes }: RangeHistory,
   fromMs: number,
   toMs: number,
+  wordingOf: typeof rawWording = rawWording,
 ): ChronicleEntry[] {
   const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
   const problemOf = problemOfChange(trails.problems ?? []);
   const entries = [
     ...trails.blind.map(gapEntry),
     ...changes.map((item) => changeEntry(item, problemOf(item)?.end?.atMs ?? null)),
-    ...foldMoveOccurrences(occurrences).map((item) => eventEntry(item, instances)),
+    ...foldMoveOccurrences(occurrences).map((item) =>
+      eventEntry(item, (event) => wordingOf(event, instances)),
+    ),
     ...notes.filter((note) => !note.deleted).map(noteEntry),
   ];
   return entries
@@ -84,10 +90,26 @@ const changeEntry = (item: RecordedChange, untilMs: number | null): ChronicleEnt
   evidence: item.note,
 });
 
-function eventEntry(
-  item: Occurrence,
+/** Keeps the server's event name and requestor, which programs read from exports. */
+function rawWording(
+  event: LifecycleEvent,
   instances: readonly Pick<Instance, 'project' | 'name'>[],
-): ChronicleEntry {
+): Wording {
+  const { action, subject, project, requestor } = event;
+  const where = project === null ? '' : ` in project ${project}`;
+  // Show only real clients. Requests from other members use the protocol `cluster`, and evacuations have an
+  // empty protocol.
+  const requestedBy =
+    requestor === null || ['', 'cluster'].includes(requestor.protocol)
+      ? null
+      : `requested by ${requestor.username} (${requestor.protocol})`;
+  const instance = instanceOf(event);
+  const name = instance === null ? `${subject}${where}` : instanceLabel(instance, instances);
+  const text = action === MIGRATED ? `${name} ${describeMove(event)}` : `${action} ${name}`;
+  return { text, evidence: requestedBy };
+}
+
+function eventEntry(item: Occurrence, describe: (event: LifecycleEvent) => Wording): ChronicleEntry {
   const common = {
     source: 'event',
     item,
@@ -96,20 +118,7 @@ function eventEntry(
     kind: item.kind,
     member: item.member,
   } as const;
-  if (item.kind === 'lifecycle') {
-    const { action, subject, project, requestor } = item.event;
-    const where = project === null ? '' : ` in project ${project}`;
-    // Show only real clients. Requests from other members use the protocol `cluster`, and evacuations have an
-    // empty protocol.
-    const requestedBy =
-      requestor === null || ['', 'cluster'].includes(requestor.protocol)
-        ? null
-        : `requested by ${requestor.username} (${requestor.protocol})`;
-    const instance = instanceOf(item.event);
-    const name = instance === null ? `${subject}${where}` : instanceLabel(instance, instances);
-    const text = action === MIGRATED ? `${name} ${describeMove(item.event)}` : `${action} ${name}`;
-    return { ...common, text, evidence: requestedBy };
-  }
+  if (item.kind === 'lifecycle') return { ...common, ...describe(item.event) };
   if (item.kind === 'operation') {
     const { description, status, err } = item.operation;
     return { ...common, text: `${description}: ${status}`, evidence: err === '' ? null : err };

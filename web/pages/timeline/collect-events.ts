@@ -10,7 +10,7 @@ import { isMemberOutage, isReported, occurrenceId } from '~domain/problems/inter
 import { atWorst, isWithdrawn } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { levelShape } from '../../components/lanes/member-lanes.ts';
-import { type NearbyInstances, actorOf, describeEvents } from '../../lib/format-event.ts';
+import { type NearbyInstances, actorOf, eventWording } from '../../lib/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 import { foldRuns } from './maintenance-runs.ts';
@@ -80,13 +80,12 @@ const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
   `event-${atMs} ${action} ${project} ${source}`;
 
 function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEvent {
-  const { before, name, after } = describeEvents([event], nearby);
   return createTimelineEvent({
     key: eventKey(event),
     kind: 'events',
     atMs: event.atMs,
     member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
-    text: [before, name, after].filter((word) => word !== '').join(' '),
+    text: eventWording(event, nearby).text,
     by: actorOf(event),
   });
 }

@@ -8,6 +8,7 @@ import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { Note } from '~wire/history.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
+import { eventWording } from '../../../lib/format-event.ts';
 import { formatBetween, formatFull } from '../../../lib/instant.ts';
 import type { Bounds } from '../../../lib/intervals.ts';
 import { zoneTitle } from '../../../lib/zone-labels.ts';
@@ -64,7 +65,7 @@ function ReportDocument({ name, product, history, notes, lines, range, link, now
   const zone = useZone();
   const changes = distinctChanges(history.changes).map(withOutcome);
   // Notes are printed in their own section.
-  const entries = chronicle({ ...history, changes, notes: [] }, range.fromMs, range.toMs);
+  const entries = chronicle({ ...history, changes, notes: [] }, range.fromMs, range.toMs, eventWording);
   const stats = availability(history.trails, range.fromMs, range.toMs);
   const time = (atMs: number): string => formatFull(atMs, zone);
   return (
