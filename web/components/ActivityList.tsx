@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/activity/change.ts';
-import { withOutcome } from '~domain/activity/problem-changes.ts';
+import { instancePhrase, withOutcome } from '~domain/activity/problem-changes.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import { instanceOfChange } from '../lib/instance-of-change.ts';
@@ -60,7 +60,7 @@ export function ChangeDescription({ change, cluster, hideMember = false }: Chang
       <p className="line-clamp-3 text-pretty">
         {instance !== null && <InstanceLink instance={instance} label={before ?? ''} {...link} />}
         {instance === null && hasMember && <MemberLink name={member} {...link} />}{' '}
-        <UntrustedText text={instance === null ? describeChange(shown) : after} />
+        <UntrustedText text={instance === null ? describeChange(shown) : instancePhrase(after, sinceMs)} />
       </p>
       {sinceMs !== null && (
         <p className="text-sm text-soft">

@@ -1,5 +1,5 @@
 import { plainMessage } from '../text/plain-message.ts';
-import { INSTANCE_PROBLEM_PHASES } from './problem-changes.ts';
+import { instancePhrase } from './problem-changes.ts';
 import { shortFingerprint } from '../access/trust.ts';
 import type { Change } from '../../wire/change.ts';
 
@@ -51,10 +51,7 @@ export function describeChange(
     case 'network':
       return `network ${or(before, '?')} is ${or(after, '?')}`;
     case 'instance-problem':
-      // A stop during a data gap may have been requested.
-      if (after === INSTANCE_PROBLEM_PHASES.stopped && sinceMs !== null)
-        return `instance ${or(before, '?')} stopped, and no request was observed`;
-      return `instance ${or(before, '?')} ${or(after, '?')}`;
+      return `instance ${or(before, '?')} ${or(instancePhrase(after, sinceMs), '?')}`;
     default:
       return `${kind.replaceAll('-', ' ')} ${step}`;
   }

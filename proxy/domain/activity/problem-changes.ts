@@ -6,6 +6,7 @@ import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { UnavailableResource } from '../../wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { OUTCOMES } from '../problems/outcomes.ts';
+import { afterCause } from '../problems/phrases.ts';
 import { isSensed } from '../problems/sensed.ts';
 import { describeDependents, resourceKey } from '../resources/unavailable.ts';
 
@@ -83,6 +84,18 @@ export function resourceChanges(old: Member, member: Member, gapStartMs: number 
 
 const problemKey = (problem: InstanceProblem): string => `${problem.kind}/${qualifiedName(problem)}`;
 
+/** An evacuation, a restore or healing explains a stop, which the phrase for its kind would misstate. */
+const startPhrase = ({ kind, cause }: InstanceProblem): string =>
+  kind === 'error' || cause === undefined || cause.kind === 'outage'
+    ? INSTANCE_PROBLEM_PHASES[kind]
+    : `was still stopped ${afterCause(cause.kind, cause.member, cause.failed === true)}`;
+
+/** The phrase that follows the instance's name. A stop that was not observed may have been requested. */
+export const instancePhrase = (after: string | null, sinceMs: number | null): string | null =>
+  after === INSTANCE_PROBLEM_PHASES.stopped && sinceMs !== null
+    ? 'stopped, and no request was observed'
+    : after;
+
 function outcomeOf({ project, name }: InstanceProblem, { problems = [] }: ClusterSnapshot): string | null {
   const [latest] = problems
     .filter(
@@ -119,7 +132,7 @@ export function instanceProblemChanges(before: ClusterSnapshot, after: ClusterSn
     })),
     ...missingFrom(current, previous, problemKey).map((problem) => ({
       ...subject(problem),
-      after: INSTANCE_PROBLEM_PHASES[problem.kind],
+      after: startPhrase(problem),
       note:
         [problem.outOfMemory && 'out of memory', !problem.watched && 'not watched']
           .filter(Boolean)

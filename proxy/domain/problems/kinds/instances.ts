@@ -5,7 +5,7 @@ import { areInstancesLive } from '../../freshness.ts';
 import { qualifiedName } from '../../instances/instance-name.ts';
 import { instanceId, instanceLabel } from '../../instances/instance.ts';
 import { type Described, type ProblemKind, is, textParam, was } from '../kind.ts';
-import { nameList } from '../phrases.ts';
+import { afterCause, nameList } from '../phrases.ts';
 import { byMember, byReading } from '../recovery.ts';
 import type { FormatTime } from '../situation.ts';
 import { outageBehind, workloadKey } from './workload.ts';
@@ -41,9 +41,7 @@ function stoppedText(problems: Group, formatTime: FormatTime): string {
 /** Returns a phrase such as ` after the failed evacuation of node-2`, or an empty string. */
 function causeSuffix(problem: Described): string {
   const [cause, member] = [textParam(problem, 'cause'), textParam(problem, 'causeMember')];
-  if (cause === '') return '';
-  if (cause === 'healing') return ` after the cluster evacuated ${member}`;
-  return ` after the ${problem.params['failed'] === true ? 'failed ' : ''}${cause === 'evacuate' ? 'evacuation' : cause} of ${member}`;
+  return cause === '' ? '' : ` ${afterCause(cause, member, problem.params['failed'] === true)}`;
 }
 
 const resourceOf = (problem: Described): string =>
