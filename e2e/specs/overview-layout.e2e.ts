@@ -33,6 +33,8 @@ test('fits the verdict, the next step, 7 members and the latest activity in 1440
   await sim.control.kill('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
   await expect(board.problems.getByRole('button', { name: /^Copy command/ }).first()).toBeVisible();
+  await expect(board.verdict).toContainText('since');
+  await expect(board.problems).not.toContainText('since');
   await expect(board.cell('node-3', 'Uptime')).toHaveText('–');
   await expect(board.row('node-3')).toContainText('Metrics read at');
   await expectInView(board.verdict, board.problems, ...(await board.rows.all()), board.totals, latest);

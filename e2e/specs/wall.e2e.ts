@@ -76,6 +76,22 @@ test.describe('with access to instances', () => {
     await page.goto('/wall/prod?show=none');
     await expect(verdict.getByText('db-1')).toBeVisible();
   });
+
+  test('counts an ephemeral instance as affected', { tag: '@slow' }, async ({ board, page, sim }) => {
+    const { tiles, verdict } = wallOf(page);
+    const running = { project: 'default', member: 'node-2', status: 'Running' } as const;
+    await sim.control.createInstance({ ...running, name: 'db-1' });
+    await sim.control.createInstance({ ...running, name: 'job', ephemeral: true });
+    await page.goto('/wall/prod?shift=off');
+    await expect(tiles.nth(1)).toContainText('2 running');
+    await sim.control.cutPower('node-2');
+    await expect(verdict).toContainText('2 instances affected');
+    await expect(tiles.nth(1)).toContainText('2 were running');
+
+    await board.open();
+    await expect(board.problems).toContainText('Affects db-1 and 1 more.');
+    await expect(board.problems.getByRole('link', { name: 'db-1' })).toHaveAttribute('href', /db-1/);
+  });
 });
 
 test.describe('an unknown cluster', () => {

@@ -34,7 +34,7 @@ export function InstancesPanel({ snapshot, nowMs }: { snapshot: ClusterSnapshot;
   const byMember = Map.groupBy(sorted, ({ location }) => location);
   return (
     <Panel title="Instances" count={isLive ? 'by member' : 'last known placement'}>
-      <dl ref={hideCutRow} className="min-h-0 divide-y divide-line overflow-y-auto max-xl:max-h-96">
+      <dl ref={hideCutRow} className="max-h-96 min-h-0 divide-y divide-line overflow-y-auto xl:max-h-[90dvh]">
         {data?.value &&
           sortMembers(members, { column: null, descending: false }, snapshot, nowMs).map(
             ({ server_name: member }) => {

@@ -35,6 +35,9 @@ const MIN_SERVICES_VERSION = 6;
 /** A longer list would be too large to load again after every change. */
 const MAX_NAMED_INSTANCES = 500;
 
+/** With more members, the page scrolls and the instances get a row of their own. */
+const MAX_MEMBERS_ON_ONE_SCREEN = 7;
+
 /** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
   const { cluster = '' } = useParams();
@@ -46,6 +49,12 @@ export function OverviewPage() {
   const instances = snapshot.members
     .flatMap(({ vitals }) => vitals.instances ?? [])
     .reduce((sum, counts) => sum + totalInstances(counts), 0);
+  const isLarge = snapshot.members.length > MAX_MEMBERS_ON_ONE_SCREEN;
+  const instancesPanel = instances > 0 && instances <= MAX_NAMED_INSTANCES && (
+    <Suspense>
+      <InstancesPanel snapshot={snapshot} nowMs={nowMs} />
+    </Suspense>
+  );
   const outlook = verdict.level === 'ok' && <Outlook snapshot={snapshot} nowMs={nowMs} />;
   if (moment?.state === 'before') {
     return (
@@ -81,17 +90,13 @@ export function OverviewPage() {
           <NoMembersNotice snapshot={snapshot} verdict={verdict} />
         </Suspense>
       ) : (
-        <div className="board-body">
+        <div className="board-body" data-large={isLarge || undefined}>
           <div className="board-main">
             <MembersPanel snapshot={snapshot} verdict={verdict} changes={changes} nowMs={nowMs} />
             <Totals snapshot={snapshot} nowMs={nowMs} />
           </div>
           <div className="board-side">
-            {instances > 0 && instances <= MAX_NAMED_INSTANCES && (
-              <Suspense>
-                <InstancesPanel snapshot={snapshot} nowMs={nowMs} />
-              </Suspense>
-            )}
+            {!isLarge && instancesPanel}
             <ActivityPanel view={view} nowMs={nowMs} />
             {hasOperationsOrWarnings && (
               <Suspense>
@@ -107,6 +112,7 @@ export function OverviewPage() {
           </div>
         </div>
       )}
+      {isLarge && instancesPanel}
     </main>
   );
 }

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { isFresh } from '~domain/freshness.ts';
 import { situationOf } from '~domain/problems/situation.ts';
+import { levelSince } from '~domain/verdict/assess.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
@@ -63,11 +64,16 @@ export function ProblemList({ snapshot, verdict, nowMs, isPast = false }: Proble
                   cluster={snapshot.cluster.key}
                 />
               </p>
-              <p className="shrink-0 text-sm text-soft">
-                <SinceWhen of={row} nowMs={nowMs} />
+              <p className="shrink-0 text-sm text-soft empty:hidden">
+                {/* The verdict band, or the incident's log, already shows when the status began. */}
+                {row.sinceMs !== levelSince(verdict).sinceMs && <SinceWhen of={row} nowMs={nowMs} />}
               </p>
             </div>
-            <UntrustedText text={row.impact} className="line-clamp-3 text-sm text-soft" />
+            {row.impact !== null && (
+              <p className="text-sm/6 text-soft">
+                <Sentence {...row.impact} members={[]} cluster={snapshot.cluster.key} />
+              </p>
+            )}
             {row.action !== null && !isPast && (
               <Action {...row.action} isOpen={index === 0 && faults > 0} isUrgent={row.level !== 'notice'}>
                 {index === 0 && state === 'lost' && (

@@ -43,7 +43,7 @@ it('takes the start and the instances of an outage from the recorded problems', 
     { ...problemOf('workload-down'), key: 'workload/node-2', params: { pending: ['db'], pendingCount: 3 } },
   ];
   expect(rowsFor([online('node-1'), down('node-2', 'timeout')], problems)).toMatchObject([
-    { sinceMs: NOW_MS, impact: 'Affects db and 2 more.' },
+    { sinceMs: NOW_MS, impact: { text: 'Affects db and 2 more.', subjects: [{ name: 'db' }] } },
   ]);
 });
 
@@ -63,6 +63,6 @@ it('names the instances that depend on an unavailable pool', () => {
   const instances = { count: 1, names: [{ project: 'default', name: 'db-1' }] };
   const pool = { kind: 'pool' as const, name: 'data', since: { atMs: NOW_MS, witnessed: true }, instances };
   const [row] = rowsFor([online('node-2', undefined, { unavailable: [pool] })]);
-  expect(row?.impact).toBe('Affects db-1.');
+  expect(row?.impact?.text).toBe('Affects db-1.');
   expect(row?.action?.commands?.[0]?.command).toBe('lxc storage show --target node-2 data');
 });

@@ -1,6 +1,6 @@
 /** Turns the open problems into the rows of the problem list. */
+import { parseQualifiedName } from '~domain/activity/problem-changes.ts';
 import { isDown } from '~domain/conditions.ts';
-import { countOf, namesIn } from '~domain/instances/instance-evidence.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { evacuationBehind } from '~domain/maintenance/maintenance.ts';
 import { type Diagnosis, diagnoseUnreachable } from '~domain/members/unreachable.ts';
@@ -12,13 +12,15 @@ import { type ReasonGroup, openProblems, reasonGroups } from '~domain/problems/r
 import { memberDownKey } from '~domain/problems/record.ts';
 import type { Situation } from '~domain/problems/situation.ts';
 import type { Reason } from '~wire/verdict.ts';
+import { affectedBy } from '../../lib/affected-instances.ts';
 import { daemonServices } from '../../lib/cli.ts';
+import { compareNatural } from '../../lib/natural.ts';
 import { type ProblemAction, actionOf } from './problem-actions.ts';
 
 export type ProblemRow = Omit<Reason, 'code'> & {
   key: string;
   isPlanned?: boolean;
-  impact: string | null;
+  impact: Pick<Reason, 'text' | 'subjects'> | null;
   action: ProblemAction | null;
 };
 
@@ -27,17 +29,18 @@ const MAX_SPLIT = 3;
 const MAX_NAMES = 8;
 
 /** Describes the instances that depend on the subjects. Returns null if none is known. */
-function impactOf(problems: readonly Detected[], { snapshot, memberNamed }: Situation): string | null {
+function impactOf(problems: readonly Detected[], { snapshot, memberNamed }: Situation): ProblemRow['impact'] {
   const [only] = problems.length === 1 ? problems : [];
   const host = memberNamed(only?.subject.member ?? null);
   if (host !== undefined && (only?.code === 'evacuated' || only?.code === 'down-for-maintenance')) {
     const { total = 0, moved = 0, stopped } = evacuationBehind(host)?.progress ?? {};
-    return total === 0 ? null : `The evacuation moved ${instanceCount(moved)} and stopped ${stopped}.`;
+    if (total === 0) return null;
+    return { text: `The evacuation moved ${instanceCount(moved)} and stopped ${stopped}.` };
   }
   const lists = problems.flatMap(({ key, subject: { kind, name, project, member } }) => {
     if (key === memberDownKey(member)) {
       const workload = snapshot.problems?.find((each) => each.key === workloadKey(member) && !each.end);
-      return workload ? { count: countOf(workload, 'pending'), names: namesIn(workload, 'pending') } : [];
+      return workload ? affectedBy(workload, snapshot.members) : [];
     }
     const users = memberNamed(member)?.unavailable?.find(
       (each) => each.kind === kind && each.name === name && each.project === project,
@@ -46,7 +49,10 @@ function impactOf(problems: readonly Detected[], { snapshot, memberNamed }: Situ
   });
   const names = lists.flatMap((list) => list.names).slice(0, MAX_NAMES);
   const more = lists.reduce((sum, { count }) => sum + count, 0) - names.length;
-  return names.length === 0 ? null : `Affects ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`;
+  if (names.length === 0) return null;
+  const refs = names.map(parseQualifiedName);
+  const subjects = refs.map((ref) => ({ ...ref, kind: 'instance' as const, member: null }));
+  return { text: `Affects ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`, subjects };
 }
 
 const isHostUp = ({ cause }: Diagnosis): boolean => cause === 'daemon-down' || cause === 'daemon-down-idle';
@@ -94,7 +100,10 @@ function rowsOf(group: ReasonGroup, headline: string, situation: Situation): Pro
       if (!isHeadline) return row;
       if (row.action === null && row.level !== 'notice') return [];
       const place = first.subject.kind === 'instance' ? ` (on ${nameList(reason.members)})` : '';
-      return { ...row, text: `${clauseOf(problems, predicateOf(first, 'present'))}${place}.` };
+      const clause = clauseOf(problems, predicateOf(first, 'present'), (names) =>
+        nameList(names.toSorted(compareNatural)),
+      );
+      return { ...row, text: `${clause}${place}.` };
     });
 }
 

@@ -1,11 +1,11 @@
 import { useLayoutEffect, useRef } from 'react';
-import { countOf, namesIn } from '~domain/instances/instance-evidence.ts';
 import { instanceCount } from '~domain/problems/phrases.ts';
 import { isOpenProblem } from '~domain/problems/record.ts';
 import { type ReasonStart, levelSince } from '~domain/verdict/assess.ts';
 import { SinceWhen } from '../../components/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import { affectedBy } from '../../lib/affected-instances.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
@@ -63,8 +63,9 @@ function instanceErrorNote({ verdict, view, nowMs, stale }: ClusterDashboard): s
 function affectedInstances({ view, stale }: ClusterDashboard): { count: number; labels: string[] } {
   const open = stale ? [] : (view.snapshot.problems ?? []).filter(isOpenProblem);
   const workloads = open.filter(({ code }) => code === 'workload-down');
-  const count = workloads.reduce((sum, each) => sum + countOf(each, 'pending'), 0);
-  const names = workloads.flatMap((each) => namesIn(each, 'pending')).slice(0, MAX_AFFECTED_NAMES);
+  const affected = workloads.map((each) => affectedBy(each, view.snapshot.members));
+  const count = affected.reduce((sum, each) => sum + each.count, 0);
+  const names = affected.flatMap((each) => each.names).slice(0, MAX_AFFECTED_NAMES);
   const labels = names.map(
     (_, index) => names.slice(0, index + 1).join(', ') + (index + 1 < count ? `, +${count - index - 1}` : ''),
   );

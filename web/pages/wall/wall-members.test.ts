@@ -50,6 +50,11 @@ describe('a member on the wall', () => {
     ]);
   });
 
+  it('is not green if its probe is stale', () => {
+    const probe = { ...well.probe, observedAtMs: NOW_MS - 10 * MINUTE };
+    expect(onWall([{ ...well, probe }])[0]?.worse.shape).toBe('unknown');
+  });
+
   it('says what its machine has to do, as far as that is known and not old', () => {
     const numbers = (member: Member) =>
       onWall([member])[0]?.metrics.map(({ kind, value, utilization }) => [kind, value, utilization]);

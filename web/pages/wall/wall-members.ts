@@ -156,7 +156,7 @@ function toWallMember(
   return {
     name: member.server_name,
     lxd: toMemberShape(shape, lxd.stale),
-    worse: toMemberShape(worse, past),
+    worse: toMemberShape(worse === 'online' && state === 'unknown' ? 'unknown' : worse, past),
     status: lxd.stale ? `was ${member.status}` : formatStatus(member, lxd.word, mark, snapshot, nowMs),
     shortStatus: lxd.stale ? `was ${member.status}` : lxd.word,
     probeHeadlines: lxd.stale && !stale ? formatProbeHeadlines(probe, state, probeProblem, nowMs) : [],
