@@ -191,11 +191,11 @@ test(
     await page.getByLabel('Notify me in this browser').click();
     await expect(page.getByLabel('Notify me in this browser')).toBeChecked();
 
-    // Only incidents that open after the first response trigger a notification.
-    const firstResponse = page.waitForResponse('**/api/incidents?*');
     await page.goto('/clusters/prod/timeline?as=table');
     await expect(page.getByRole('table', { name: 'Timeline' })).toBeVisible();
-    await firstResponse;
+    // Only incidents that open after the first poll trigger a notification. The timeline's own request for
+    // incidents has other parameters.
+    await page.waitForResponse(/\/api\/incidents\?limit=\d+$/);
     await sim.control.freeze('node-2');
     await waitForAlert(rollcall, 'ongoing');
     await page.clock.fastForward(POLL_INTERVAL_MS);

@@ -241,6 +241,9 @@ test('each status and level differs by lightness and form, and the worst by its 
 /** WCAG level AAA. */
 const HIGH_CONTRAST = 7;
 
+const lowestContrast = async (page: Page): Promise<number> =>
+  Math.min(...(await textsOf(page)).map(({ ground, ink }) => contrast(ground, ink)));
+
 async function expectHighContrast(page: Page, where: string): Promise<void> {
   const texts = await textsOf(page);
   expect(texts.length, where).toBeGreaterThan(10);
@@ -266,10 +269,10 @@ test('high contrast is 7:1 on plain grounds: of a wall by its address, of other 
     await expectAccessible(page, `a wall, ${theme}, high contrast`);
     await expect(tiles.online).toHaveCSS('border-top-width', '2px');
     await expectValidLayout(page, WIDE, `high contrast, ${theme}`);
-    // Verify that the default theme is below this ratio.
+    const high = await lowestContrast(page);
     await openProdWall(page, `${boards.url}/wall/prod${wall}`);
-    const usual = (await textsOf(page)).map(({ ground, ink }) => contrast(ground, ink));
-    expect(Math.min(...usual)).toBeLessThan(HIGH_CONTRAST);
+    // Verify that the parameter has an effect. The dark wall reaches 7:1 even without it.
+    expect(await lowestContrast(page), theme).toBeLessThan(theme === 'dark' ? high : HIGH_CONTRAST);
   }
   await page.emulateMedia({ contrast: 'more' });
   await page.goto(boards.url);

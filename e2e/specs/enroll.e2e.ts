@@ -123,7 +123,7 @@ test.describe('with no cluster configured', () => {
       await expectNoSidewaysScroll(page, 'enrolled');
       await expectAccessible(page, 'enrolled');
       const [config = '', , key = ''] = await outcome.getByRole('listitem').allInnerTexts();
-      expect(await readFile(config, 'utf8')).toContain('name: prod-eu');
+      expect(JSON.parse(await readFile(config, 'utf8'))).toMatchObject({ clusters: [{ name: 'prod-eu' }] });
       expect((await stat(key)).mode & 0o777).toBe(0o600);
       await outcome.getByRole('link', { name: 'Open the overview' }).click();
       await expectLiveDashboard(board);

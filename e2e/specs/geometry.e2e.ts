@@ -21,6 +21,8 @@ type PageCase = {
   contents: string;
   /** Controls that must not overlap. */
   controls(board: Board): Locator;
+  /** Controls in a scrolling frame, which must not overlap each other. */
+  scrolled?(board: Board): Locator;
 };
 
 const inTable = ({ page, tools }: Board): Locator => tools.or(page.getByRole('banner').getByRole('link'));
@@ -33,6 +35,10 @@ const inMain = ({ page }: Board): Locator => {
   const main = page.getByRole('main');
   return main.getByRole('navigation').getByRole('link').or(main.getByRole('button'));
 };
+/** Lanes that are scrolled out of view are clipped, so the frame stands in for their buttons. */
+const aroundLanes = (board: Board): Locator =>
+  inMain(board).and(board.page.locator(':not([role=application] *)')).or(board.page.getByRole('application'));
+const inLanes = ({ page }: Board): Locator => page.getByRole('application').getByRole('button');
 
 const CLUSTER = '/clusters/prod';
 
@@ -41,7 +47,7 @@ const CLUSTER_PAGES: readonly PageCase[] = [
   { path: CLUSTER, contents: 'role=rowheader', controls: inTable },
   { path: `${CLUSTER}?view=domains`, contents: 'role=group[name="Failure domains"]', controls: inTable },
   { path: `${CLUSTER}?view=groups`, contents: 'role=group[name="Cluster groups"]', controls: inTable },
-  { path: `${CLUSTER}/timeline`, contents: 'role=application', controls: inMain },
+  { path: `${CLUSTER}/timeline`, contents: 'role=application', controls: aroundLanes, scrolled: inLanes },
   { path: `${CLUSTER}/timeline?as=table`, contents: 'role=table', controls: inMain },
   { path: `${CLUSTER}/timeline?range=all`, contents: 'role=region[name="Summary"]', controls: inSummary },
   {
@@ -85,7 +91,7 @@ async function expectToFit(
   check?: (label: string) => Promise<void>,
 ): Promise<void> {
   const { page } = board;
-  for (const { path, contents, controls } of pages) {
+  for (const { path, contents, controls, scrolled } of pages) {
     await page.setViewportSize(WIDE);
     await page.goto(path);
     await expect(page.locator(contents).first()).toBeVisible();
@@ -95,6 +101,7 @@ async function expectToFit(
       await expect(board.title, label).toBeInViewport();
       await expectNoSidewaysScroll(page, label);
       await expectApart(controls(board), label);
+      if (scrolled !== undefined) await expectApart(scrolled(board), label);
     }
     await check?.(`${path}, ${state}`);
   }

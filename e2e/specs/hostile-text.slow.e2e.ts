@@ -150,6 +150,7 @@ async function checkTimeline(board: Board): Promise<void> {
   await goToLane(page, INHERITED);
   await expect(cursorDetails).toContainText(/constructor\s*Online/);
   await expectOnlyText(board, 'lanes');
+  await page.getByRole('button', { name: 'Options' }).click();
   await page.getByRole('button', { name: 'Table', exact: true }).click();
   await expect(entries.filter({ hasText: MARKUP }).first()).toBeVisible();
   await expectOnlyText(board, 'the table of the timeline');
