@@ -235,3 +235,39 @@ it('keeps a problem when the instance is renamed and moved', () => {
   s.list();
   expect(s.problems).toEqual([{ ...problem, name: 'pg', member: 'node-3' }]);
 });
+
+describe('an evacuation that fails after it deleted the original instance', () => {
+  const COPY = 'lxd-move-of-0b6f3c1e-52a4-4d0b-9c57-3e1f7a8d2b90';
+
+  function failMove(copyAgeMs: number): Scenario {
+    const s = begin();
+    s.watch = { include: ['default/db'], exclude: [] };
+    work(s, 'evacuate', 'running', 'Evacuated');
+    stop(s);
+    s.set(COPY, 'Stopped', { location: 'node-3', createdAtMs: s.nowMs - copyAgeMs });
+    s.server.delete('db');
+    s.list();
+    work(s, 'evacuate', 'failed', 'Online');
+    wait(s, 5 * SECOND);
+    return s;
+  }
+
+  it('reports the instance as stopped until its copy is renamed and started', () => {
+    const s = failMove(0);
+    s.restart(SECOND);
+    wait(s, MINUTE);
+    expect(s.problems).toMatchObject([
+      { name: 'db', member: 'node-3', kind: 'stopped', watched: true, cause: { failed: true } },
+    ]);
+    s.server.delete(COPY);
+    s.set('db', 'Stopped', { location: 'node-3' });
+    s.list();
+    expect(s.problems).toHaveLength(1);
+    start(s, 'db', 'node-3');
+    expect(s.problems).toEqual([]);
+  });
+
+  it('ignores a copy that an earlier move left behind', () => {
+    expect(failMove(DAY).problems).toEqual([]);
+  });
+});

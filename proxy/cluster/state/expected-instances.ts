@@ -36,6 +36,8 @@ export type ExpectedInstances = {
 
 /** One requested stop can send two events, of which only one has the requestor. */
 const SAME_STOP_MS = 2000;
+/** The source and the target of a move have different clocks. */
+const CLOCK_TOLERANCE_MS = 60_000;
 
 export const byId = <T extends InstanceRef>(items: readonly T[]): Map<string, T> =>
   new Map(items.map((item) => [instanceId(item), item]));
@@ -79,6 +81,21 @@ function followRenames(state: ExpectedInstances, previous: ReadonlyMap<string, I
     const [renamed, other] = added.get(old.createdAtMs) ?? [];
     if (old.createdAtMs !== null && renamed && !other) rename(state, instanceId(old), renamed);
   }
+}
+
+/**
+ * Returns the temporary copy of an unlisted instance, under the instance's own name. LXD 5.0 deletes the original
+ * before it renames the copy, so a move that fails in between must not count as a deletion.
+ */
+export function findMoveCopy(state: ExpectedInstances, id: string): Instance | undefined {
+  const absence = state.absent.get(id)?.absence;
+  if (absence?.work === undefined) return undefined;
+  const earliestMs = (absence.lastRunningAtMs ?? absence.noticedAtMs) - CLOCK_TOLERANCE_MS;
+  const copy = [...state.instances.values()].find(
+    ({ project, name, createdAtMs }) =>
+      project === absence.project && isMoveCopy(name) && (createdAtMs ?? Infinity) >= earliestMs,
+  );
+  return copy && { ...copy, name: absence.name };
 }
 
 /** `previousAtMs` is when the previous list was read. */

@@ -34,6 +34,7 @@ import {
   applyList,
   byId,
   endProblem,
+  findMoveCopy,
   release,
 } from './expected-instances.ts';
 import type { Instances } from './instances.ts';
@@ -274,7 +275,7 @@ export function createInstanceProblemTracker(deps: InstanceProblemTrackerDeps): 
     }
     const members = new Map(snapshot.members.map((member) => [member.server_name, member]));
     const observe = (id: string): InstanceObservation | undefined => {
-      const instance = state.instances.get(id);
+      const instance = state.instances.get(id) ?? findMoveCopy(state, id);
       const member = instance && members.get(instance.location);
       return instance && member && { instance, member, members, snapshot };
     };
