@@ -37,6 +37,16 @@ it('reloads the list after an evacuation despite the load limit', async () => {
   expect(watching.register.instances.on('node-3').map(({ status }) => status)).not.toContain('Running');
 });
 
+it('reloads the list when a member goes offline despite the load limit', async () => {
+  const { control, until, watching, isOutdated } = await startWithDelayedList();
+  await control.kill('node-3');
+  await until(
+    () => expect(watching.latest().members.map(({ status }) => status)).toContain('Offline'),
+    40_000,
+  );
+  await until(() => expect(isOutdated()).toBe(false), 5000);
+});
+
 it.each([
   ['a member', ['node-3'], 5000],
   ['quorum', ['node-2', 'node-3'], 25_000],

@@ -152,7 +152,9 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
       hasListFailed = !isListed;
       if (changed.length === 0) return;
       if (before.length > 0) {
-        clusterPolls.refreshInstances();
+        // Until the list is read, the instances of all members are shown as outdated, so an outage cannot wait.
+        if (changed.some(({ status }) => status === 'Offline')) clusterPolls.refreshInstancesNow();
+        else clusterPolls.refreshInstances();
         // Refresh operations, because only they show whether the evacuation is still running and an event may
         // have been missed.
         if (changed.some(({ status }) => status === 'Evacuated')) clusterPolls.refreshOperations();
