@@ -63,9 +63,11 @@ export const describeRunPosition = ({ member, position, total }: MaintenanceSumm
 /** Returns why the evacuated member must not be rebooted, or null if no gate has failed. */
 export const holdReason = ({ hold }: Pick<MaintenanceSummary, 'hold'>): string | null => hold?.reason ?? null;
 
-/** Returns why the run needs attention, or null if it does not. */
-export const runWarning = (run: Pick<MaintenanceSummary, 'hold' | 'pause'>): string | null =>
-  holdReason(run) ?? run.pause?.message ?? null;
+/** Returns why the run needs attention, or null if it does not. The server's error is left to the run's page. */
+export function runWarning(run: Pick<MaintenanceSummary, 'hold' | 'pause' | 'step'>): string | null {
+  if (run.pause?.error === undefined) return holdReason(run) ?? run.pause?.message ?? null;
+  return run.step === 'evacuating' ? 'The evacuation did not complete.' : 'The restore did not complete.';
+}
 
 export function describeRunStep(run: MaintenanceSummary): string {
   if (holdReason(run) !== null) return 'do not reboot';

@@ -66,7 +66,9 @@ export function ProblemList({ snapshot, verdict, nowMs, isPast = false }: Proble
               </p>
               <p className="shrink-0 text-sm text-soft empty:hidden">
                 {/* The verdict band, or the incident's log, already shows when the status began. */}
-                {row.sinceMs !== levelSince(verdict).sinceMs && <SinceWhen of={row} nowMs={nowMs} />}
+                {!isSameSecond(row.sinceMs, levelSince(verdict).sinceMs) && (
+                  <SinceWhen of={row} nowMs={nowMs} />
+                )}
               </p>
             </div>
             {row.impact !== null && (
@@ -131,3 +133,6 @@ function Action({ text, serverError = null, commands = [], isOpen, isUrgent, chi
     </details>
   );
 }
+
+const isSameSecond = (aMs: number | null, bMs: number | null): boolean =>
+  Math.abs((aMs ?? 0) - (bMs ?? 0)) < 1000;
