@@ -12,7 +12,7 @@ import { withEnvironment } from './screenshots/environment.ts';
 /** Each set starts with a new, healthy cluster. */
 const SUBJECTS = new Map([
   ['board', () => withEnvironment(captureDashboard, startContainers)],
-  ['review', () => withEnvironment(captureReview)],
+  ['review', () => withEnvironment(captureReview, startContainers)],
   ['maintenance', captureMaintenance],
 ]);
 

@@ -50,7 +50,6 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   await row(leader)
     .filter({ hasText: /Unknown/ })
     .waitFor();
-  await page.getByText('Quorum is already lost.').waitFor();
   await captureVariants(page, 'quorum-lost', [WIDE_DARK, PHONE_DARK]);
 }
 

@@ -1,14 +1,12 @@
 import type { Page } from '@playwright/test';
 import type { IncidentEvent } from '../clusters/incident.ts';
-import { applyVariant, capture, type ScreenshotVariant, WIDE_DARK } from './capture.ts';
+import { applyVariant, capture, WIDE_DARK } from './capture.ts';
 import { CLUSTER } from './environment.ts';
 
 /** The quiet period shown before the incident. */
 const QUIET_MS = 60_000;
 /** Time for the queries and lazy chunks that follow hydration. */
 const QUERIES_MS = 3000;
-/** An A4 page at 96 dpi. */
-const A4: ScreenshotVariant = { colorScheme: 'light', width: 794, height: 1123 };
 
 export type Incident = { beganAtMs: number; endedAtMs: number; happenings: readonly IncidentEvent[] };
 
@@ -37,43 +35,16 @@ export async function captureIncident(page: Page, url: string, incident: Inciden
     await waitUntilLoaded(page);
   };
 
-  await visit(`${home}?${query({ at: isoOf(crashSeen.atMs + 5000) })}`, /./);
-  await capture(page, 'review-1-moment.png', false);
-  await visit(timeline, /Timeline/);
-  await capture(page, 'review-2-timeline.png', false);
+  await visit(`${url}/incidents`, /Incidents/);
+  const incidentPath = await page.locator('main a[href^="/incidents/"]').last().getAttribute('href');
+  await visit(`${url}${incidentPath}`, /./);
+  await capture(page, 'review-incident.png', false);
   await visit(`${timeline}&${query({ sel: marked })}`, /Timeline/);
   await page.getByRole('list', { name: 'Summary of events' }).waitFor();
-  await capture(page, 'review-3-marked.png', true);
-  await visit(`${home}?${query({ at: isoOf(crash.atMs - 1000) })}`, /./);
-  await capture(page, 'review-4-before.png', false);
-  await visit(`${home}/members/${crash.member ?? ''}?${query({ at: isoOf(crashSeen.atMs + 5000) })}`, /./);
-  await capture(page, 'review-5-member.png', false);
+  await capture(page, 'review-timeline.png', false);
   const ends = { from: isoOf(crash.atMs - 1000), to: isoOf(crashSeen.atMs + 5000) };
   await visit(`${home}/compare?${query(ends)}`, /./);
-  await capture(page, 'review-6-compare.png', false);
-
-  await visit(`${home}?${query({ at: isoOf((find('stopped').atMs + find('started').atMs) / 2) })}`, /./);
-  await capture(page, 'review-7-blind.png', false);
-
-  await visit(`${timeline}&${query({ sel: marked })}`, /Timeline/);
-  await page.getByRole('button', { name: 'Add note' }).click();
-  await page.getByRole('textbox', { name: 'Note text (Markdown)' }).fill(noteOf(crash.member ?? ''));
-  await page.getByRole('button', { name: /^Save/ }).click();
-  await page.getByRole('list', { name: 'Notes in chronological order' }).waitFor();
-  await page.getByRole('region', { name: 'Notes' }).scrollIntoViewIfNeeded();
-  await capture(page, 'review-8-note.png', false);
-  await visit(timeline, /Timeline/);
-  await page.getByRole('region', { name: 'Availability' }).scrollIntoViewIfNeeded();
-  await capture(page, 'review-9-availability.png', false);
-
-  await applyVariant(page, A4);
-  await page.emulateMedia({ media: 'print' });
-  // Simulate the printer's margins, and scroll to the first page.
-  await page.getByRole('article').evaluate((report: { style: { padding: string } }) => {
-    report.style.padding = '14mm 13mm';
-  });
-  await page.evaluate('scrollTo(0, 0)');
-  await capture(page, 'review-10-report.png', false);
+  await capture(page, 'review-compare.png', false);
 }
 
 /** The scripts load after the first frame, so the network is briefly idle before hydration. */
@@ -85,6 +56,3 @@ async function waitUntilLoaded(page: Page): Promise<void> {
 const isoOf = (atMs: number): string => new Date(Math.round(atMs)).toISOString();
 
 const query = (values: Record<string, string>): string => new URLSearchParams(values).toString();
-
-const noteOf = (member: string): string =>
-  `**${member}** lost power: a breaker in hall C, see the log of the building.\n\n- moved its feed to the second circuit\n- next: find out why nobody was paged`;
