@@ -36,7 +36,7 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
 });
 
 test('no list of the overview is cut on paper', async ({ board, page, sim }) => {
-  await page.setViewportSize({ width: 700, height: 250 });
+  await page.setViewportSize({ width: 700, height: 150 });
   await board.open();
   await sim.control.kill('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
