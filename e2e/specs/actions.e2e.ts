@@ -86,38 +86,38 @@ test.describe('an evacuation that takes a while', () => {
   const HALF_MS = 150;
   test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, clock } } });
 
-  test('says everywhere which instance moves where, and in the end what came of it', async ({
-    page,
-    newVisitor,
-    sim,
-  }) => {
-    for (const name of ['web-1', 'web-2', 'web-3', 'web-4', 'web-5'])
-      await sim.control.createInstance({ name, member: 'node-2' });
-    await page.goto('/clusters/prod/members/node-2');
-    const wall = await newVisitor();
-    await wall.page.goto('/wall/prod');
-    const evacuate = { kind: 'evacuate', member: 'node-2', mode: 'migrate' };
-    clock.hold();
-    const started = await page.request.post('/api/clusters/prod/actions', {
-      headers: { 'x-rollcall': '1' },
-      data: { id: randomUUID(), action: evacuate },
-    });
-    expect(started.status()).toBe(202);
-    clock.pass(HALF_MS);
-    const progress = /^An operator is evacuating node-2, \d of 5; web-\d moves to node-[13]/;
-    const here = page.getByRole('region', { name: 'Actions' });
-    const onWall = wall.page.getByRole('region', { name: 'Actions' });
-    await Promise.all([
-      expect(here.getByRole('listitem')).toHaveText(progress),
-      expect(onWall).toHaveText(progress),
-    ]);
-    clock.go();
-    await expect(here).toContainText('An operator evacuated node-2: 5 instances moved');
-    await page.goto('/clusters/prod/timeline?as=table');
-    await expect(page.getByRole('table', { name: 'Timeline' })).toContainText(
-      'An operator evacuated node-2: 5 instances moved',
-    );
-  });
+  test(
+    'says everywhere which instance moves where, and in the end what came of it',
+    { tag: '@slow' },
+    async ({ page, newVisitor, sim }) => {
+      for (const name of ['web-1', 'web-2', 'web-3', 'web-4', 'web-5'])
+        await sim.control.createInstance({ name, member: 'node-2' });
+      await page.goto('/clusters/prod/members/node-2');
+      const wall = await newVisitor();
+      await wall.page.goto('/wall/prod');
+      const evacuate = { kind: 'evacuate', member: 'node-2', mode: 'migrate' };
+      clock.hold();
+      const started = await page.request.post('/api/clusters/prod/actions', {
+        headers: { 'x-rollcall': '1' },
+        data: { id: randomUUID(), action: evacuate },
+      });
+      expect(started.status()).toBe(202);
+      clock.pass(HALF_MS);
+      const progress = /^An operator is evacuating node-2, \d of 5; web-\d moves to node-[13]/;
+      const here = page.getByRole('region', { name: 'Actions' });
+      const onWall = wall.page.getByRole('region', { name: 'Actions' });
+      await Promise.all([
+        expect(here.getByRole('listitem')).toHaveText(progress),
+        expect(onWall).toHaveText(progress),
+      ]);
+      clock.go();
+      await expect(here).toContainText('An operator evacuated node-2: 5 instances moved');
+      await page.goto('/clusters/prod/timeline?as=table');
+      await expect(page.getByRole('table', { name: 'Timeline' })).toContainText(
+        'An operator evacuated node-2: 5 instances moved',
+      );
+    },
+  );
 });
 
 test(
@@ -305,7 +305,7 @@ test.describe('two operators', () => {
 test.describe('an answer that is lost', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('begins nothing twice when it is asked for again', async ({ page }) => {
+  test('begins nothing twice when it is asked for again', { tag: '@slow' }, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto('/clusters/prod/members/node-2');
     const ids: string[] = [];

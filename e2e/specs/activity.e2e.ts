@@ -41,7 +41,7 @@ test(
   },
 );
 
-test('shows what is being done, and how it ended', async ({ board, sim }) => {
+test('shows what is being done, and how it ended', { tag: '@slow' }, async ({ board, sim }) => {
   await board.open();
   const { page } = board;
   const panel = page.getByRole('region', { name: 'Operations' });

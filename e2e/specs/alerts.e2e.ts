@@ -87,66 +87,76 @@ test('an operator tests a channel, acknowledges an incident and sees it resolved
 test.describe('with failing requests', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('a silence uses the selected time zone and needs a known member', async ({ page }) => {
-    await page.goto('/incidents?zone=Asia/Tokyo');
-    const silences = panelOf(page, 'Silences');
-    await silences.getByRole('button', { name: 'Add silence' }).click();
-    const dialog = page.getByRole('dialog');
-    const submit = dialog.getByRole('button', { name: 'Silence' });
-    await dialog.getByLabel('Member').fill('node-33');
-    await dialog.getByLabel('Reason').fill('new disk');
-    await dialog.getByLabel('Duration').selectOption('Until a set time');
-    const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
-    await dialog.getByLabel('End time (Tokyo)').fill(`${day}T18:00`);
-    await submit.click();
-    await expect(dialog.getByRole('alert')).toContainText('node-33');
-    await expectAccessible(page, 'a rejected silence');
+  test(
+    'a silence uses the selected time zone and needs a known member',
+    { tag: '@slow' },
+    async ({ page }) => {
+      await page.goto('/incidents?zone=Asia/Tokyo');
+      const silences = panelOf(page, 'Silences');
+      await silences.getByRole('button', { name: 'Add silence' }).click();
+      const dialog = page.getByRole('dialog');
+      const submit = dialog.getByRole('button', { name: 'Silence' });
+      await dialog.getByLabel('Member').fill('node-33');
+      await dialog.getByLabel('Reason').fill('new disk');
+      await dialog.getByLabel('Duration').selectOption('Until a set time');
+      const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+      await dialog.getByLabel('End time (Tokyo)').fill(`${day}T18:00`);
+      await submit.click();
+      await expect(dialog.getByRole('alert')).toContainText('node-33');
+      await expectAccessible(page, 'a rejected silence');
 
-    await dialog.getByLabel('Member').fill('node-3');
-    const request = page.waitForRequest('**/api/alerts/silences');
-    await submit.click();
-    expect((await request).postDataJSON()).toMatchObject({ toMs: Date.parse(`${day}T09:00Z`) });
-    await expect(silences.getByRole('listitem')).toContainText(/node-3 in prod: new disk.*18:00:00/);
+      await dialog.getByLabel('Member').fill('node-3');
+      const request = page.waitForRequest('**/api/alerts/silences');
+      await submit.click();
+      expect((await request).postDataJSON()).toMatchObject({ toMs: Date.parse(`${day}T09:00Z`) });
+      await expect(silences.getByRole('listitem')).toContainText(/node-3 in prod: new disk.*18:00:00/);
 
-    await page.goto('/clusters/prod/members/node-3');
-    const note = page.getByRole('list', { name: 'Silences' });
-    await expect(note).toContainText(/Silenced.*new disk/);
-    await note.getByRole('button', { name: 'End silence' }).click();
-    await expect(note).toBeHidden();
-    await page.getByRole('button', { name: 'Silence', exact: true }).click();
-    await submit.click();
-    await expect(note).toContainText('No new alerts about node-3 in prod');
-  });
+      await page.goto('/clusters/prod/members/node-3');
+      const note = page.getByRole('list', { name: 'Silences' });
+      await expect(note).toContainText(/Silenced.*new disk/);
+      await note.getByRole('button', { name: 'End silence' }).click();
+      await expect(note).toBeHidden();
+      await page.getByRole('button', { name: 'Silence', exact: true }).click();
+      await submit.click();
+      await expect(note).toContainText('No new alerts about node-3 in prod');
+    },
+  );
 
-  test('the history has pages, stores its filters in the URL and is marked when stale', async ({ page }) => {
-    let isDown = false;
-    await page.route('**/api/incidents?state=resolved*', (route) => {
-      if (isDown) return route.abort();
-      const query = new URL(route.request().url()).searchParams;
-      const id = query.get('cursor') ?? 'first';
-      const title = `${id} page, ${query.get('severity')}, ${query.get('from')}`;
-      const times = { startedAtMs: 0, endedAtMs: 1000, currentSeverity: null, acknowledgment: null };
-      const json = {
-        items: [{ id, cluster: 'prod', title, severity: 'critical', ...times }],
-        next: id === 'first' ? 'second' : null,
-      };
-      return route.fulfill({ json });
-    });
-    await page.goto('/incidents?zone=Asia/Tokyo');
-    const history = panelOf(page, 'History');
-    await history.getByRole('button', { name: 'Show older incidents' }).click();
-    await expect(history.getByRole('link')).toHaveText([/first page/, /second page/]);
+  test(
+    'the history has pages, stores its filters in the URL and is marked when stale',
+    { tag: '@slow' },
+    async ({ page }) => {
+      let isDown = false;
+      await page.route('**/api/incidents?state=resolved*', (route) => {
+        if (isDown) return route.abort();
+        const query = new URL(route.request().url()).searchParams;
+        const id = query.get('cursor') ?? 'first';
+        const title = `${id} page, ${query.get('severity')}, ${query.get('from')}`;
+        const times = { startedAtMs: 0, endedAtMs: 1000, currentSeverity: null, acknowledgment: null };
+        const json = {
+          items: [{ id, cluster: 'prod', title, severity: 'critical', ...times }],
+          next: id === 'first' ? 'second' : null,
+        };
+        return route.fulfill({ json });
+      });
+      await page.goto('/incidents?zone=Asia/Tokyo');
+      const history = panelOf(page, 'History');
+      await history.getByRole('button', { name: 'Show older incidents' }).click();
+      await expect(history.getByRole('link')).toHaveText([/first page/, /second page/]);
 
-    await page.getByLabel('Severity').selectOption('Critical');
-    await page.getByLabel('Time range').selectOption('Custom');
-    await page.getByLabel('From (Tokyo)').fill('2026-01-02T09:00');
-    await expect(page).toHaveURL(/severity=critical&from=2026-01-02T00/);
-    await page.reload();
-    await expect(history.getByRole('link')).toHaveText(['prod: first page, critical, 2026-01-02T00:00:00Z']);
+      await page.getByLabel('Severity').selectOption('Critical');
+      await page.getByLabel('Time range').selectOption('Custom');
+      await page.getByLabel('From (Tokyo)').fill('2026-01-02T09:00');
+      await expect(page).toHaveURL(/severity=critical&from=2026-01-02T00/);
+      await page.reload();
+      await expect(history.getByRole('link')).toHaveText([
+        'prod: first page, critical, 2026-01-02T00:00:00Z',
+      ]);
 
-    isDown = true;
-    await expect(history.getByRole('status')).toContainText('Stale data');
-  });
+      isDown = true;
+      await expect(history.getByRole('status')).toContainText('Stale data');
+    },
+  );
 });
 
 test.describe('with login', () => {

@@ -45,30 +45,38 @@ test('the switcher leads from one cluster to another', { tag: '@slow' }, async (
 test.describe('without its proxy', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('the page has no data, and no cluster to worry about', async ({ board, page, rollcall }) => {
-    await page.goto('/');
-    await expect(board.title).toHaveText('Both clusters are fine.');
-    await expect(page.getByRole('banner')).toContainText('live');
-    await rollcall.kill();
-    await expect(board.title).toContainText('No data');
-    await expect(page.getByRole('main').getByRole('article').first()).toContainText('Unknown');
-  });
-});
-
-test('a cluster that hangs does not disturb the other', async ({ board, page, clusters, sim }) => {
-  await board.open('/clusters/prod');
-  await expect(board.title).toHaveText(
-    'All 3 members are online and reachable. Instances are not monitored.',
+  test(
+    'the page has no data, and no cluster to worry about',
+    { tag: '@slow' },
+    async ({ board, page, rollcall }) => {
+      await page.goto('/');
+      await expect(board.title).toHaveText('Both clusters are fine.');
+      await expect(page.getByRole('banner')).toContainText('live');
+      await rollcall.kill();
+      await expect(board.title).toContainText('No data');
+      await expect(page.getByRole('main').getByRole('article').first()).toContainText('Unknown');
+    },
   );
-  await clusters.get('lab')?.control.freeze('node-1');
-
-  await page.getByRole('button', { name: 'Cluster: prod' }).click();
-  const menu = page.getByRole('navigation', { name: 'Clusters' });
-  await expect(menu.getByRole('link', { name: /^lab/ })).toContainText('Unknown');
-  await expect(board.header).toContainText(/live · [0-2] s ago/);
-  await expect(board.staleBanner).toBeHidden();
-
-  await sim.control.evacuate('node-2');
-  await expect(board.statusCell('node-2')).toContainText('Evacuated');
-  await expect(board.title).toContainText('node-2 is in maintenance');
 });
+
+test(
+  'a cluster that hangs does not disturb the other',
+  { tag: '@slow' },
+  async ({ board, page, clusters, sim }) => {
+    await board.open('/clusters/prod');
+    await expect(board.title).toHaveText(
+      'All 3 members are online and reachable. Instances are not monitored.',
+    );
+    await clusters.get('lab')?.control.freeze('node-1');
+
+    await page.getByRole('button', { name: 'Cluster: prod' }).click();
+    const menu = page.getByRole('navigation', { name: 'Clusters' });
+    await expect(menu.getByRole('link', { name: /^lab/ })).toContainText('Unknown');
+    await expect(board.header).toContainText(/live · [0-2] s ago/);
+    await expect(board.staleBanner).toBeHidden();
+
+    await sim.control.evacuate('node-2');
+    await expect(board.statusCell('node-2')).toContainText('Evacuated');
+    await expect(board.title).toContainText('node-2 is in maintenance');
+  },
+);

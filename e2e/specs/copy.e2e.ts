@@ -16,7 +16,7 @@ test.describe('names that a shell would act upon', () => {
   const NAMES = ["it's $(reboot) `id`", '-force', 'a:b "c" !!', 'new\nline'];
   test.use({ plans: { prod: { speed: 10, memberNames: NAMES } } });
 
-  test('reach the client as they are', async ({ board, page, context }) => {
+  test('reach the client as they are', { tag: '@slow' }, async ({ board, page, context }) => {
     await context.grantPermissions(['clipboard-write']);
     const expected = [
       ["it's $(reboot) `id`", ["it's $(reboot) `id`"]],

@@ -59,6 +59,7 @@ instanceTest(
 
 instanceTest(
   'a status filter keeps the text that was typed while the list reloads',
+  { tag: '@slow' },
   async ({ page, sim }) => {
     await page.goto('/clusters/prod/instances');
     const filter = page.getByRole('searchbox', { name: 'Filter instances' });

@@ -40,65 +40,74 @@ test.describe('with a certificate that is told of operations', () => {
     },
   });
 
-  test('the overview can be walked through in the order in which it is read', async ({
-    board,
-    page,
-    sim,
-  }) => {
-    await board.open();
-    await sim.control.setDescription('node-1', 'spare parts');
-    await sim.control.stop('node-3');
-    await expect(board.activity).toContainText('Offline');
-    // Hold the clock so that the operation stays visible during the test.
-    clock.hold();
-    const evacuated = sim.control.evacuate('node-2');
-    await expect(page.getByRole('region', { name: 'Operations' })).toContainText('1 running');
-    await page.reload();
-    await board.started();
-    await expect(board.names).toHaveCount(3);
-    const header = [
-      'Skip to content',
-      'Rollcall',
-      /Cluster: prod/,
-      'Go to time',
-      'Find',
-      'User menu',
-      ...[
-        'Overview',
-        'Instances',
-        'Timeline',
-        'Resilience',
-        'Maintenance',
-        'Wall',
-        'Incidents',
-        'Add cluster',
-        'Settings',
-        'Help',
-      ],
-    ];
-    const totals = [/Rollcall’s certificate: /];
-    const arrangements = [/Table/, /Failure domains/, /Groups/];
-    const tools = [/Filter members/, /Evacuated 1/, /Online 1/, /Unreachable 1/, ...arrangements, /Columns/];
-    const numbers = [/Load/, /Memory/, /Storage/, /Instances/, /Uptime/];
-    const heads = [/Name/, /Status/, /Reachable/, /Database/, ...numbers, /Version/];
-    const rows = ['node-3', 'node-2', 'node-1'];
-    const lists = ['Timeline', /"All"/, /"Changes"/, /"Events"/, /Activity, newest first/, /node-/];
-    const below = [...tools, ...heads, ...rows, ...totals];
-    const stops = await tabThrough(page);
-    expectStops(stops.slice(0, header.length), header);
-    // The number of links in the verdict and the activity list varies with member state and events.
-    const first = stops.findIndex((stop) => stop.includes('Filter members'));
-    const named = stops.slice(header.length, first);
-    expect(named).toEqual(expect.arrayContaining([expect.stringContaining('link "node-3"')]));
-    expect(named.filter((stop) => !/^link|Copy command|Start the daemon|more notice/.test(stop))).toEqual([]);
-    expectStops(stops.slice(first, first + below.length), below);
-    // The links to the instances come in between.
-    const activity = stops.findLastIndex((stop) => stop.includes('"Timeline"'));
-    expectStops(stops.slice(activity, activity + lists.length), lists);
-    expect(stops).toContainEqual(expect.stringContaining('group "Operations"'));
-    clock.go();
-    await evacuated;
-  });
+  test(
+    'the overview can be walked through in the order in which it is read',
+    { tag: '@slow' },
+    async ({ board, page, sim }) => {
+      await board.open();
+      await sim.control.setDescription('node-1', 'spare parts');
+      await sim.control.stop('node-3');
+      await expect(board.activity).toContainText('Offline');
+      // Hold the clock so that the operation stays visible during the test.
+      clock.hold();
+      const evacuated = sim.control.evacuate('node-2');
+      await expect(page.getByRole('region', { name: 'Operations' })).toContainText('1 running');
+      await page.reload();
+      await board.started();
+      await expect(board.names).toHaveCount(3);
+      const header = [
+        'Skip to content',
+        'Rollcall',
+        /Cluster: prod/,
+        'Go to time',
+        'Find',
+        'User menu',
+        ...[
+          'Overview',
+          'Instances',
+          'Timeline',
+          'Resilience',
+          'Maintenance',
+          'Wall',
+          'Incidents',
+          'Add cluster',
+          'Settings',
+          'Help',
+        ],
+      ];
+      const totals = [/Rollcall’s certificate: /];
+      const arrangements = [/Table/, /Failure domains/, /Groups/];
+      const tools = [
+        /Filter members/,
+        /Evacuated 1/,
+        /Online 1/,
+        /Unreachable 1/,
+        ...arrangements,
+        /Columns/,
+      ];
+      const numbers = [/Load/, /Memory/, /Storage/, /Instances/, /Uptime/];
+      const heads = [/Name/, /Status/, /Reachable/, /Database/, ...numbers, /Version/];
+      const rows = ['node-3', 'node-2', 'node-1'];
+      const lists = ['Timeline', /"All"/, /"Changes"/, /"Events"/, /Activity, newest first/, /node-/];
+      const below = [...tools, ...heads, ...rows, ...totals];
+      const stops = await tabThrough(page);
+      expectStops(stops.slice(0, header.length), header);
+      // The number of links in the verdict and the activity list varies with member state and events.
+      const first = stops.findIndex((stop) => stop.includes('Filter members'));
+      const named = stops.slice(header.length, first);
+      expect(named).toEqual(expect.arrayContaining([expect.stringContaining('link "node-3"')]));
+      expect(named.filter((stop) => !/^link|Copy command|Start the daemon|more notice/.test(stop))).toEqual(
+        [],
+      );
+      expectStops(stops.slice(first, first + below.length), below);
+      // The links to the instances come in between.
+      const activity = stops.findLastIndex((stop) => stop.includes('"Timeline"'));
+      expectStops(stops.slice(activity, activity + lists.length), lists);
+      expect(stops).toContainEqual(expect.stringContaining('group "Operations"'));
+      clock.go();
+      await evacuated;
+    },
+  );
 });
 
 test('the page of a member can be walked through', { tag: '@slow' }, async ({ board, page }) => {

@@ -17,14 +17,18 @@ test('the help page leads to the manual, whose links open other pages at their h
   await expectAccessible(page, 'a page of the manual');
 });
 
-test('tables and code in the manual do not widen the page on a phone', async ({ board, page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/docs/enrollment');
-  await expect(board.title).toHaveText('Adding a cluster');
-  expect(await page.locator('html').evaluate((html) => html.scrollWidth)).toBe(390);
-});
+test(
+  'tables and code in the manual do not widen the page on a phone',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/docs/enrollment');
+    await expect(board.title).toHaveText('Adding a cluster');
+    expect(await page.locator('html').evaluate((html) => html.scrollWidth)).toBe(390);
+  },
+);
 
-test('an unknown page of the manual shows the contents', async ({ board, page }) => {
+test('an unknown page of the manual shows the contents', { tag: '@slow' }, async ({ board, page }) => {
   await page.goto('/docs/nonsense');
   await expect(board.title).toHaveText('Page not found');
   await page.getByRole('main').getByRole('link', { name: 'Installation' }).click();

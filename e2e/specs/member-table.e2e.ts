@@ -20,10 +20,13 @@ test.describe('on LXD 5.0', () => {
 test.describe('with 40 members', () => {
   test.use({ plans: { prod: { members: 40, speed: 4 } } });
 
-  test('ends at a whole row, and links each status strip to the timeline', async ({ board, page }) => {
-    await board.open();
-    const cutRows = (): Promise<number> =>
-      page.evaluate<number>(`{
+  test(
+    'ends at a whole row, and links each status strip to the timeline',
+    { tag: '@slow' },
+    async ({ board, page }) => {
+      await board.open();
+      const cutRows = (): Promise<number> =>
+        page.evaluate<number>(`{
         const list = document.querySelector('table[aria-label="Members"]').parentElement;
         const cover = list.hasAttribute('data-more') ? parseFloat(getComputedStyle(list, '::after').height) : 0;
         const edge = list.getBoundingClientRect().top + list.clientHeight - cover;
@@ -31,12 +34,13 @@ test.describe('with 40 members', () => {
           .map((row) => row.getBoundingClientRect())
           .filter(({ top, bottom }) => top < edge - 1 && bottom > edge + 1).length;
       }`);
-    for (const height of [900, 883]) {
-      await page.setViewportSize({ width: 1440, height });
-      await expect.poll(cutRows).toBe(0);
-    }
-    const strip = board.row('node-2').getByRole('img', { name: /no data for/ });
-    await strip.locator('..').click();
-    await expect(page).toHaveURL(/\/timeline\?.*member=node-2/);
-  });
+      for (const height of [900, 883]) {
+        await page.setViewportSize({ width: 1440, height });
+        await expect.poll(cutRows).toBe(0);
+      }
+      const strip = board.row('node-2').getByRole('img', { name: /no data for/ });
+      await strip.locator('..').click();
+      await expect(page).toHaveURL(/\/timeline\?.*member=node-2/);
+    },
+  );
 });

@@ -14,6 +14,7 @@ const fullTest = test.extend({
 
 fullTest(
   'hardware and storage are what the machine says, what is refused is told, and raw is everything that is held',
+  { tag: '@slow' },
   async ({ board, page, rollcall }) => {
     const parts = page.getByRole('navigation', { name: 'About this member' });
     await page.goto(tab('hardware'));
@@ -96,36 +97,40 @@ fullTest(
 test.describe('with a certificate that may see everything', () => {
   test.use({ certificate: 'admin' });
 
-  test('instances are found and ordered, and the address keeps how', async ({ page, sim }) => {
-    for (const name of ['zebra-2', 'zebra-10', 'ape-1']) {
-      await sim.control.createInstance({ name, member: 'node-1', project: 'zoo' });
-    }
-    await sim.control.startInstance({ name: 'zebra-2', project: 'zoo' });
-    await page.goto(`${tab('instances')}?q=zoo`);
-    const table = page.getByRole('table', { name: 'Instances' });
-    const names = table.getByRole('rowheader');
-    await expect(names).toHaveText(['ape-1', 'zebra-2', 'zebra-10']);
-    await expect(table.getByRole('row').filter({ hasText: 'zebra-2' })).toContainText('up, started');
-    await expect(table.getByRole('row').filter({ hasText: 'ape-1' })).toContainText('never');
-    await table.getByRole('button', { name: 'Name' }).click();
-    await expect(page).toHaveURL(/sort=name$/);
-    await table.getByRole('button', { name: 'Name' }).click();
-    await expect(names).toHaveText(['zebra-10', 'zebra-2', 'ape-1']);
-    await page
-      .getByRole('group', { name: 'Filter by status' })
-      .getByRole('button', { name: /^Stopped/ })
-      .click();
-    await expect(names).toHaveText(['zebra-10', 'ape-1']);
-    await expect(page).toHaveURL(/\?q=zoo&sort=-name&status=Stopped$/);
-    await expectAccessible(page, 'instances in order');
+  test(
+    'instances are found and ordered, and the address keeps how',
+    { tag: '@slow' },
+    async ({ page, sim }) => {
+      for (const name of ['zebra-2', 'zebra-10', 'ape-1']) {
+        await sim.control.createInstance({ name, member: 'node-1', project: 'zoo' });
+      }
+      await sim.control.startInstance({ name: 'zebra-2', project: 'zoo' });
+      await page.goto(`${tab('instances')}?q=zoo`);
+      const table = page.getByRole('table', { name: 'Instances' });
+      const names = table.getByRole('rowheader');
+      await expect(names).toHaveText(['ape-1', 'zebra-2', 'zebra-10']);
+      await expect(table.getByRole('row').filter({ hasText: 'zebra-2' })).toContainText('up, started');
+      await expect(table.getByRole('row').filter({ hasText: 'ape-1' })).toContainText('never');
+      await table.getByRole('button', { name: 'Name' }).click();
+      await expect(page).toHaveURL(/sort=name$/);
+      await table.getByRole('button', { name: 'Name' }).click();
+      await expect(names).toHaveText(['zebra-10', 'zebra-2', 'ape-1']);
+      await page
+        .getByRole('group', { name: 'Filter by status' })
+        .getByRole('button', { name: /^Stopped/ })
+        .click();
+      await expect(names).toHaveText(['zebra-10', 'ape-1']);
+      await expect(page).toHaveURL(/\?q=zoo&sort=-name&status=Stopped$/);
+      await expectAccessible(page, 'instances in order');
 
-    await page.reload();
-    await expect(names).toHaveText(['zebra-10', 'ape-1']);
-    await page.getByRole('searchbox', { name: 'Filter instances' }).fill('nowhere');
-    await page.getByRole('button', { name: /^Show all/ }).click();
-    await expect(page).toHaveURL(/\?sort=-name$/);
-    await expect(names.first()).toHaveText('zebra-10');
-  });
+      await page.reload();
+      await expect(names).toHaveText(['zebra-10', 'ape-1']);
+      await page.getByRole('searchbox', { name: 'Filter instances' }).fill('nowhere');
+      await page.getByRole('button', { name: /^Show all/ }).click();
+      await expect(page).toHaveURL(/\?sort=-name$/);
+      await expect(names.first()).toHaveText('zebra-10');
+    },
+  );
 
   test.describe('and warnings from before the proxy was started', () => {
     // Raise the warnings before the proxy starts, because they are polled infrequently.

@@ -32,6 +32,7 @@ test.describe('a member that is well', () => {
 
   describedTest(
     'has all that the API says of it, and gives its name and address to be pasted elsewhere',
+    { tag: '@slow' },
     async ({ board, context, rollcall }) => {
       await context.grantPermissions(['clipboard-write']);
       const { page } = board;

@@ -36,55 +36,59 @@ const HELP_LINKS = {
 
 const menuOf = (page: Page): Locator => page.getByRole('navigation', { name: 'Menu' });
 
-test('the menu and the help page lead to every page at every width', async ({ board, page }) => {
-  const menu = menuOf(page);
-  await board.open();
+test(
+  'the menu and the help page lead to every page at every width',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    const menu = menuOf(page);
+    await board.open();
 
-  await test.step('the keyboard gets past the menu with one key', async () => {
-    await page.keyboard.press('Tab');
-    const skip = page.getByRole('button', { name: 'Skip to content' });
-    await expect(skip).toBeFocused();
-    await expect(skip).toBeInViewport();
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('main')).toBeFocused();
-  });
+    await test.step('the keyboard gets past the menu with one key', async () => {
+      await page.keyboard.press('Tab');
+      const skip = page.getByRole('button', { name: 'Skip to content' });
+      await expect(skip).toBeFocused();
+      await expect(skip).toBeInViewport();
+      await page.keyboard.press('Enter');
+      await expect(page.getByRole('main')).toBeFocused();
+    });
 
-  for (const size of [{ width: 1440, height: 900 }, PHONE]) {
-    await page.setViewportSize(size);
-    await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 10);
-    const reveal = async (label: string): Promise<Locator> => {
-      if (size === PHONE && UNDER_MORE.has(label)) await menu.getByRole('button', { name: 'More' }).click();
-      return menu.getByRole('link', { name: label });
-    };
-    for (const [word, title] of NAV_ITEMS) {
-      await (await reveal(word)).click();
-      await expect(board.title).toHaveText(title);
-      await expect(await reveal(word)).toHaveAttribute('aria-current', 'page');
-      await page.keyboard.press('Escape');
-      await expect(menu).toBeInViewport();
+    for (const size of [{ width: 1440, height: 900 }, PHONE]) {
+      await page.setViewportSize(size);
+      await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 10);
+      const reveal = async (label: string): Promise<Locator> => {
+        if (size === PHONE && UNDER_MORE.has(label)) await menu.getByRole('button', { name: 'More' }).click();
+        return menu.getByRole('link', { name: label });
+      };
+      for (const [word, title] of NAV_ITEMS) {
+        await (await reveal(word)).click();
+        await expect(board.title).toHaveText(title);
+        await expect(await reveal(word)).toHaveAttribute('aria-current', 'page');
+        await page.keyboard.press('Escape');
+        await expect(menu).toBeInViewport();
+      }
+      if (size === PHONE) await expectAtTheBottom(page);
+      await menu.getByRole('link', { name: 'Overview' }).click();
+      await expect(board.rows).toHaveCount(3);
+      await (await reveal('Wall')).click();
+      await expect(page).toHaveURL(/\/wall\/prod$/);
+      await page.goBack();
     }
-    if (size === PHONE) await expectAtTheBottom(page);
-    await menu.getByRole('link', { name: 'Overview' }).click();
-    await expect(board.rows).toHaveCount(3);
-    await (await reveal('Wall')).click();
-    await expect(page).toHaveURL(/\/wall\/prod$/);
-    await page.goBack();
-  }
-  await page.setViewportSize({ width: 1920, height: 1080 });
-  for (const place of await menu.getByRole('link').all()) await place.click({ trial: true });
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    for (const place of await menu.getByRole('link').all()) await place.click({ trial: true });
 
-  await test.step('the help lists every page, and leads to it', async () => {
-    await menu.getByRole('link', { name: 'Help' }).click();
-    const links = page.getByRole('region', { name: 'Pages' }).getByRole('link');
-    await expect(links).toHaveText(Object.keys(HELP_LINKS));
-    for (const [word, title] of Object.entries(HELP_LINKS)) {
-      await expect(board.title).toHaveText('Help');
-      await links.filter({ hasText: word }).first().click();
-      await expect(board.title, word).toHaveText(title);
-      if (title !== 'Help') await page.goBack();
-    }
-  });
-});
+    await test.step('the help lists every page, and leads to it', async () => {
+      await menu.getByRole('link', { name: 'Help' }).click();
+      const links = page.getByRole('region', { name: 'Pages' }).getByRole('link');
+      await expect(links).toHaveText(Object.keys(HELP_LINKS));
+      for (const [word, title] of Object.entries(HELP_LINKS)) {
+        await expect(board.title).toHaveText('Help');
+        await links.filter({ hasText: word }).first().click();
+        await expect(board.title, word).toHaveText(title);
+        if (title !== 'Help') await page.goBack();
+      }
+    });
+  },
+);
 
 /** On a phone, the menu is at the bottom of the screen and must not cover the end of the help page. */
 async function expectAtTheBottom(page: Page): Promise<void> {

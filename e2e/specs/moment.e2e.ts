@@ -28,98 +28,96 @@ async function loseMember(board: Board, die: () => Promise<void>): Promise<void>
   await expect(board.statusCell('node-3')).toContainText('Offline');
 }
 
-test('a page is as it was, for everybody who has its link, while the present goes on', async ({
-  board,
-  page,
-  newVisitor,
-  rollcall,
-  sim,
-}) => {
-  await page.context().grantPermissions(['clipboard-write']);
-  await board.open('/clusters/prod');
-  const wellMs = await waitUntilHealthy(rollcall);
-  await expect(board.title).toHaveText(HEALTHY);
-  await board.header.getByRole('button', { name: 'Go to time' }).click();
-  const copyLink = page.getByRole('button', { name: 'Copy permalink' });
-  await expect(copyLink).toBeVisible();
-  await sim.control.setDescription('node-2', 'first');
-  await expect(behindDialog(board)).toContainText(FIRST);
-  await copyLink.click();
-  await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
-  await page.keyboard.press('Escape');
-  const linkToThen = await pasted(page);
-  expect(linkToThen).toMatch(/\/clusters\/prod\?at=/);
-  await loseMember(board, () => sim.control.freeze('node-3'));
-
-  await test.step('the link shows others all that was there to see, and nothing that came after', async () => {
-    const other = await newVisitor();
-    await other.page.goto(linkToThen);
-    await expect(timeBanner(other)).toContainText(/Viewing \d+ \w+ \d{4}/);
-    await expect(other.title).toHaveText(HEALTHY);
-    await expect(other.activity).toContainText(FIRST);
-    await expect(other.statusCell('node-3')).toContainText('Online');
-  });
-
-  await page.goto(`/clusters/prod?at=${rfc(wellMs)}`);
-  await expect(board.title).toHaveText(HEALTHY);
-  await expect(board.statusCell('node-3')).toContainText('Online');
-  await expect(board.probeCell('node-3')).toContainText(/ ms|responding/);
-  await expect(timeBanner(board)).toContainText(/Viewing \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
-  await expect(timeBanner(board)).toContainText(/ago · data was \d s old/);
-  await expect(page).toHaveTitle(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC · ● OK · prod · Rollcall$/);
-  await expect(board.header).toContainText(/history · .+ ago/);
-  await expect(board.header).not.toContainText('live');
-  await expect(board.header).toContainText(/now\s*(Degraded|Critical)/);
-  await expectAccessible(page, 'the overview of a moment');
-
-  await test.step('the next change is one step away, and the one before it, too', async () => {
-    const step = (name: RegExp) => steps(board).getByRole('link', { name });
-    await step(/^Next change: node-2 description none → first, /).click();
-    await expect(board.activity.getByRole('listitem').first()).toContainText(FIRST);
+test(
+  'a page is as it was, for everybody who has its link, while the present goes on',
+  { tag: '@slow' },
+  async ({ board, page, newVisitor, rollcall, sim }) => {
+    await page.context().grantPermissions(['clipboard-write']);
+    await board.open('/clusters/prod');
+    const wellMs = await waitUntilHealthy(rollcall);
     await expect(board.title).toHaveText(HEALTHY);
-    await step(/^Next change: node-3 /).click();
-    await expect(board.title).not.toHaveText(HEALTHY);
-    await step(/^Previous change: node-2 /).click();
+    await board.header.getByRole('button', { name: 'Go to time' }).click();
+    const copyLink = page.getByRole('button', { name: 'Copy permalink' });
+    await expect(copyLink).toBeVisible();
+    await sim.control.setDescription('node-2', 'first');
+    await expect(behindDialog(board)).toContainText(FIRST);
+    await copyLink.click();
+    await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    const linkToThen = await pasted(page);
+    expect(linkToThen).toMatch(/\/clusters\/prod\?at=/);
+    await loseMember(board, () => sim.control.freeze('node-3'));
+
+    await test.step('the link shows others all that was there to see, and nothing that came after', async () => {
+      const other = await newVisitor();
+      await other.page.goto(linkToThen);
+      await expect(timeBanner(other)).toContainText(/Viewing \d+ \w+ \d{4}/);
+      await expect(other.title).toHaveText(HEALTHY);
+      await expect(other.activity).toContainText(FIRST);
+      await expect(other.statusCell('node-3')).toContainText('Online');
+    });
+
+    await page.goto(`/clusters/prod?at=${rfc(wellMs)}`);
     await expect(board.title).toHaveText(HEALTHY);
-  });
+    await expect(board.statusCell('node-3')).toContainText('Online');
+    await expect(board.probeCell('node-3')).toContainText(/ ms|responding/);
+    await expect(timeBanner(board)).toContainText(/Viewing \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
+    await expect(timeBanner(board)).toContainText(/ago · data was \d s old/);
+    await expect(page).toHaveTitle(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC · ● OK · prod · Rollcall$/);
+    await expect(board.header).toContainText(/history · .+ ago/);
+    await expect(board.header).not.toContainText('live');
+    await expect(board.header).toContainText(/now\s*(Degraded|Critical)/);
+    await expectAccessible(page, 'the overview of a moment');
 
-  await test.step('durations are those of then, and stay', async () => {
-    const { snapshot } = await rollcall.cluster('prod');
-    const lost = snapshot.members.find(({ server_name }) => server_name === 'node-3');
-    // The duration starts at `statusSince`, which is slightly earlier than the change event.
-    await page.goto(`/clusters/prod?at=${rfc((lost?.statusSince.atMs ?? 0) + 900)}`);
-    await expect(board.statusCell('node-3')).toHaveText(/Offline\s*0 s/);
-    await expect(board.header).toContainText(/history · ([5-9]|\d\d) s ago|history · \d+ min ago/);
-    await expect(board.statusCell('node-3')).toHaveText(/Offline\s*0 s/);
-  });
+    await test.step('the next change is one step away, and the one before it, too', async () => {
+      const step = (name: RegExp) => steps(board).getByRole('link', { name });
+      await step(/^Next change: node-2 description none → first, /).click();
+      await expect(board.activity.getByRole('listitem').first()).toContainText(FIRST);
+      await expect(board.title).toHaveText(HEALTHY);
+      await step(/^Next change: node-3 /).click();
+      await expect(board.title).not.toHaveText(HEALTHY);
+      await step(/^Previous change: node-2 /).click();
+      await expect(board.title).toHaveText(HEALTHY);
+    });
 
-  await test.step('the present is where it was', async () => {
-    await timeBanner(board).getByRole('link', { name: 'Return to live' }).click();
-    await expect(page).toHaveURL('/clusters/prod');
-    await expect(timeBanner(board)).toBeHidden();
-    await expect(board.statusCell('node-3')).toContainText('Offline');
-    await expect(board.header).toContainText(/live · \d s ago/);
-  });
+    await test.step('durations are those of then, and stay', async () => {
+      const { snapshot } = await rollcall.cluster('prod');
+      const lost = snapshot.members.find(({ server_name }) => server_name === 'node-3');
+      // The duration starts at `statusSince`, which is slightly earlier than the change event.
+      await page.goto(`/clusters/prod?at=${rfc((lost?.statusSince.atMs ?? 0) + 900)}`);
+      await expect(board.statusCell('node-3')).toHaveText(/Offline\s*0 s/);
+      await expect(board.header).toContainText(/history · ([5-9]|\d\d) s ago|history · \d+ min ago/);
+      await expect(board.statusCell('node-3')).toHaveText(/Offline\s*0 s/);
+    });
 
-  await test.step('a report links to both its ends, as they were', async () => {
-    await expect(board.probeCell('node-3')).toContainText('no response');
-    const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
-    const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
-    const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
-    expect(report).toMatch(/\n\n\*\*node-3 was (?:offline|unreachable) for /);
-    const links = [...report.matchAll(/\]\(<([^>]+\?at=([^>]+))>\)/g)];
-    expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([wellMs, lostMs]);
-    const [, headline = ''] = /\| degraded \| (.+?\.) /.exec(report) ?? [];
-    for (const [[, url = ''] = [], status, title] of [
-      [links[0], 'Online', HEALTHY],
-      [links[1], 'Offline', headline],
-    ] as const) {
-      await page.goto(url);
-      await expect(board.statusCell('node-3')).toContainText(status);
-      await expect(board.title).toHaveText(title);
-    }
-  });
-});
+    await test.step('the present is where it was', async () => {
+      await timeBanner(board).getByRole('link', { name: 'Return to live' }).click();
+      await expect(page).toHaveURL('/clusters/prod');
+      await expect(timeBanner(board)).toBeHidden();
+      await expect(board.statusCell('node-3')).toContainText('Offline');
+      await expect(board.header).toContainText(/live · \d s ago/);
+    });
+
+    await test.step('a report links to both its ends, as they were', async () => {
+      await expect(board.probeCell('node-3')).toContainText('no response');
+      const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
+      const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
+      const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
+      expect(report).toMatch(/\n\n\*\*node-3 was (?:offline|unreachable) for /);
+      const links = [...report.matchAll(/\]\(<([^>]+\?at=([^>]+))>\)/g)];
+      expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([wellMs, lostMs]);
+      const [, headline = ''] = /\| degraded \| (.+?\.) /.exec(report) ?? [];
+      for (const [[, url = ''] = [], status, title] of [
+        [links[0], 'Online', HEALTHY],
+        [links[1], 'Offline', headline],
+      ] as const) {
+        await page.goto(url);
+        await expect(board.statusCell('node-3')).toContainText(status);
+        await expect(board.title).toHaveText(title);
+      }
+    });
+  },
+);
 
 test.describe('a certificate that may see instances', () => {
   test.use({ certificate: 'restrictedWithProjects' });

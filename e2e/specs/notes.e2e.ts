@@ -33,55 +33,56 @@ const act = (item: Locator, name: string): Promise<void> => item.getByRole('butt
 test.describe('two at a time', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('a note is written by the keys alone, seen and edited by others, and nobody overwrites it', async ({
-    page,
-    newVisitor,
-  }) => {
-    const written = '**Power** failed in `rack B2`';
-    await page.clock.install();
-    const notes = await open(page);
-    const other = await newVisitor();
-    await other.page.clock.install();
-    const others = await open(other.page);
-    await expect(notes.panel).toContainText('No notes in this time range');
-    await notes.write.focus();
-    await page.keyboard.press('Enter');
-    await expect(notes.text).toBeFocused();
-    await page.keyboard.type(written);
-    await page.keyboard.press('Control+Enter');
-    await expect(notes.items).toHaveCount(1);
-    await expect(notes.items.locator('strong')).toHaveText('Power');
-    await expect(notes.items.locator('code')).toHaveText('rack B2');
-    await other.page.clock.fastForward(POLL_INTERVAL_MS);
-    await expect(others.items.locator('strong')).toHaveText('Power');
+  test(
+    'a note is written by the keys alone, seen and edited by others, and nobody overwrites it',
+    { tag: '@slow' },
+    async ({ page, newVisitor }) => {
+      const written = '**Power** failed in `rack B2`';
+      await page.clock.install();
+      const notes = await open(page);
+      const other = await newVisitor();
+      await other.page.clock.install();
+      const others = await open(other.page);
+      await expect(notes.panel).toContainText('No notes in this time range');
+      await notes.write.focus();
+      await page.keyboard.press('Enter');
+      await expect(notes.text).toBeFocused();
+      await page.keyboard.type(written);
+      await page.keyboard.press('Control+Enter');
+      await expect(notes.items).toHaveCount(1);
+      await expect(notes.items.locator('strong')).toHaveText('Power');
+      await expect(notes.items.locator('code')).toHaveText('rack B2');
+      await other.page.clock.fastForward(POLL_INTERVAL_MS);
+      await expect(others.items.locator('strong')).toHaveText('Power');
 
-    await act(others.items, 'Edit');
-    await act(notes.items, 'Edit');
-    await expect(notes.text).toHaveValue(written);
-    // Changing the query refetches the notes, as happens every full hour. The draft must survive.
-    const refetched = page.waitForResponse(/\/notes\?.*deleted/);
-    await act(notes.panel, 'Show deleted');
-    await refetched;
-    await expect(notes.text).toHaveValue(written);
+      await act(others.items, 'Edit');
+      await act(notes.items, 'Edit');
+      await expect(notes.text).toHaveValue(written);
+      // Changing the query refetches the notes, as happens every full hour. The draft must survive.
+      const refetched = page.waitForResponse(/\/notes\?.*deleted/);
+      await act(notes.panel, 'Show deleted');
+      await refetched;
+      await expect(notes.text).toHaveValue(written);
 
-    await others.text.fill('what they say');
-    await others.save.click();
-    await expect(others.items).toContainText('what they say');
-    await notes.text.fill('what I say');
-    await page.clock.fastForward(POLL_INTERVAL_MS);
-    await expect(notes.panel.getByRole('alert').filter({ hasText: 'changed this note' })).toContainText(
-      'what they say',
-    );
-    await expectAccessible(page, 'a conflict');
-    await act(notes.items, 'Keep mine');
-    await notes.save.click();
-    await expect(notes.items).toContainText('what I say');
-    await act(notes.items, 'Earlier versions (2)');
-    const earlier = notes.panel.getByRole('list', { name: 'Earlier versions' });
-    await expect(earlier).toContainText('what they say');
-    await expect(earlier).toContainText('Power');
-    await expectAccessible(page, 'what a note said before');
-  });
+      await others.text.fill('what they say');
+      await others.save.click();
+      await expect(others.items).toContainText('what they say');
+      await notes.text.fill('what I say');
+      await page.clock.fastForward(POLL_INTERVAL_MS);
+      await expect(notes.panel.getByRole('alert').filter({ hasText: 'changed this note' })).toContainText(
+        'what they say',
+      );
+      await expectAccessible(page, 'a conflict');
+      await act(notes.items, 'Keep mine');
+      await notes.save.click();
+      await expect(notes.items).toContainText('what I say');
+      await act(notes.items, 'Earlier versions (2)');
+      const earlier = notes.panel.getByRole('list', { name: 'Earlier versions' });
+      await expect(earlier).toContainText('what they say');
+      await expect(earlier).toContainText('Power');
+      await expectAccessible(page, 'what a note said before');
+    },
+  );
 });
 
 test('a note is deleted, begun and pinned', { tag: '@slow' }, async ({ page, rollcall }) => {

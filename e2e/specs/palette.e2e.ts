@@ -44,7 +44,7 @@ test.describe('two clusters', () => {
   );
 });
 
-test('it leads to the parts of a member', async ({ board, page }) => {
+test('it leads to the parts of a member', { tag: '@slow' }, async ({ board, page }) => {
   await page.goto('/clusters/prod/members/node-2');
   await expect(board.title).toHaveText('node-2');
   await openPalette(page);

@@ -12,25 +12,26 @@ async function openAndScroll(page: Page, path: string): Promise<void> {
   await page.evaluate(`scrollTo(0, ${POSITION})`);
 }
 
-test('a page load starts at the top, and a reload or the Back button restores the position', async ({
-  board,
-  page,
-}) => {
-  await openAndScroll(page, '/docs/access');
-  await page.goto('/docs/configuration');
-  await expect(board.title).toHaveText('Configuration');
-  expect(await scrollPosition(page)).toBe(0);
+test(
+  'a page load starts at the top, and a reload or the Back button restores the position',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    await openAndScroll(page, '/docs/access');
+    await page.goto('/docs/configuration');
+    await expect(board.title).toHaveText('Configuration');
+    expect(await scrollPosition(page)).toBe(0);
 
-  await page.goBack();
-  await expect(board.title).toHaveText('Access control');
-  await expect.poll(() => scrollPosition(page)).toBe(POSITION);
-  await page.reload();
-  await expect(board.title).toHaveText('Access control');
-  await expect.poll(() => scrollPosition(page)).toBe(POSITION);
+    await page.goBack();
+    await expect(board.title).toHaveText('Access control');
+    await expect.poll(() => scrollPosition(page)).toBe(POSITION);
+    await page.reload();
+    await expect(board.title).toHaveText('Access control');
+    await expect.poll(() => scrollPosition(page)).toBe(POSITION);
 
-  await page.goto('/docs/configuration');
-  await openAndScroll(page, '/docs/access');
-});
+    await page.goto('/docs/configuration');
+    await openAndScroll(page, '/docs/access');
+  },
+);
 
 test('a URL with a fragment opens at its heading, whatever the previous position', async ({ page }) => {
   await openAndScroll(page, '/docs/configuration');

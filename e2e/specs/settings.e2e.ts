@@ -19,47 +19,47 @@ const settingsOf = (page: Page) => ({
   certificate: (name: string) => page.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) }),
 });
 
-test('tells how it is set up, and is found by the palette and from the certificates', async ({
-  page,
-  board,
-  sim,
-}) => {
-  const { title, concerns, clusters, main, tab, certificate } = settingsOf(page);
-  await board.open();
-  await awaitKeyboard(page);
-  await page.keyboard.press('Control+k');
-  await page.getByRole('dialog', { name: 'Find' }).getByRole('combobox').fill('settings clusters access');
-  await page.keyboard.press('Enter');
-  await expect(title).toBeVisible();
-  await expect(page).toHaveTitle('Clusters · Settings · Rollcall');
-  await expect(clusters).toContainText('restricted. It has read-only access to the cluster');
-  await expect(clusters).toContainText('in the configuration file');
-  await expect(clusters).toContainText(sim.endpoints[0] ?? 'an endpoint');
-  await expect(clusters).toContainText(sim.serverFingerprint.slice(0, 12));
-  await expect(clusters.locator('time')).toHaveCount(2);
-  await expect(clusters.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
-  await certificate('Actions').getByRole('button', { name: 'Enable actions' }).click();
-  await expect(page.getByRole('dialog')).toContainText(
-    'rollcall enroll --actions TOKEN --name prod --config ',
-  );
-  await page.keyboard.press('Escape');
-  await tab('Access').click();
-  await expect(main).toContainText('Anyone on this machine has operator access.');
-  await expect(main).toContainText(`${new URL(page.url()).host}Reachable only from this machine`);
-  await tab('Storage').click();
-  await expect(page.getByRole('row', { name: 'prod' })).toContainText('Recording');
-  await expect(main).toContainText('rollcall.db');
-  expect((await page.goto('/settings/about'))?.status()).toBe(200);
-  await expect(tab('About')).toHaveAttribute('aria-current', 'page');
-  await expect(main).toContainText(/rollcall check --config .*rollcall\.yaml/);
-  await expect(concerns).toContainText('No problems found in Rollcall’s configuration.');
+test(
+  'tells how it is set up, and is found by the palette and from the certificates',
+  { tag: '@slow' },
+  async ({ page, board, sim }) => {
+    const { title, concerns, clusters, main, tab, certificate } = settingsOf(page);
+    await board.open();
+    await awaitKeyboard(page);
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog', { name: 'Find' }).getByRole('combobox').fill('settings clusters access');
+    await page.keyboard.press('Enter');
+    await expect(title).toBeVisible();
+    await expect(page).toHaveTitle('Clusters · Settings · Rollcall');
+    await expect(clusters).toContainText('restricted. It has read-only access to the cluster');
+    await expect(clusters).toContainText('in the configuration file');
+    await expect(clusters).toContainText(sim.endpoints[0] ?? 'an endpoint');
+    await expect(clusters).toContainText(sim.serverFingerprint.slice(0, 12));
+    await expect(clusters.locator('time')).toHaveCount(2);
+    await expect(clusters.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
+    await certificate('Actions').getByRole('button', { name: 'Enable actions' }).click();
+    await expect(page.getByRole('dialog')).toContainText(
+      'rollcall enroll --actions TOKEN --name prod --config ',
+    );
+    await page.keyboard.press('Escape');
+    await tab('Access').click();
+    await expect(main).toContainText('Anyone on this machine has operator access.');
+    await expect(main).toContainText(`${new URL(page.url()).host}Reachable only from this machine`);
+    await tab('Storage').click();
+    await expect(page.getByRole('row', { name: 'prod' })).toContainText('Recording');
+    await expect(main).toContainText('rollcall.db');
+    expect((await page.goto('/settings/about'))?.status()).toBe(200);
+    await expect(tab('About')).toHaveAttribute('aria-current', 'page');
+    await expect(main).toContainText(/rollcall check --config .*rollcall\.yaml/);
+    await expect(concerns).toContainText('No problems found in Rollcall’s configuration.');
 
-  await board.open();
-  await board.totals.getByRole('button', { name: 'restricted' }).click();
-  await page.getByRole('dialog').getByRole('link', { name: 'Settings' }).click();
-  await expect(title).toBeVisible();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-});
+    await board.open();
+    await board.totals.getByRole('button', { name: 'restricted' }).click();
+    await page.getByRole('dialog').getByRole('link', { name: 'Settings' }).click();
+    await expect(title).toBeVisible();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  },
+);
 
 test.describe('with an actions certificate', () => {
   test.use({ acting: true });

@@ -3,7 +3,7 @@ import { awaitKeyboard, checkedStep, expect, expectAccessible, pressAll, test } 
 test.describe('places', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10 } } });
 
-  test('are two keys away', async ({ board, page }) => {
+  test('are two keys away', { tag: '@slow' }, async ({ board, page }) => {
     await board.open('/clusters/prod?theme=dark&sort=-name');
     await awaitKeyboard(page);
     await pressAll(page, 'g t');
@@ -51,27 +51,28 @@ test('members follow each other', async ({ board, page }) => {
   await expect(page).toHaveURL(/\/members\/node-2\/hardware$/);
 });
 
-test('the filter takes letters for itself, and Escape clears it before it leaves', async ({
-  board,
-  page,
-}) => {
-  await board.open();
-  await awaitKeyboard(page);
-  await page.keyboard.press('/');
-  await expect(board.textFilter).toBeFocused();
-  await page.keyboard.type('g/jk?');
-  await expect(board.textFilter).toHaveValue('g/jk?');
-  await expect(page.getByRole('main')).toContainText('No matching members.');
-  await page.keyboard.press('Escape');
-  await expect(board.textFilter).toHaveValue('');
-  await expect(board.textFilter).toBeFocused();
-  await expect(board.rows).toHaveCount(3);
-  await expect(page).not.toHaveURL(/q=/);
-  await page.keyboard.press('Escape');
-  await expect(board.textFilter).not.toBeFocused();
-  await page.keyboard.press('j');
-  await expect(board.rows.first().getByRole('link')).toBeFocused();
-});
+test(
+  'the filter takes letters for itself, and Escape clears it before it leaves',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    await board.open();
+    await awaitKeyboard(page);
+    await page.keyboard.press('/');
+    await expect(board.textFilter).toBeFocused();
+    await page.keyboard.type('g/jk?');
+    await expect(board.textFilter).toHaveValue('g/jk?');
+    await expect(page.getByRole('main')).toContainText('No matching members.');
+    await page.keyboard.press('Escape');
+    await expect(board.textFilter).toHaveValue('');
+    await expect(board.textFilter).toBeFocused();
+    await expect(board.rows).toHaveCount(3);
+    await expect(page).not.toHaveURL(/q=/);
+    await page.keyboard.press('Escape');
+    await expect(board.textFilter).not.toBeFocused();
+    await page.keyboard.press('j');
+    await expect(board.rows.first().getByRole('link')).toBeFocused();
+  },
+);
 
 test(
   'the help tells our keys, and the browser keeps the others',

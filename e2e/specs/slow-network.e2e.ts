@@ -11,13 +11,16 @@ const SLOW = { offline: false, latency: 300, downloadThroughput: 50_000, uploadT
 const loadingOn = (page: Page) =>
   page.getByText('Loading…', { exact: true }).and(page.getByRole('status', { includeHidden: true }));
 
-test('how the cluster stands can be read within 3 s at 50 kB/s', async ({ board, page, rollcall }) => {
-  await board.open();
-  const network = await page.context().newCDPSession(page);
-  await network.send('Network.enable');
-  await network.send('Network.setCacheDisabled', { cacheDisabled: true });
-  await network.send('Network.emulateNetworkConditions', SLOW);
-  await page.addInitScript(`{
+test(
+  'how the cluster stands can be read within 3 s at 50 kB/s',
+  { tag: '@slow' },
+  async ({ board, page, rollcall }) => {
+    await board.open();
+    const network = await page.context().newCDPSession(page);
+    await network.send('Network.enable');
+    await network.send('Network.setCacheDisabled', { cacheDisabled: true });
+    await network.send('Network.emulateNetworkConditions', SLOW);
+    await page.addInitScript(`{
     const look = () => {
       const words = document.querySelector('#root h1');
       if (words?.checkVisibility({ visibilityProperty: true })) window.readable = [performance.now(), words.innerText];
@@ -25,40 +28,41 @@ test('how the cluster stands can be read within 3 s at 50 kB/s', async ({ board,
     };
     look();
   }`);
-  // Retry, because the test measures network cost and a busy machine can add delay.
-  await expect(async () => {
-    await page.goto(`${rollcall.url}/clusters/prod`, { waitUntil: 'commit' });
-    await expect.poll(() => page.evaluate('window.readable?.[1]')).toMatch(/^All 3 members/);
-    const ms = Math.round(await page.evaluate<number>('window.readable[0]'));
-    test.info().annotations.push({ type: 'readable', description: `${ms} ms after the navigation` });
-    expect(ms, 'ms from the navigation until it can be read').toBeLessThanOrEqual(3000);
-  }).toPass();
-});
+    // Retry, because the test measures network cost and a busy machine can add delay.
+    await expect(async () => {
+      await page.goto(`${rollcall.url}/clusters/prod`, { waitUntil: 'commit' });
+      await expect.poll(() => page.evaluate('window.readable?.[1]')).toMatch(/^All 3 members/);
+      const ms = Math.round(await page.evaluate<number>('window.readable[0]'));
+      test.info().annotations.push({ type: 'readable', description: `${ms} ms after the navigation` });
+      expect(ms, 'ms from the navigation until it can be read').toBeLessThanOrEqual(3000);
+    }).toPass();
+  },
+);
 
-test('other pages can be read before any script is there, and do not say that they have not started while their data come', async ({
-  board,
-  page,
-  rollcall,
-}) => {
-  await board.open();
-  await waitUntilHealthy(rollcall);
-  const timeline = `${rollcall.url}/clusters/prod/timeline`;
-  await page.route('**/*.js', () => {});
-  // The blocked scripts prevent the load event from firing.
-  await page.goto(timeline, { waitUntil: 'commit' });
-  const main = page.getByRole('main');
-  await expect(main.getByText(/^At \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC:$/)).toBeVisible();
-  await expect(main.getByRole('listitem')).toHaveText(
-    'OK: prod All 3 members are online and reachable. Instances are not monitored.',
-  );
-  await expect(main.getByRole('listitem')).toBeVisible();
+test(
+  'other pages can be read before any script is there, and do not say that they have not started while their data come',
+  { tag: '@slow' },
+  async ({ board, page, rollcall }) => {
+    await board.open();
+    await waitUntilHealthy(rollcall);
+    const timeline = `${rollcall.url}/clusters/prod/timeline`;
+    await page.route('**/*.js', () => {});
+    // The blocked scripts prevent the load event from firing.
+    await page.goto(timeline, { waitUntil: 'commit' });
+    const main = page.getByRole('main');
+    await expect(main.getByText(/^At \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC:$/)).toBeVisible();
+    await expect(main.getByRole('listitem')).toHaveText(
+      'OK: prod All 3 members are online and reachable. Instances are not monitored.',
+    );
+    await expect(main.getByRole('listitem')).toBeVisible();
 
-  await page.unroute('**/*.js');
-  await page.route('**/api/**', () => {});
-  await page.goto(timeline, { waitUntil: 'commit' });
-  await expect(page.getByText('Rollcall is loading')).toBeVisible();
-  await expect(page.getByText('Rollcall has not started')).toHaveCount(0);
-});
+    await page.unroute('**/*.js');
+    await page.route('**/api/**', () => {});
+    await page.goto(timeline, { waitUntil: 'commit' });
+    await expect(page.getByText('Rollcall is loading')).toBeVisible();
+    await expect(page.getByText('Rollcall has not started')).toHaveCount(0);
+  },
+);
 
 for (const [button, tag] of [
   ['Find', []],

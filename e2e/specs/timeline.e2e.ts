@@ -10,35 +10,39 @@ import {
 } from '../fixtures.ts';
 import { goToLane } from '../fixtures/timeline.ts';
 
-test('tells who was away, from when to when, by the keys alone', async ({ board, page, sim }) => {
-  await goAndComeBack(board, sim.control);
-  const { cursorDetails } = await openTimeline(page);
-  await expect(page.getByRole('main')).toContainText('Recorded since');
-  await expectAccessible(page, 'lanes');
+test(
+  'tells who was away, from when to when, by the keys alone',
+  { tag: '@slow' },
+  async ({ board, page, sim }) => {
+    await goAndComeBack(board, sim.control);
+    const { cursorDetails } = await openTimeline(page);
+    await expect(page.getByRole('main')).toContainText('Recorded since');
+    await expectAccessible(page, 'lanes');
 
-  await goToLane(page, 'node-3');
-  await expect(cursorDetails).toContainText(/node-3\s*Online\s*since \d\d:\d\d:\d\d, \d+ s/);
-  await expect(cursorDetails).toHaveAttribute('aria-live', 'polite');
-  const readings: string[] = [];
-  for (let step = 0; step < 8; step += 1) {
-    await page.keyboard.press('ArrowLeft');
-    readings.push(await cursorDetails.innerText());
-  }
-  expect(
-    readings.some((text) => /Offline\s*\d\d:\d\d:\d\d to \d\d:\d\d:\d\d, \d+ s/.test(text)),
-    readings.join('\n'),
-  ).toBe(true);
-  expect(readings.at(-1)).toContain('at least');
+    await goToLane(page, 'node-3');
+    await expect(cursorDetails).toContainText(/node-3\s*Online\s*since \d\d:\d\d:\d\d, \d+ s/);
+    await expect(cursorDetails).toHaveAttribute('aria-live', 'polite');
+    const readings: string[] = [];
+    for (let step = 0; step < 8; step += 1) {
+      await page.keyboard.press('ArrowLeft');
+      readings.push(await cursorDetails.innerText());
+    }
+    expect(
+      readings.some((text) => /Offline\s*\d\d:\d\d:\d\d to \d\d:\d\d:\d\d, \d+ s/.test(text)),
+      readings.join('\n'),
+    ).toBe(true);
+    expect(readings.at(-1)).toContain('at least');
 
-  await page.keyboard.press('e');
-  await expect(page.getByRole('button', { name: 'Evidence for node-3', expanded: true })).toBeVisible();
-  for (const key of ['ArrowDown', 'ArrowDown', 'End', 'ArrowLeft', 'ArrowLeft'])
-    await page.keyboard.press(key);
-  await expect(cursorDetails).toContainText(/node-3\s*Probe\s*unreachable/);
+    await page.keyboard.press('e');
+    await expect(page.getByRole('button', { name: 'Evidence for node-3', expanded: true })).toBeVisible();
+    for (const key of ['ArrowDown', 'ArrowDown', 'End', 'ArrowLeft', 'ArrowLeft'])
+      await page.keyboard.press(key);
+    await expect(cursorDetails).toContainText(/node-3\s*Probe\s*unreachable/);
 
-  await page.keyboard.press('m');
-  await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);
-});
+    await page.keyboard.press('m');
+    await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);
+  },
+);
 
 test('says as a table what it draws', { tag: '@slow' }, async ({ board, page, sim }) => {
   await goAndComeBack(board, sim.control);
@@ -95,7 +99,7 @@ test(
   },
 );
 
-test('the legend lists only what the range contains', async ({ page, sim }) => {
+test('the legend lists only what the range contains', { tag: '@slow' }, async ({ page, sim }) => {
   await openTimeline(page);
   const legend = page.getByRole('group', { name: 'Legend' });
   await expect(legend).toContainText('OK');
@@ -124,7 +128,7 @@ test('a pointer reads what it is at', async ({ page }) => {
 historyTest.describe('a custom range', () => {
   historyTest.use({ past: { members: 3, days: 0.1 } });
 
-  historyTest('is entered in the time zone of the viewer', async ({ page }) => {
+  historyTest('is entered in the time zone of the viewer', { tag: '@slow' }, async ({ page }) => {
     await openTimeline(page, '?zone=Asia/Tokyo');
     const fromMs = Math.floor(Date.now() / 60_000) * 60_000 - 3_600_000;
     const toMs = fromMs + 600_000;
@@ -152,28 +156,32 @@ historyTest.describe('a short outage', () => {
   };
 
   for (const width of [1440, 390]) {
-    historyTest(`is seen within an hour, and no word lies over it, ${width} wide`, async ({ page }) => {
-      await page.setViewportSize({ width, height: 900 });
-      const { lanes } = await openTimeline(page, '?range=1h');
-      await expect(lanes.locator('path.tone-offline').first()).toBeVisible();
-      const seen = await lanes.locator('*').evaluateAll((all: Drawn[]) => {
-        const boxes = all.map((each) => ({ each, box: each.getBoundingClientRect() }));
-        // The cluster status lane is the topmost one.
-        const [red] = boxes
-          .filter(({ each }) => each.matches('path.tone-offline'))
-          .toSorted((a, b) => a.box.y - b.box.y);
-        if (red === undefined) return null;
-        const middle = { x: (red.box.x + red.box.right) / 2, y: (red.box.y + red.box.bottom) / 2 };
-        const words = boxes.flatMap(({ each: { childElementCount, textContent }, box }) => {
-          const isOver =
-            box.x < middle.x && box.right > middle.x && box.y < middle.y && box.bottom > middle.y;
-          return childElementCount === 0 && isOver ? textContent : [];
+    historyTest(
+      `is seen within an hour, and no word lies over it, ${width} wide`,
+      { tag: '@slow' },
+      async ({ page }) => {
+        await page.setViewportSize({ width, height: 900 });
+        const { lanes } = await openTimeline(page, '?range=1h');
+        await expect(lanes.locator('path.tone-offline').first()).toBeVisible();
+        const seen = await lanes.locator('*').evaluateAll((all: Drawn[]) => {
+          const boxes = all.map((each) => ({ each, box: each.getBoundingClientRect() }));
+          // The cluster status lane is the topmost one.
+          const [red] = boxes
+            .filter(({ each }) => each.matches('path.tone-offline'))
+            .toSorted((a, b) => a.box.y - b.box.y);
+          if (red === undefined) return null;
+          const middle = { x: (red.box.x + red.box.right) / 2, y: (red.box.y + red.box.bottom) / 2 };
+          const words = boxes.flatMap(({ each: { childElementCount, textContent }, box }) => {
+            const isOver =
+              box.x < middle.x && box.right > middle.x && box.y < middle.y && box.bottom > middle.y;
+            return childElementCount === 0 && isOver ? textContent : [];
+          });
+          return { widePx: red.box.width, words: words.filter((text) => text !== '') };
         });
-        return { widePx: red.box.width, words: words.filter((text) => text !== '') };
-      });
-      expect(seen).toEqual({ widePx: expect.any(Number), words: [] });
-      expect(seen?.widePx).toBeGreaterThan(5);
-    });
+        expect(seen).toEqual({ widePx: expect.any(Number), words: [] });
+        expect(seen?.widePx).toBeGreaterThan(5);
+      },
+    );
   }
 });
 

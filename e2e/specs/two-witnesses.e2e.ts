@@ -1,34 +1,35 @@
 import { expect, expectAccessible, expectNoSlips, test } from '../fixtures.ts';
 
-test('a member that LXD blocks asks for attention, and one in maintenance does not, even when it is powered off', async ({
-  board,
-  sim,
-}) => {
-  await board.open();
-  await sim.control.block('node-3');
-  await expect(board.statusCell('node-3')).toContainText('Blocked');
-  await expect(board.probeCell('node-3')).toContainText(' ms');
-  await expect(board.title).toHaveText('node-3 is blocked: LXD version is older than other members.');
-  await expect(board.names.first()).toHaveText('node-3');
-  await expectNoSlips(board.page);
+test(
+  'a member that LXD blocks asks for attention, and one in maintenance does not, even when it is powered off',
+  { tag: '@slow' },
+  async ({ board, sim }) => {
+    await board.open();
+    await sim.control.block('node-3');
+    await expect(board.statusCell('node-3')).toContainText('Blocked');
+    await expect(board.probeCell('node-3')).toContainText(' ms');
+    await expect(board.title).toHaveText('node-3 is blocked: LXD version is older than other members.');
+    await expect(board.names.first()).toHaveText('node-3');
+    await expectNoSlips(board.page);
 
-  await sim.control.unblock('node-3');
-  await sim.control.evacuate('node-3');
-  await expect(board.title).toHaveText(
-    '2 of 3 members are online and reachable; node-3 is in maintenance. Instances are not monitored.',
-  );
-  await expect(board.statusCell('node-3')).toContainText('Evacuated');
-  await expect(board.probeCell('node-3')).toContainText(' ms');
-  await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
-  await expectAccessible(board.page, 'a member is evacuated');
+    await sim.control.unblock('node-3');
+    await sim.control.evacuate('node-3');
+    await expect(board.title).toHaveText(
+      '2 of 3 members are online and reachable; node-3 is in maintenance. Instances are not monitored.',
+    );
+    await expect(board.statusCell('node-3')).toContainText('Evacuated');
+    await expect(board.probeCell('node-3')).toContainText(' ms');
+    await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
+    await expectAccessible(board.page, 'a member is evacuated');
 
-  await sim.control.kill('node-3');
-  await expect(board.probeCell('node-3')).toContainText('connection refused');
-  await expect(board.statusCell('node-3')).toContainText('Evacuated');
-  await expect(board.title).toHaveText(/^node-3 is down for maintenance\. Evacuated .* ago\.$/);
-  await expect(board.problems.getByRole('button', { name: /^Copy command/ })).toHaveCount(0);
-  await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
-});
+    await sim.control.kill('node-3');
+    await expect(board.probeCell('node-3')).toContainText('connection refused');
+    await expect(board.statusCell('node-3')).toContainText('Evacuated');
+    await expect(board.title).toHaveText(/^node-3 is down for maintenance\. Evacuated .* ago\.$/);
+    await expect(board.problems.getByRole('button', { name: /^Copy command/ })).toHaveCount(0);
+    await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
+  },
+);
 
 test(
   'nonsense is no answer, and a cluster that refuses our certificate is unknown, with the reason',

@@ -29,49 +29,49 @@ async function onlineColours({ header, statusCell }: Board): Promise<string[]> {
   return colours;
 }
 
-test('a proxy that hangs, and a cluster of which nobody answers, are unknown and not down; they come back by themselves', async ({
-  board,
-  rollcall,
-  sim,
-}) => {
-  await board.open();
-  const well = await onlineColours(board);
-  await awaitKeyboard(board.page);
-  rollcall.freeze();
+test(
+  'a proxy that hangs, and a cluster of which nobody answers, are unknown and not down; they come back by themselves',
+  { tag: '@slow' },
+  async ({ board, rollcall, sim }) => {
+    await board.open();
+    const well = await onlineColours(board);
+    await awaitKeyboard(board.page);
+    rollcall.freeze();
 
-  await expect(board.staleBanner).toContainText('Stale data: last update');
-  await expect(board.staleBanner).toContainText('cannot reach Rollcall');
-  await expect(board.header).toContainText('Rollcall unreachable');
-  await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-  await expect(board.title).toHaveText(/^No data for \d+\ss: this page cannot reach Rollcall\.\s*$/);
-  await expectNothingOnline(board, well);
-  await expectAccessible(board.page, 'the proxy hangs');
+    await expect(board.staleBanner).toContainText('Stale data: last update');
+    await expect(board.staleBanner).toContainText('cannot reach Rollcall');
+    await expect(board.header).toContainText('Rollcall unreachable');
+    await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
+    await expect(board.title).toHaveText(/^No data for \d+\ss: this page cannot reach Rollcall\.\s*$/);
+    await expectNothingOnline(board, well);
+    await expectAccessible(board.page, 'the proxy hangs');
 
-  rollcall.thaw();
-  await expect(board.title).toHaveText(
-    'All 3 members are online and reachable. Instances are not monitored.',
-  );
-  await expect(board.staleBanner).toBeHidden();
-  await expect(board.header).toContainText(/live · \d s ago/);
+    rollcall.thaw();
+    await expect(board.title).toHaveText(
+      'All 3 members are online and reachable. Instances are not monitored.',
+    );
+    await expect(board.staleBanner).toBeHidden();
+    await expect(board.header).toContainText(/live · \d s ago/);
 
-  for (const { name } of await sim.control.members()) await sim.control.freeze(name);
+    for (const { name } of await sim.control.members()) await sim.control.freeze(name);
 
-  await expect(board.staleBanner).toContainText('Stale data: last update');
-  await expect(board.staleBanner).toContainText('Rollcall is running but cannot read the member list');
-  await expect(board.header).toContainText('not live');
-  await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-  await expect(board.title).toHaveText(/^No member of the cluster has responded for \d+\ss\.\s*$/);
-  await expect(board.probeCell('node-2')).toContainText('no response');
-  await expectNothingOnline(board, well);
-  await expect(board.rows.filter({ hasText: 'Offline' })).toHaveCount(0);
-  await expectAccessible(board.page, 'the cluster hangs');
+    await expect(board.staleBanner).toContainText('Stale data: last update');
+    await expect(board.staleBanner).toContainText('Rollcall is running but cannot read the member list');
+    await expect(board.header).toContainText('not live');
+    await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
+    await expect(board.title).toHaveText(/^No member of the cluster has responded for \d+\ss\.\s*$/);
+    await expect(board.probeCell('node-2')).toContainText('no response');
+    await expectNothingOnline(board, well);
+    await expect(board.rows.filter({ hasText: 'Offline' })).toHaveCount(0);
+    await expectAccessible(board.page, 'the cluster hangs');
 
-  await sim.control.mend();
-  await expect(board.title).toHaveText(
-    'All 3 members are online and reachable. Instances are not monitored.',
-  );
-  await expect(board.staleBanner).toBeHidden();
-});
+    await sim.control.mend();
+    await expect(board.title).toHaveText(
+      'All 3 members are online and reachable. Instances are not monitored.',
+    );
+    await expect(board.staleBanner).toBeHidden();
+  },
+);
 
 test(
   'a proxy that is gone is told on the board, in the settings and by the palette, and is found again without a reload',

@@ -31,48 +31,49 @@ async function expectDisplay(
 test.describe('somebody in Tokyo', () => {
   test.use({ timezoneId: 'Asia/Tokyo', colorScheme: 'light' });
 
-  test('shares the view by its address, and keeps colours and zone for themselves', async ({
-    board,
-    newVisitor,
-  }) => {
-    await board.open();
-    const { page, columnHeader } = board;
-    await columnHeader('Name').click();
-    await expect(page).toHaveURL(/[?&]sort=name$/);
-    await columnHeader('Name').click();
-    await expect(page).toHaveURL(/[?&]sort=-name$/);
-    await board.textFilter.fill('rack-1');
-    await expect(page).toHaveURL(/[?&]q=rack-1\b/);
-    await board.statusFilter.getByRole('button', { name: 'Online' }).click();
-    await expect(page).toHaveURL(/[?&]status=Online\b/);
-    await page.getByRole('button', { name: 'Columns' }).click();
-    for (const column of ['Database', 'Load', 'Memory', 'Storage', 'Uptime', 'Version', 'Last 24 h']) {
-      // The checkbox follows the URL, so it updates asynchronously and `uncheck()` would fail.
-      await page.getByRole('checkbox', { name: column }).click();
-      await expect(page.getByRole('checkbox', { name: column })).not.toBeChecked();
-    }
-    await page.getByRole('checkbox', { name: 'URL' }).click();
-    await expect(page.getByRole('checkbox', { name: 'URL' })).toBeChecked();
-    await page.keyboard.press('Escape');
-    await chooseDisplay(page, 'Dark');
-    await chooseDisplay(page, 'Local');
-    await expectSelectedView(board);
-    await expectDisplay(board, 'dark', 'GMT\\+9');
+  test(
+    'shares the view by its address, and keeps colours and zone for themselves',
+    { tag: '@slow' },
+    async ({ board, newVisitor }) => {
+      await board.open();
+      const { page, columnHeader } = board;
+      await columnHeader('Name').click();
+      await expect(page).toHaveURL(/[?&]sort=name$/);
+      await columnHeader('Name').click();
+      await expect(page).toHaveURL(/[?&]sort=-name$/);
+      await board.textFilter.fill('rack-1');
+      await expect(page).toHaveURL(/[?&]q=rack-1\b/);
+      await board.statusFilter.getByRole('button', { name: 'Online' }).click();
+      await expect(page).toHaveURL(/[?&]status=Online\b/);
+      await page.getByRole('button', { name: 'Columns' }).click();
+      for (const column of ['Database', 'Load', 'Memory', 'Storage', 'Uptime', 'Version', 'Last 24 h']) {
+        // The checkbox follows the URL, so it updates asynchronously and `uncheck()` would fail.
+        await page.getByRole('checkbox', { name: column }).click();
+        await expect(page.getByRole('checkbox', { name: column })).not.toBeChecked();
+      }
+      await page.getByRole('checkbox', { name: 'URL' }).click();
+      await expect(page.getByRole('checkbox', { name: 'URL' })).toBeChecked();
+      await page.keyboard.press('Escape');
+      await chooseDisplay(page, 'Dark');
+      await chooseDisplay(page, 'Local');
+      await expectSelectedView(board);
+      await expectDisplay(board, 'dark', 'GMT\\+9');
 
-    await page.reload();
-    await expectSelectedView(board);
-    await expectDisplay(board, 'dark', 'GMT\\+9');
-    const another = await page.context().newPage();
-    await another.goto('/clusters/prod');
-    await expect(another.locator('html')).toHaveCSS('color-scheme', 'dark');
+      await page.reload();
+      await expectSelectedView(board);
+      await expectDisplay(board, 'dark', 'GMT\\+9');
+      const another = await page.context().newPage();
+      await another.goto('/clusters/prod');
+      await expect(another.locator('html')).toHaveCSS('color-scheme', 'dark');
 
-    const other = await newVisitor({ timezoneId: 'Asia/Tokyo', colorScheme: 'light' });
-    await other.open(page.url());
-    await expectSelectedView(other);
-    await expectDisplay(other, 'light', 'UTC');
-  });
+      const other = await newVisitor({ timezoneId: 'Asia/Tokyo', colorScheme: 'light' });
+      await other.open(page.url());
+      await expectSelectedView(other);
+      await expectDisplay(other, 'light', 'UTC');
+    },
+  );
 
-  test('gets the colours and the zone of an older link for one tab', async ({ board }) => {
+  test('gets the colours and the zone of an older link for one tab', { tag: '@slow' }, async ({ board }) => {
     const { page } = board;
     await board.open('/clusters/prod?theme=dark&zone=local&q=node');
     await expect(page).toHaveURL(/\/clusters\/prod\?q=node$/);

@@ -9,35 +9,41 @@ const lanesOf = ({ page }: Board, name: string) => page.getByRole('group', { nam
 const lane = (board: Board, kind: string, name: string) =>
   lanesOf(board, kind).filter({ has: board.page.getByRole('heading', { name, exact: true }) });
 
-test('members stand by failure domain, with what the loss of each would mean', async ({ board, sim }) => {
-  await board.open();
-  const { page } = board;
-  await board.arrangements.getByRole('button', { name: 'Failure domains' }).click();
-  await expect(page).toHaveURL(/[?&]view=domains\b/);
-  const members = page.getByRole('region', { name: 'Members' });
-  await expect(members).toContainText('The cluster database survives the loss of any one failure domain.');
-  for (const rack of ['rack-1', 'rack-2', 'rack-3']) {
-    await expect(lane(board, 'Failure domains', rack)).toContainText('2 members, 1 of 3 voters');
-    await expect(lane(board, 'Failure domains', rack)).toContainText('the database survives losing it');
-  }
-  await expect(lane(board, 'Failure domains', 'rack-1').getByRole('link')).toHaveText([
-    /node-1.*leader/,
-    /node-4/,
-  ]);
-  await expectAccessible(page, 'failure domains');
+test(
+  'members stand by failure domain, with what the loss of each would mean',
+  { tag: '@slow' },
+  async ({ board, sim }) => {
+    await board.open();
+    const { page } = board;
+    await board.arrangements.getByRole('button', { name: 'Failure domains' }).click();
+    await expect(page).toHaveURL(/[?&]view=domains\b/);
+    const members = page.getByRole('region', { name: 'Members' });
+    await expect(members).toContainText('The cluster database survives the loss of any one failure domain.');
+    for (const rack of ['rack-1', 'rack-2', 'rack-3']) {
+      await expect(lane(board, 'Failure domains', rack)).toContainText('2 members, 1 of 3 voters');
+      await expect(lane(board, 'Failure domains', rack)).toContainText('the database survives losing it');
+    }
+    await expect(lane(board, 'Failure domains', 'rack-1').getByRole('link')).toHaveText([
+      /node-1.*leader/,
+      /node-4/,
+    ]);
+    await expectAccessible(page, 'failure domains');
 
-  await sim.control.setFailureDomain('node-2', 'rack-1');
-  await expect(members).toContainText('rack-1 holds 2 of 3 voters: if it fails, the cluster database stops.');
-  await expect(lane(board, 'Failure domains', 'rack-1')).toContainText('losing it stops the database');
-  await expectAccessible(page, 'a failure domain with a majority');
+    await sim.control.setFailureDomain('node-2', 'rack-1');
+    await expect(members).toContainText(
+      'rack-1 holds 2 of 3 voters: if it fails, the cluster database stops.',
+    );
+    await expect(lane(board, 'Failure domains', 'rack-1')).toContainText('losing it stops the database');
+    await expectAccessible(page, 'a failure domain with a majority');
 
-  await page.reload();
-  await expect(members).toContainText('rack-1 holds 2 of 3 voters');
-  await lane(board, 'Failure domains', 'rack-1')
-    .getByRole('link', { name: /node-4/ })
-    .click();
-  await expect(board.title).toHaveText('node-4');
-});
+    await page.reload();
+    await expect(members).toContainText('rack-1 holds 2 of 3 voters');
+    await lane(board, 'Failure domains', 'rack-1')
+      .getByRole('link', { name: /node-4/ })
+      .click();
+    await expect(board.title).toHaveText('node-4');
+  },
+);
 
 test.describe('no member to take the place of a voter', () => {
   test.use({ plans: { prod: { members: 3, speed: 10, failureDomains: 3 } } });

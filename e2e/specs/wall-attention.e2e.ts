@@ -6,39 +6,43 @@ import { awaitSettled, expectReadableLayout, wallOf } from '../fixtures/wall.ts'
 const WELL = 'All 3 members are online and reachable. Instances are not monitored.';
 const tileOf = (page: Page, name: string) => wallOf(page).tiles.filter({ hasText: name });
 
-test('what has changed stands out, and stays marked, after a reload, too', async ({ page, sim }) => {
-  const { title, changes } = wallOf(page);
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await page.goto('/wall');
-  await expect(title).toHaveText(WELL);
-  await expect(page.locator('[data-mark]')).toHaveCount(0);
-  await sim.control.evacuate('node-3');
-  const tile = tileOf(page, 'node-3');
-  await expect(tile).toHaveAttribute('data-mark', 'fresh');
-  await expect(tile).not.toHaveCSS('box-shadow', 'none');
-  await expect(tile).toHaveCSS('animation-name', 'wall-fresh');
-  await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
-  await expect(changes.getByRole('listitem').first()).toContainText('Evacuated');
-  await expect(page.locator('[data-mark]')).toHaveCount(1);
-  // The animation plays once and does not restart with each poll.
-  await awaitSettled(tile);
-  await expectAccessible(page, 'marked');
-  await page.reload();
-  await expect(tile).toHaveAttribute('data-mark', 'fresh');
+test(
+  'what has changed stands out, and stays marked, after a reload, too',
+  { tag: '@slow' },
+  async ({ page, sim }) => {
+    const { title, changes } = wallOf(page);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.goto('/wall');
+    await expect(title).toHaveText(WELL);
+    await expect(page.locator('[data-mark]')).toHaveCount(0);
+    await sim.control.evacuate('node-3');
+    const tile = tileOf(page, 'node-3');
+    await expect(tile).toHaveAttribute('data-mark', 'fresh');
+    await expect(tile).not.toHaveCSS('box-shadow', 'none');
+    await expect(tile).toHaveCSS('animation-name', 'wall-fresh');
+    await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
+    await expect(changes.getByRole('listitem').first()).toContainText('Evacuated');
+    await expect(page.locator('[data-mark]')).toHaveCount(1);
+    // The animation plays once and does not restart with each poll.
+    await awaitSettled(tile);
+    await expectAccessible(page, 'marked');
+    await page.reload();
+    await expect(tile).toHaveAttribute('data-mark', 'fresh');
 
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await expect(tile).toHaveCSS('animation-name', 'none');
-  await expect(tile).not.toHaveCSS('box-shadow', 'none');
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await expect(tile).toHaveCSS('animation-name', 'none');
+    await expect(tile).not.toHaveCSS('box-shadow', 'none');
 
-  // A recovery is listed as a change but is not highlighted.
-  await sim.control.restore('node-3');
-  await expect(title).toHaveText(WELL);
-  await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
-  await expect(page.locator('[data-mark]')).toHaveCount(0);
-  await expect(tile).toHaveCSS('box-shadow', 'none');
-  await expect(changes.getByRole('listitem').first()).toContainText('node-3');
-  await expect(changes.getByRole('listitem').first()).toHaveCSS('box-shadow', 'none');
-});
+    // A recovery is listed as a change but is not highlighted.
+    await sim.control.restore('node-3');
+    await expect(title).toHaveText(WELL);
+    await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
+    await expect(page.locator('[data-mark]')).toHaveCount(0);
+    await expect(tile).toHaveCSS('box-shadow', 'none');
+    await expect(changes.getByRole('listitem').first()).toContainText('node-3');
+    await expect(changes.getByRole('listitem').first()).toHaveCSS('box-shadow', 'none');
+  },
+);
 
 test('flapping is named as flapping, in one line', { tag: '@slow' }, async ({ page, sim }) => {
   const { title, changes } = wallOf(page);

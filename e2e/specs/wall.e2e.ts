@@ -24,7 +24,7 @@ test('tells what changed, what may still be lost, the time, and how old it is', 
   expect(await changes.getByRole('listitem').count()).toBe(3);
 });
 
-test('shows a way back to whoever moves a mouse', async ({ board, page }) => {
+test('shows a way back to whoever moves a mouse', { tag: '@slow' }, async ({ board, page }) => {
   await page.goto('/wall/prod');
   await expect(wallOf(page).age).toContainText('live');
   const back = page.getByRole('link', { name: 'Exit wall' });
@@ -56,26 +56,30 @@ test(
 test.describe('with access to instances', () => {
   test.use({ certificate: 'admin', plans: { prod: { members: 3, instances: 0, speed: 10 } } });
 
-  test('names the instances of a dead host on its tile, or else in the banner', async ({ page, sim }) => {
-    const { tiles, verdict } = wallOf(page);
-    const db = { project: 'default', name: 'db-1', status: 'Running' } as const;
-    const screen = { width: 1920, height: 1080 };
-    await sim.control.createInstance({ ...db, member: 'node-2' });
-    await page.goto('/wall/prod?shift=off');
-    await resizeWall(page, screen);
-    await expect(tiles.nth(1)).toContainText(/1 running.*db-1/);
-    // Display links can read this response, so it must have no other fields.
-    const response = await page.request.get('/api/clusters/prod/instance-states');
-    expect(await response.json()).toHaveProperty('value', [{ ...db, location: 'node-2' }]);
+  test(
+    'names the instances of a dead host on its tile, or else in the banner',
+    { tag: '@slow' },
+    async ({ page, sim }) => {
+      const { tiles, verdict } = wallOf(page);
+      const db = { project: 'default', name: 'db-1', status: 'Running' } as const;
+      const screen = { width: 1920, height: 1080 };
+      await sim.control.createInstance({ ...db, member: 'node-2' });
+      await page.goto('/wall/prod?shift=off');
+      await resizeWall(page, screen);
+      await expect(tiles.nth(1)).toContainText(/1 running.*db-1/);
+      // Display links can read this response, so it must have no other fields.
+      const response = await page.request.get('/api/clusters/prod/instance-states');
+      expect(await response.json()).toHaveProperty('value', [{ ...db, location: 'node-2' }]);
 
-    await sim.control.cutPower('node-2');
-    await expect(verdict).toContainText('1 instance affected');
-    await expect(tiles.nth(1)).toContainText(/1 was running.*db-1/);
-    await expect(verdict.getByText('db-1')).toBeHidden();
-    await expectReadableLayout(page, screen, 'a dead host');
-    await page.goto('/wall/prod?show=none');
-    await expect(verdict.getByText('db-1')).toBeVisible();
-  });
+      await sim.control.cutPower('node-2');
+      await expect(verdict).toContainText('1 instance affected');
+      await expect(tiles.nth(1)).toContainText(/1 was running.*db-1/);
+      await expect(verdict.getByText('db-1')).toBeHidden();
+      await expectReadableLayout(page, screen, 'a dead host');
+      await page.goto('/wall/prod?show=none');
+      await expect(verdict.getByText('db-1')).toBeVisible();
+    },
+  );
 
   test('counts an ephemeral instance as affected', { tag: '@slow' }, async ({ board, page, sim }) => {
     const { tiles, verdict } = wallOf(page);
@@ -97,7 +101,7 @@ test.describe('with access to instances', () => {
 test.describe('an unknown cluster', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('is said to be none', async ({ page }) => {
+  test('is said to be none', { tag: '@slow' }, async ({ page }) => {
     await page.goto('/wall/nosuch');
     await expect(wallOf(page).title).toHaveText('Cluster not found');
   });

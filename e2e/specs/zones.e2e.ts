@@ -12,7 +12,7 @@ import { chooseDisplay, openUserMenu } from '../fixtures/user-menu.ts';
 /** A time before recording started, so the tests need no history. */
 const AT = 'at=2026-07-01T12:00:00Z';
 
-test('any zone is found by a city in it, and is kept for every page', async ({ board }) => {
+test('any zone is found by a city in it, and is kept for every page', { tag: '@slow' }, async ({ board }) => {
   const { page } = board;
   await board.open('/clusters/prod');
   await awaitKeyboard(page);
