@@ -65,6 +65,8 @@ export function useVirtualRows({
     observeElementOffset: observeScrollAndFocus,
     overscan: OVERSCAN,
     initialRect: INITIAL_RECT,
+    // The user may have scrolled while this code was loading. The default would scroll back to the top.
+    initialOffset: () => scroller.current?.scrollTop ?? 0,
   });
   const rows = virtualizer.getVirtualItems().map(({ index, start }) => ({ index, topPx: start }));
   return {
