@@ -74,8 +74,11 @@ test.describe('a past that is known', () => {
       // The proxy has just started, so the history ends with a data gap.
       await lanes.focus();
       await page.keyboard.press('End');
-      await page.keyboard.press('ArrowLeft');
-      await page.keyboard.press('ArrowLeft');
+      // A slow first poll adds status changes after the gap.
+      await expect(async () => {
+        await page.keyboard.press('ArrowLeft');
+        expect(await cursorDetails.innerText()).toContain('Rollcall was stopped');
+      }).toPass({ timeout: 60_000 });
       await expect(cursorDetails).toContainText(
         /Rollcall was stopped.*\d\d:\d\d:\d\d to .*\d\d:\d\d:\d\d, 10 min/,
       );
