@@ -6,8 +6,8 @@ import { formatElapsed, heading, ROOT, run, untilInterrupted } from './run/progr
 import { add, formatTotals, summarizeRun, NONE } from './run/totals.ts';
 import type { Totals } from './run/reports.ts';
 
-/** Only a hung phase reaches this timeout. */
-const PHASE_TIMEOUT_MS = 60 * 60_000;
+/** Only a hung phase reaches this timeout. The system tests can take over an hour. */
+const PHASE_TIMEOUT_MS = 4 * 60 * 60_000;
 const ONE_FAILED: Totals = { ...NONE, failed: 1 };
 
 type Part = { phase: Phase; selection: Selection };
