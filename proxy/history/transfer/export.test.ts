@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { readFile, writeFile } from 'node:fs/promises';
+import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { backUp } from './backup.ts';
 import { checkHistory } from '../upkeep/check.ts';
 import { exportHistory } from './export.ts';
@@ -23,16 +24,24 @@ import { runUpkeep, valueOf } from '../testing/store-suite.ts';
 
 let scratch: Scratch;
 let file: string;
+let contents: Buffer;
+// Writing the history takes longer than the tests, so each test gets a copy.
+beforeAll(async () => {
+  const template = await makeScratch();
+  await fill(template.path('rollcall.db'));
+  contents = await readFile(template.path('rollcall.db'));
+  await template.dispose();
+});
 beforeEach(async () => {
   scratch = await makeScratch();
   file = scratch.path('rollcall.db');
-  await fill();
+  await writeFile(file, contents, { mode: 0o600 });
 });
 afterEach(() => scratch.dispose());
 
 /** Writes every kind of row for two clusters. */
-async function fill(): Promise<void> {
-  const store = valueOf(await openSqlite(file));
+async function fill(path: string): Promise<void> {
+  const store = valueOf(await openSqlite(path));
   for (let hour = 1; hour <= 60; hour += 1) {
     const atMs = DAY_0 + hour * HOUR;
     const isOther = hour % 3 === 0;

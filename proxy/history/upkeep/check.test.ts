@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { checkHistory } from './check.ts';
 import { openSqlite } from '../sqlite.ts';
 import { DAY, DAY_0, HOUR, batch, change, fact, sample } from '../testing/batches.ts';
@@ -9,10 +9,23 @@ import { runUpkeep, valueOf } from '../testing/store-suite.ts';
 
 let scratch: Scratch;
 let file: string;
+let contents: Buffer;
+// Writing the history takes longer than the tests, so each test gets a copy.
+beforeAll(async () => {
+  const template = await makeScratch();
+  await fill(template.path('rollcall.db'));
+  contents = await readFile(template.path('rollcall.db'));
+  await template.dispose();
+});
 beforeEach(async () => {
   scratch = await makeScratch();
   file = scratch.path('rollcall.db');
-  const store = valueOf(await openSqlite(file));
+  await writeFile(file, contents, { mode: 0o600 });
+});
+afterEach(() => scratch.dispose());
+
+async function fill(path: string): Promise<void> {
+  const store = valueOf(await openSqlite(path));
   for (let hour = 1; hour <= 30; hour += 1) {
     const atMs = DAY_0 + hour * HOUR;
     const facts = [
@@ -27,8 +40,7 @@ beforeEach(async () => {
   valueOf(await store.addNote('prod', note));
   await runUpkeep(store, DAY_0 + DAY + 12 * HOUR);
   await store.close();
-});
-afterEach(() => scratch.dispose());
+}
 
 test('a history that is sound', async () => {
   expect(valueOf(await checkHistory(file))).toEqual([]);
