@@ -130,7 +130,7 @@ function folderOverrides(root: string, folder: string, allowed: string[]): Oxlin
 
 const BUILD_CONFIGS = '**/vite*.config.ts';
 /** This test compares the timeline in the web app with the history that the proxy recorded, so it imports both. */
-const CROSS_BOUNDARY_TEST = 'web/pages/timeline/review/one-truth.test.ts';
+const CROSS_BOUNDARY_TEST = 'web/pages/timeline/review/one-truth.slow.test.ts';
 
 const roots = Object.entries(ROOT_RESTRICTIONS).map(([root, patterns]) =>
   restrict([`${root}/**`], [...GLOBAL_RESTRICTIONS, ...patterns], [CROSS_BOUNDARY_TEST, BUILD_CONFIGS]),

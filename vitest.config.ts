@@ -8,6 +8,8 @@ const EXPECT_OPTIONS = { poll: { timeout: 150_000, interval: 20 } };
 /** An incident on a real cluster takes two minutes, even on an idle machine. */
 const CLUSTER_TIMEOUT_MS = 900_000;
 
+const tags = [{ name: 'slow', description: 'Excluded from `npm test`.' }];
+
 const alias = {
   '~wire': `${import.meta.dirname}/proxy/wire`,
   '~domain': `${import.meta.dirname}/proxy/domain`,
@@ -15,7 +17,7 @@ const alias = {
 
 /** These files take minutes. They start first to shorten the whole run. */
 const LONG_RUNNING =
-  /\.slow\.|\/(?:package|release|launcher|placement|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
+  /\.slow\.|\/lxd\.contract\.ts$|\/simulation\.test\.ts$|\/(?:package|release|launcher|placement|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -34,6 +36,7 @@ export default defineConfig({
         resolve: { alias },
         test: {
           name: 'unit',
+          tags,
           setupFiles: ['./proxy/testing/seed.ts'],
           include: ['{web,proxy,bench,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
@@ -51,6 +54,7 @@ export default defineConfig({
         resolve: { alias },
         test: {
           name: 'contract',
+          tags,
           include: ['e2e/**/*.contract.ts'],
           // These tests mostly wait for heartbeats.
           maxWorkers: 4,

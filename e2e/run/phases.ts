@@ -6,7 +6,7 @@ import { readPlaywright, readReport, readVitest } from './reports.ts';
 import type { RunnerResult } from './totals.ts';
 
 export type Selection = {
-  /** Includes `*.slow.*` files, which `npm test` skips. */
+  /** Includes `*.slow.*` files and tests tagged as slow, which `npm test` skips. */
   slow: boolean;
   /** Substrings of test file paths. An empty list selects all files. */
   filters: readonly string[];
@@ -97,11 +97,14 @@ function vitest(...projects: readonly string[]): Phase['run'] {
   return async ({ slow, filters }, options) => {
     const report = await freshReport(projects.join('-'));
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-    const without = slow ? [] : ['--exclude=**/*.slow.*'];
+    const without = slow ? [] : ['--exclude=**/*.slow.*', '--tags-filter=!slow'];
     const chosen = projects.map((project) => `--project=${project}`);
     const args = ['run', ...chosen, ...without, ...reporters, ...filters];
     const exitCode = await run(dependencyBin('vitest'), args, options);
-    return { exitCode, report: await readReport(report, readVitest) };
+    return {
+      exitCode,
+      report: await readReport(report, (json) => readVitest(json, slow ? undefined : 'slow')),
+    };
   };
 }
 

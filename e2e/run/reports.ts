@@ -19,7 +19,12 @@ const VitestReport = z.object({
       status: z.string(),
       message: z.string(),
       assertionResults: z.array(
-        z.object({ fullName: z.string(), status: z.string(), failureMessages: z.array(z.string()) }),
+        z.object({
+          fullName: z.string(),
+          status: z.string(),
+          failureMessages: z.array(z.string()),
+          tags: z.array(z.string()).default([]),
+        }),
       ),
     }),
   ),
@@ -54,10 +59,13 @@ const PlaywrightReport = z.object({
 
 /**
  * Reads vitest's JSON report. A file that fails to load or fails in a hook counts as one failed test,
- * although vitest counts none.
+ * although vitest counts none. Tests with `excludedTag` were not selected, so they do not count as skipped.
  */
-export function readVitest(json: unknown): Report {
+export function readVitest(json: unknown, excludedTag?: string): Report {
   const report = VitestReport.parse(json);
+  const excluded = report.testResults
+    .flatMap((file) => file.assertionResults)
+    .filter(({ status, tags }) => status === 'skipped' && tags.some((tag) => tag === excludedTag));
   const failed: string[] = [];
   for (const { name, status, message, assertionResults } of report.testResults) {
     const file = relative(ROOT, name);
@@ -72,7 +80,7 @@ export function readVitest(json: unknown): Report {
     totals: {
       passed: report.numPassedTests,
       failed: failed.length,
-      skipped: report.numPendingTests + report.numTodoTests,
+      skipped: report.numPendingTests + report.numTodoTests - excluded.length,
     },
     failed,
   };

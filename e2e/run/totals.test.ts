@@ -98,3 +98,16 @@ test('a failed browser test and a broken run are named', () => {
   expect(totals).toEqual({ passed: 5, failed: 2, skipped: 2 });
   expect(failed).toEqual(['browser tests: no browser', 'wall.e2e.ts:7: is dark: it is light']);
 });
+
+test('does not count tests with the excluded tag as skipped', () => {
+  const skipped = { ...passed, status: 'skipped' };
+  const assertionResults = [passed, skipped, { ...skipped, tags: ['slow'] }];
+  const json = {
+    numPassedTests: 1,
+    numPendingTests: 2,
+    numTodoTests: 0,
+    testResults: [{ name: join(ROOT, 'web/a.test.ts'), status: 'passed', message: '', assertionResults }],
+  };
+  expect(readVitest(json, 'slow').totals.skipped).toBe(1);
+  expect(readVitest(json).totals.skipped).toBe(2);
+});

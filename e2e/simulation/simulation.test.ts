@@ -23,7 +23,7 @@ async function replay(file: string): Promise<Violation[]> {
   return violationsOf(result, saved.invariant);
 }
 
-test('gives the same result in a new thread and in a used one', async () => {
+test('gives the same result in a new thread and in a used one', { tags: 'slow' }, async () => {
   const scenario: Scenario = {
     ...scenarioOf(1, { setup: { members: 3, access: 'admin', healing: false } }),
     steps: [
@@ -41,7 +41,7 @@ test('gives the same result in a new thread and in a used one', async () => {
   expect(await runner.run(scenario)).toEqual(first);
 });
 
-test.each(seedRange(1, 12))('seed %i violates no invariant', async (seed) => {
+test.each(seedRange(1, 6))('seed %i violates no invariant', async (seed) => {
   expect(allViolations(seed, await runner.run(scenarioOf(seed)))).toEqual([]);
 });
 

@@ -90,17 +90,21 @@ describe('streams', () => {
     await expect.poll(next).toBe('200');
   });
 
-  it('a thousand of them, half of which never read, keep nothing from the one that does', async () => {
-    await end();
-    // Use a long interval so that a busy machine can serve all clients.
-    await begin(400);
-    const many = Array.from({ length: 1000 }, (_, index) => streamFrom(`10.1.${index % 20}.1`));
-    await until(() => many.every(({ head }) => head().startsWith('HTTP/1.1 200')));
-    for (const { socket } of many.filter((_, index) => index % 2 === 0)) socket.pause();
-    for (let step = 0; step < 3; step += 1) await expectLive();
-    const last = many.at(-1);
-    await until(() => viewAfter(last?.events() ?? [], 'prod')?.seq === clusters.view('prod')?.seq);
-  });
+  it(
+    'a thousand of them, half of which never read, keep nothing from the one that does',
+    { tags: 'slow' },
+    async () => {
+      await end();
+      // Use a long interval so that a busy machine can serve all clients.
+      await begin(400);
+      const many = Array.from({ length: 1000 }, (_, index) => streamFrom(`10.1.${index % 20}.1`));
+      await until(() => many.every(({ head }) => head().startsWith('HTTP/1.1 200')));
+      for (const { socket } of many.filter((_, index) => index % 2 === 0)) socket.pause();
+      for (let step = 0; step < 3; step += 1) await expectLive();
+      const last = many.at(-1);
+      await until(() => viewAfter(last?.events() ?? [], 'prod')?.seq === clusters.view('prod')?.seq);
+    },
+  );
 });
 
 it('websockets of one address come to an end, too', async () => {
@@ -132,28 +136,32 @@ it('websockets of one address come to an end, too', async () => {
 });
 
 describe('requests that never end', () => {
-  it('are cut off in their headers, in their body, and where nothing comes at all', async () => {
-    expect([app.server.headersTimeout, app.server.requestTimeout]).toEqual([15_000, 30_000]);
-    // Node.js checks these timeouts every 5 s. Shorten them so that the test waits for only one check.
-    app.server.headersTimeout = 300;
-    app.server.requestTimeout = 600;
-    const head = 'GET /api/clusters HTTP/1.1\r\nHost: localhost\r\n';
-    const post =
-      'POST /api/clusters/prod/notes HTTP/1.1\r\nHost: localhost\r\nX-Rollcall: 1\r\nContent-Type: application/json\r\nContent-Length: 500\r\n\r\n';
-    const slow = Array.from({ length: 300 }, (_, index) => open([head, post, 'G'][index % 3] ?? ''));
-    let ended = 0;
-    for (const socket of slow) {
-      // Trickling bytes must not extend the timeout.
-      const drip = setInterval(() => socket.write('x'), 100);
-      socket.resume().on('close', () => {
-        clearInterval(drip);
-        ended += 1;
-      });
-    }
-    await expectLive();
-    await until(() => ended === slow.length);
-    await expectLive();
-  });
+  it(
+    'are cut off in their headers, in their body, and where nothing comes at all',
+    { tags: 'slow' },
+    async () => {
+      expect([app.server.headersTimeout, app.server.requestTimeout]).toEqual([15_000, 30_000]);
+      // Node.js checks these timeouts every 5 s. Shorten them so that the test waits for only one check.
+      app.server.headersTimeout = 300;
+      app.server.requestTimeout = 600;
+      const head = 'GET /api/clusters HTTP/1.1\r\nHost: localhost\r\n';
+      const post =
+        'POST /api/clusters/prod/notes HTTP/1.1\r\nHost: localhost\r\nX-Rollcall: 1\r\nContent-Type: application/json\r\nContent-Length: 500\r\n\r\n';
+      const slow = Array.from({ length: 300 }, (_, index) => open([head, post, 'G'][index % 3] ?? ''));
+      let ended = 0;
+      for (const socket of slow) {
+        // Trickling bytes must not extend the timeout.
+        const drip = setInterval(() => socket.write('x'), 100);
+        socket.resume().on('close', () => {
+          clearInterval(drip);
+          ended += 1;
+        });
+      }
+      await expectLive();
+      await until(() => ended === slow.length);
+      await expectLive();
+    },
+  );
 
   it('nor are connections kept that nothing is asked on', () => {
     expect(app.server.keepAliveTimeout).toBe(72_000);
@@ -179,7 +187,7 @@ describe('what is too large', () => {
 });
 
 describe('a flood', () => {
-  it('of requests and of connections leaves the stream of the others alive', async () => {
+  it('of requests and of connections leaves the stream of the others alive', { tags: 'slow' }, async () => {
     const ask = 'GET /api/clusters/prod HTTP/1.1\r\nHost: localhost\r\n\r\n';
     let answered = 0;
     const flooding = Array.from({ length: 50 }, () => open(ask.repeat(100)));

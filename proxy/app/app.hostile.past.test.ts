@@ -162,7 +162,7 @@ it('gives out every change once, whatever the size of a page and what is between
   );
 });
 
-it('takes no body for more than it is', async () => {
+it('takes no body for more than it is', { tags: 'slow' }, async () => {
   const ours = { 'x-rollcall': '1', 'content-type': 'application/json' };
   const body = fc.oneof(
     fc.json(),

@@ -87,7 +87,7 @@ it('begin anew where it can not be told which were ended', async () => {
   expect(logged).toContain('all users must log in again');
 });
 
-it('of a demo are kept nowhere, nor is anything else of it', async () => {
+it('of a demo are kept nowhere, nor is anything else of it', { tags: 'slow' }, async () => {
   const url = await start({ demo: true });
   expect(await ask(url, await logIn(url))).toBe(200);
   expect(await readdir(dataDir)).toEqual([]);

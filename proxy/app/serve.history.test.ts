@@ -127,7 +127,7 @@ function breakable(store: HistoryStore): HistoryStore & { fail(failure: StoreFai
   };
 }
 
-it('stays live while nothing can be written, says so, and goes on by itself', async () => {
+it('stays live while nothing can be written, says so, and goes on by itself', { tags: 'slow' }, async () => {
   let broken: ReturnType<typeof breakable> | undefined;
   const run = await start((store) => (broken = breakable(store)));
   await expect.poll(() => isWell(run)).toBe(true);
@@ -157,7 +157,7 @@ it('shows the present without a past that can not be read', async () => {
   await expect.poll(recordingOf).toMatchObject({ state: 'failing', reason: 'not a database' });
 });
 
-it('finds a member that was renamed and one that left while nobody looked', async () => {
+it('finds a member that was renamed and one that left while nobody looked', { tags: 'slow' }, async () => {
   const one = await start();
   await expect.poll(() => isWell(one)).toBe(true);
   await expect.poll(async () => (await recordedFrame(one))?.length).toBe(3);

@@ -127,7 +127,7 @@ describe('a service', () => {
     expect(logged).toContainEqual(expect.objectContaining({ msg: 'a new client certificate is in use' }));
   });
 
-  it('remembers the members that it was not told of', async () => {
+  it('remembers the members that it was not told of', { tags: 'slow' }, async () => {
     const { sim, cluster } = await startCluster('prod');
     const service = await start([{ ...cluster, endpoints: sim.endpoints.slice(0, 1) }]);
     await expect.poll(() => isReady(service)).toBe(200);
@@ -140,7 +140,7 @@ describe('a service', () => {
     await expect.poll(() => isReady(next)).toBe(200);
   });
 
-  it('rejects when its port is in use, and leaves nothing running', async () => {
+  it('rejects when its port is in use, and leaves nothing running', { tags: 'slow' }, async () => {
     const other = createServer();
     await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
     const address = other.address();
@@ -158,29 +158,33 @@ describe('a service', () => {
 });
 
 describe('closing', () => {
-  it('ends with streams open, readers stuck, requests half said and all members frozen', async () => {
-    const { sim, cluster } = await startCluster('prod');
-    const service = await start([cluster]);
-    await expect.poll(() => isReady(service)).toBe(200);
-    const clients = Array.from({ length: 5 }, () => openStream(portOf(service), '?cluster=prod'));
-    await expect.poll(() => clients.every((client) => client.events().length > 2)).toBe(true);
-    clients[0]?.socket.pause();
-    const half = openStream(portOf(service));
-    half.socket.write('GET /1.0 HTTP/1.1\r\n');
-    await sim.control.clearRequests();
-    for (const name of ['node-1', 'node-2', 'node-3']) await sim.control.freeze(name);
-    const asked = fetch(`${service.url}/1.0/cluster/members?filter=frozen`).then(
-      (answer) => answer.status,
-      () => 'broken off',
-    );
-    await expect.poll(() => sim.control.requests()).not.toEqual([]);
+  it(
+    'ends with streams open, readers stuck, requests half said and all members frozen',
+    { tags: 'slow' },
+    async () => {
+      const { sim, cluster } = await startCluster('prod');
+      const service = await start([cluster]);
+      await expect.poll(() => isReady(service)).toBe(200);
+      const clients = Array.from({ length: 5 }, () => openStream(portOf(service), '?cluster=prod'));
+      await expect.poll(() => clients.every((client) => client.events().length > 2)).toBe(true);
+      clients[0]?.socket.pause();
+      const half = openStream(portOf(service));
+      half.socket.write('GET /1.0 HTTP/1.1\r\n');
+      await sim.control.clearRequests();
+      for (const name of ['node-1', 'node-2', 'node-3']) await sim.control.freeze(name);
+      const asked = fetch(`${service.url}/1.0/cluster/members?filter=frozen`).then(
+        (answer) => answer.status,
+        () => 'broken off',
+      );
+      await expect.poll(() => sim.control.requests()).not.toEqual([]);
 
-    await service.close();
-    expect([503, 'broken off']).toContain(await asked);
-    await expect(fetch(`${service.url}/healthz`)).rejects.toThrow();
-    await expect.poll(() => clients.slice(1).every((client) => client.ended())).toBe(true);
-    for (const client of [...clients, half]) client.socket.destroy();
-  });
+      await service.close();
+      expect([503, 'broken off']).toContain(await asked);
+      await expect(fetch(`${service.url}/healthz`)).rejects.toThrow();
+      await expect.poll(() => clients.slice(1).every((client) => client.ended())).toBe(true);
+      for (const client of [...clients, half]) client.socket.destroy();
+    },
+  );
 
   it('can be asked for twice', async () => {
     const { cluster } = await startCluster('prod');
@@ -189,43 +193,47 @@ describe('closing', () => {
   });
 });
 
-it('keeps one cluster live while another one hangs and a third presents another certificate', async () => {
-  const [well, hung, foreign] = await Promise.all(['well', 'hung', 'foreign'].map(startCluster));
-  if (well === undefined || hung === undefined || foreign === undefined)
-    throw new Error('three were started');
-  for (const name of ['node-1', 'node-2', 'node-3']) await hung.sim.control.freeze(name);
-  const service = await start([
-    hung.cluster,
-    well.cluster,
-    { ...foreign.cluster, serverFingerprint: 'ab'.repeat(32) },
-  ]);
-  const listAtMs = async (): Promise<number> =>
-    (await clusterAt(service, 'well')).snapshot.parts.members.observedAtMs ?? 0;
-  await expect.poll(listAtMs).toBeGreaterThan(0);
-  // Keep polling until a request to the hung cluster has timed out.
-  await expect
-    .poll(async () => (await clusterAt(service, 'hung')).snapshot.parts.server.failure)
-    .not.toBeNull();
-  const thenMs = Date.now();
-  await expect.poll(listAtMs).toBeGreaterThan(thenMs);
-  const levelOf = async (key: string) => (await clusterAt(service, key)).verdict.level;
-  expect([await levelOf('well'), await levelOf('hung')]).toEqual(['ok', expect.not.stringMatching(/^ok$/)]);
-  const readiness = await fetch(`${service.url}/readyz`);
-  expect([readiness.status, await readiness.text()]).toEqual([503, expect.stringMatching(/"hung: [^"]+"/)]);
-  // A pending request to the hung cluster does not block requests to the other one.
-  const abort = new AbortController();
-  const waiting = fetch(`${service.url}/1.0/cluster`, { signal: abort.signal }).catch(() => null);
-  expect((await fetch(`${service.url}/lxd/well/1.0/cluster`)).status).toBe(200);
-  abort.abort();
-  await waiting;
+it(
+  'keeps one cluster live while another one hangs and a third presents another certificate',
+  { tags: 'slow' },
+  async () => {
+    const [well, hung, foreign] = await Promise.all(['well', 'hung', 'foreign'].map(startCluster));
+    if (well === undefined || hung === undefined || foreign === undefined)
+      throw new Error('three were started');
+    for (const name of ['node-1', 'node-2', 'node-3']) await hung.sim.control.freeze(name);
+    const service = await start([
+      hung.cluster,
+      well.cluster,
+      { ...foreign.cluster, serverFingerprint: 'ab'.repeat(32) },
+    ]);
+    const listAtMs = async (): Promise<number> =>
+      (await clusterAt(service, 'well')).snapshot.parts.members.observedAtMs ?? 0;
+    await expect.poll(listAtMs).toBeGreaterThan(0);
+    // Keep polling until a request to the hung cluster has timed out.
+    await expect
+      .poll(async () => (await clusterAt(service, 'hung')).snapshot.parts.server.failure)
+      .not.toBeNull();
+    const thenMs = Date.now();
+    await expect.poll(listAtMs).toBeGreaterThan(thenMs);
+    const levelOf = async (key: string) => (await clusterAt(service, key)).verdict.level;
+    expect([await levelOf('well'), await levelOf('hung')]).toEqual(['ok', expect.not.stringMatching(/^ok$/)]);
+    const readiness = await fetch(`${service.url}/readyz`);
+    expect([readiness.status, await readiness.text()]).toEqual([503, expect.stringMatching(/"hung: [^"]+"/)]);
+    // A pending request to the hung cluster does not block requests to the other one.
+    const abort = new AbortController();
+    const waiting = fetch(`${service.url}/1.0/cluster`, { signal: abort.signal }).catch(() => null);
+    expect((await fetch(`${service.url}/lxd/well/1.0/cluster`)).status).toBe(200);
+    abort.abort();
+    await waiting;
 
-  // Each server of the third cluster is logged once, regardless of the number of polls.
-  await expect.poll(async () => (await clusterAt(service, 'foreign')).seq).toBeGreaterThan(6);
-  const refused = logged.filter((line) =>
-    JSON.stringify(line).includes('certificate does not match the pin'),
-  );
-  expect(refused).toHaveLength(foreign.sim.endpoints.length);
-  for (const origin of foreign.sim.endpoints) {
-    expect(refused).toContainEqual(expect.objectContaining({ level: 50, cluster: 'foreign', origin }));
-  }
-});
+    // Each server of the third cluster is logged once, regardless of the number of polls.
+    await expect.poll(async () => (await clusterAt(service, 'foreign')).seq).toBeGreaterThan(6);
+    const refused = logged.filter((line) =>
+      JSON.stringify(line).includes('certificate does not match the pin'),
+    );
+    expect(refused).toHaveLength(foreign.sim.endpoints.length);
+    for (const origin of foreign.sim.endpoints) {
+      expect(refused).toContainEqual(expect.objectContaining({ level: 50, cluster: 'foreign', origin }));
+    }
+  },
+);

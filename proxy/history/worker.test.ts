@@ -130,7 +130,7 @@ describe('the thread and its file', () => {
       expect(await store.last('prod')).toMatchObject({ ok: false, error: { kind: 'cannot-open' } });
   });
 
-  test('a file that is taken away is made anew at the next upkeep', async () => {
+  test('a file that is taken away is made anew at the next upkeep', { tags: 'slow' }, async () => {
     store = openInThread(scratch.path('rollcall.db'));
     valueOf(await store.write(changeIn(1)));
     await rename(scratch.path('rollcall.db'), scratch.path('elsewhere.db'));

@@ -78,7 +78,7 @@ describe('a leader that is killed', () => {
 });
 
 describe('without a majority', () => {
-  it('/1.0 goes on with its own configuration while the database fails', async () => {
+  it('/1.0 goes on with its own configuration while the database fails', { tags: 'slow' }, async () => {
     // The first error is returned for 4 s at speed 1. Two connections must fit in that window, even on a busy
     // machine.
     await start({ version: 'lxd-5.0', speed: 5 });

@@ -92,7 +92,7 @@ describe('a leader of LXD 6', () => {
     expect(leaders).toEqual(['node-2 took over as leader from node-1']);
   });
 
-  it('that is frozen is told with the election, too', async () => {
+  it('that is frozen is told with the election, too', { tags: 'slow' }, async () => {
     const { sentences, secondOf, leaders } = await watchWhile(async ({ control, pass }) => {
       await control.freeze('node-1');
       await pass(45);
@@ -116,7 +116,7 @@ describe('a leader of LXD 6', () => {
   });
 });
 
-it.each(['stop', 'kill', 'freeze'] as const)('a follower of LXD 6: %s', async (how) => {
+it.each(['stop', 'kill', 'freeze'] as const)('a follower of LXD 6: %s', { tags: 'slow' }, async (how) => {
   const { sentences, leaders } = await watchWhile(async ({ control, pass, during }) => {
     await control[how]('node-2');
     await pass(31);
@@ -198,7 +198,7 @@ it('a dead member that the cluster evacuates by itself is told apart from one th
   expect(sentences.at(-1)).toBe(WELL);
 });
 
-it('so it is told also once that member answers again', async () => {
+it('so it is told also once that member answers again', { tags: 'slow' }, async () => {
   const { sim, watch, pass, during, until, clock } = await startCluster({ version: 'lxd-6' });
   const watching = watch();
   await watching.settled();
@@ -245,7 +245,7 @@ describe('a rolling upgrade of LXD 6', () => {
     ]);
   });
 
-  it('is told so from the first second on also where the leader is the first', async () => {
+  it('is told so from the first second on also where the leader is the first', { tags: 'slow' }, async () => {
     const { sentences, leaders } = await watchWhile(async ({ control, pass, during }) => {
       await during(control.upgrade('node-1'));
       await pass(35);
@@ -256,7 +256,7 @@ describe('a rolling upgrade of LXD 6', () => {
     expect(leaders).toEqual(['node-2 took over as leader from node-1']);
   });
 
-  it('is told also when each member is away for long', async () => {
+  it('is told also when each member is away for long', { tags: 'slow' }, async () => {
     const { sentences } = await watchWhile(async ({ control, pass, during }) => {
       for (const name of ['node-2', 'node-3', 'node-1']) {
         await control.stop(name);

@@ -133,34 +133,38 @@ describe('a member', () => {
   });
 });
 
-it('probes a great many members a bounded number at a time, over several beats too', async () => {
-  const [url = ''] = sim.endpoints;
-  let inFlight = 0;
-  let most = 0;
-  const gate = Promise.withResolvers<void>();
-  const counting: LxdClient = {
-    ...client,
-    async get(_origin, path, options) {
-      inFlight += 1;
-      most = Math.max(most, inFlight);
-      await gate.promise;
-      const answer = await client.get(url, path, options);
-      inFlight -= 1;
-      return answer;
-    },
-  };
-  const prober = probing(counting);
-  const many = Array.from({ length: 600 }, (_, index) => ({
-    server_name: `member-${index}`,
-    url: `https://member-${index}.example:8443`,
-  }));
-  const probed = Promise.all([prober.probe(many.slice(0, 300)), prober.probe(many), prober.probe(many)]);
-  await expect.poll(() => inFlight, { timeout: 60_000 }).toBe(400);
-  gate.resolve();
-  await probed;
-  expect(found).toHaveLength(600);
-  expect(most).toBe(400);
-});
+it(
+  'probes a great many members a bounded number at a time, over several beats too',
+  { tags: 'slow' },
+  async () => {
+    const [url = ''] = sim.endpoints;
+    let inFlight = 0;
+    let most = 0;
+    const gate = Promise.withResolvers<void>();
+    const counting: LxdClient = {
+      ...client,
+      async get(_origin, path, options) {
+        inFlight += 1;
+        most = Math.max(most, inFlight);
+        await gate.promise;
+        const answer = await client.get(url, path, options);
+        inFlight -= 1;
+        return answer;
+      },
+    };
+    const prober = probing(counting);
+    const many = Array.from({ length: 600 }, (_, index) => ({
+      server_name: `member-${index}`,
+      url: `https://member-${index}.example:8443`,
+    }));
+    const probed = Promise.all([prober.probe(many.slice(0, 300)), prober.probe(many), prober.probe(many)]);
+    await expect.poll(() => inFlight, { timeout: 60_000 }).toBe(400);
+    gate.resolve();
+    await probed;
+    expect(found).toHaveLength(600);
+    expect(most).toBe(400);
+  },
+);
 
 it('finds nothing any more once it is stopped', async () => {
   const prober = probing(client);

@@ -115,6 +115,7 @@ describe('beside the roll call', () => {
 
   it.each(['lxd-5.0', 'lxd-5.21', 'incus-6', 'incus-7'] as const)(
     'the instances of the projects that a certificate names are counted on %s',
+    { tags: 'slow' },
     async (version) => {
       const { watching, until } = await begin({ version });
       await until(({ rings }) => rings.instances.status, 'ok');
@@ -155,6 +156,7 @@ describe('beside the roll call', () => {
 
   it.each(['lxd-5.0', 'lxd-6', 'incus-6'] as const)(
     'instances are counted where they are soon after an evacuation of %s, and after a member was renamed',
+    { tags: 'slow' },
     async (version) => {
       const { sim, watching, during, until, holds } = await begin({ who: 'admin', version, instances: 40 });
       await until(({ rings }) => [rings.instances.status, rings.events.status], ['ok', 'ok']);
@@ -179,33 +181,39 @@ describe('beside the roll call', () => {
     },
   );
 
-  it('an evacuation of LXD 6 is told with each instance that moves, and where it moves to', async () => {
-    const { sim, watching, during, until } = await begin({ who: 'admin', version: 'lxd-6', instances: 40 });
-    await until(({ rings }) => rings.events.status, 'ok');
-    await sim.control.startOperation({
-      member: 'node-3',
-      description: 'Downloading image',
-      seconds: 1,
-      stage: 'download',
-    });
-    const before = await sim.control.instances();
-    await during(sim.control.evacuate('node-2'));
-    const after = await sim.control.instances();
-    const countOn = (list: typeof before, name: string): number =>
-      list.filter(({ member }) => member === name).length;
-    const targets = ['node-1', 'node-3'].filter((name) => countOn(after, name) > countOn(before, name));
-    const moved = new Set(
-      watching.snapshots.flatMap(({ operations }) =>
-        operations
-          .filter(({ description }) => description === 'Evacuating cluster member')
-          .map((operation) => moveTarget(operation, operations)),
-      ),
-    );
-    expect(targets).not.toEqual([]);
-    expect(moved).toEqual(new Set([null, ...targets]));
-    const classes = watching.snapshots.flatMap(({ operations }) => operations.map(({ class: kind }) => kind));
-    expect(new Set(classes)).toEqual(new Set(['task', 'websocket']));
-  });
+  it(
+    'an evacuation of LXD 6 is told with each instance that moves, and where it moves to',
+    { tags: 'slow' },
+    async () => {
+      const { sim, watching, during, until } = await begin({ who: 'admin', version: 'lxd-6', instances: 40 });
+      await until(({ rings }) => rings.events.status, 'ok');
+      await sim.control.startOperation({
+        member: 'node-3',
+        description: 'Downloading image',
+        seconds: 1,
+        stage: 'download',
+      });
+      const before = await sim.control.instances();
+      await during(sim.control.evacuate('node-2'));
+      const after = await sim.control.instances();
+      const countOn = (list: typeof before, name: string): number =>
+        list.filter(({ member }) => member === name).length;
+      const targets = ['node-1', 'node-3'].filter((name) => countOn(after, name) > countOn(before, name));
+      const moved = new Set(
+        watching.snapshots.flatMap(({ operations }) =>
+          operations
+            .filter(({ description }) => description === 'Evacuating cluster member')
+            .map((operation) => moveTarget(operation, operations)),
+        ),
+      );
+      expect(targets).not.toEqual([]);
+      expect(moved).toEqual(new Set([null, ...targets]));
+      const classes = watching.snapshots.flatMap(({ operations }) =>
+        operations.map(({ class: kind }) => kind),
+      );
+      expect(new Set(classes)).toEqual(new Set(['task', 'websocket']));
+    },
+  );
 
   it('operations are told as they go on, and stay for a while when they have ended', async () => {
     const { sim, until } = await begin();
@@ -284,6 +292,7 @@ describe('beside the roll call', () => {
 
   it.each(['not-json', 'wrong-shape', 'html-502', 'reset'] as const)(
     'a member that answers %s keeps its last numbers, and the others theirs',
+    { tags: 'slow' },
     async (kind) => {
       const { sim, watching, until, holds } = await begin();
       await until(

@@ -127,7 +127,7 @@ it('tells a failure in the words of the server, and leaves it at that', async ()
   expect(await writes()).toHaveLength(1);
 });
 
-describe('what happens meanwhile', () => {
+describe('what happens meanwhile', { tags: 'slow' }, () => {
   /** The duration of an evacuation at this speed. Tests pause the clock to act in the middle of one. */
   const EVACUATION_MS = 300;
   let clock: HoldableClock;
@@ -433,6 +433,7 @@ it.each([
   ],
 ] as const)(
   'says before and after what %s does not allow a certificate',
+  { tags: 'slow' },
   async (version, who, before, after) => {
     await startCluster({ members: 3, version, instances: 0 });
     const { certPem, keyPem } = sim[who];
@@ -542,7 +543,7 @@ it('acknowledges a warning, and deletes it', async () => {
   });
 });
 
-it('stops and moves instances one after the other', async () => {
+it('stops and moves instances one after the other', { tags: 'slow' }, async () => {
   await start({ instances: 0 });
   const instances = ['a', 'b'].map((name) => ({ project: 'default', name }));
   for (const { name } of instances) await sim.control.createInstance({ name, member: 'node-1' });
@@ -584,7 +585,7 @@ describe('what it says before', () => {
     expect((await previewOf(RESTORE)).instances).toMatchObject([{ name: 'db-1', outcome: 'starts' }]);
   });
 
-  it('that a dead member can not evacuate itself', async () => {
+  it('that a dead member can not evacuate itself', { tags: 'slow' }, async () => {
     await start({ speed: 20 });
     await sim.control.kill('node-3');
     await waitFor(async () =>

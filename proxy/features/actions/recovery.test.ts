@@ -70,7 +70,7 @@ it('retries on a member that was left Evacuated, and a restore then undoes both 
   expect(await states()).toEqual(ORIGINAL);
 });
 
-it('retries with a plain evacuation on a member that is Online again', async () => {
+it('retries with a plain evacuation on a member that is Online again', { tags: 'slow' }, async () => {
   await failEvacuation('lxd-5.21');
   expect(await carryOut({ ...EVACUATE, retry: true })).toMatchObject({ state: 'done' });
   expect(await writes()).toEqual([STATE_REQUEST]);
@@ -95,6 +95,7 @@ it.each([
   ['lxd-6', RESTORE],
 ] as const)(
   'starts an instance that the evacuation moved but failed to start (%s)',
+  { tags: 'slow' },
   async (version, action) => {
     await start({ version, speed: 20, instances: 0 });
     const movable = { member: 'node-2', config: { 'cluster.evacuate': 'migrate' } };

@@ -129,22 +129,26 @@ it.each(['this', 'the previous'])(
   },
 );
 
-it('returns a slow removal as running, and keeps its connection through a configuration reload', async () => {
-  const clock = holdableClock();
-  await start({ instances: 0, clock });
-  // The simulator responds once the removed daemon has restarted, which needs the clock.
-  clock.hold();
-  const { id, state } = ActionStarted.parse((await begin(REMOVE)).json());
-  expect(state).toBe('running');
-  await service.close();
-  await serve();
-  await waitFor(async () => expect(await statusOf('node-3')).toBeUndefined());
-  // Had the connection been closed, the member list would have ended the run by now.
-  expect((await listActions()).runs).toMatchObject([{ id, state: 'running' }]);
-  clock.go();
-  expect(await ended(id)).toMatchObject({ state: 'done' });
-  expect(await writes()).toEqual(['DELETE /1.0/cluster/members/node-3']);
-});
+it(
+  'returns a slow removal as running, and keeps its connection through a configuration reload',
+  { tags: 'slow' },
+  async () => {
+    const clock = holdableClock();
+    await start({ instances: 0, clock });
+    // The simulator responds once the removed daemon has restarted, which needs the clock.
+    clock.hold();
+    const { id, state } = ActionStarted.parse((await begin(REMOVE)).json());
+    expect(state).toBe('running');
+    await service.close();
+    await serve();
+    await waitFor(async () => expect(await statusOf('node-3')).toBeUndefined());
+    // Had the connection been closed, the member list would have ended the run by now.
+    expect((await listActions()).runs).toMatchObject([{ id, state: 'running' }]);
+    clock.go();
+    expect(await ended(id)).toMatchObject({ state: 'done' });
+    expect(await writes()).toEqual(['DELETE /1.0/cluster/members/node-3']);
+  },
+);
 
 it('decides from the member list whether a removal succeeded during a restart', async () => {
   await startCluster({ members: 3, speed: 20, instances: 0 });

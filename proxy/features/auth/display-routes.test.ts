@@ -194,7 +194,7 @@ describe('making a link', () => {
     expect(await listed()).toEqual([]);
   });
 
-  it('has an end', async () => {
+  it('has an end', { tags: 'slow' }, async () => {
     const cookie = await loggedIn();
     const draft = { name: 'x', clusters: 'all' };
     for (let time = 0; time < MAX_TOKENS; time += 1) await send('POST', '/api/displays', draft, { cookie });
@@ -351,7 +351,7 @@ describe('a wall', () => {
     expect(status).toBe(403);
   });
 
-  it('never logs out while it is used: over years, restarts and new keys', async () => {
+  it('never logs out while it is used: over years, restarts and new keys', { tags: 'slow' }, async () => {
     const keys = openSessionKeys({ path: null, longestMs: 400 * DAY, nowMs, onError: () => {} });
     const { token } = await make();
     let at = await start({ keys });

@@ -450,27 +450,31 @@ describe('guessing', () => {
     );
   });
 
-  it('by a flood from everywhere is turned away, and leaves the board and its streams to the others', async () => {
-    // One attempt takes longer than the heartbeat interval.
-    const costly = { ...ACCOUNTS[0], password: cheapHash(PASSWORD, { r: 8 }) };
-    app = await start({ accounts: [costly] });
-    const cookie = await loggedIn();
-    const stream = await helloTo(await listen(app), cookie);
-    const heard = stream.events().length;
-    const flood = Array.from({ length: 300 }, (_each, index) =>
-      logIn(`name-${index}`, 'guess', { from: `10.${index % 256}.0.${index >> 8}` }),
-    );
-    expect(await status(cookie)).toBe(200);
-    const statuses = (await Promise.all(flood)).map(({ statusCode, headers }) =>
-      [statusCode, headers['retry-after']].join(),
-    );
-    // A few attempts ran sequentially without blocking the stream.
-    expect(new Set(statuses)).toEqual(new Set(['401,', '503,5']));
-    expect(statuses.filter((each) => each === '401,').length).toBeLessThan(20);
-    expect(stream.events().length - heard).toBeGreaterThan(3);
-    expect((await logIn('ana', PASSWORD, { from: '203.0.113.1' })).statusCode).toBe(200);
-    stream.socket.destroy();
-  });
+  it(
+    'by a flood from everywhere is turned away, and leaves the board and its streams to the others',
+    { tags: 'slow' },
+    async () => {
+      // One attempt takes longer than the heartbeat interval.
+      const costly = { ...ACCOUNTS[0], password: cheapHash(PASSWORD, { r: 8 }) };
+      app = await start({ accounts: [costly] });
+      const cookie = await loggedIn();
+      const stream = await helloTo(await listen(app), cookie);
+      const heard = stream.events().length;
+      const flood = Array.from({ length: 300 }, (_each, index) =>
+        logIn(`name-${index}`, 'guess', { from: `10.${index % 256}.0.${index >> 8}` }),
+      );
+      expect(await status(cookie)).toBe(200);
+      const statuses = (await Promise.all(flood)).map(({ statusCode, headers }) =>
+        [statusCode, headers['retry-after']].join(),
+      );
+      // A few attempts ran sequentially without blocking the stream.
+      expect(new Set(statuses)).toEqual(new Set(['401,', '503,5']));
+      expect(statuses.filter((each) => each === '401,').length).toBeLessThan(20);
+      expect(stream.events().length - heard).toBeGreaterThan(3);
+      expect((await logIn('ana', PASSWORD, { from: '203.0.113.1' })).statusCode).toBe(200);
+      stream.socket.destroy();
+    },
+  );
 });
 
 describe('the audit log', () => {

@@ -94,21 +94,25 @@ test('a wrong pin: both fingerprints, and what to do', async () => {
   expect(messagesOf(findings, 'trust', 'clock')).toEqual([]);
 });
 
-test('a cluster database without a majority: the list does not come, and who was known before is looked at', async () => {
-  const { control, endpoints } = await settle();
-  const others = endpoints.slice(1);
-  await mkdir(ward.path('data'));
-  await ward.write('data/prod.endpoints.json', JSON.stringify({ endpoints: others }));
-  await Promise.all(['node-2', 'node-3'].map((name) => control.kill(name)));
-  const findings = await ward.examine();
-  expect(messagesOf(findings, 'members')).toEqual([
-    expect.stringMatching(/^problem prod: the member list cannot be read: GET \/1\.0\/cluster\/members/),
-  ]);
-  expect(findingsAtLevel(findings, 'problem')).toEqual([
-    'problem members prod',
-    ...others.map((origin) => `problem tcp prod ${origin}`),
-  ]);
-});
+test(
+  'a cluster database without a majority: the list does not come, and who was known before is looked at',
+  { tags: 'slow' },
+  async () => {
+    const { control, endpoints } = await settle();
+    const others = endpoints.slice(1);
+    await mkdir(ward.path('data'));
+    await ward.write('data/prod.endpoints.json', JSON.stringify({ endpoints: others }));
+    await Promise.all(['node-2', 'node-3'].map((name) => control.kill(name)));
+    const findings = await ward.examine();
+    expect(messagesOf(findings, 'members')).toEqual([
+      expect.stringMatching(/^problem prod: the member list cannot be read: GET \/1\.0\/cluster\/members/),
+    ]);
+    expect(findingsAtLevel(findings, 'problem')).toEqual([
+      'problem members prod',
+      ...others.map((origin) => `problem tcp prod ${origin}`),
+    ]);
+  },
+);
 
 test('certificates that have expired: ours, and the one that a server presents', async () => {
   const [from, until] = [new Date('2020-01-01'), new Date('2024-02-29')];

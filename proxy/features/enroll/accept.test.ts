@@ -63,7 +63,7 @@ it('or into the settings themselves, where the fingerprint stands there, and lea
   });
 });
 
-it('says who did not answer', async () => {
+it('says who did not answer', { tags: 'slow' }, async () => {
   const fingerprint = await here.sim.control.updateCertificate();
   const [gone] = await here.sim.control.members();
   await here.sim.control.kill(gone?.name ?? '');

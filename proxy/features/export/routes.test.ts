@@ -179,7 +179,7 @@ describe('an export', () => {
     await failing.store.close();
   });
 
-  it('leaves out the oldest where there is too much, and says so', async () => {
+  it('leaves out the oldest where there is too much, and says so', { tags: 'slow' }, async () => {
     const many = Array.from({ length: 20_001 }, (_, index) => change(START_MS + index, { id: index + 10 }));
     const batch = {
       cluster: 'prod',

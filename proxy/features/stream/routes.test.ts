@@ -169,7 +169,7 @@ describe('how many', () => {
     await small.close();
   });
 
-  it('costs the cluster no request, however many read', async () => {
+  it('costs the cluster no request, however many read', { tags: 'slow' }, async () => {
     const upstream = await startUpstream();
     const shown = createTestClusters([upstream.snapshot]);
     const crowd = await makeForwardingApp({ prod: upstream }, { clusters: shown, beatMs: BEAT_MS });

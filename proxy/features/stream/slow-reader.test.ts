@@ -68,35 +68,39 @@ async function fillSocket(): Promise<void> {
 const viewsHeard = (client: StreamClient): number =>
   client.events().filter(({ event }) => event === 'view').length;
 
-it('takes no more memory than a view for a reader that does not read, and tells it the latest when it does', async () => {
-  const viewBytes = JSON.stringify(clusters.view('prod')).length;
-  expect(viewBytes).toBeGreaterThan(800_000);
-  const client = openStream(port);
-  client.socket.pause();
-  await until(() => hub.readers() === 1);
-  await fillSocket();
-  for (let more = 0; more < 5; more += 1) await publishNext();
-  expect(mostBytes).toBeGreaterThan(0);
-  expect(mostBytes).toBeLessThan(viewBytes * 2);
-  client.socket.resume();
-  const isLatest = (): boolean =>
-    client.events().some(({ id, event }) => event === 'view' && id === `run-1/prod/${step}`);
-  await until(isLatest);
-  expect(viewAfter(client.events(), 'prod')).toEqual(clusters.view('prod'));
-  // No more views are sent while the state is unchanged.
-  const heard = viewsHeard(client);
-  const beats = (): number => client.events().filter(({ event }) => event === 'beat').length;
-  const before = beats();
-  await until(() => beats() > before + 5);
-  expect(viewsHeard(client)).toBe(heard);
-  await publishNext();
-  await until(() =>
-    client.events().some(({ id, event }) => event === 'delta' && id === `run-1/prod/${step}`),
-  );
-  expect(viewAfter(client.events(), 'prod')).toEqual(clusters.view('prod'));
-  client.socket.destroy();
-  await until(() => hub.readers() === 0);
-});
+it(
+  'takes no more memory than a view for a reader that does not read, and tells it the latest when it does',
+  { tags: 'slow' },
+  async () => {
+    const viewBytes = JSON.stringify(clusters.view('prod')).length;
+    expect(viewBytes).toBeGreaterThan(800_000);
+    const client = openStream(port);
+    client.socket.pause();
+    await until(() => hub.readers() === 1);
+    await fillSocket();
+    for (let more = 0; more < 5; more += 1) await publishNext();
+    expect(mostBytes).toBeGreaterThan(0);
+    expect(mostBytes).toBeLessThan(viewBytes * 2);
+    client.socket.resume();
+    const isLatest = (): boolean =>
+      client.events().some(({ id, event }) => event === 'view' && id === `run-1/prod/${step}`);
+    await until(isLatest);
+    expect(viewAfter(client.events(), 'prod')).toEqual(clusters.view('prod'));
+    // No more views are sent while the state is unchanged.
+    const heard = viewsHeard(client);
+    const beats = (): number => client.events().filter(({ event }) => event === 'beat').length;
+    const before = beats();
+    await until(() => beats() > before + 5);
+    expect(viewsHeard(client)).toBe(heard);
+    await publishNext();
+    await until(() =>
+      client.events().some(({ id, event }) => event === 'delta' && id === `run-1/prod/${step}`),
+    );
+    expect(viewAfter(client.events(), 'prod')).toEqual(clusters.view('prod'));
+    client.socket.destroy();
+    await until(() => hub.readers() === 0);
+  },
+);
 
 it('does not hold up those who read', async () => {
   const stuck = openStream(port);

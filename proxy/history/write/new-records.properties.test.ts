@@ -92,25 +92,29 @@ async function recorded(history: readonly ClusterSnapshot[], restartAt: number) 
 const heard = (history: readonly ClusterSnapshot[]): ClusterSnapshot[] =>
   history.filter(({ parts }) => parts.members.status !== 'pending');
 
-it('reads back at any moment what was seen last by then, and judges it as it was judged', async () => {
-  await fc.assert(
-    fc.asyncProperty(histories, fc.nat(8), async (history, restartAt) => {
-      const { past, store } = await recorded(history, restartAt);
-      for (const snapshot of heard(history)) {
-        const atMs = snapshot.observedAtMs;
-        const then = await past.view(atMs);
-        if (!then.ok) throw new Error(then.error.message);
-        expect(steadyOf(then.value.view.snapshot)).toEqual(steadyOf(snapshot));
-        const lanes = await store.at('prod', ['lane'], atMs);
-        const lane = lanes.ok ? lanes.value.find(({ name }) => name === VERDICT_LANE) : undefined;
-        const level = lane === undefined ? undefined : readRow(VerdictLane, lane, [])?.level;
-        expect(level).toBe(assess(snapshot, atMs).level);
-        expect(assess(then.value.view.snapshot, atMs).level).toBe(level);
-      }
-    }),
-    { numRuns: 300 },
-  );
-});
+it(
+  'reads back at any moment what was seen last by then, and judges it as it was judged',
+  { tags: 'slow' },
+  async () => {
+    await fc.assert(
+      fc.asyncProperty(histories, fc.nat(8), async (history, restartAt) => {
+        const { past, store } = await recorded(history, restartAt);
+        for (const snapshot of heard(history)) {
+          const atMs = snapshot.observedAtMs;
+          const then = await past.view(atMs);
+          if (!then.ok) throw new Error(then.error.message);
+          expect(steadyOf(then.value.view.snapshot)).toEqual(steadyOf(snapshot));
+          const lanes = await store.at('prod', ['lane'], atMs);
+          const lane = lanes.ok ? lanes.value.find(({ name }) => name === VERDICT_LANE) : undefined;
+          const level = lane === undefined ? undefined : readRow(VerdictLane, lane, [])?.level;
+          expect(level).toBe(assess(snapshot, atMs).level);
+          expect(assess(then.value.view.snapshot, atMs).level).toBe(level);
+        }
+      }),
+      { numRuns: 300 },
+    );
+  },
+);
 
 it('holds between two moments what was seen at the first', async () => {
   await fc.assert(

@@ -122,27 +122,31 @@ describe('GET /1.0/instances', () => {
     await waitFor(async () => expect(await list()).toEqual(before));
   });
 
-  it('waits for a member that is frozen, until it is thawed or known to be away', async () => {
-    await start({ instances: 30 });
-    const url = `${sim.endpoints[0]}${listPath}`;
-    await sim.control.freeze('node-3');
-    await expect(sendRequest(url, { client: sim.admin, timeoutMs: 200 })).rejects.toMatchObject({
-      code: 'ETIMEDOUT',
-    });
-    const pending = sendRequest(url, { client: sim.admin });
-    await sim.control.thaw('node-3');
-    expect((await pending).text).not.toContain('"config":null');
-    const [there] = (await list()).filter(({ location }) => location === 'node-3');
-    await sim.control.freeze('node-3');
-    const one = sendRequest(`${sim.endpoints[0]}/1.0/instances/${there?.name}?project=${there?.project}`, {
-      client: sim.admin,
-    });
-    await waitFor(async () =>
-      expect((await sendRequest(url, { client: sim.admin })).text).toContain('"config":null'),
-    );
-    await sim.control.thaw('node-3');
-    expect((await one).json).toMatchObject({ metadata: { name: there?.name } });
-  });
+  it(
+    'waits for a member that is frozen, until it is thawed or known to be away',
+    { tags: 'slow' },
+    async () => {
+      await start({ instances: 30 });
+      const url = `${sim.endpoints[0]}${listPath}`;
+      await sim.control.freeze('node-3');
+      await expect(sendRequest(url, { client: sim.admin, timeoutMs: 200 })).rejects.toMatchObject({
+        code: 'ETIMEDOUT',
+      });
+      const pending = sendRequest(url, { client: sim.admin });
+      await sim.control.thaw('node-3');
+      expect((await pending).text).not.toContain('"config":null');
+      const [there] = (await list()).filter(({ location }) => location === 'node-3');
+      await sim.control.freeze('node-3');
+      const one = sendRequest(`${sim.endpoints[0]}/1.0/instances/${there?.name}?project=${there?.project}`, {
+        client: sim.admin,
+      });
+      await waitFor(async () =>
+        expect((await sendRequest(url, { client: sim.admin })).text).toContain('"config":null'),
+      );
+      await sim.control.thaw('node-3');
+      expect((await one).json).toMatchObject({ metadata: { name: there?.name } });
+    },
+  );
 
   it('forgets those of a member that is removed', async () => {
     await start({ instances: 30 });
@@ -152,7 +156,7 @@ describe('GET /1.0/instances', () => {
     expect(left.map(({ location }) => location)).not.toContain('node-3');
   });
 
-  it('has room for thousands', async () => {
+  it('has room for thousands', { tags: 'slow' }, async () => {
     await start({ members: 50, instances: 5000 });
     expect(await list()).toHaveLength(5000);
   });

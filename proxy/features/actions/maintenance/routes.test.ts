@@ -35,32 +35,36 @@ const auditDetails = async (): Promise<string[]> =>
     .map(({ kind, detail }) => `${kind} ${detail?.slice(9)}`)
     .toReversed();
 
-it('takes members through maintenance with the leader last, and reports the downtime', async () => {
-  await startWithInstances({ version: 'lxd-5.21' });
-  const id = await startRun(['node-1', 'node-2'], 'reboot');
-  await readyAt(id, 'node-2');
-  expect((await snapshot()).maintenanceRun).toMatchObject({ id, member: 'node-2', position: 1, total: 2 });
-  await sim.control.reboot({ member: 'node-2', kernel: '6.8.0-99-generic' });
-  await waitFor(async () => expect((await reportOf(id)).members[0]?.step).not.toBe('ready'));
-  await readyAt(id, 'node-1');
-  await send(id, { command: 'continue', member: 'node-1' });
+it(
+  'takes members through maintenance with the leader last, and reports the downtime',
+  { tags: 'slow' },
+  async () => {
+    await startWithInstances({ version: 'lxd-5.21' });
+    const id = await startRun(['node-1', 'node-2'], 'reboot');
+    await readyAt(id, 'node-2');
+    expect((await snapshot()).maintenanceRun).toMatchObject({ id, member: 'node-2', position: 1, total: 2 });
+    await sim.control.reboot({ member: 'node-2', kernel: '6.8.0-99-generic' });
+    await waitFor(async () => expect((await reportOf(id)).members[0]?.step).not.toBe('ready'));
+    await readyAt(id, 'node-1');
+    await send(id, { command: 'continue', member: 'node-1' });
 
-  const report = await settled(id);
-  expect(report).toMatchObject({ state: 'done', current: null, commands: [] });
-  expect(report.members).toMatchObject([
-    { name: 'node-2', step: 'done', evidence: 'uptime', kernelAfter: '6.8.0-99-generic' },
-    { name: 'node-1', step: 'done', evidence: 'continue' },
-  ]);
-  expect(report.downtime.map(({ name }) => name).toSorted()).toEqual(['on-node-1', 'on-node-2']);
-  expect(await placements()).toEqual(AT_HOME);
-  expect(await writes()).toEqual(['node-2', 'node-2', 'node-1', 'node-1'].map(stateRequest));
-  expect((await listActions()).runs.map(({ maintenanceRun }) => maintenanceRun)).toEqual([id, id, id, id]);
-  expect((await snapshot()).maintenanceRun).toBeUndefined();
-  expect(await auditDetails()).toEqual([
-    'maintenance-started prod: node-2, node-1',
-    'maintenance-command prod: continue node-1',
-  ]);
-});
+    const report = await settled(id);
+    expect(report).toMatchObject({ state: 'done', current: null, commands: [] });
+    expect(report.members).toMatchObject([
+      { name: 'node-2', step: 'done', evidence: 'uptime', kernelAfter: '6.8.0-99-generic' },
+      { name: 'node-1', step: 'done', evidence: 'continue' },
+    ]);
+    expect(report.downtime.map(({ name }) => name).toSorted()).toEqual(['on-node-1', 'on-node-2']);
+    expect(await placements()).toEqual(AT_HOME);
+    expect(await writes()).toEqual(['node-2', 'node-2', 'node-1', 'node-1'].map(stateRequest));
+    expect((await listActions()).runs.map(({ maintenanceRun }) => maintenanceRun)).toEqual([id, id, id, id]);
+    expect((await snapshot()).maintenanceRun).toBeUndefined();
+    expect(await auditDetails()).toEqual([
+      'maintenance-started prod: node-2, node-1',
+      'maintenance-command prod: continue node-1',
+    ]);
+  },
+);
 
 it('pauses at a gate while another member is down, and audits an override', async () => {
   await startWithInstances({ members: 5 });

@@ -178,7 +178,7 @@ describe('problems', () => {
 });
 
 describe('notifications', () => {
-  it('sends one message when 200 members fail or return over a few seconds', () => {
+  it('sends one message when 200 members fail or return over a few seconds', { tags: 'slow' }, () => {
     const cluster = new Scenario({}, 203);
     const wave = (isDown: boolean): AlertMessage[] => [
       ...Array.from({ length: 200 }).flatMap((_, index) =>
@@ -192,7 +192,7 @@ describe('notifications', () => {
     expect(kinds(wave(false))).toEqual(['ended']);
   });
 
-  it('bounds the record and the text for thousands of problems', () => {
+  it('bounds the record and the text for thousands of problems', { tags: 'slow' }, () => {
     const cluster = new Scenario({ afterMs: 1000 });
     cluster.overrides = { instanceProblems: Array.from({ length: 2000 }, (_, n) => stopped(`web-${n}`)) };
     expect(cluster.run(2)[0]?.text.length).toBeLessThan(500);
