@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import { AuditResponse, type AuditEntry } from '~wire/audit.ts';
-import { formatRfc3339 } from '../lib/rfc3339.ts';
+import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
 import { type PagedList, PAGE_SIZE, fetchAllPages } from './history-queries.ts';

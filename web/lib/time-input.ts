@@ -1,6 +1,6 @@
 /** Parses a time that the user entered, in the display time zone. */
 import { type Zone, zoneOffsetMs } from './instant.ts';
-import { parseRfc3339 } from './rfc3339.ts';
+import { parseRfc3339 } from '~domain/text/rfc3339.ts';
 import { instantsOf } from './zone-clock.ts';
 import { DAY_MS } from '~domain/time.ts';
 

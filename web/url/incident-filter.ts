@@ -1,7 +1,7 @@
 /** Incident list filters: `?q=`, `?cluster=`, `?severity=`, and either `?range=` or `?from=` and `?to=`. */
 import { DAY_MS } from '~domain/time.ts';
 import { Severity } from '~wire/incident.ts';
-import { formatRfc3339, parseRfc3339 } from '../lib/rfc3339.ts';
+import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import type { Param } from './param.ts';
 
 export const INCIDENT_RANGES = [

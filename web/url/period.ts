@@ -1,5 +1,5 @@
 /** URL state of the timeline: time range, selection and view. */
-import { formatRfc3339, parseRfc3339 } from '../lib/rfc3339.ts';
+import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import { AT, type At } from './at.tsx';
 import { type Param, enumParam, useParam } from './param.ts';
 import { TIMELINE_FILTER, type TimelineFilter } from './timeline-filter.ts';

@@ -1,6 +1,6 @@
 /** Incident review URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 import type { Zone } from '../lib/instant.ts';
-import { formatRfc3339 } from '../lib/rfc3339.ts';
+import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { apiPaths } from './paths.ts';
 import { type At, withAt } from './at.tsx';
 

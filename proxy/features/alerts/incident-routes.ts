@@ -9,7 +9,7 @@ import { historyUnavailable } from '../../http/request/at.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
 import { parseLimit, sendReadError } from '../../http/request/list.ts';
 import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../http/request/query.ts';
-import { parseRfc3339 } from '../../http/request/rfc3339.ts';
+import { parseRfc3339 } from '../../domain/text/rfc3339.ts';
 import { err, ok } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AcknowledgmentDraft, IncidentResponse, IncidentsResponse, Severity } from '../../wire/incident.ts';

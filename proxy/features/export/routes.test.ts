@@ -8,7 +8,7 @@ import { ExportResponse } from '../../wire/export.ts';
 import { change, happened, warned } from '../../domain/testing/history.ts';
 import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
-import { formatRfc3339 } from '../../http/request/rfc3339.ts';
+import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;
 const CHANGES = [

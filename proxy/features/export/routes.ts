@@ -9,7 +9,7 @@ import { historyUnavailable } from '../../http/request/at.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
 import { type ApiResult, SingleParam, quoted } from '../../http/request/query.ts';
 import { type Range, parseRangeParams } from '../../http/request/range.ts';
-import { formatRfc3339 } from '../../http/request/rfc3339.ts';
+import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import { ExportResponse } from '../../wire/export.ts';

@@ -8,7 +8,7 @@ import { ChangesResponse, EventsResponse } from '../../wire/history.ts';
 import { StatusHistory } from '../../wire/series.ts';
 import { change, happened, operationEnded, warned } from '../../domain/testing/history.ts';
 import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/snapshots.ts';
-import { formatRfc3339 } from '../../http/request/rfc3339.ts';
+import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;
 

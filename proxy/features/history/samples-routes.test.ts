@@ -6,7 +6,7 @@ import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.t
 import { ApiError } from '../../wire/api.ts';
 import { SamplesResponse } from '../../wire/history.ts';
 import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/snapshots.ts';
-import { formatRfc3339 } from '../../http/request/rfc3339.ts';
+import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 
 const STEP = 10 * SECOND;
 /** Half an hour ago, rounded down to the minute. */

@@ -6,7 +6,7 @@ import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Series } from '../../wire/series.ts';
 import { MINUTE, NOW_MS, SECOND, pendingPart } from '../../domain/testing/snapshots.ts';
-import { formatRfc3339 } from './rfc3339.ts';
+import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 
 const empty = { part: pendingPart, value: null };

@@ -5,7 +5,7 @@ import { err, ok } from '../../util/result.ts';
 import type { ApiError } from '../../wire/api.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import { type ApiResult, quoted } from './query.ts';
-import { formatRfc3339, parseRfc3339 } from './rfc3339.ts';
+import { formatRfc3339, parseRfc3339 } from '../../domain/text/rfc3339.ts';
 
 /** Tolerance for browser clocks that run ahead of the server. */
 const SKEW_MS = 1000;

@@ -12,7 +12,7 @@ import { type Csv, csvOf } from '../../domain/text/csv.ts';
 import { parseResponseFormat } from './format.ts';
 import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from './query.ts';
 import { type Range, parseRangeParams } from './range.ts';
-import { formatRfc3339 } from './rfc3339.ts';
+import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 
 export const ListQuery = z.object({
   from: SingleParam,

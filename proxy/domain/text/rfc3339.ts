@@ -5,11 +5,11 @@ const INSTANT =
   /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?(?:[Zz]|([+ -])(\d\d):(\d\d))$/;
 
 /**
- * Returns Unix time truncated to ms, or null if the text is invalid. Seconds are optional, and a leap second
+ * Returns Unix time truncated to ms, or null if the text is missing or invalid. Seconds are optional, and a leap second
  * maps to the following second.
  */
-export function parseRfc3339(text: string): number | null {
-  const found = INSTANT.exec(text);
+export function parseRfc3339(text: string | null): number | null {
+  const found = INSTANT.exec(text ?? '');
   if (found === null) return null;
   const number = (index: number): number => Number(found[index] ?? 0);
   const [year, month, day] = [number(1), number(2), number(3)];
