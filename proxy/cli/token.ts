@@ -3,6 +3,7 @@
  * within seconds.
  */
 import { existsSync } from 'node:fs';
+import { formatUtcTimestamp } from '../domain/text/utc.ts';
 import type { Config } from '../config/config.ts';
 import { parseDuration } from '../config/values.ts';
 import { TOKEN_LIFETIME, validateTokenDraft } from '../features/auth/token-draft.ts';
@@ -15,7 +16,7 @@ import { Role } from '../wire/session.ts';
 import type { CommandArgs } from './command-line.ts';
 import type { CommandName } from './commands.ts';
 import { withActiveHistory } from './history-location.ts';
-import { formatUtcTimestamp, toColumns } from './history/columns.ts';
+import { toColumns } from './history/columns.ts';
 import { type Output, successOutput, failureOutput, noHistory, errorOutput } from './output.ts';
 
 export type TokenCommand = Extract<CommandName, `token${string}`>;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { formatBytes } from '../../config/values.ts';
-import { formatCount, formatUtcTimestamp, toColumns } from './columns.ts';
+import { formatCount, toColumns } from './columns.ts';
 
 test.each([
   [0, '0 B'],

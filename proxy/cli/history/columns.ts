@@ -17,7 +17,3 @@ export function toColumns(
 }
 
 export const formatCount = (count: number): string => count.toLocaleString('en-US');
-
-/** Formats a timestamp as `2026-11-25 18:04:09 UTC`. */
-export const formatUtcTimestamp = (atMs: number): string =>
-  `${new Date(atMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;

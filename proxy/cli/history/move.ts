@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { ConfigDiagnostics } from '../../config/problems.ts';
 import { systemFiles } from '../../config/files.ts';
 import { readPostgresUrl, withPassword } from '../../config/store.ts';
@@ -7,7 +8,7 @@ import { formatLocation } from '../../history/location/location.ts';
 import { formatWarnings, configErrorOutput } from '../check.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { type Output, successOutput, failureOutput, noHistory } from '../output.ts';
-import { formatCount, formatUtcTimestamp } from './columns.ts';
+import { formatCount } from './columns.ts';
 
 /** Runs `rollcall history move --to URL`. */
 export async function moveTo(values: CommandArgs['values'], file: string, cwd: string): Promise<Output> {

@@ -1,10 +1,11 @@
+import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { formatBytes, formatSize } from '../../config/values.ts';
 import { type Forecast, forecast } from '../../history/upkeep/forecast.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
 import { readSize } from '../../history/upkeep/size.ts';
 import type { Retention, StoreSize } from '../../history/store.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
-import { formatCount, formatUtcTimestamp, toColumns } from './columns.ts';
+import { formatCount, toColumns } from './columns.ts';
 
 export type SizeReport = {
   file: string;

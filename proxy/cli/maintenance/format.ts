@@ -1,11 +1,12 @@
 /** Formats plans and runs for a terminal. Each line is escaped, so that cluster text cannot add lines. */
+import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { plannedInterruptions } from '../../domain/placement/interruptions.ts';
 import { formatPreciseDuration } from '../../domain/text/duration.ts';
 import { holdReason } from '../../domain/maintenance/maintenance-run.ts';
 import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
 import type { Gate, InstanceDowntime, MaintenancePlan, MaintenanceRun } from '../../wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../wire/maintenance-summary.ts';
-import { formatUtcTimestamp, toColumns } from '../history/columns.ts';
+import { toColumns } from '../history/columns.ts';
 
 const STEPS: Record<MaintenanceStep, string> = {
   waiting: 'waiting',

@@ -1,4 +1,5 @@
 /** The input of every kind of problem. */
+import { formatUtcTimestamp } from '../text/utc.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { Quorum } from '../../wire/verdict.ts';
 import type { ObservedSnapshot } from '../instances/instance-evidence.ts';
@@ -27,17 +28,11 @@ export type Situation = {
 /** Formats a time for a sentence, with its zone. */
 export type FormatTime = (atMs: number) => string;
 
-/** Formats a time as `03:12:04 UTC`, preceded by its date unless that is the date of `nowMs`. */
-function formatUtc(atMs: number, nowMs: number): string {
-  const [iso, today] = [new Date(atMs).toISOString(), new Date(nowMs).toISOString().slice(0, 10)];
-  return `${iso.startsWith(today) ? '' : `${iso.slice(0, 10)} `}${iso.slice(11, 19)} UTC`;
-}
-
 /** Computes each member's reported status and probe status once, for all kinds to share. */
 export function situationOf(
   snapshot: ObservedSnapshot,
   nowMs: number,
-  formatTime: FormatTime = (atMs) => formatUtc(atMs, nowMs),
+  formatTime: FormatTime = (atMs) => formatUtcTimestamp(atMs, { nowMs }),
 ): Situation {
   const seen = snapshot.members.map((member) => ({
     member,

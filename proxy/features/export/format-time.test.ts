@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatUtc, resolveTimeZone, zonedFormatter } from './format-time.ts';
+import { formatUtc } from '../../domain/text/utc.ts';
+import { resolveTimeZone, zonedFormatter } from './format-time.ts';
 
 describe('a moment', () => {
   const AUTUMN_MS = Date.UTC(2026, 9, 25, 0, 30);

@@ -1,8 +1,4 @@
-/** Formats timestamps on the server, in UTC or a given time zone. */
-
-/** Formats a timestamp in UTC, such as `2026-11-20 03:12:07.480`. */
-export const formatUtc = (atMs: number): string =>
-  new Date(atMs).toISOString().replace('T', ' ').slice(0, -1);
+/** Formats timestamps on the server, in a given time zone. */
 
 /** Browsers report these names when the system time zone cannot be determined. */
 const UNKNOWN_ZONES: ReadonlySet<string> = new Set(['Etc/Unknown', 'Factory', 'undefined']);

@@ -1,5 +1,6 @@
 /** The building blocks of a Markdown report: times, sections and tables. */
-import { formatUtc, zonedFormatter } from './format-time.ts';
+import { formatUtc } from '../../domain/text/utc.ts';
+import { zonedFormatter } from './format-time.ts';
 import { markdownText } from './markdown-text.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Renders a time range as a Markdown incident report. All text from the cluster is escaped. */
+import { formatUtc } from '../../domain/text/utc.ts';
 import {
   type Availability,
   availability,
@@ -18,7 +19,6 @@ import { productName } from '../../domain/members/member-status.ts';
 import { plainMessage } from '../../domain/text/plain-message.ts';
 import { foldMoveOccurrences } from '../../domain/instances/instance-events.ts';
 import type { Passage, SummaryEntry } from '../../wire/review.ts';
-import { formatUtc } from './format-time.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
 import { openingParagraph } from './opening/paragraph.ts';

@@ -1,4 +1,5 @@
 /** A plain HTML status summary, shown while the app loads and in browsers that cannot run it. */
+import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { CLUSTER_RANK } from '../../domain/verdict/cluster-summary.ts';
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { Level } from '../../wire/verdict.ts';
@@ -22,8 +23,7 @@ export function fallbackHtml(clusters: readonly ClusterSummary[], nowMs: number)
     );
   const more = clusters.length - items.length;
   if (more > 0) items.push(`<li>and ${more} more</li>`);
-  const time = new Date(nowMs).toISOString().slice(0, 19).replace('T', ' ');
-  return `<p>At ${time} UTC:</p><ul>${items.join('')}</ul>`;
+  return `<p>At ${formatUtcTimestamp(nowMs)}:</p><ul>${items.join('')}</ul>`;
 }
 
 export const escapeHtml = (text: string): string =>

@@ -1,8 +1,8 @@
 /** Describes operator actions in the opening paragraph. */
+import { formatUtc } from '../../../domain/text/utc.ts';
 import { describeAction } from '../../../domain/activity/action.ts';
 import { foldRunActions } from '../../../domain/maintenance/maintenance-history.ts';
 import type { Occurrence } from '../../../wire/occurrence.ts';
-import { formatUtc } from '../format-time.ts';
 import type { Report } from '../report-data.ts';
 
 const MAX_ACTIONS = 6;

@@ -1,5 +1,5 @@
 /** Formats times and lists for the opening paragraph. */
-import { formatUtc } from '../format-time.ts';
+import { formatUtc } from '../../../domain/text/utc.ts';
 import type { ProblemEnd } from '../../../wire/problem.ts';
 
 export type TimeFormat = (atMs: number) => string;

@@ -1,4 +1,5 @@
 /** Formats a summary for pasting into a chat or an incident document. */
+import { formatUtcTimestamp } from '~domain/text/utc.ts';
 import { formatPeriod } from '~domain/summary/problem-lines.ts';
 import { summaryList } from '~domain/summary/rank.ts';
 import type { SummaryEntry } from '~wire/review.ts';
@@ -6,9 +7,6 @@ import type { SummaryEntry } from '~wire/review.ts';
 /** Names can contain any character, so escape Markdown syntax and collapse line breaks. */
 const escapeMarkdown = (text: string): string =>
   text.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_[\]<>|#~]/g, (char) => `\\${char}`);
-
-const formatUtc = (atMs: number): string =>
-  `${new Date(atMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 /** `heading` names the cluster and the time range. `link` is a permalink to the view. */
 export function summaryMarkdown(heading: string, lines: readonly SummaryEntry[], link: string): string {
@@ -18,7 +16,7 @@ export function summaryMarkdown(heading: string, lines: readonly SummaryEntry[],
       : summaryList(
           lines,
           ({ text, period }) =>
-            `${escapeMarkdown(text)}${period ? `, ${formatPeriod(period, formatUtc)}` : ''}`,
+            `${escapeMarkdown(text)}${period ? `, ${formatPeriod(period, formatUtcTimestamp)}` : ''}`,
         );
   return [`**${escapeMarkdown(heading)}**`, '', body, '', `<${link}>`, ''].join('\n');
 }
