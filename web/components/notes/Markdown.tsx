@@ -1,5 +1,6 @@
 import { type MarkedToken, type Token, type Tokens, lexer } from 'marked';
-import { Fragment, type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
+import { type MarkdownRules, MarkdownTokens } from '../../ui/MarkdownTokens.tsx';
 
 /**
  * Renders Markdown, preserving line breaks. Raw HTML is shown as text, and only HTTP and HTTPS links are
@@ -9,7 +10,11 @@ export function Markdown({ text }: { text: string }) {
   const tokens = useMemo(() => tokensOf(text), [text]);
   return (
     <div dir="auto" className="flex flex-col gap-2 text-pretty">
-      {tokens === null ? <p className="whitespace-pre-wrap">{text}</p> : <TokenList tokens={tokens} />}
+      {tokens === null ? (
+        <p className="whitespace-pre-wrap">{text}</p>
+      ) : (
+        <MarkdownTokens tokens={tokens} rules={RULES} />
+      )}
     </div>
   );
 }
@@ -23,49 +28,12 @@ function tokensOf(text: string): readonly Token[] | null {
   }
 }
 
-const TokenList = ({ tokens }: { tokens: readonly Token[] }): ReactNode =>
-  tokens.map((token, index) => (
-    <Fragment key={index}>{isKnown(token) ? elementOf(token) : token.raw}</Fragment>
-  ));
+const RULES: MarkdownRules = { classNames: { blockquote: 'flex flex-col gap-2 pl-3' }, renderOther };
 
-/** Only extensions add other token types, and none are registered. */
-const isKnown = (_token: Token): _token is MarkedToken => true;
-
-/** The HTML tag and class names for tokens that map directly to an element. */
-const ELEMENTS = {
-  paragraph: ['p', ''],
-  heading: ['h4', 'font-semibold'],
-  blockquote: ['blockquote', 'flex flex-col gap-2 border-l-2 border-edge pl-3 text-soft'],
-  strong: ['strong', 'font-semibold'],
-  em: ['em', ''],
-  list_item: ['li', ''],
-} as const;
-
-function elementOf(token: MarkedToken): ReactNode {
+function renderOther(token: MarkedToken, children: ReactNode): ReactNode {
   switch (token.type) {
-    case 'paragraph':
     case 'heading':
-    case 'blockquote':
-    case 'strong':
-    case 'em':
-    case 'list_item': {
-      const [Element, className] = ELEMENTS[token.type];
-      return (
-        <Element className={className}>
-          <TokenList tokens={token.tokens} />
-        </Element>
-      );
-    }
-    case 'list':
-      return token.ordered ? (
-        <ol start={token.start === '' ? 1 : token.start} className="list-decimal pl-6">
-          <TokenList tokens={token.items} />
-        </ol>
-      ) : (
-        <ul className="list-disc pl-5">
-          <TokenList tokens={token.items} />
-        </ul>
-      );
+      return <h4 className="font-semibold">{children}</h4>;
     case 'code':
       return (
         <pre
@@ -79,22 +47,8 @@ function elementOf(token: MarkedToken): ReactNode {
       );
     case 'codespan':
       return <code className="rounded-sm bg-hover px-1 font-mono text-sm">{token.text}</code>;
-    case 'text':
-      return token.tokens === undefined ? token.text : <TokenList tokens={token.tokens} />;
-    case 'escape':
-      return token.text;
-    case 'space':
-      return null;
-    case 'br':
-      return <br />;
-    case 'hr':
-      return <hr className="border-line" />;
     case 'link':
-      return (
-        <WebLink link={token}>
-          <TokenList tokens={token.tokens} />
-        </WebLink>
-      );
+      return <WebLink link={token}>{children}</WebLink>;
     // Render images as links, so that the page makes no third-party requests.
     case 'image':
       return <WebLink link={token}>{token.text || token.href}</WebLink>;

@@ -1,6 +1,7 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { Fragment, type ReactNode } from 'react';
 import { Link } from 'react-router';
+import { MarkdownTokens } from '../../ui/MarkdownTokens.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { type ParsedPage, plainText } from './parse-page.ts';
 
@@ -28,48 +29,27 @@ export function Article(props: ArticleProps) {
   );
 }
 
-const renderAll = (tokens: readonly Token[], props: ArticleProps): ReactNode =>
-  tokens.map((token, index) => <Fragment key={index}>{isKnown(token) && render(token, props)}</Fragment>);
+const CLASS_NAMES = { blockquote: 'pl-4', list: 'space-y-1.5 marker:text-faint', item: 'space-y-2 pl-1' };
 
-/** Only extensions add other token types, and none are registered. */
-const isKnown = (_token: Token): _token is MarkedToken => true;
+const renderAll = (tokens: readonly Token[], props: ArticleProps): ReactNode => (
+  <MarkdownTokens
+    tokens={tokens}
+    rules={{ classNames: CLASS_NAMES, renderOther: (token, children) => renderOther(token, children, props) }}
+  />
+);
 
 const LINK = 'text-accent underline underline-offset-3';
 
-const ELEMENTS = {
-  paragraph: ['p', ''],
-  blockquote: ['blockquote', 'border-l-2 border-edge pl-4 text-soft'],
-  strong: ['strong', 'font-semibold'],
-  em: ['em', ''],
-  del: ['del', ''],
-  list_item: ['li', 'space-y-2 pl-1'],
-} as const;
-
-function render(token: MarkedToken, props: ArticleProps): ReactNode {
+function renderOther(token: MarkedToken, children: ReactNode, props: ArticleProps): ReactNode {
   const { parsed, adapt } = props;
   switch (token.type) {
-    case 'paragraph':
-    case 'blockquote':
-    case 'strong':
-    case 'em':
     case 'del':
-    case 'list_item': {
-      const [Element, className] = ELEMENTS[token.type];
-      return <Element className={className}>{renderAll(token.tokens, props)}</Element>;
-    }
+      return <del>{children}</del>;
     case 'heading':
       return (
         <Heading depth={token.depth} anchor={parsed.anchors.get(token) ?? ''}>
-          {renderAll(token.tokens, props)}
+          {children}
         </Heading>
-      );
-    case 'list':
-      return token.ordered ? (
-        <ol start={token.start || 1} className="list-decimal space-y-1.5 pl-6 marker:text-faint">
-          {renderAll(token.items, props)}
-        </ol>
-      ) : (
-        <ul className="list-disc space-y-1.5 pl-5 marker:text-faint">{renderAll(token.items, props)}</ul>
       );
     case 'table':
       return <Table table={token} {...props} />;
@@ -79,23 +59,13 @@ function render(token: MarkedToken, props: ArticleProps): ReactNode {
       return <InlineCode text={adapt(token.text)} />;
     case 'link': {
       const target = parsed.links.get(token);
-      const label = renderAll(token.tokens, props);
-      if (target === undefined) return label;
+      if (target === undefined) return children;
       return (
         <Link to={target} rel="noreferrer" className={LINK}>
-          {label}
+          {children}
         </Link>
       );
     }
-    case 'text':
-      return token.tokens === undefined ? token.text : renderAll(token.tokens, props);
-    case 'escape':
-      return token.text;
-    case 'br':
-      return <br />;
-    case 'hr':
-      return <hr className="border-line" />;
-    case 'space':
     case 'def':
     case 'image':
       return null;
