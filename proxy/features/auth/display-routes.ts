@@ -3,17 +3,16 @@
  * dashboard of selected clusters.
  */
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
-import type { Audit } from '../../http/audit.ts';
-import { canManageToken, tokenAuditDetail, sendCreateTokenError, revoke } from './token-management.ts';
-import { validateTokenDraft } from './token-draft.ts';
-import type { DisplayLoginError, IssuedToken, Tokens } from '../../auth/tokens.ts';
 import {
-  DISPLAYS_UNREADABLE,
-  DISPLAY_REVOKED,
-  TOKEN_REFUSED,
-  viewerOf,
-} from '../../http/plugins/authorize.ts';
+  BODY_LIMIT,
+  type TokenKind,
+  type TokenRoutesDeps,
+  createToken,
+  listTokens,
+  revokeToken,
+} from './token-management.ts';
+import type { DisplayLoginError } from '../../auth/tokens.ts';
+import { DISPLAYS_UNREADABLE, DISPLAY_REVOKED } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
 import {
@@ -26,22 +25,9 @@ import {
 import { SessionResponse } from '../../wire/login.ts';
 import { sendSession, setCookie } from './session-response.ts';
 
-/** `tokens` is null if login is disabled. */
-export type DisplayRoutesDeps = {
-  access: Authenticator;
-  tokens: Tokens | null;
-  audit: Audit;
-  clusters(): readonly string[];
-};
-
-/** Large enough for a long list of cluster keys. */
-const BODY_LIMIT = 32 * 1024;
 const CSRF_NOTE = ' Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
 
-export function registerDisplays(
-  app: FastifyInstance,
-  { access, tokens, audit, clusters: allKeys }: DisplayRoutesDeps,
-): void {
+export function registerDisplays(app: FastifyInstance, deps: TokenRoutesDeps): void {
   app.get(
     '/api/displays',
     {
@@ -54,16 +40,7 @@ export function registerDisplays(
         response: { 200: DisplaysResponse, 404: ApiError, 503: ApiError },
       },
     },
-    (request, reply) => {
-      if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
-      const list = tokens.list();
-      if (list === null) return reply.code(503).send(DISPLAYS_UNREADABLE);
-      const { clusters } = viewerOf(request);
-      const response: DisplaysResponse = {
-        displays: list.filter((token) => isLink(token) && canManageToken(clusters, token)),
-      };
-      return reply.header('cache-control', 'no-store').send(response);
-    },
+    listTokens(deps, DISPLAY_LINK),
   );
 
   app.post(
@@ -86,22 +63,7 @@ export function registerDisplays(
       },
       bodyLimit: BODY_LIMIT,
     },
-    async (request, reply) => {
-      if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
-      const viewer = viewerOf(request);
-      const draft = validateTokenDraft(DisplayDraft.parse(request.body), allKeys(), viewer.clusters);
-      if (!draft.ok) return reply.code(400).send(draft.error);
-      const apiToken = readApiToken(request.headers);
-      const parentId = apiToken === null ? undefined : (tokens.identifyApiToken(apiToken)?.mark ?? null);
-      // The token can be revoked while the request body is being received.
-      if (parentId === null) return reply.code(401).send(TOKEN_REFUSED);
-      const link = { ...draft.value, role: null, expiresAtMs: null };
-      const created = await tokens.create(link, viewer.name, parentId);
-      if (!created.ok) return sendCreateTokenError(reply, created.error);
-      const { issued, secret } = created.value;
-      audit.add('display-link-made', viewer, request.raw, tokenAuditDetail(issued));
-      return reply.code(201).header('cache-control', 'no-store').send({ display: issued, token: secret });
-    },
+    createToken(deps, DISPLAY_LINK),
   );
 
   app.delete(
@@ -115,11 +77,7 @@ export function registerDisplays(
         response: { 200: Display, 404: ApiError, 503: ApiError },
       },
     },
-    async (request, reply) => {
-      if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
-      const revoked = await revoke({ tokens, access, audit }, request, reply, 'display');
-      return revoked === null ? reply : reply.header('cache-control', 'no-store').send(revoked);
-    },
+    revokeToken(deps, DISPLAY_LINK),
   );
 
   app.post(
@@ -135,6 +93,7 @@ export function registerDisplays(
       },
     },
     (request, reply) => {
+      const { access, tokens, audit } = deps;
       if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
       const { token } = DisplayLoginRequest.parse(request.body);
       const result = tokens.authenticateDisplay(token, access.clientOf(request.raw).address);
@@ -163,7 +122,18 @@ const LOGIN_DISABLED = apiError(
   'See the "access" section of rollcall.yaml.',
 );
 
-const isLink = ({ role }: IssuedToken): boolean => role === null;
+const DISPLAY_LINK: TokenKind = {
+  name: 'display',
+  auditPrefix: 'display-link',
+  isWritableByApiToken: true,
+  loginDisabled: LOGIN_DISABLED,
+  parseDraft: (body) => ({ ...DisplayDraft.parse(body), role: null, forMs: null }),
+  responses: {
+    list: (displays): DisplaysResponse => ({ displays }),
+    created: (display, token): CreateDisplayResponse => ({ display, token }),
+    revoked: (display): Display => display,
+  },
+};
 
 const UNKNOWN_LINK = apiError(
   'unknown-display',

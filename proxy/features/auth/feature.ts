@@ -6,7 +6,7 @@ import { registerTokens } from './token-routes.ts';
 
 export const authFeature: Feature = (app, { access, passwords, oidc, tokens, audit, clusters, now }) => {
   registerSession(app, { access, passwords, audit });
-  registerDisplays(app, { access, tokens, audit, clusters: clusters.keys });
+  registerDisplays(app, { access, tokens, audit, clusters: clusters.keys, now });
   registerTokens(app, { access, tokens, audit, clusters: clusters.keys, now });
   registerOidcLogin(app, { access, oidc, audit });
 };
