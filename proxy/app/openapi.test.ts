@@ -174,7 +174,7 @@ describe('the OpenAPI document', () => {
       'delete /api/sessions': [200, 400, 401, 403, 409],
       'post /api/clusters/{cluster}/actions': [202, 400, 401, 403, 404, 409, 413, 415, 503],
       'post /api/clusters/{cluster}/actions/preview': [200, 400, 401, 403, 404, 413, 415, 503],
-      '/api/clusters/{cluster}/maintenance': [200, 401, 403, 404, 503],
+      '/api/clusters/{cluster}/maintenance': [200, 400, 401, 403, 404, 503],
       '/api/clusters/{cluster}/maintenance/{id}': [200, 401, 403, 404, 503],
       'post /api/clusters/{cluster}/maintenance': [202, 400, 401, 403, 404, 409, 413, 415, 503],
       'post /api/clusters/{cluster}/maintenance/plan': [200, 400, 401, 403, 404, 413, 415, 503],

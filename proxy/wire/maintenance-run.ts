@@ -137,5 +137,10 @@ export const MaintenanceReport = z.extend(MaintenanceRun, { downtime: z.array(In
 export type MaintenanceReport = z.infer<typeof MaintenanceReport>;
 
 /** Response to `GET .../maintenance`, newest first. `refusal` explains why the caller cannot control runs. */
-export const MaintenanceRuns = z.object({ refusal: z.nullable(z.string()), runs: z.array(MaintenanceRun) });
+export const MaintenanceRuns = z.object({
+  refusal: z.nullable(z.string()),
+  runs: z.array(MaintenanceRun),
+  /** The cursor of the next page, or null on the last page. Present only if `limit` or `cursor` is set. */
+  next: z.optional(z.nullable(z.string())),
+});
 export type MaintenanceRuns = z.infer<typeof MaintenanceRuns>;

@@ -1,5 +1,5 @@
 /** Queries and commands for rolling maintenance. `outdated.ts` invalidates the runs when a step changes. */
-import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
+import { type QueryClient, infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
 import {
   type MaintenanceCommand,
   MaintenancePlan,
@@ -17,6 +17,7 @@ const RUN_REFRESH_MS = 2000;
 const PLAN_REFRESH_MS = 15_000;
 /** Planning lists all instances and runs the HTTP checks. */
 const PLAN_TIMEOUT_MS = 60_000;
+const RUNS_PER_PAGE = 25;
 const DEBOUNCE_MS = 300;
 
 /** The cache only has to last from the route loader to the first render. */
@@ -28,6 +29,21 @@ export const runsQuery = (cluster: string) =>
   queryOptions({
     queryKey: runsKey(cluster),
     queryFn: ({ signal }) => get(MaintenanceRuns, paths.runs(cluster), signal),
+    refetchInterval: ({ state }) => state.error !== null && RUN_REFRESH_MS,
+    ...CACHE_OPTIONS,
+  });
+
+export const runPagesQuery = (cluster: string) =>
+  infiniteQueryOptions({
+    queryKey: [...runsKey(cluster), { limit: RUNS_PER_PAGE }],
+    queryFn({ pageParam, signal }) {
+      const params = new URLSearchParams({ limit: String(RUNS_PER_PAGE) });
+      if (pageParam !== '') params.set('cursor', pageParam);
+      return get(MaintenanceRuns, `${paths.runs(cluster)}?${params}`, signal);
+    },
+    initialPageParam: '',
+    getNextPageParam: ({ next }) => next,
+    select: ({ pages }) => ({ refusal: pages[0]?.refusal ?? null, runs: pages.flatMap(({ runs }) => runs) }),
     refetchInterval: ({ state }) => state.error !== null && RUN_REFRESH_MS,
     ...CACHE_OPTIONS,
   });

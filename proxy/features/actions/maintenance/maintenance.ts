@@ -1,5 +1,6 @@
 /** Starts, lists and controls rolling maintenance runs. Only Pause and Abort apply before they are stored. */
 import * as z from 'zod/mini';
+import { badCursor } from '../../../http/request/list.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { SECOND_MS } from '../../../domain/time.ts';
 import type { StoreFailure, StoreResult } from '../../../history/store.ts';
@@ -39,7 +40,8 @@ export type Maintenance = {
     requester: Requester,
   ): MaintenanceResult<MaintenanceRun>;
   /** Newest first. */
-  list(cluster: Cluster): MaintenanceResult<MaintenanceRun[]>;
+  /** Newest first. With `afterId`, returns only the runs that are older than that run. */
+  list(cluster: Cluster, afterId?: string): MaintenanceResult<MaintenanceRun[]>;
   report(cluster: Cluster, id: string): MaintenanceResult<MaintenanceReport>;
   command(
     cluster: Cluster,
@@ -182,13 +184,19 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       if (written.error.kind !== 'conflict') return err(notRecorded('run', written.error));
       return (await existingOutcome(cluster, request)) ?? err(ACTIVE);
     },
-    async list(cluster) {
+    async list(cluster, afterId) {
       const reloaded = await reload(cluster);
       const active = cachedRun(cluster);
       const finished = reloaded.ok ? await store.readFinished(cluster.key) : reloaded;
-      if (!finished.ok) return active === undefined ? err(notRead(finished.error)) : ok([showCached(active)]);
+      if (!finished.ok)
+        return active === undefined || afterId !== undefined
+          ? err(notRead(finished.error))
+          : ok([showCached(active)]);
       const isStillActive = active !== undefined && !finished.value.some(({ id }) => id === active.id);
-      return ok([...(isStillActive ? [active] : []), ...finished.value].map(show));
+      const all = [...(isStillActive ? [active] : []), ...finished.value];
+      const index = all.findIndex(({ id }) => id === afterId);
+      if (afterId !== undefined && index === -1) return err({ status: 400, error: badCursor() });
+      return ok(all.slice(index + 1).map(show));
     },
     async report(cluster, id) {
       const found = await find(cluster, id);

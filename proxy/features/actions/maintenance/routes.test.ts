@@ -119,3 +119,21 @@ it('allows one active run, rejects conflicting actions unless paused, and valida
   expect(runs).toMatchObject([{ id, state: 'aborted' }]);
   expect((await postTo('', request)).json()).toMatchObject({ id, state: 'aborted' });
 });
+
+it('pages the runs only if a limit or a cursor is set', async () => {
+  await startWithInstances({ version: 'lxd-5.21' });
+  const list = async (query: string): Promise<unknown> =>
+    (await service.app.inject(MAINTENANCE + query)).json();
+  const older = await startRun(['node-2']);
+  await readyAt(older, 'node-2');
+  await send(older, { command: 'continue', member: 'node-2' });
+  await settled(older);
+  const newer = await startRun(['node-3']);
+
+  expect(await list('')).toMatchObject({ runs: [{ id: newer }, { id: older }] });
+  expect(await list('')).not.toHaveProperty('next');
+  expect(await list('?limit=1')).toMatchObject({ runs: [{ id: newer }], next: newer });
+  expect(await list(`?limit=1&cursor=${newer}`)).toMatchObject({ runs: [{ id: older }], next: null });
+  expect(await list('?limit=0')).toMatchObject({ code: 'bad-limit' });
+  expect(await list('?cursor=unknown')).toMatchObject({ code: 'bad-cursor' });
+});

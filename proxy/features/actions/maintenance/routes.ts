@@ -9,6 +9,8 @@ import { apiError } from '../../../http/plugins/errors.ts';
 import { requireSameOrigin } from '../../../http/plugins/same-origin.ts';
 import { requireJson } from '../../../http/request/body.ts';
 import { ClusterParams, resolveCluster } from '../../../http/request/cluster.ts';
+import { parseLimit } from '../../../http/request/list.ts';
+import { SingleParam } from '../../../http/request/query.ts';
 import { type Result, err, ok } from '../../../util/result.ts';
 import { ApiError } from '../../../wire/api.ts';
 import {
@@ -32,6 +34,7 @@ const BASE = '/api/clusters/:cluster/maintenance';
 /** Large enough for the names of 1,000 members. */
 const BODY_LIMIT = 512 * 1024;
 const WRITING = { bodyLimit: BODY_LIMIT, onRequest: [requireSameOrigin, requireJson] };
+const RunsQuery = z.object({ limit: SingleParam, cursor: SingleParam });
 const RunParams = z.extend(ClusterParams, { id: z.string() });
 
 export function registerMaintenance(app: FastifyInstance, deps: MaintenanceRoutesDeps): void {
@@ -101,18 +104,25 @@ export function registerMaintenance(app: FastifyInstance, deps: MaintenanceRoute
         tags: ['actions'],
         summary: 'List the rolling maintenance runs',
         description:
-          'Newest first. The `refusal` field is the reason why the caller cannot control runs, or null.',
+          'Newest first. The `refusal` field is the reason why the caller cannot control runs, or null. Returns all runs unless `limit` (1 to 1000, default 200) ' +
+          'or `cursor` is set. With either, the `next` field is the `cursor` of the next page, or null on the last page.',
         params: ClusterParams,
-        response: { 200: MaintenanceRuns, 404: ApiError, 503: ApiError },
+        querystring: RunsQuery,
+        response: { 200: MaintenanceRuns, 400: ApiError, 404: ApiError, 503: ApiError },
       },
     },
     respond(200, async (request, cluster) => {
-      const runs = await maintenance.list(cluster);
-      if (!runs.ok) return runs;
-      return ok({
-        refusal: refusalFor(viewerOf(request), cluster),
-        runs: runs.value,
-      } satisfies MaintenanceRuns);
+      const { limit, cursor } = RunsQuery.parse(request.query);
+      const pageSize = parseLimit(limit);
+      if (!pageSize.ok) return err({ status: 400, error: pageSize.error });
+      const found = await maintenance.list(cluster, cursor);
+      if (!found.ok) return found;
+      const refusal = refusalFor(viewerOf(request), cluster);
+      if (limit === undefined && cursor === undefined)
+        return ok({ refusal, runs: found.value } satisfies MaintenanceRuns);
+      const runs = found.value.slice(0, pageSize.value);
+      const next = runs.length < found.value.length ? (runs.at(-1)?.id ?? null) : null;
+      return ok({ refusal, runs, next } satisfies MaintenanceRuns);
     }),
   );
 

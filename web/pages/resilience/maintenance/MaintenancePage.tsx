@@ -1,11 +1,11 @@
-import { useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { runsQuery } from '../../../api/maintenance.ts';
+import { runPagesQuery } from '../../../api/maintenance.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { useDashboard } from '../../../components/useDashboard.ts';
 import { compareNatural } from '../../../lib/natural.ts';
-import { ButtonLink } from '../../../ui/Button.tsx';
+import { Button, ButtonLink } from '../../../ui/Button.tsx';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Message } from '../../../ui/Message.tsx';
@@ -19,7 +19,7 @@ import { Plan } from './Plan.tsx';
 import { RunList } from './RunList.tsx';
 
 export const loadMaintenance = prefetchLoader(({ queryClient, cluster }) => [
-  queryClient.prefetchQuery(runsQuery(cluster)),
+  queryClient.prefetchInfiniteQuery(runPagesQuery(cluster)),
 ]);
 
 export const MaintenancePage = () => (
@@ -36,7 +36,7 @@ function Maintenance() {
   const paths = usePaths();
   const { view, nowMs, proxyLost } = useDashboard(cluster);
   const { snapshot } = view;
-  const query = useQuery(runsQuery(cluster));
+  const query = useInfiniteQuery(runPagesQuery(cluster));
   const members = snapshot.members.toSorted((a, b) => compareNatural(a.server_name, b.server_name));
   const selection = useSelectedMembers(members.map(({ server_name }) => server_name));
   if (query.data === undefined) return <Pending query={query} subject="the maintenance runs" />;
@@ -75,7 +75,19 @@ function Maintenance() {
             ))}
         </Panel>
       </div>
-      <RunList runs={runs} stale={proxyLost || query.isError} nowMs={nowMs} />
+      <RunList runs={runs} stale={proxyLost || query.isError} nowMs={nowMs}>
+        {query.hasNextPage && (
+          <div className="border-t border-line px-5 py-2">
+            <Button
+              look="tool"
+              onClick={() => void query.fetchNextPage()}
+              aria-busy={query.isFetchingNextPage}
+            >
+              Show older runs
+            </Button>
+          </div>
+        )}
+      </RunList>
     </>
   );
 }

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { Link, useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
@@ -19,9 +20,9 @@ const COLUMNS = [
   { head: 'User' },
 ];
 
-type RunListProps = { runs: readonly MaintenanceRun[]; stale: boolean; nowMs: number };
+type RunListProps = { runs: readonly MaintenanceRun[]; stale: boolean; nowMs: number; children: ReactNode };
 
-export function RunList({ runs, stale, nowMs }: RunListProps) {
+export function RunList({ runs, stale, nowMs, children }: RunListProps) {
   const { cluster = '' } = useParams();
   const paths = usePaths();
   const rows = runs.map((run) => {
@@ -57,6 +58,7 @@ export function RunList({ runs, stale, nowMs }: RunListProps) {
       ) : (
         <StackedTable label="Runs" columns={COLUMNS} rows={rows} />
       )}
+      {children}
     </Panel>
   );
 }

@@ -1,8 +1,8 @@
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useMutation, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useParams } from 'react-router';
 import type { MaintenanceCommand, MaintenanceReport } from '~wire/maintenance-run.ts';
-import { isUnknownRun, runQuery, runsQuery, sendCommand } from '../../../api/maintenance.ts';
+import { isUnknownRun, runQuery, runPagesQuery, sendCommand } from '../../../api/maintenance.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { ErrorNotice } from '../../../components/actions/dialog/Notice.tsx';
 import { useDashboard } from '../../../components/useDashboard.ts';
@@ -22,7 +22,7 @@ import { RunHeader } from './RunHeader.tsx';
 
 export const loadRun = prefetchLoader(({ queryClient, cluster, run }) => [
   queryClient.prefetchQuery(runQuery(cluster, run)),
-  queryClient.prefetchQuery(runsQuery(cluster)),
+  queryClient.prefetchInfiniteQuery(runPagesQuery(cluster)),
 ]);
 
 /** One maintenance run: its progress and commands while it is active, and its report afterward. */
@@ -51,7 +51,7 @@ export function RunPage() {
 function Run({ run, refreshError }: { run: MaintenanceReport; refreshError: Error | null }) {
   const { cluster = '' } = useParams();
   const { nowMs, proxyLost } = useDashboard(cluster);
-  const refusal = useQuery(runsQuery(cluster)).data?.refusal ?? null;
+  const refusal = useInfiniteQuery(runPagesQuery(cluster)).data?.refusal ?? null;
   const mutation = useMutation(sendCommand(cluster, run.id));
   // A copy, so that the command cannot change to the next member or to other gates while its dialog is open.
   const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
