@@ -96,7 +96,7 @@ test.describe('with unrestricted certificates, at many clusters', () => {
       for (const theme of ['dark', 'light']) {
         await page.goto(`/settings/about?theme=${theme}`);
         await expect(title).toBeVisible();
-        await expect(concerns).toContainText(/Rollcall's certificate is unrestricted: .* and 9 more\./);
+        await expect(concerns).toContainText(/Rollcall's certificate is unrestricted: .* and 9 others\./);
         await expectAccessible(page, theme);
       }
       await concerns.getByRole('link', { name: 'Review in Clusters' }).first().click();

@@ -93,7 +93,7 @@ test.describe('with access to instances', () => {
     await expect(tiles.nth(1)).toContainText('2 were running');
 
     await board.open();
-    await expect(board.problems).toContainText('Affects db-1 and 1 more.');
+    await expect(board.problems).toContainText('Affects db-1 and 1 other.');
     await expect(board.problems.getByRole('link', { name: 'db-1' })).toHaveAttribute('href', /db-1/);
   });
 });

@@ -146,7 +146,7 @@ it.each([
     expect(secondOf(firstWord)).toBeLessThanOrEqual(5);
     // The review lists the quorum loss first, with the missing members, and not as a data gap.
     expect(summary[0]).toMatch(
-      new RegExp(`^Quorum was lost for (5\\d s|1 min).*; ${names.join(', ')} unreachable$`),
+      new RegExp(`^Quorum was lost for (5\\d s|1 min).*; ${away} unreachable$`),
     );
     expect(summary.join('\n')).not.toContain('no data');
   },

@@ -2,6 +2,7 @@
  * Formats operator actions as text, so that the history, the proxy's messages and the UI use the same
  * wording.
  */
+import { nameList } from '../problems/phrases.ts';
 import type { Action } from '../../wire/action.ts';
 import type { InstanceOutcomeCounts } from '../../wire/occurrence.ts';
 import { instanceLabel } from '../instances/instance.ts';
@@ -67,9 +68,8 @@ export function partsOfAction(action: Action): { verb: Verb; what: string } {
 export const memberOfAction = (action: Action): string | null => ('member' in action ? action.member : null);
 
 export function instanceNames(instances: readonly { project: string; name: string }[]): string {
-  const [first, second, ...others] = instances.map((each) => instanceLabel(each, instances));
-  if (second === undefined) return first ?? '';
-  return others.length === 0 ? `${first} and ${second}` : `${first} and ${instances.length - 1} others`;
+  const labels = instances.map((each) => instanceLabel(each, instances));
+  return nameList(labels, { max: 2 });
 }
 
 /** The fields needed to describe a started action. `by` is null for an anonymous user. */

@@ -1,4 +1,5 @@
 /** Names what a maintenance plan interrupts: running instances, and Rollcall itself. */
+import { nameList } from '../problems/phrases.ts';
 import type { InstanceOutcome } from '../../wire/instance-plan.ts';
 import type { MaintenancePlan } from '../../wire/maintenance-run.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
@@ -19,8 +20,7 @@ export function plannedInterruptions(
   const running = members.flatMap(({ evacuation }) => evacuation.instances).filter(isRunning);
   const instances = GROUPS.flatMap(({ label, outcomes, maxNames }) => {
     const names = running.filter(({ outcome }) => outcomes.includes(outcome)).map(qualifiedName);
-    const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : '';
-    return names.length === 0 ? [] : { label, text: `${names.slice(0, maxNames).join(', ')}${more}` };
+    return names.length === 0 ? [] : { label, text: nameList(names, { max: maxNames }) };
   });
   const own = members.flatMap(({ warning }) =>
     warning === undefined ? [] : { label: 'Monitoring will be interrupted', text: warning },

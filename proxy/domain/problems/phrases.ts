@@ -4,12 +4,23 @@ import type { Member, Since } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
 
+type NameListOptions = {
+  /** The maximum number of items. The count of the omitted names is one of them. */
+  max?: number;
+  /** The length of the whole list, if `names` is only its beginning. */
+  total?: number;
+};
+
 /** Joins names into a list, such as `node-1 and node-2` or `node-1, node-2 and 3 others`. */
-export function nameList(names: readonly string[]): string {
-  const [first = '', second, third] = names;
-  if (second === undefined) return first;
-  if (third === undefined) return `${first} and ${second}`;
-  return `${first}, ${second} and ${names.length === 3 ? third : `${names.length - 2} others`}`;
+export function nameList(
+  names: readonly string[],
+  { max = 3, total = names.length }: NameListOptions = {},
+): string {
+  const items = names.slice(0, total > max ? max - 1 : max);
+  const omitted = total - items.length;
+  if (omitted > 0) items.push(`${omitted} ${omitted === 1 ? 'other' : 'others'}`);
+  const last = items.pop() ?? '';
+  return items.length === 0 ? last : `${items.join(', ')} and ${last}`;
 }
 
 export const namesOf = (members: readonly Member[]): string =>

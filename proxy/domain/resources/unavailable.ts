@@ -28,6 +28,5 @@ export function describeDependents(resources: readonly UnavailableResource[]): s
   const names = known.flatMap((each) => each.names).map(qualifiedName);
   if (count === 0) return 'No monitored instance depends on it.';
   if (count === 1) return `${nameList(names)} depends on it.`;
-  const list = count > 3 ? `${names.slice(0, 2).join(', ')} and ${count - 2} others` : nameList(names);
-  return `${count} instances depend on it: ${list}.`;
+  return `${count} instances depend on it: ${nameList(names, { total: count })}.`;
 }

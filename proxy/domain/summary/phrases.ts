@@ -1,4 +1,5 @@
 /** Wording that all summary lines share. */
+import { nameList } from '../problems/phrases.ts';
 import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
 
 export const times = (count: number): string => (count === 1 ? 'once' : `${count}x`);
@@ -10,11 +11,7 @@ export const uniqueOf = (names: readonly (string | null)[]): string[] => [
   ...new Set(names.flatMap((name) => (name === null || name === '' ? [] : name))),
 ];
 
-/** Formats a list such as `node-1, node-2 and 7 more`. */
-export function formatNameList(names: readonly string[]): string {
-  if (names.length <= MAX_NAMES) return names.join(', ');
-  return `${names.slice(0, MAX_NAMES - 1).join(', ')} and ${names.length - MAX_NAMES + 1} more`;
-}
+export const formatNameList = (names: readonly string[]): string => nameList(names, { max: MAX_NAMES });
 
 /** Returns one line for a list of instantaneous events, or no line if the list is empty. */
 export function countLine(

@@ -160,7 +160,7 @@ describe('changes', () => {
         turned(4, 'Restoring', 'Online', 'a'),
         turned(5, 'Online', 'Evacuated', 'b'),
       ),
-    ).toEqual(['2 evacuations: a, b', '1 restore: a']);
+    ).toEqual(['2 evacuations: a and b', '1 restore: a']);
   });
 
   it('do not count a failed evacuation as a restore', () => {
@@ -181,7 +181,7 @@ describe('changes', () => {
         change(3, { kind: 'member-removed', member: 'a', before: 'https://a:8443', after: null }),
         change(4, { kind: 'member-renamed', member: 'f', before: 'e', after: 'f' }),
       ),
-    ).toEqual(['d, e joined the cluster', 'a left the cluster', 'e renamed to f']);
+    ).toEqual(['d and e joined the cluster', 'a left the cluster', 'e renamed to f']);
   });
 
   it('of other kinds are told one by one where there is one, and else counted', () => {
@@ -195,7 +195,7 @@ describe('changes', () => {
         change(6, { kind: 'part', before: 'member list', after: 'answered again', member: null }),
       ),
     ).toEqual([
-      'roles changed 2x: node-1, b',
+      'roles changed 2x: node-1 and b',
       'cluster groups default → default, gpu',
       'node-1: config none → a=1',
     ]);
@@ -203,7 +203,7 @@ describe('changes', () => {
 
   it('name a few members and count the rest', () => {
     const many = Array.from({ length: 8 }, (_, index) => turned(index, 'Online', 'Evacuated', `n${index}`));
-    expect(changed(...many)).toEqual(['8 evacuations: n0, n1, n2, n3 and 4 more']);
+    expect(changed(...many)).toEqual(['8 evacuations: n0, n1, n2, n3 and 4 others']);
   });
 
   it('outside of the range are not counted', () => {

@@ -260,7 +260,7 @@ describe('what operators did', () => {
     });
     expect(paragraphOf([failed], { fromMs: FROM_MS - 1440 * MINUTE })).toBe(
       'At 2026-11-20 03:05:00 UTC an operator tried to evacuate node-3, which failed after 3 instances stopped ' +
-        '(db-1, mail and 1 more). Reason: node-3 went down before the operation completed.',
+        '(db-1, mail and 1 other). Reason: node-3 went down before the operation completed.',
     );
   });
 });

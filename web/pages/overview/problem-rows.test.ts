@@ -43,7 +43,7 @@ it('takes the start and the instances of an outage from the recorded problems', 
     { ...problemOf('workload-down'), key: 'workload/node-2', params: { pending: ['db'], pendingCount: 3 } },
   ];
   expect(rowsFor([online('node-1'), down('node-2', 'timeout')], problems)).toMatchObject([
-    { sinceMs: NOW_MS, impact: { text: 'Affects db and 2 more.', subjects: [{ name: 'db' }] } },
+    { sinceMs: NOW_MS, impact: { text: 'Affects db and 2 others.', subjects: [{ name: 'db' }] } },
   ]);
 });
 

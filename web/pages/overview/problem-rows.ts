@@ -48,11 +48,11 @@ function impactOf(problems: readonly Detected[], { snapshot, memberNamed }: Situ
     return users ? { count: users.count, names: users.names.map(qualifiedName) } : [];
   });
   const names = lists.flatMap((list) => list.names).slice(0, MAX_NAMES);
-  const more = lists.reduce((sum, { count }) => sum + count, 0) - names.length;
+  const total = lists.reduce((sum, { count }) => sum + count, 0);
   if (names.length === 0) return null;
   const refs = names.map(parseQualifiedName);
   const subjects = refs.map((ref) => ({ ...ref, kind: 'instance' as const, member: null }));
-  return { text: `Affects ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`, subjects };
+  return { text: `Affects ${nameList(names, { max: Infinity, total })}.`, subjects };
 }
 
 const isHostUp = ({ cause }: Diagnosis): boolean => cause === 'daemon-down' || cause === 'daemon-down-idle';

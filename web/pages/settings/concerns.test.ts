@@ -48,7 +48,9 @@ describe('what asks for attention', () => {
 
   it('is what our certificates may, with few names of many clusters', () => {
     const clusters = Array.from({ length: 60 }, (_, at) => clusterSettings({ name: `c-${at}`, grant }));
-    expect(of({ clusters })).toEqual(["Rollcall's certificate is unrestricted: c-0, c-1, c-2 and 57 more."]);
+    expect(of({ clusters })).toEqual([
+      "Rollcall's certificate is unrestricted: c-0, c-1, c-2 and 57 others.",
+    ]);
   });
 
   it('is that a cluster has not said what it may, which is not known to be well', () => {

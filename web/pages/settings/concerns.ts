@@ -1,4 +1,5 @@
 /** Detects configuration problems to show on the settings page. */
+import { nameList } from '~domain/problems/phrases.ts';
 import type { ClusterSettings, SettingsResponse } from '~wire/settings.ts';
 import { expiryWarning, describeGrant } from '../../lib/certificate-labels.ts';
 import type { SettingsSection } from '../../url/settings-paths.ts';
@@ -12,7 +13,7 @@ export type Concern = {
   clusters: string[];
 };
 
-const MAX_LISTED_CLUSTERS = 3;
+const MAX_LISTED_CLUSTERS = 4;
 
 /** Returns the problems in the order of the sections. */
 export function concernsOf({ clusters, access, record, nowMs }: SettingsResponse): Concern[] {
@@ -74,7 +75,6 @@ const aboutClusters = (
 
 /** Lists the first few cluster names, followed by a count of the rest. */
 function listNames(clusters: readonly ClusterSettings[]): string {
-  const names = clusters.slice(0, MAX_LISTED_CLUSTERS).map(({ name }) => name);
-  const more = clusters.length - names.length;
-  return more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
+  const names = clusters.map(({ name }) => name);
+  return nameList(names, { max: MAX_LISTED_CLUSTERS });
 }

@@ -43,8 +43,7 @@ function hasLostItsCause(record: ProblemRecord | undefined, situation: Situation
 }
 
 function listed(problem: Described, list: string): string {
-  const [names, count] = [namesIn(problem, list), countOf(problem, list)];
-  return count > names.length ? `${names.slice(0, 2).join(', ')} and ${count - 2} others` : nameList(names);
+  return nameList(namesIn(problem, list), { total: countOf(problem, list) });
 }
 
 const isSeenDown = (problem: Described): boolean => countOf(problem, 'unknown') === 0;

@@ -1,4 +1,5 @@
 /** Types and helpers for building action previews. */
+import { nameList } from '../../../domain/problems/phrases.ts';
 import type { PlacementState, Plan } from '../../../domain/placement/types.ts';
 import type { ServerInfo } from '../../../lxd/read/cluster.ts';
 import type { ActionPreview } from '../../../wire/action.ts';
@@ -61,9 +62,7 @@ const MAX_NAMES = 20;
 
 /** Like `nameList`, but shows more names, because the user needs them to decide whether to proceed. */
 export function listNames(names: readonly string[]): string {
-  const omitted = names.length - MAX_NAMES;
-  const listed = omitted > 1 ? [...names.slice(0, MAX_NAMES), `${omitted} others`] : names;
-  return new Intl.ListFormat('en-GB').format(listed);
+  return nameList(names, { max: MAX_NAMES + 1 });
 }
 
 /**

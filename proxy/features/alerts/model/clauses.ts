@@ -74,12 +74,7 @@ function groupsOf<T extends TrackedProblem>(problems: readonly T[], phrasing: Ph
   return [...groups.values()];
 }
 
-function longList(names: readonly string[]): string {
-  if (names.length <= 3) return nameList(names);
-  return names.length <= MAX_NAMES
-    ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-    : `${names.slice(0, MAX_NAMES - 1).join(', ')} and ${names.length - MAX_NAMES + 1} others`;
-}
+const longList = (names: readonly string[]): string => nameList(names, { max: MAX_NAMES });
 
 /** Returns the members that host the instances, unless `text` already names them. */
 function hostsOf(group: readonly TrackedProblem[], text: string): string {

@@ -2,7 +2,7 @@
 import { countOf, namesIn } from '../../../domain/instances/instance-evidence.ts';
 import { endOf, isRetrospective, occurrenceId } from '../../../domain/problems/interval.ts';
 import { coversReboot } from '../../../domain/problems/kinds/reboots.ts';
-import { instanceCount } from '../../../domain/problems/phrases.ts';
+import { instanceCount, nameList } from '../../../domain/problems/phrases.ts';
 import { KINDS } from '../../../domain/problems/registry.ts';
 import { formatSpan } from '../../../domain/summary/incident-span.ts';
 import { MINUTE_MS } from '../../../domain/time.ts';
@@ -54,9 +54,9 @@ export function findPastOutages(
 
 function describeInstances(outages: readonly EndedProblem[], list: string, result: string): string {
   const count = outages.reduce((sum, each) => sum + countOf(each, list), 0);
-  const names = outages.flatMap((each) => namesIn(each, list)).slice(0, MAX_NAMES);
-  const more = count > names.length ? ` and ${count - names.length} more` : '';
-  return count === 0 ? '' : `${instanceCount(count)} ${result}: ${names.join(', ')}${more}.`;
+  const names = outages.flatMap((each) => namesIn(each, list));
+  const listed = nameList(names, { max: MAX_NAMES, total: count });
+  return count === 0 ? '' : `${instanceCount(count)} ${result}: ${listed}.`;
 }
 
 function describeDowntime(outage: EndedProblem, nowMs: number): string {

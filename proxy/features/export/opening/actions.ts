@@ -1,4 +1,5 @@
 /** Describes operator actions in the opening paragraph. */
+import { nameList } from '../../../domain/problems/phrases.ts';
 import { formatUtc } from '../../../domain/text/utc.ts';
 import { describeAction } from '../../../domain/activity/action.ts';
 import { foldRunActions } from '../../../domain/maintenance/maintenance-history.ts';
@@ -42,9 +43,8 @@ function summarizeAction({ atMs, action }: ActionEvent, isOneDay: boolean): stri
   const [began, ended] = [timeOf(startedAtMs), `${endDay}${timeOf(atMs)}`];
   const time = began === ended ? `At ${day}${began}` : `From ${day}${began} to ${ended}`;
   const what = describeAction({ ...action, by: action.by ?? 'an operator' });
-  const more = (instances?.stopped ?? 0) - stopped.length;
-  const names = more > 0 ? [...stopped, `${more} more`] : stopped;
-  const stoppedNames = stopped.length === 0 ? '' : ` (${new Intl.ListFormat('en-GB').format(names)})`;
+  const names = nameList(stopped, { max: Infinity, total: instances?.stopped ?? 0 });
+  const stoppedNames = stopped.length === 0 ? '' : ` (${names})`;
   const why = message === null ? '' : ` Reason: ${message.replace(/\.$/, '')}.`;
   return `${time} UTC ${what}${stoppedNames}.${why}`;
 }

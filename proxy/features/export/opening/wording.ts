@@ -1,4 +1,5 @@
 /** Formats times and lists for the opening paragraph. */
+import { nameList } from '../../../domain/problems/phrases.ts';
 import { formatUtc } from '../../../domain/text/utc.ts';
 import type { ProblemEnd } from '../../../wire/problem.ts';
 
@@ -16,14 +17,9 @@ export function createTimeFormat(): TimeFormat {
 }
 
 const MAX_NAMES = 8;
-const LIST = new Intl.ListFormat('en-GB');
 
-/** Formats `a, b and c`, or `a, b and 7 more` for a long list. */
-export function listOf(names: readonly string[]): string {
-  const unique = [...new Set(names)];
-  if (unique.length <= MAX_NAMES) return LIST.format(unique);
-  return LIST.format([...unique.slice(0, MAX_NAMES - 1), `${unique.length - MAX_NAMES + 1} more`]);
-}
+/** Lists each name once. */
+export const listOf = (names: readonly string[]): string => nameList([...new Set(names)], { max: MAX_NAMES });
 
 export const wasOrWere = (count: number): string => (count === 1 ? 'was' : 'were');
 

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { nameList } from '~domain/problems/phrases.ts';
 import { INSTANCE_OUTCOMES, type InstanceOutcome, type InstancePlan } from '~wire/instance-plan.ts';
 import { formatCount } from '../../../lib/units.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -8,7 +9,7 @@ import { OutcomeLabel } from './OutcomeLabel.tsx';
 const INITIAL_ROWS = 50;
 /** Shorter tables are read at a glance and need no filter. */
 const MIN_ROWS_FOR_FILTER = 7;
-const MAX_TARGET_NAMES = 3;
+const MAX_TARGET_NAMES = 4;
 
 const COLUMNS = [
   { header: 'Name', width: 'w-[17%]' },
@@ -109,8 +110,7 @@ function OutcomeFilter({ plans, selected, onSelect }: OutcomeFilterProps) {
 function describeTarget({ target, eligible }: InstancePlan): string | null {
   if (target !== null) return target;
   if (eligible.length <= 1) return eligible[0] ?? null;
-  const omitted = eligible.length - MAX_TARGET_NAMES;
-  return `One of ${eligible.slice(0, MAX_TARGET_NAMES).join(', ')}${omitted > 0 ? ` and ${omitted} more` : ''}`;
+  return `One of ${nameList(eligible, { max: MAX_TARGET_NAMES })}`;
 }
 
 const CELL = 'md:px-2 md:py-1.5';

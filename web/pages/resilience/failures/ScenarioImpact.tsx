@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { memo } from 'react';
 import { useParams } from 'react-router';
+import { nameList } from '~domain/problems/phrases.ts';
 import type { FailureScenario, InstanceImpact } from '~wire/resilience.ts';
 import { scenarioQuery } from '../../../api/resilience.ts';
 import { InstanceLink } from '../../../components/InstanceLink.tsx';
@@ -11,7 +12,7 @@ import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useAt } from '../../../url/at.tsx';
 import { Pending } from '../Pending.tsx';
 
-const MAX_TARGET_NAMES = 3;
+const MAX_TARGET_NAMES = 4;
 
 /** Worst first. */
 const OUTCOMES = {
@@ -68,8 +69,7 @@ const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<Instanc
 
 function describeTargets(targets: readonly string[]): string | null {
   if (targets.length === 0) return null;
-  const omitted = targets.length - MAX_TARGET_NAMES;
-  const names = `${targets.slice(0, MAX_TARGET_NAMES).join(', ')}${omitted > 0 ? ` and ${omitted} more` : ''}`;
+  const names = nameList(targets, { max: MAX_TARGET_NAMES });
   return `${targets.length === 1 ? 'Target' : 'Possible targets'}: ${names}.`;
 }
 

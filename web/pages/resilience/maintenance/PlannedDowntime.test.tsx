@@ -30,5 +30,5 @@ it('names the running instances that are interrupted, longest downtime first', (
   const html = renderToStaticMarkup(
     <PlannedDowntime members={[{ name: 'ash', isLeader: false, gates: [], evacuation }]} />,
   );
-  expect(html.match(/shop[^<]*/g)).toEqual(['shop/db, shop/stranded', 'shop/web']);
+  expect(html.match(/shop[^<]*/g)).toEqual(['shop/db and shop/stranded', 'shop/web']);
 });
