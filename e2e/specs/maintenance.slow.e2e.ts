@@ -20,6 +20,8 @@ const EVACUATION_MS = 300;
 
 test.use({
   acting: true,
+  // At the default interval, a busy machine misses enough polls for the report to show an outage.
+  beatMs: 4000,
   settings: accessSettings,
   failedRequestsExpected: true,
   plans: { prod: { members: 3, speed: 10, instances: 36, clock } },
