@@ -44,22 +44,27 @@ test(
   },
 );
 
-test('says as a table what it draws', { tag: '@slow' }, async ({ board, page, sim }) => {
-  await goAndComeBack(board, sim.control);
-  const { entries, table } = await openTimeline(page, '?as=table');
-  await expect(entries.filter({ hasText: 'node-3' }).filter({ hasText: 'Offline' })).toHaveCount(1);
-  await expect(entries.filter({ hasText: 'unreachable' }).first()).toContainText('node-3');
-  await expect(entries.filter({ hasText: 'status Degraded' }).first()).toContainText('Cluster');
-  await expect(entries.filter({ hasText: 'database leader' })).toHaveCount(1);
-  await expect(entries.first()).toContainText('so far');
-  await expectAccessible(page, 'table');
+test.describe(() => {
+  // At the default interval, a busy machine misses polls, and each data gap splits the rows.
+  test.use({ beatMs: 4000 });
 
-  await page.getByRole('button', { name: 'With problems' }).click();
-  await expect(page).toHaveURL(/[?&]lanes=changed\b/);
-  await expect(entries.filter({ hasText: 'node-1' }).filter({ hasText: 'Online' })).toHaveCount(0);
-  await page.getByRole('button', { name: 'Lanes', exact: true }).click();
-  await expect(table).toBeHidden();
-  await expect(page.getByRole('region', { name: 'Members' })).toContainText('1 of 3');
+  test('says as a table what it draws', { tag: '@slow' }, async ({ board, page, sim }) => {
+    await goAndComeBack(board, sim.control);
+    const { entries, table } = await openTimeline(page, '?as=table');
+    await expect(entries.filter({ hasText: 'node-3' }).filter({ hasText: 'Offline' })).toHaveCount(1);
+    await expect(entries.filter({ hasText: 'unreachable' }).first()).toContainText('node-3');
+    await expect(entries.filter({ hasText: 'status Degraded' }).first()).toContainText('Cluster');
+    await expect(entries.filter({ hasText: 'database leader' })).toHaveCount(1);
+    await expect(entries.first()).toContainText('so far');
+    await expectAccessible(page, 'table');
+
+    await page.getByRole('button', { name: 'With problems' }).click();
+    await expect(page).toHaveURL(/[?&]lanes=changed\b/);
+    await expect(entries.filter({ hasText: 'node-1' }).filter({ hasText: 'Online' })).toHaveCount(0);
+    await page.getByRole('button', { name: 'Lanes', exact: true }).click();
+    await expect(table).toBeHidden();
+    await expect(page.getByRole('region', { name: 'Members' })).toContainText('1 of 3');
+  });
 });
 
 test(
