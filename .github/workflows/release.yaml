@@ -1,0 +1,32 @@
+name: Release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: read
+
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    container: node:24-bookworm
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      # Git and npm expect the checkout to belong to the current user.
+      - run: chown --recursive root .
+      - run: npm run release
+        env:
+          DEBFULLNAME: ${{ vars.DEBFULLNAME }}
+          DEBEMAIL: ${{ vars.DEBEMAIL }}
+      - uses: actions/upload-artifact@v5
+        with:
+          name: rollcall-${{ github.ref_name }}
+          path: release/
+          # SHA256SUMS lists .dockerignore.
+          include-hidden-files: true
+          if-no-files-found: error
