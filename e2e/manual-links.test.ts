@@ -41,3 +41,12 @@ test('every reference in a message has a served page and anchor', () => {
   expect(targets).toContain('actions');
   expect(targets.filter((target) => !isServed(target))).toEqual([]);
 });
+
+test('the README links every manual page by its title', () => {
+  const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
+  const links = readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.md'))
+    .map((file) => `[${/^# (.+)/.exec(readFileSync(join(ROOT, 'docs', file), 'utf8'))?.[1]}](docs/${file})`);
+  expect(links).toContain('[Setup](docs/setup.md)');
+  expect(links.filter((link) => !readme.includes(link))).toEqual([]);
+});
