@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readCommit } from './commit.mjs';
 import { step } from './progress.mjs';
 import { withFileErrors, runQuietly } from './run-quietly.mjs';
 
@@ -42,7 +43,7 @@ export async function ensureBuilds(root, { node, env }) {
   for (const { title, task, outDir: name, inputs: paths, configs } of BUILDS) {
     const inputs = hashInputs(root, paths);
     const target = join(root, name);
-    if (readStamp(target) === inputs) continue;
+    if (readStamp(join(target, STAMP)) === inputs) continue;
     await step(title, async () => {
       // Build in a temporary directory and rename it, so that a running server never serves a partial build.
       const temporary = join(root, `.cache/${name}-${process.pid}`);
@@ -63,6 +64,15 @@ export async function ensureBuilds(root, { node, env }) {
       }
     });
   }
+  recordCommit(root);
+}
+
+/** The commit is kept out of the compiled code, so that a commit alone does not cause a build. */
+function recordCommit(root) {
+  const file = join(root, 'compiled/commit.txt');
+  const id = readCommit(root)?.id;
+  if (id !== undefined && id !== readStamp(file))
+    withFileErrors('record the commit', () => writeFileSync(file, id));
 }
 
 /** Hashes the names and contents of the input files, excluding tests and screenshots. */
@@ -87,9 +97,9 @@ function listFiles(root, path) {
     .flatMap((name) => listFiles(root, `${path}/${name}`));
 }
 
-function readStamp(directory) {
+function readStamp(file) {
   try {
-    return readFileSync(join(directory, STAMP), 'utf8');
+    return readFileSync(file, 'utf8');
   } catch {
     return undefined;
   }

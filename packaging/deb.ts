@@ -5,19 +5,18 @@ import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { EXAMPLE_CONFIG } from '../proxy/cli/service/example-config.ts';
 import { SYSUSERS_ENTRY, UNIT_MARKER, formatUnit } from '../proxy/cli/service/unit.ts';
-import { VERSION } from '../proxy/util/version.ts';
+import { RELEASE } from '../proxy/util/version.ts';
 import { NODE, SQLITE_ADDON, finishApplication } from './application.ts';
 import { formatBashCompletion } from './completion.ts';
 import { EXECUTABLE, run, write } from './files.ts';
+import { formatManPage } from './man-page.ts';
 
 const APPLICATION = '/usr/lib/rollcall';
 const DOCS = '/usr/share/doc/rollcall';
-/** In Debian versions, ~ marks a prerelease. */
-const DEBIAN_VERSION = VERSION.replace('-', '~');
-const MAINTAINER = `${process.env['DEBFULLNAME'] ?? 'Rollcall maintainers'} <${process.env['DEBEMAIL'] ?? 'rollcall@example.org'}>`;
+const MAINTAINER = `${process.env['DEBFULLNAME'] || 'Rollcall maintainers'} <${process.env['DEBEMAIL'] || 'rollcall@example.org'}>`;
 
 /** Moves `application` into the package and returns the name of the file written to `outDir`. */
-export function buildDeb(application: string, workDir: string, outDir: string): string {
+export function buildDeb(application: string, version: string, workDir: string, outDir: string): string {
   const root = join(workDir, 'debian/rollcall');
   const at = (...path: string[]): string => join(root, ...path);
   for (const directory of ['/usr/lib', '/usr/bin', DOCS]) mkdirSync(at(directory), { recursive: true });
@@ -25,11 +24,11 @@ export function buildDeb(application: string, workDir: string, outDir: string): 
   finishApplication(at(APPLICATION), 'deb');
   symlinkSync('../lib/rollcall/bin/rollcall', at('/usr/bin/rollcall'));
 
-  for (const name of ['docs', 'README.md', 'THIRD-PARTY-LICENSES.txt', 'rollcall.cdx.json'])
+  for (const name of ['docs', 'README.md', 'CHANGELOG.md', 'THIRD-PARTY-LICENSES.txt', 'rollcall.cdx.json'])
     renameSync(at(APPLICATION, name), at(DOCS, name));
   for (const name of ['LICENSE', 'Containerfile', 'compose.yaml']) rmSync(at(APPLICATION, name));
   write(at(DOCS, 'copyright'), readTemplate('copyright'));
-  write(at(DOCS, 'changelog.gz'), gzipSync(formatChangelog(), { level: 9 }));
+  write(at(DOCS, 'changelog.gz'), gzipSync(formatChangelog(version), { level: 9 }));
 
   const start = { node: `${APPLICATION}/${NODE}`, program: `${APPLICATION}/rollcall.mjs` };
   write(at('/lib/systemd/system/rollcall.service'), formatUnit({ ...start, command: 'sudo rollcall' }));
@@ -37,11 +36,12 @@ export function buildDeb(application: string, workDir: string, outDir: string): 
   // Not a conffile: commands edit the configuration, so dpkg would ask about it during upgrades.
   write(at('/usr/share/rollcall/rollcall.yaml'), EXAMPLE_CONFIG);
   write(at('/usr/share/bash-completion/completions/rollcall'), formatBashCompletion());
+  write(at('/usr/share/man/man1/rollcall.1.gz'), gzipSync(formatManPage(RELEASE, new Date()), { level: 9 }));
   write(at('/usr/share/lintian/overrides/rollcall'), readTemplate('lintian-overrides'));
 
   const architecture = run(workDir, 'dpkg', '--print-architecture').trim();
   const fields = {
-    VERSION: DEBIAN_VERSION,
+    VERSION: version,
     ARCHITECTURE: architecture,
     MAINTAINER,
     SIZE: run(root, 'du', '--summarize', '--apparent-size', '-k', '.').replace(/\s[^]*/, ''),
@@ -53,7 +53,7 @@ export function buildDeb(application: string, workDir: string, outDir: string): 
   for (const name of ['postinst', 'prerm', 'postrm'])
     write(at('DEBIAN', name), readTemplate(name, fields), EXECUTABLE);
 
-  const file = `rollcall_${DEBIAN_VERSION}_${architecture}.deb`;
+  const file = `rollcall_${version}_${architecture}.deb`;
   // Every version of dpkg reads gzip, and xz needs minutes for the runtime.
   run(workDir, 'dpkg-deb', '--root-owner-group', '-Zgzip', '-z6', '--build', root, join(outDir, file));
   return file;
@@ -82,9 +82,9 @@ function formatChecksums(root: string): string {
     .join('');
 }
 
-const formatChangelog = (): string => `rollcall (${DEBIAN_VERSION}) unstable; urgency=medium
+const formatChangelog = (version: string): string => `rollcall (${version}) unstable; urgency=medium
 
-  * See CHANGELOG.md in the source for the changes in this release.
+  * See CHANGELOG.md for the changes in this release.
 
  -- ${MAINTAINER}  ${new Date().toUTCString().replace('GMT', '+0000')}
 `;

@@ -2,15 +2,18 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { readCommit } from '../bin/commit.mjs';
 import { EXAMPLE_CONFIG } from '../proxy/cli/service/example-config.ts';
-import { VERSION } from '../proxy/util/version.ts';
+import { RELEASE } from '../proxy/util/version.ts';
 import { assembleApplication, finishApplication } from './application.ts';
 import { formatBashCompletion } from './completion.ts';
 import { buildDeb } from './deb.ts';
 import { runtimeDependencies } from './dependencies.ts';
 import { ROOT, ReleaseError, run, write } from './files.ts';
+import { formatManPage } from './man-page.ts';
 import { formatBom, formatLicenses, sha256 } from './notices.ts';
 import { readRuntime } from './runtime.ts';
+import { packageVersion } from './version.ts';
 
 /** Returns the names of the files written to `outDir`. */
 function buildRelease(workDir: string, outDir: string): string[] {
@@ -21,11 +24,17 @@ function buildRelease(workDir: string, outDir: string): string[] {
     process.stderr.write(
       'warning: this release bundles the Node.js that the launcher downloaded from npm; to publish a release, build it with an official Node.js (see CONTRIBUTING.md)\n',
     );
+  const commit = readCommit(ROOT);
+  if (commit === null)
+    process.stderr.write(
+      'warning: the commit is unknown, so apt cannot order this package; build it in a Git clone\n',
+    );
+  const version = packageVersion(RELEASE, commit);
   mkdirSync(outDir, { recursive: true });
-  const npmPackage = `rollcall-${VERSION}.tgz`;
+  const npmPackage = `rollcall-${RELEASE}.tgz`;
   run(ROOT, 'npm', 'pack', '--ignore-scripts', '--pack-destination', outDir);
 
-  const name = `rollcall-${VERSION}-linux-${process.arch}`;
+  const name = `rollcall-${version}-linux-${process.arch}`;
   const application = join(workDir, name);
   const dependencies = runtimeDependencies('');
   assembleApplication(application, join(outDir, npmPackage), dependencies, runtime);
@@ -38,7 +47,7 @@ function buildRelease(workDir: string, outDir: string): string[] {
     for (const directory of [application, outDir]) write(join(directory, file), text);
 
   const archive = buildArchive(workDir, name, outDir);
-  const deb = buildDeb(application, workDir, outDir);
+  const deb = buildDeb(application, version, workDir, outDir);
   const containerFiles = ['Containerfile', 'compose.yaml', '.dockerignore'];
   for (const file of containerFiles) copyFileSync(join(ROOT, file), join(outDir, file));
 
@@ -52,6 +61,7 @@ function buildArchive(workDir: string, name: string, outDir: string): string {
   const share = join(workDir, name, 'share');
   finishApplication(join(workDir, name), 'archive');
   write(join(share, 'rollcall.bash'), formatBashCompletion());
+  write(join(share, 'rollcall.1'), formatManPage(RELEASE, new Date()));
   write(join(share, 'rollcall.yaml'), EXAMPLE_CONFIG);
   const file = `${name}.tar.gz`;
   const options = ['--create', '--gzip', '--sort=name', '--owner=0', '--group=0', '--numeric-owner'];

@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
+import { readCommit } from '../../bin/commit.mjs';
 import { FLAGS } from '../../bin/memory.mjs';
 import { readReleased, readReleasedJson } from '../../proxy/testing/released.ts';
+import { RELEASE } from '../../proxy/util/version.ts';
 import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
@@ -87,6 +89,19 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('a release
       expect(licenses).toContain(text);
   });
 
+  test.each([
+    ['.deb', 'dpkg-deb', '--contents'],
+    ['.tar.gz', 'tar', '-tf'],
+    ['.tgz', 'tar', '-tf'],
+  ])('ships every manual page and example file in the %s', async (suffix, program, option) => {
+    const file = (await readdir(release)).find((name) => name.endsWith(suffix)) ?? '';
+    const { stdout: shipped } = await execute(program, [option, file], { cwd: release, maxBuffer: Infinity });
+    const { stdout } = await execute('git', ['ls-files', 'docs', ':!docs/screenshots'], { cwd: ROOT });
+    const expected = stdout.trim().split('\n');
+    expect(expected).toContain('docs/metrics/grafana.json');
+    expect(expected.filter((path) => !shipped.includes(`/${path}\n`))).toEqual([]);
+  });
+
   test('gives a live dashboard on an LXD member with the first two commands of the manual', async () => {
     const host = await boot('member', 'lxd', ['security.nesting=true']);
     await host.run('systemctl start --no-block lxd && lxd waitready --timeout=90');
@@ -111,6 +126,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('a release
     const host = await boot('deb', 'minimal');
     expect(await host.run(INSTALL_DEB)).toContain(SERVING);
     expect(await host.run('systemctl is-enabled rollcall')).toBe('enabled\n');
+    expect(await host.run('rollcall --version')).toBe(`${RELEASE}+${readCommit(ROOT)?.id}\n`);
     expect(await host.run('dpkg --verify rollcall')).toBe('');
     await expectProtections(host);
     await enroll(host, 'deb');

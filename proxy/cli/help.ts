@@ -1,6 +1,26 @@
 import { COMMANDS, type CommandInfo, hasValue, type OptionName, SWITCHES, VALUES } from './commands.ts';
 import { toColumns } from './history/columns.ts';
 
+export type HelpRow = readonly [term: string, description: string];
+
+export const GENERAL_OPTIONS: readonly HelpRow[] = [
+  ['--help', 'show this help; use rollcall help COMMAND for a single command'],
+  ['--version', 'print the version'],
+];
+
+export const ENVIRONMENT: readonly HelpRow[] = [
+  ['LXD_ENDPOINTS', 'https://HOST:PORT of the members, separated by commas'],
+  ['LXD_CLIENT_CERT, LXD_CLIENT_KEY', 'paths of the client certificate and its key'],
+  ['LXD_SERVER_CERT', 'path of the cluster certificate, or'],
+  ['LXD_SERVER_FINGERPRINT', 'its SHA-256 fingerprint'],
+  ['LXD_CLUSTER_NAME', 'cluster name (default lxd)'],
+  ['ROLLCALL_LISTEN', 'host:port to listen on (default 127.0.0.1:8484)'],
+  ['ROLLCALL_HOSTS', 'host names that browsers may use to reach Rollcall, separated by commas'],
+  ['ROLLCALL_DATA', 'data directory (default data/)'],
+  ['DATABASE_URL', 'postgres://USER@HOST/DATABASE, to store the history in PostgreSQL'],
+  ['ROLLCALL_LOG_LEVEL', 'trace, debug, info, warn, error, fatal or silent (default info)'],
+];
+
 export function generalHelp(): string {
   return [
     'Rollcall: a live dashboard for LXD and Incus clusters.',
@@ -11,33 +31,24 @@ export function generalHelp(): string {
     ...inColumns(COMMANDS.map(nameAndSummary)),
     '',
     'Options:',
-    ...inColumns([
-      ['--help', 'show this help; use rollcall help COMMAND for a single command'],
-      ['--version', 'print the version'],
-    ]),
+    ...inColumns(GENERAL_OPTIONS),
     '',
     'Configuration is read from rollcall.yaml in the working directory or from the environment:',
-    ...inColumns([
-      ['LXD_ENDPOINTS', 'https://HOST:PORT of the members, separated by commas'],
-      ['LXD_CLIENT_CERT, LXD_CLIENT_KEY', 'paths of the client certificate and its key'],
-      ['LXD_SERVER_CERT', 'path of the cluster certificate, or'],
-      ['LXD_SERVER_FINGERPRINT', 'its SHA-256 fingerprint'],
-      ['LXD_CLUSTER_NAME', 'cluster name (default lxd)'],
-      ['ROLLCALL_LISTEN', 'host:port to listen on (default 127.0.0.1:8484)'],
-      ['ROLLCALL_HOSTS', 'host names that browsers may use to reach Rollcall, separated by commas'],
-      ['ROLLCALL_DATA', 'data directory (default data/)'],
-      ['DATABASE_URL', 'postgres://USER@HOST/DATABASE, to store the history in PostgreSQL'],
-      ['ROLLCALL_LOG_LEVEL', 'trace, debug, info, warn, error, fatal or silent (default info)'],
-    ]),
+    ...inColumns(ENVIRONMENT),
     '',
   ].join('\n');
 }
 
-export function commandHelp({ name, details, options, operand }: CommandInfo): string {
+export function usageOf({ name, operand }: CommandInfo): string {
   const after = operand === undefined ? '' : operand.required ? ` ${operand.name}` : ` [${operand.name}]`;
+  return `rollcall ${name} [OPTION...]${after}`;
+}
+
+export function commandHelp(command: CommandInfo): string {
+  const { name, details, options } = command;
   const more = COMMANDS.filter((other) => other.name.startsWith(`${name} `));
   return [
-    `Usage: rollcall ${name} [OPTION...]${after}`,
+    `Usage: ${usageOf(command)}`,
     '',
     details,
     '',
@@ -48,14 +59,13 @@ export function commandHelp({ name, details, options, operand }: CommandInfo): s
   ].join('\n');
 }
 
-function nameAndSummary({ name, summary }: CommandInfo): [string, string] {
+function nameAndSummary({ name, summary }: CommandInfo): HelpRow {
   return [name, summary];
 }
 
-function describeOption(name: OptionName): [string, string] {
+export function describeOption(name: OptionName): HelpRow {
   if (!hasValue(name)) return [`--${name}`, SWITCHES[name].help];
   return [`--${name} ${VALUES[name].placeholder}`, VALUES[name].help];
 }
 
-const inColumns = (rows: readonly (readonly [string, string])[]): string[] =>
-  toColumns(rows, 'words').map((line) => `  ${line}`);
+const inColumns = (rows: readonly HelpRow[]): string[] => toColumns(rows, 'words').map((line) => `  ${line}`);

@@ -1,12 +1,20 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { findPackageJSON } from 'node:module';
+import { join } from 'node:path';
 import { z } from 'zod';
 
 // The source and the compiled file are at different depths below the package root.
 const PACKAGE_FILE = z.string().parse(findPackageJSON(import.meta.url));
+/** bin/build.mjs writes this file next to the compiled code. */
+const COMMIT_FILE = join(import.meta.dirname, 'commit.txt');
 
-export const VERSION = z
+export const RELEASE = z
   .object({ version: z.string() })
   .parse(JSON.parse(readFileSync(PACKAGE_FILE, 'utf8'))).version;
 
-export const USER_AGENT = `Rollcall/${VERSION}`;
+const commit = existsSync(COMMIT_FILE) ? readFileSync(COMMIT_FILE, 'utf8') : '';
+
+/** The commit is build metadata, so that scripts can still parse the result as a semantic version. */
+export const VERSION = commit === '' ? RELEASE : `${RELEASE}+${commit}`;
+
+export const USER_AGENT = `Rollcall/${RELEASE}`;
