@@ -32,6 +32,7 @@ export default {
   ignoreExportsUsedInFile: { interface: true, type: true },
   // Installed by the operating system, not by npm.
   ignoreBinaries: [
+    'dpkg',
     'openssl',
     'unshare',
     'taskset',

@@ -30,15 +30,20 @@ export function assembleApplication(
       const file = relative(ROOT, source);
       if (!entry.isFile() || UNUSED.test(relative(path, file))) continue;
       if (file === SQLITE_ADDON || !UNUSED_BY_SQLITE.test(file))
-        write(join(directory, file), readFileSync(source));
+        write(join(directory, file), withoutShebang(source));
     }
   }
-  // Only bin/rollcall runs this file. Its first line would look for a system Node.
   const program = join(directory, 'rollcall.mjs');
-  write(program, readFileSync(program, 'utf8').replace(/^#!.*\n/, ''));
+  write(program, withoutShebang(program));
   chmodSync(program, 0o644);
   copyFileSync(runtime.path, join(directory, NODE));
   chmodSync(join(directory, NODE), EXECUTABLE);
+}
+
+/** Only the bundled runtime runs these files. A shebang would look for a system Node. */
+function withoutShebang(path: string): Buffer {
+  const content = readFileSync(path);
+  return content.toString('latin1', 0, 2) === '#!' ? content.subarray(content.indexOf('\n')) : content;
 }
 
 /** Records the kind of installation for proxy/cli/service/installation.ts, and writes the `rollcall` command. */

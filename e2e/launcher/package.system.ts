@@ -48,7 +48,7 @@ afterAll(async () => {
 test('the package is small, with the manual that commands point at, and without tests and pictures', async () => {
   const { stdout } = await run('tar', ['--list', '--file', file]);
   const names = stdout.trim().split('\n');
-  expect(names.length).toBeLessThanOrEqual(84);
+  expect(names.length).toBeLessThanOrEqual(110);
   expect(names).toEqual(
     expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
   );

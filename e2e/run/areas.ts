@@ -22,7 +22,10 @@ const WITH_A_PAST = [
 
 /** The first matching area applies. */
 export const AREAS: readonly Area[] = [
-  { changed: ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'LICENSE'], tests: [] },
+  {
+    changed: ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'LICENSE', '.github/'],
+    tests: [],
+  },
   {
     changed: ['docs/reverse-proxy/', 'e2e/reverse-proxy/', 'proxy/auth/base-path.ts', 'web/url/base-path.ts'],
     tests: ['e2e/system/reverse-proxy', 'e2e/system/below-path', 'e2e/system/postgres-balanced'],
