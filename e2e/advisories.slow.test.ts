@@ -17,7 +17,7 @@ const ADVISORY = {
 test.each([
   { status: 200, exitCode: 1, output: 'FAILED: fastify: high: It hangs, https://x.test/1\n' },
   { status: 405, exitCode: SKIPPED, output: 'Skipped: ' },
-])('a registry that answers with $status: exit code $exitCode', async ({ status, exitCode, output }) => {
+])('a registry response of $status gives exit code $exitCode', async ({ status, exitCode, output }) => {
   const registry = createServer((request, response) => {
     response.writeHead(request.method === 'POST' ? status : 404);
     response.end(JSON.stringify({ fastify: [ADVISORY] }));

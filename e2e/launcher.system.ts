@@ -63,7 +63,7 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
         ROLLCALL_DATA: join(clone.path, 'data'),
       });
 
-    test('the first command fetches Node and the dependencies, says so, and answers', async () => {
+    test('the first command fetches Node and dependencies, reports it and runs', async () => {
       expect(await rollcall('--version')).toEqual({
         exitCode: 0,
         stdout: `${version}\n`,
@@ -71,11 +71,11 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
       });
     });
 
-    test('the second one does nothing but answer', async () => {
+    test('the second command runs without setup', async () => {
       expect(await rollcall('--version')).toEqual({ exitCode: 0, stdout: `${version}\n`, stderr: '' });
     });
 
-    test('the exit code and the one line of a mistake come through', async () => {
+    test('the exit code and one-line error message are passed through', async () => {
       const { exitCode, stderr } = await rollcall('strat');
       expect({ exitCode, stderr }).toEqual({
         exitCode: 2,
@@ -107,7 +107,7 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
       expect(await program.ended).toBe(0);
     });
 
-    test('nothing goes on when the launcher is killed', async () => {
+    test('no process survives when the launcher is killed', async () => {
       const program = startServing();
       const address = await waitUntilServing(program);
       program.kill('SIGKILL');

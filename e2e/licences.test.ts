@@ -23,7 +23,7 @@ const REFUSED = {
   k: undefined,
 };
 
-it('fails on each package whose licence is not on the list, and says where the list is', () => {
+it('fails on each package with an unlisted license and points to the allowlist', () => {
   const directory = mkdtempSync(join(tmpdir(), 'rollcall-licences-'));
   const packages = Object.entries({ ...ALLOWED, ...REFUSED }).map(([name, license]) => [
     `node_modules/x/node_modules/${name}`,

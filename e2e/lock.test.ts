@@ -6,7 +6,7 @@ import { ROOT } from './run/program.ts';
 type Package = { integrity?: string; hasInstallScript?: boolean; link?: boolean };
 type Lock = { packages: Record<string, Package> };
 
-it('has a hash of every package, and no package that runs code while it is installed', () => {
+it('has a hash for every package and no install scripts', () => {
   const lock: Lock = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
   const packages = Object.entries(lock.packages).filter(
     ([path, { link }]) => path.includes('node_modules/') && link !== true,

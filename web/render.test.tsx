@@ -20,8 +20,8 @@ const firstPage = (url: string, members?: Member[], overrides: Partial<FirstPage
 };
 const textOf = (html: string): string => html.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
 
-describe('a page without a browser', () => {
-  it('has the verdict, the rows, and of when they are', async () => {
+describe('server-side rendering', () => {
+  it('includes the status, member rows and observation time', async () => {
     const { html } = await renderPage(firstPage('/clusters/prod', [online('a'), offline('b')]), '');
     const text = textOf(html);
     expect(text).toContain('as of 03:12:07 UTC');
@@ -31,7 +31,7 @@ describe('a page without a browser', () => {
     expect(text).toContain('Monitoring since');
   });
 
-  it('of a thousand members has the worst sixty, and says so', async () => {
+  it('shows the worst 60 of 1000 members, with a notice', async () => {
     const members = memberRow(1000, (name, number) => (number === 900 ? offline(name) : online(name)));
     const { html } = await renderPage(firstPage('/clusters/prod', members), '');
     expect(html.match(/role="rowheader"/g)).toHaveLength(60);
@@ -39,7 +39,7 @@ describe('a page without a browser', () => {
     expect(textOf(html)).toContain('Showing 60 of 1000 members.');
   });
 
-  it('keeps names text, and has no styles that a browser would refuse', async () => {
+  it('escapes names and emits no inline styles', async () => {
     const name = '<script>alert(1)</script>" style="color:red';
     const { html, css } = await renderPage(firstPage('/clusters/prod', [online(name)]), '');
     expect(html).not.toMatch(/<script| style="/);
@@ -47,14 +47,14 @@ describe('a page without a browser', () => {
     expect(css).toMatch(/^\[data-style="0"\]\{--tracks:/);
   });
 
-  it('is of a member, and below a path', async () => {
+  it('renders a member page under a base path', async () => {
     const page = firstPage('/clusters/prod/members/node-1', [online('node-1'), online('node-2')]);
     const { html } = await renderPage(page, '/rollcall');
     expect(html).toContain('href="/rollcall/clusters/prod/members/node-2"');
     expect(textOf(html)).toContain('Next member:');
   });
 
-  it.each(['/wall', '/wall/prod'])('is the wall at %s, as its address wants it', async (path) => {
+  it.each(['/wall', '/wall/prod'])('renders the wall at %s with its URL settings', async (path) => {
     const url = `${path}?theme=light&zone=Europe/Berlin`;
     const page = firstPage(url, [online('a'), offline('b')]);
     const { html } = await renderPage(page, '');
@@ -63,7 +63,7 @@ describe('a page without a browser', () => {
     expect(textOf(html)).toContain('as of 04:12:07 CET');
   });
 
-  it('has the colours and the zone of whoever asks', async () => {
+  it("uses the viewer's theme and time zone", async () => {
     const appearance = 'zone=local&theme=dark&here=America%2FNew_York';
     const page = firstPage('/clusters/prod', undefined, { appearance });
     const { html } = await renderPage(page, '');
@@ -71,7 +71,7 @@ describe('a page without a browser', () => {
     expect(textOf(html)).toContain('as of 22:12:07 GMT-5');
   });
 
-  it('of several clusters is their list', async () => {
+  it('renders the cluster list at /', async () => {
     const { html } = await renderPage(firstPage('/', undefined, { cluster: null }), '');
     expect(html).toContain('href="/clusters/prod"');
   });

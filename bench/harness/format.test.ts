@@ -15,20 +15,20 @@ describe('figure', () => {
 });
 
 describe('withRange', () => {
-  it('shows the ends beside the median', () => {
+  it('shows the minimum and maximum beside the median', () => {
     expect(withRange({ median: 41_337, min: 39_000, max: 43_100, count: 5 })).toBe(
       '41,300 (39,000 to 43,100)',
     );
   });
 
-  it('shows no range where there is none to see', () => {
+  it('omits the range when both ends round to the same value', () => {
     expect(withRange({ median: 2, min: 2, max: 2, count: 1 })).toBe('2');
     expect(withRange({ median: 2001, min: 2000, max: 2002, count: 3 })).toBe('2,000');
   });
 });
 
 describe('percent', () => {
-  it('is whole', () => {
+  it('rounds to a whole number', () => {
     expect(percent(0.126)).toBe('13 %');
     expect(percent(Number.NaN)).toBe('–');
   });
@@ -49,7 +49,7 @@ describe('markdownTable', () => {
     );
   });
 
-  it('keeps bars of a cell from ending it, and fills rows that are short', () => {
+  it('escapes pipes in cells and pads short rows', () => {
     expect(markdownTable(['abc', 'def'], [['a|b']])).toBe(
       ['| abc  | def |', '| ---- | --- |', '| a\\|b |     |'].join('\n'),
     );

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { interleaveAfterWarmUp } from './rounds.ts';
 
-it('measures in turns and forgets the first round', async () => {
+it('interleaves measurements and discards the first round', async () => {
   const order: string[] = [];
   let clock = 0;
   const contender = (name: 'a' | 'b') => ({

@@ -16,17 +16,17 @@ describe('quantile', () => {
     expect(quantile(samples, q)).toBe(is);
   });
 
-  it('of nothing is no number', () => {
+  it('returns NaN for no samples', () => {
     expect(median([])).toBeNaN();
   });
 
-  it('leaves the samples in their order', () => {
+  it('does not reorder the samples', () => {
     const samples = [2, 1];
     median(samples);
     expect(samples).toEqual([2, 1]);
   });
 
-  it('lies among the samples and grows with its share', () => {
+  it('is monotonic and within the sample range', () => {
     const numbers = fc.array(fc.integer({ min: -1e6, max: 1e6 }), { minLength: 1 });
     const share = fc.double({ min: 0, max: 1, noNaN: true });
     fc.assert(
@@ -41,7 +41,7 @@ describe('quantile', () => {
 });
 
 describe('spreadOf', () => {
-  it('has the middle, both ends and how many there were', () => {
+  it('returns the median, minimum, maximum and count', () => {
     expect(spreadOf([5, 1, 2])).toEqual({ median: 2, min: 1, max: 5, count: 3 });
   });
 });
@@ -51,7 +51,7 @@ describe('ratios', () => {
     expect(ratios([10, 40], [20, 10])).toEqual([0.5, 4]);
   });
 
-  it('refuses series of different length', () => {
+  it('rejects series of different lengths', () => {
     expect(() => ratios([1], [1, 2])).toThrow('1 rounds of one, 2 of the other');
   });
 });

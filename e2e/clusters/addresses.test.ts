@@ -3,7 +3,7 @@ import { createServer, isIPv4 } from 'node:net';
 import { expect, it } from 'vitest';
 import { freeNetwork, randomNetwork, randomNetwork6 } from './addresses.ts';
 
-it('keeps to loopback and below the ephemeral ports, whatever is drawn', () => {
+it('picks only loopback addresses and non-ephemeral ports', () => {
   for (const draw of [(min: number) => min, (_: number, max: number) => max - 1]) {
     for (const member of [1, 250]) {
       const { host, port } = randomNetwork(draw).addressOf(member);
@@ -23,7 +23,7 @@ it('has no address for a member that does not fit', () => {
   expect(() => addressOf(251)).toThrow(RangeError);
 });
 
-it('passes over a network at which one of the addresses is taken', async () => {
+it('skips a network that has an address in use', async () => {
   const taken = await freeNetwork(3);
   const free = await freeNetwork(3);
   const server = createServer();

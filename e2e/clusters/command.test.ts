@@ -16,7 +16,7 @@ describe('obey', () => {
     expect(await runCommand(cluster, ' members ')).toContain(`${leader}  ${cluster.endpointOf(leader)}`);
   });
 
-  it('does to a member what it is told', async () => {
+  it('applies a command to a member', async () => {
     const [name = ''] = cluster.memberNames;
     expect(await runCommand(cluster, `rename ${name} other`)).toBe('done');
     expect(cluster.memberNames[0]).toBe('other');
@@ -26,7 +26,7 @@ describe('obey', () => {
     expect(cluster.memberNames).not.toContain('fourth');
   });
 
-  it('makes and deletes instances', async () => {
+  it('creates and deletes instances', async () => {
     const [member = ''] = cluster.memberNames;
     expect(await runCommand(cluster, `instance web-1 ${member}`)).toBe('done');
     await expect(runCommand(cluster, `instance web-1 ${member}`)).rejects.toThrow('web-1');
@@ -34,7 +34,7 @@ describe('obey', () => {
     await expect(runCommand(cluster, 'delete web-1')).rejects.toThrow('web-1');
   });
 
-  it('says what is missing', async () => {
+  it('reports missing input', async () => {
     expect(await runCommand(cluster, 'freeze')).toContain('needs a member name');
     expect(await runCommand(cluster, 'instance web-1')).toContain('Try help');
     expect(await runCommand(cluster, 'explode x')).toContain('Unknown command: explode');
@@ -44,7 +44,7 @@ describe('obey', () => {
 });
 
 describe('startLine', () => {
-  it('is a command for a shell', () => {
+  it('returns a shell command', () => {
     const files = { dir: '/d', clientCert: '/d/c.crt', clientKey: '/d/c.key', serverCert: '/d/s.crt' };
     expect(startLine({ endpoints: ['https://a:1', 'https://b:1'], files })).toBe(
       'LXD_ENDPOINTS=https://a:1,https://b:1 LXD_CLIENT_CERT=/d/c.crt LXD_CLIENT_KEY=/d/c.key ' +

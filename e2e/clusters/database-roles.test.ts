@@ -22,7 +22,7 @@ it('finds no leader in an election', () => {
   expect(leaderIn([member('a', 'database'), member('b')])).toBeUndefined();
 });
 
-it('refuses what is no list of members', () => {
+it('rejects input that is not a member list', () => {
   expect(() => leaderIn(null)).toThrow();
   expect(() => votersIn([{ server_name: 'a' }])).toThrow();
 });

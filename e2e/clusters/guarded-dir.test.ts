@@ -28,7 +28,7 @@ describe.runIf(process.platform === 'linux')('a guarded directory', () => {
   });
   afterAll(() => rm(parent, { recursive: true }));
 
-  it('goes with the daemons that log there and what they run, and with no others', async () => {
+  it('is removed along with only its own daemons and their children', async () => {
     const guarded = await makeGuardedDir();
     const ours = await pretendDaemon(guarded.path);
     const ofContainer = await pretendDaemon(guarded.path, ['forkproxy']);
@@ -43,7 +43,7 @@ describe.runIf(process.platform === 'linux')('a guarded directory', () => {
     await guarded.release();
   });
 
-  it('goes when the process that made it is killed', async () => {
+  it('is removed when its owner process is killed', async () => {
     const path = join(parent, 'of-killed');
     const module = join(import.meta.dirname, 'guarded-dir.ts');
     const script = `const { makeGuardedDir } = await import(${JSON.stringify(module)});
@@ -57,7 +57,7 @@ describe.runIf(process.platform === 'linux')('a guarded directory', () => {
     await expect.poll(() => exists(path)).toBe(false);
   });
 
-  it('takes an empty one that was asked for, and no other', async () => {
+  it('rejects a non-empty directory and keeps its files', async () => {
     await writeFile(join(parent, 'mine'), '');
     await expect(makeGuardedDir(parent)).rejects.toThrow('not empty');
     expect(await exists(join(parent, 'mine'))).toBe(true);

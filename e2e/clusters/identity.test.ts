@@ -2,7 +2,7 @@ import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { fingerprintOf, makeIdentity } from './identity.ts';
 
-it('makes a certificate that belongs to its key and is valid now', async () => {
+it('creates a currently valid certificate that matches its key', async () => {
   const { certPem, keyPem } = await makeIdentity('somebody');
   const certificate = new X509Certificate(certPem);
   expect(certificate.checkPrivateKey(createPrivateKey(keyPem))).toBe(true);
@@ -11,7 +11,7 @@ it('makes a certificate that belongs to its key and is valid now', async () => {
   expect(new Date(certificate.validTo).getTime()).toBeGreaterThan(Date.now());
 });
 
-it('gives fingerprints as LXD writes them', async () => {
+it('returns fingerprints in LXD format', async () => {
   const { certPem } = await makeIdentity('somebody');
   expect(fingerprintOf(certPem)).toMatch(/^[0-9a-f]{64}$/);
   expect(fingerprintOf(certPem)).not.toBe(fingerprintOf((await makeIdentity('somebody')).certPem));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { bootstrapPreseed, joinPreseed } from './preseed.ts';
 
-it('founds a cluster at an address, with strings for all values of the configuration', () => {
+it('bootstraps a cluster at an address, with string config values', () => {
   const preseed: unknown = JSON.parse(bootstrapPreseed('lxd-1', '127.1.2.3:20000'));
   expect(preseed).toMatchObject({
     config: { 'core.https_address': '127.1.2.3:20000', 'images.auto_update_interval': '0' },
@@ -9,7 +9,7 @@ it('founds a cluster at an address, with strings for all values of the configura
   });
 });
 
-it('joins with a token, and says where the member keeps its part of the pool', () => {
+it("joins with a token and sets the member's pool source", () => {
   const preseed: unknown = JSON.parse(joinPreseed('127.1.2.4:20000', 'TOKEN'));
   expect(preseed).toMatchObject({
     cluster: {

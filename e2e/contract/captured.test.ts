@@ -37,7 +37,7 @@ const ENDPOINTS = Object.keys(PATHS).filter((path): path is Endpoint => path in 
 const fitting = (endpoint: Endpoint, item: unknown): unknown =>
   SHAPES[endpoint].parse(endpoint === '/1.0/cluster/groups' ? withoutLaterFields(item, 'group') : item);
 
-it.each(ENDPOINTS)('LXD 6.9 answered as the shape has it: %s', (endpoint) => {
+it.each(ENDPOINTS)('the LXD 6.9 response matches the schema: %s', (endpoint) => {
   expect(fitting(endpoint, seen[endpoint])).toBeTruthy();
 });
 
@@ -54,7 +54,7 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('the simulated %s', (version) => {
   });
   afterAll(() => sim.close());
 
-  it.each(ENDPOINTS)('answers as the shape has it: %s', async (endpoint) => {
+  it.each(ENDPOINTS)('matches the response schema: %s', async (endpoint) => {
     const client = connectTo(sim.endpoints[0] ?? '', sim.admin);
     const { body } = await client.ask(PATHS[endpoint]);
     await client.close();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { eventually } from './eventually.ts';
 
-it('gives the first answer that comes without an error', async () => {
+it('returns the first successful result', async () => {
   let tries = 0;
   const answer = await eventually(
     () => {

@@ -9,14 +9,14 @@ import { KIOSK_DIR, commandOf, flagsIn, readRecipe } from './recipe.ts';
 /** A row of a table that begins with a flag. */
 const FLAG_ROW = /^\| `(--[^`]+)` \| \S/gm;
 
-it('takes a command apart as systemd does', () => {
+it('splits a command line as systemd does', () => {
   const unit =
     '[Service]\nExecStart=/usr/bin/cage -- /usr/bin/chromium \\\n  --one \\\n  --two=2 \\\n  ${URL}\n';
   expect(commandOf(unit)).toEqual(['/usr/bin/cage', '--', '/usr/bin/chromium', '--one', '--two=2', '${URL}']);
   expect(flagsIn(commandOf(unit))).toEqual(['--one', '--two=2']);
 });
 
-it('gives the reason for every flag that the browser gets, and for no other', async () => {
+it('documents exactly the flags passed to the browser', async () => {
   const { command, document } = await readRecipe();
   const explained = [...document.matchAll(FLAG_ROW)].map(([, flag]) => flag);
   expect(explained).toEqual(flagsIn(command));
@@ -29,7 +29,7 @@ it('names every file that belongs to it', async () => {
 
 const systemd = spawnSync('systemd-analyze', ['--version']).error === undefined;
 
-it.skipIf(!systemd)('has units in which systemd finds no fault', async () => {
+it.skipIf(!systemd)('has units that pass systemd verification', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-kiosk-'));
   try {
     const { files } = await readRecipe();

@@ -41,7 +41,7 @@ async function watch({ connections, answers }: World): Promise<{ code: number | 
   return { code: status, asked: await readFile(join(dir, 'asked'), 'utf8') };
 }
 
-it('leaves a screen alone that is connected, and asks nobody', async () => {
+it('leaves a connected screen alone and sends no request', async () => {
   expect(await watch({ connections: [lineOf(OWN_UID)], answers: true })).toEqual({ code: 0, asked: '' });
 });
 
@@ -49,7 +49,7 @@ it('gives a screen time to connect', async () => {
   expect(await watch({ connections: ['', lineOf(OWN_UID)], answers: true })).toMatchObject({ code: 0 });
 });
 
-it('asks for another start where Rollcall answers and the screen is not connected', async () => {
+it('requests a restart when Rollcall responds but the screen is disconnected', async () => {
   const { code, asked } = await watch({ connections: [''], answers: true });
   expect(code).toBe(1);
   // The rest of the URL is secret and must only go to the browser.
@@ -57,11 +57,11 @@ it('asks for another start where Rollcall answers and the screen is not connecte
   expect(asked).not.toContain('secret');
 });
 
-it('does not take the connections of others for those of the screen', async () => {
+it("does not mistake other connections for the screen's", async () => {
   const others = lineOf(OWN_UID + 1) + lineOf(OWN_UID * 10 + 10_000);
   expect(await watch({ connections: [others], answers: true })).toMatchObject({ code: 1 });
 });
 
-it('waits for a Rollcall that does not answer: another start would help nobody', async () => {
+it('does not request a restart while Rollcall is unresponsive', async () => {
   expect(await watch({ connections: [''], answers: false })).toMatchObject({ code: 0 });
 });

@@ -16,7 +16,7 @@ function fakeNode(text: string): string {
   return path;
 }
 
-it('says nothing of a Node that runs', () => {
+it('reports no error for a working Node', () => {
   expect(failureOf(process.execPath)).toBeNull();
 });
 

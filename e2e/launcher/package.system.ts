@@ -45,7 +45,7 @@ afterAll(async () => {
   await rm(home, { recursive: true, force: true });
 });
 
-test('the package is small, with the manual that commands point at, and without tests and pictures', async () => {
+test('the package is small, includes the manual and excludes tests and images', async () => {
   const { stdout } = await run('tar', ['--list', '--file', file]);
   const names = stdout.trim().split('\n');
   expect(names.length).toBeLessThanOrEqual(110);

@@ -7,12 +7,12 @@ const files = globSync('{bench,bin,e2e,packaging,proxy,web}/**/*.{test,contract,
   cwd: ROOT,
 });
 
-test('every area that has tests names some that are there', () => {
+test('every area with tests references existing tests', () => {
   const names = AREAS.flatMap(({ tests }) => tests);
   expect(names.filter((name) => !files.some((file) => file.startsWith(name)))).toEqual([]);
 });
 
-test('a change runs the tests of its area, a test runs itself, and what is in no area runs them all', () => {
+test('selects area tests for a change, a changed test itself, and otherwise all tests', () => {
   expect(testsOf(['README.md'], files)).toEqual([]);
   expect(testsOf(['proxy/features/doctor/doctor.ts'], files).map((file) => file.split('/')[1])).toContain(
     'system',

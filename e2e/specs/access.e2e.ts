@@ -27,7 +27,7 @@ test.describe('with accounts', () => {
   // API requests made before login are rejected.
   test.use({ settings: accessSettings, failedRequestsExpected: true });
 
-  test('a log-in leads back to where one was', async ({ page, board }) => {
+  test('login returns to the original page', async ({ page, board }) => {
     await page.goto('/clusters/prod?q=node-2&sort=name');
     const form = logInPageOf(page);
     await expect(form.title).toBeVisible();
@@ -45,51 +45,51 @@ test.describe('with accounts', () => {
     await expectAccessible(page, 'who is logged in');
   });
 
+  test('login and logout work by keyboard and fit a phone', { tag: '@slow' }, async ({ page, board }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/clusters/prod');
+    await expect(logInPageOf(page).name).toBeFocused();
+    await expectNoSidewaysScroll(page, 'the log-in');
+    await page.keyboard.type('ana');
+    await page.keyboard.press('Tab');
+    await page.keyboard.type('correct horse');
+    await page.keyboard.press('Enter');
+    await expect(board.names.first()).toBeVisible();
+    await expectNoSidewaysScroll(page, 'logged in');
+    await expect(sessionOf(page).button).toBeVisible();
+    await pressAll(page, 'Control+k');
+    await page.getByRole('combobox', { name: /^Find/ }).fill('log out');
+    await page.keyboard.press('Enter');
+    await expect(logInPageOf(page).title).toBeVisible();
+  });
+
   test(
-    'a log-in and a log-out are done by the keys alone, and fit a telephone',
+    'a wrong password shows an error, and repeats are throttled',
     { tag: '@slow' },
     async ({ page, board }) => {
-      await page.setViewportSize({ width: 390, height: 844 });
-      await page.goto('/clusters/prod');
-      await expect(logInPageOf(page).name).toBeFocused();
-      await expectNoSidewaysScroll(page, 'the log-in');
-      await page.keyboard.type('ana');
-      await page.keyboard.press('Tab');
-      await page.keyboard.type('correct horse');
-      await page.keyboard.press('Enter');
+      await page.goto('/login?next=/clusters/prod');
+      const form = logInPageOf(page);
+      await form.fill('ana', 'wrong');
+      await expect(form.problem).toContainText('Incorrect user name or password.');
+      await expectAccessible(page, 'a wrong password');
+      // Focus returns to the password field for the next attempt.
+      await expect(form.password).toBeFocused();
+      // From the fifth failure on, the lockout grows until it outlasts one attempt.
+      let message = '';
+      while (!message.includes('Too many')) {
+        await form.fill('ana', 'wrong');
+        await expect(form.button).toHaveText('Log in');
+        message = (await form.problem.textContent()) ?? '';
+      }
+      await expect(form.problem).toContainText(/Too many failed logins\. Try again in \d+ s\./);
+      await expect(form.button).toBeDisabled();
+      await expect(form.button).toBeEnabled();
+      await form.fill('ana', 'correct horse');
       await expect(board.names.first()).toBeVisible();
-      await expectNoSidewaysScroll(page, 'logged in');
-      await expect(sessionOf(page).button).toBeVisible();
-      await pressAll(page, 'Control+k');
-      await page.getByRole('combobox', { name: /^Find/ }).fill('log out');
-      await page.keyboard.press('Enter');
-      await expect(logInPageOf(page).title).toBeVisible();
     },
   );
 
-  test('a wrong password is told, and too many are slowed', { tag: '@slow' }, async ({ page, board }) => {
-    await page.goto('/login?next=/clusters/prod');
-    const form = logInPageOf(page);
-    await form.fill('ana', 'wrong');
-    await expect(form.problem).toContainText('Incorrect user name or password.');
-    await expectAccessible(page, 'a wrong password');
-    // Focus returns to the password field for the next attempt.
-    await expect(form.password).toBeFocused();
-    // From the fifth failure on, the lockout grows until it outlasts one attempt.
-    let message = '';
-    while (!message.includes('Too many')) {
-      await form.fill('ana', 'wrong');
-      await expect(form.button).toHaveText('Log in');
-      message = (await form.problem.textContent()) ?? '';
-    }
-    await expect(form.problem).toContainText(/Too many failed logins\. Try again in \d+ s\./);
-    await expect(form.button).toBeDisabled();
-    await expect(form.button).toBeEnabled();
-    await form.fill('ana', 'correct horse');
-    await expect(board.names.first()).toBeVisible();
-  });
-
-  test('a proxy that is away is told', { tag: '@slow' }, async ({ page, rollcall }) => {
+  test('an unreachable proxy shows an error', { tag: '@slow' }, async ({ page, rollcall }) => {
     await page.goto('/login');
     const form = logInPageOf(page);
     await expect(form.title).toBeVisible();
@@ -102,7 +102,7 @@ test.describe('with accounts', () => {
     await expect(form.title).toBeHidden();
   });
 
-  test('a log-in leads to no other site', { tag: '@slow' }, async ({ page }) => {
+  test('login never redirects to another site', { tag: '@slow' }, async ({ page }) => {
     for (const next of ['https://evil.example/', '//evil.example/', '/\\evil.example', '/..//evil.example']) {
       // An open dashboard would redirect to the login page and interfere with the navigation.
       await page.goto('about:blank');
@@ -115,7 +115,7 @@ test.describe('with accounts', () => {
   });
 
   test(
-    'a log-out ends this session, and the way back leads nowhere',
+    'logout ends the session, and Back does not restore it',
     { tag: '@slow' },
     async ({ page, board, newVisitor }) => {
       const other = await newVisitor();
@@ -138,7 +138,7 @@ test.describe('with accounts', () => {
   );
 
   test(
-    'a log-out everywhere ends what another browser shows',
+    "logging out everywhere ends another browser's session",
     { tag: '@slow' },
     async ({ page, board, newVisitor }) => {
       const [other, ben] = [await newVisitor(), await newVisitor()];
@@ -154,10 +154,7 @@ test.describe('with accounts', () => {
     },
   );
 
-  test('an operator writes notes, which bear the name, and a viewer reads them', async ({
-    page,
-    newVisitor,
-  }) => {
+  test("an operator's notes show their author and are readable by a viewer", async ({ page, newVisitor }) => {
     await openAs(page, 'ana', '/clusters/prod/timeline?range=all');
     const panel = page.getByRole('region', { name: 'Notes', exact: true });
     await panel.getByRole('button', { name: 'Add note' }).click();
@@ -178,28 +175,24 @@ test.describe('with accounts', () => {
     expect(refused.status()).toBe(403);
   });
 
-  test(
-    'a wall says that nobody is logged in, and comes back when somebody is',
-    { tag: '@slow' },
-    async ({ page }) => {
-      await page.goto('/wall/prod');
-      const title = page.getByRole('heading', { name: 'Not logged in' });
-      await expect(title).toBeVisible();
-      const box = await title.boundingBox();
-      // The title must be readable from several meters.
-      expect(box?.height).toBeGreaterThan(50);
-      await expectAccessible(page, 'a wall without a log-in');
-      await page.getByRole('link', { name: 'Log in' }).click();
-      await logInPageOf(page).fill('ben', 'battery staple');
-      await expect(page).toHaveURL('/wall/prod');
-      await expect(page.getByText('node-1').first()).toBeVisible();
-      await page.request.delete('/api/session', { headers: { 'X-Rollcall': '1' } });
-      await expect(title).toBeVisible();
-    },
-  );
+  test('a wall shows that it is logged out and recovers after login', { tag: '@slow' }, async ({ page }) => {
+    await page.goto('/wall/prod');
+    const title = page.getByRole('heading', { name: 'Not logged in' });
+    await expect(title).toBeVisible();
+    const box = await title.boundingBox();
+    // The title must be readable from several meters.
+    expect(box?.height).toBeGreaterThan(50);
+    await expectAccessible(page, 'a wall without a log-in');
+    await page.getByRole('link', { name: 'Log in' }).click();
+    await logInPageOf(page).fill('ben', 'battery staple');
+    await expect(page).toHaveURL('/wall/prod');
+    await expect(page.getByText('node-1').first()).toBeVisible();
+    await page.request.delete('/api/session', { headers: { 'X-Rollcall': '1' } });
+    await expect(title).toBeVisible();
+  });
 });
 
-test('without accounts there is nothing of it', { tag: '@slow' }, async ({ page, board }) => {
+test('shows no login controls without accounts', { tag: '@slow' }, async ({ page, board }) => {
   const requests = recordRequests(page);
   await board.open();
   await expect(board.header).toContainText('live');

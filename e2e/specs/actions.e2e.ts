@@ -81,13 +81,13 @@ test('a member is evacuated by mouse and restored by keyboard, and everybody see
   await expect(timeline).toContainText('An operator restored node-2');
 });
 
-test.describe('an evacuation that takes a while', () => {
+test.describe('a slow evacuation', () => {
   const clock = holdableClock();
   const HALF_MS = 150;
   test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, clock } } });
 
   test(
-    'says everywhere which instance moves where, and in the end what came of it',
+    'shows instance moves everywhere, then the result',
     { tag: '@slow' },
     async ({ page, newVisitor, sim }) => {
       for (const name of ['web-1', 'web-2', 'web-3', 'web-4', 'web-5'])
@@ -121,7 +121,7 @@ test.describe('an evacuation that takes a while', () => {
 });
 
 test(
-  'a dead member can do nothing itself, and says so where it would be asked',
+  "a dead member's unavailable actions show the reason",
   { tag: '@slow' },
   async ({ board, page, sim }) => {
     await sim.control.kill('node-3');
@@ -246,7 +246,7 @@ test.describe('two operators', () => {
   });
 
   test(
-    'who want the same member at once: one gets it, and the other is told who, and takes another',
+    'acting on one member at once: the second sees who holds it and picks another',
     { tag: '@slow' },
     async ({ board, newVisitor }) => {
       const boards = { ana: board, ben: await newVisitor() };
@@ -302,10 +302,10 @@ test.describe('two operators', () => {
   );
 });
 
-test.describe('an answer that is lost', () => {
+test.describe('a lost response', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('begins nothing twice when it is asked for again', { tag: '@slow' }, async ({ page }) => {
+  test('does not start the action twice on retry', { tag: '@slow' }, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto('/clusters/prod/members/node-2');
     const ids: string[] = [];
@@ -331,10 +331,10 @@ test.describe('an answer that is lost', () => {
   });
 });
 
-test.describe('where nobody may act', () => {
+test.describe('with actions unavailable', () => {
   test.use({ acting: false });
 
-  test('there are commands to copy, with the reason', { tag: '@slow' }, async ({ board, page }) => {
+  test('shows the reason and commands to copy', { tag: '@slow' }, async ({ board, page }) => {
     await board.open('/clusters/prod');
     await awaitKeyboard(page);
     await expect(page.getByRole('button', { name: /^Actions/ })).toHaveCount(0);
@@ -356,7 +356,7 @@ test.describe('where nobody may act', () => {
 test.describe('with accounts', () => {
   test.use({ settings: accessSettings, failedRequestsExpected: true });
 
-  test('the audit log has who did what, filtered and as a file', async ({ page }) => {
+  test('the audit log records users and actions, with filters and export', async ({ page }) => {
     await openAs(page, 'ana', '/settings');
     await page.getByRole('link', { name: 'Audit log' }).click();
     await expect(page).toHaveTitle(/^Audit log/);

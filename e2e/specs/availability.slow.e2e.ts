@@ -15,7 +15,7 @@ const availabilityOf = (page: Page) => {
   };
 };
 
-test('is told of each member by both witnesses, and day by day by the keys', async ({ board, page, sim }) => {
+test('shows member availability from both sources, and per day by keyboard', async ({ board, page, sim }) => {
   await board.open();
   await sim.control.freeze('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');

@@ -1,6 +1,6 @@
 import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
-test('the overview says what our certificate may, once what it lacks, and until when both are valid', async ({
+test('the overview shows certificate access, missing rights and both expiry dates', async ({
   board,
   sim,
 }) => {
@@ -28,7 +28,7 @@ test('the overview says what our certificate may, once what it lacks, and until 
 test.describe('with an unrestricted certificate', () => {
   test.use({ certificate: 'admin' });
 
-  test('the overview calls it out', async ({ board }) => {
+  test('the overview flags it', async ({ board }) => {
     await board.open();
     const button = board.totals.getByRole('button', { name: 'unrestricted' });
     await expect(button.locator('svg')).toHaveCount(1);
@@ -39,7 +39,7 @@ test.describe('with an unrestricted certificate', () => {
   });
 });
 
-test('a changed certificate of the cluster is told with both fingerprints and the steps', async ({
+test('a changed cluster certificate is shown with both fingerprints and next steps', async ({
   board,
   rollcall,
   sim,

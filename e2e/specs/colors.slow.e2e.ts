@@ -201,7 +201,7 @@ function expectDistinctStatuses(seen: SamplesByVisionType, others: SamplesByVisi
   expect(Math.max(...grey) - Math.min(...grey)).toBeLessThanOrEqual(2);
 }
 
-test('each status and level differs by lightness and form, and the worst by its ground, for any eyes', async ({
+test('statuses and levels differ by lightness and shape, and the worst by background', async ({
   board,
   page,
   serve,
@@ -253,7 +253,7 @@ async function expectHighContrast(page: Page, where: string): Promise<void> {
   expect(weak, `less than 7:1 at ${where}`).toEqual([]);
 }
 
-test('high contrast is 7:1 on plain grounds: of a wall by its address, of other pages by the system', async ({
+test('high contrast reaches 7:1, set by URL on the wall and by the system elsewhere', async ({
   board,
   page,
   serve,
@@ -322,7 +322,7 @@ function expectShapesVisible(drawn: ReadonlyMap<string, PixelSample>, where: str
     expect(contrast(ground, mark), `${name}, ${where}`).toBeGreaterThanOrEqual(7);
 }
 
-test('forms and borders are left where the system takes the colours away', async ({ board, page, serve }) => {
+test('shapes and borders remain in forced-colors mode', async ({ board, page, serve }) => {
   const boards = await serveEach(serve);
   for (const colorScheme of THEMES) {
     await page.emulateMedia({ colorScheme, forcedColors: 'active' });

@@ -18,7 +18,7 @@ const compareOf = (page: Page) => {
 
 const iso = (atMs: number): string => new Date(atMs).toISOString();
 
-test('two moments are told apart field by field, and what lies between them is summed up', async ({
+test('compares two times field by field and summarizes the interval', async ({
   board,
   page,
   rollcall,

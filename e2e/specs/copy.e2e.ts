@@ -12,11 +12,11 @@ import {
 const NO_CLIPBOARD = `Object.defineProperty(navigator, 'clipboard', { value: undefined })`;
 const NO_COPYING = `${NO_CLIPBOARD}; document.execCommand = () => false;`;
 
-test.describe('names that a shell would act upon', () => {
+test.describe('names with shell metacharacters', () => {
   const NAMES = ["it's $(reboot) `id`", '-force', 'a:b "c" !!', 'new\nline'];
   test.use({ plans: { prod: { speed: 10, memberNames: NAMES } } });
 
-  test('reach the client as they are', { tag: '@slow' }, async ({ board, page, context }) => {
+  test('reach the client unchanged', { tag: '@slow' }, async ({ board, page, context }) => {
     await context.grantPermissions(['clipboard-write']);
     const expected = [
       ["it's $(reboot) `id`", ["it's $(reboot) `id`"]],
@@ -77,10 +77,10 @@ test('a button copies by what the browser offers', { tag: '@slow' }, async ({ bo
   });
 });
 
-test.describe('a time that is told by how long ago it was', () => {
+test.describe('a relative time', () => {
   test.use({ plans: { prod: { members: 1, speed: 10 }, lab: { members: 1, speed: 10 } } });
 
-  test('says exactly when, to the pointer and to the focus', { tag: '@slow' }, async ({ board, page }) => {
+  test('shows the exact time on hover and focus', { tag: '@slow' }, async ({ board, page }) => {
     await page.goto('/');
     await expect(board.title).toHaveText('Both clusters are fine.');
     await awaitKeyboard(page);

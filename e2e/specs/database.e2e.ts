@@ -6,7 +6,7 @@ const LATENCY = /^[\d.]+\sm?s/;
 // After the leader crashes, the member list blocks for 2.5 s and then briefly reports all members as Offline.
 test.use({ plans: { prod: { members: 4, speed: 2 } } });
 
-test('an election is called an election, and no outage', { tag: '@slow' }, async ({ board, sim }) => {
+test('an election is shown as an election, not an outage', { tag: '@slow' }, async ({ board, sim }) => {
   await board.open();
   await expect(board.rows.filter({ hasText: 'leader' })).toContainText('node-1');
   const survivors = ['node-2', 'node-3', 'node-4'];
@@ -42,10 +42,10 @@ test('an election is called an election, and no outage', { tag: '@slow' }, async
   expect((await titles()).join('\n')).not.toMatch(/every member|Quorum is lost/);
 });
 
-test.describe('quicker', () => {
+test.describe('at 10x simulation speed', () => {
   test.use({ plans: { prod: { members: 4, speed: 10 } } });
 
-  test('a lost quorum is critical, with our own word of each member', async ({ board, sim }) => {
+  test("quorum loss is critical and shows each member's probe result", async ({ board, sim }) => {
     await board.open();
     await expect(board.title).toHaveText(
       'All 4 members are online and reachable. Instances are not monitored.',

@@ -123,7 +123,7 @@ test('a link made by an operator opens a wall that is live, leaves nothing of it
 });
 
 test(
-  'a link for one cluster opens no other, and a new one in its place is taken by a tab that is open',
+  'a link opens only its cluster, and an open tab accepts a replacement',
   { tag: '@slow' },
   async ({ page, newVisitor }) => {
     const link = await makeLink(page, '/help/wall?link=/wall/lab');
@@ -183,7 +183,7 @@ test(
 );
 
 test(
-  'a screen that is started as the recipe says takes the link whole',
+  'a kiosk started as documented receives the full link',
   { tag: '@slow' },
   async ({ page, rollcall, launchOptions }) => {
     const link = await makeLink(page);
@@ -196,7 +196,7 @@ test(
 );
 
 test(
-  'a wall shows now and then that it is there, so that its session is renewed',
+  'a wall sends periodic keepalives to renew its session',
   { tag: '@slow' },
   async ({ page, newVisitor }) => {
     const link = await makeLink(page);

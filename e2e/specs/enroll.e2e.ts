@@ -54,7 +54,7 @@ test.describe('with no cluster configured', () => {
   // The browser logs rejected requests as console errors.
   test.use({ plans: {}, failedRequestsExpected: true });
 
-  test('tokens lead from the demo to the live boards of two clusters, without a restart', async ({
+  test('tokens replace the demo with two live clusters without a restart', async ({
     board,
     newVisitor,
     strange,
@@ -107,7 +107,7 @@ test.describe('with no cluster configured', () => {
   });
 
   test(
-    'a certificate that may change something is told of before the board is opened',
+    'a certificate with write access is flagged before the overview opens',
     { tag: '@slow' },
     async ({ board, strange }) => {
       const { page } = board;
@@ -145,7 +145,7 @@ test.describe('with no cluster configured', () => {
   );
 
   test(
-    'where nothing comes back the page says so, and goes on looking',
+    'the page reports a failed reconnection and keeps retrying',
     { tag: '@slow' },
     async ({ board, strange }) => {
       const { page } = board;

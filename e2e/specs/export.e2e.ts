@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from '../fixtures.ts';
 import { openExportMenu } from '../fixtures/timeline.ts';
 
-test('the range in view is exported in each form', { tag: '@slow' }, async ({ board, page, sim }) => {
+test('exports the visible range in each format', { tag: '@slow' }, async ({ board, page, sim }) => {
   await board.open();
   await sim.control.setDescription('node-2', 'rack B2');
   await expect(board.activity).toContainText('rack B2');

@@ -43,10 +43,7 @@ async function watchHydration(page: Page): Promise<() => Promise<HydrationStats>
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('overview, member, walls and all clusters say how it stands, and of when', async ({
-    page,
-    rollcall,
-  }) => {
+  test('overview, member, wall and cluster list show the status and its time', async ({ page, rollcall }) => {
     const board = dashboardOf(page);
     await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toBe(HEALTHY);
     await page.goto('/clusters/prod');
@@ -69,7 +66,7 @@ test.describe('without JavaScript', () => {
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   });
 
-  test('a board is asked for again by itself', { tag: '@slow' }, async ({ page, sim }) => {
+  test('the page refreshes automatically', { tag: '@slow' }, async ({ page, sim }) => {
     const board = dashboardOf(page);
     await page.goto('/clusters/prod');
     await expect(board.title).toBeVisible();
@@ -87,7 +84,7 @@ for (const [name, options, appearance, tag] of [
     [],
   ],
 ] as const) {
-  test(`the page takes over what is there: ${name}`, { tag: [...tag] }, async ({ newVisitor, rollcall }) => {
+  test(`hydrates the server-rendered page: ${name}`, { tag: [...tag] }, async ({ newVisitor, rollcall }) => {
     const board = await newVisitor({ ...options, baseURL: rollcall.url });
     const { page } = board;
     if (appearance !== null) {
@@ -129,11 +126,11 @@ test(
   },
 );
 
-test.describe('where one has to log in', () => {
+test.describe('with login required', () => {
   // API requests made before login are rejected.
   test.use({ settings: accessSettings, failedRequestsExpected: true });
 
-  test('nobody finds another cluster than theirs in the HTML', async ({ page, rollcall }) => {
+  test("the HTML contains only the user's permitted clusters", async ({ page, rollcall }) => {
     await openAs(page, 'ana', '/clusters/prod');
     const made = await page.request.post('/api/tokens', {
       headers: { 'x-rollcall': '1' },
@@ -152,7 +149,7 @@ test.describe('where one has to log in', () => {
 
 // This test expects browser errors, so it uses a page without the console check.
 test(
-  'a browser that can not run the page has the board, and asks for it again',
+  'an unsupported browser shows the status and refreshes it',
   { tag: '@slow' },
   async ({ browser, rollcall, sim }) => {
     const page = await browser.newPage();

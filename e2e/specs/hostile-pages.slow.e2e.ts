@@ -37,7 +37,7 @@ const notIsolated = (page: Page): Promise<string[]> =>
     return found;
   })()`);
 
-test('nothing that a cluster says breaks out of its place, on any page', async ({ board, sim, page }) => {
+test('hostile cluster text stays in its container on every page', async ({ board, sim, page }) => {
   const dialogs: string[] = [];
   page.on('dialog', (dialog) => {
     dialogs.push(dialog.message());

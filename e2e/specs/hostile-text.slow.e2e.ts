@@ -179,7 +179,7 @@ async function checkVerdicts(board: Board): Promise<void> {
   await expectAccessible(page, 'the wall with hostile names');
 }
 
-test('names and texts of a cluster are text and nothing else', async ({ board, page, sim }) => {
+test('cluster-supplied names and strings render as plain text', async ({ board, page, sim }) => {
   const dialogs: string[] = [];
   page.on('dialog', (dialog) => {
     dialogs.push(dialog.message());

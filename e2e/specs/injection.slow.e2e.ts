@@ -54,7 +54,7 @@ async function visit(browser: Browser, baseURL: string | undefined): Promise<Pag
   return context.newPage();
 }
 
-test('markup in the page itself does nothing', async ({ browser, baseURL }) => {
+test('markup injected into the page has no effect', async ({ browser, baseURL }) => {
   const page = await visit(browser, baseURL);
   /**
    * Record requests in a route handler, because the request event also fires for requests that the CSP
@@ -87,7 +87,7 @@ test('markup in the page itself does nothing', async ({ browser, baseURL }) => {
   await page.context().close();
 });
 
-test('code among our own can make no more code of texts', async ({ browser, baseURL }) => {
+test('page scripts cannot evaluate strings as code', async ({ browser, baseURL }) => {
   const page = await visit(browser, baseURL);
   await page.route('**/assets/injected.js', (route) =>
     route.fulfill({ contentType: 'text/javascript', body: SINKS }),
@@ -110,7 +110,7 @@ test('code among our own can make no more code of texts', async ({ browser, base
   await page.context().close();
 });
 
-test('another site can neither frame it, nor read from it, nor hold on to its window', async ({
+test('another site cannot frame the page, read it or keep its window handle', async ({
   browser,
   baseURL,
   rollcall,

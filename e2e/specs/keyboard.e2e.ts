@@ -41,7 +41,7 @@ test.describe('with a certificate that is told of operations', () => {
   });
 
   test(
-    'the overview can be walked through in the order in which it is read',
+    "the overview's tab order follows its reading order",
     { tag: '@slow' },
     async ({ board, page, sim }) => {
       await board.open();
@@ -110,7 +110,7 @@ test.describe('with a certificate that is told of operations', () => {
   );
 });
 
-test('the page of a member can be walked through', { tag: '@slow' }, async ({ board, page }) => {
+test('the member page is navigable by keyboard', { tag: '@slow' }, async ({ board, page }) => {
   await page.goto('/clusters/prod/members/node-2');
   await expect(board.title).toHaveText('node-2');
   await expect(page.getByRole('figure').locator('canvas')).toHaveCount(4);
@@ -142,31 +142,35 @@ test('the page of a member can be walked through', { tag: '@slow' }, async ({ bo
   await expect(filter).toBeFocused();
 });
 
-test('everything that a mouse can do to the table, keys can', { tag: '@slow' }, async ({ board, page }) => {
-  await board.open();
-  await board.columnHeader('Name').focus();
-  await page.keyboard.press('Enter');
-  await page.keyboard.press('Enter');
-  await expect(board.names).toHaveText(['node-3', 'node-2', 'node-1']);
-  await expect(board.columnHeader('Name')).toBeFocused();
+test(
+  'every mouse action on the table has a keyboard equivalent',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    await board.open();
+    await board.columnHeader('Name').focus();
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Enter');
+    await expect(board.names).toHaveText(['node-3', 'node-2', 'node-1']);
+    await expect(board.columnHeader('Name')).toBeFocused();
 
-  const columns = page.getByRole('button', { name: 'Columns' });
-  const menu = page.getByRole('group', { name: 'Columns' });
-  await columns.focus();
-  await page.keyboard.press('Enter');
-  await expect(menu).toBeVisible();
-  await page.keyboard.press('Tab');
-  await expect(menu.getByRole('checkbox', { name: 'Status' })).toBeFocused();
-  await page.keyboard.press('Space');
-  await expect(board.table.getByRole('columnheader', { name: 'Status' })).toHaveCount(0);
-  await page.keyboard.press('Escape');
-  await expect(menu).toBeHidden();
-  await expect(columns).toBeFocused();
+    const columns = page.getByRole('button', { name: 'Columns' });
+    const menu = page.getByRole('group', { name: 'Columns' });
+    await columns.focus();
+    await page.keyboard.press('Enter');
+    await expect(menu).toBeVisible();
+    await page.keyboard.press('Tab');
+    await expect(menu.getByRole('checkbox', { name: 'Status' })).toBeFocused();
+    await page.keyboard.press('Space');
+    await expect(board.table.getByRole('columnheader', { name: 'Status' })).toHaveCount(0);
+    await page.keyboard.press('Escape');
+    await expect(menu).toBeHidden();
+    await expect(columns).toBeFocused();
 
-  await board.row('node-2').getByRole('link').focus();
-  await page.keyboard.press('Enter');
-  await expect(board.title).toHaveText('node-2');
-  await page.getByRole('link', { name: /^Next member/ }).focus();
-  await page.keyboard.press('Enter');
-  await expect(board.title).toHaveText('node-3');
-});
+    await board.row('node-2').getByRole('link').focus();
+    await page.keyboard.press('Enter');
+    await expect(board.title).toHaveText('node-2');
+    await page.getByRole('link', { name: /^Next member/ }).focus();
+    await page.keyboard.press('Enter');
+    await expect(board.title).toHaveText('node-3');
+  },
+);

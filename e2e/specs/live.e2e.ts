@@ -4,7 +4,7 @@ import { expect, awaitKeyboard, holdableClock, recordRequests, test } from '../f
 const clock = holdableClock();
 test.use({ plans: { prod: { members: 6, speed: 10, clock } } });
 
-test('a member that hangs, and comes back, is seen without asking for anything', async ({ board, sim }) => {
+test("a member's hang and recovery appear automatically", async ({ board, sim }) => {
   await board.open();
   await expect(board.title).toHaveText(
     'All 6 members are online and reachable. Instances are not monitored.',

@@ -105,7 +105,7 @@ for (const { by, size, handOn } of [
   { by: 'by keyboard alone, on a telephone', size: NARROW, handOn: keysOn },
   { by: 'by mouse alone, on a telephone', size: NARROW, handOn: mouseOn },
 ]) {
-  test(`the export tells a maintenance in one paragraph: ${by}`, async ({ board, page }) => {
+  test(`the export summarizes maintenance in one paragraph: ${by}`, async ({ board, page }) => {
     await page.setViewportSize(size);
     await openAs(page, 'ana');
     const hand = handOn(page);

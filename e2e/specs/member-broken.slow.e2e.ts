@@ -4,10 +4,10 @@ import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtu
 const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as const;
 const member = (name: string, tab = ''): string => `/clusters/prod/members/${encodeURIComponent(name)}${tab}`;
 
-test.describe('a server that does not tell load', () => {
+test.describe('a server that reports no load', () => {
   test.use({ plans: { prod: { speed: 10, version: 'lxd-5.0' } } });
 
-  test('is said to lack it where it would stand', async ({ page }) => {
+  test('shows a notice in place of the load', async ({ page }) => {
     await page.goto(member('node-1'));
     const lacks = /LXD 5\.0 does not report load.*: requires the API extension cluster_member_state\./;
     await expect(page.getByRole('figure', { name: 'Load' })).toContainText(lacks);
@@ -27,7 +27,7 @@ async function expectAllTabs({ page, title }: Board, name: string, state: string
   }
 }
 
-test('a member that does not answer keeps what was read, and says since when', async ({ board, sim }) => {
+test('an unresponsive member keeps its last data and shows since when', async ({ board, sim }) => {
   const { page } = board;
   await page.goto(member('node-3'));
   await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
@@ -41,7 +41,7 @@ test('a member that does not answer keeps what was read, and says since when', a
   await expectAllTabs(board, 'node-3', 'frozen');
 });
 
-test('a member that talks nonsense is told apart from one that is silent', async ({ board, sim }) => {
+test('an invalid member response is distinguished from no response', async ({ board, sim }) => {
   const { page } = board;
   await page.goto(member('node-3'));
   await expect(board.verdict).toContainText('node-3 is online');

@@ -94,11 +94,11 @@ fullTest(
   },
 );
 
-test.describe('with a certificate that may see everything', () => {
+test.describe('with full read access', () => {
   test.use({ certificate: 'admin' });
 
   test(
-    'instances are found and ordered, and the address keeps how',
+    'instances can be filtered and sorted, with the state in the URL',
     { tag: '@slow' },
     async ({ page, sim }) => {
       for (const name of ['zebra-2', 'zebra-10', 'ape-1']) {
@@ -178,7 +178,7 @@ test.describe('with a certificate that may see everything', () => {
   test.describe('and a thousand instances on one member', () => {
     test.use({ plans: { prod: { members: 1, speed: 10, instances: 1000 } } });
 
-    test('only those in sight are in the document', { tag: '@slow' }, async ({ page }) => {
+    test('only visible rows are in the DOM', { tag: '@slow' }, async ({ page }) => {
       await page.goto(tab('instances'));
       const table = page.getByRole('table', { name: 'Instances' });
       await expect(table).toHaveAttribute('aria-rowcount', '1001');

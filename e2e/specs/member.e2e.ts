@@ -15,7 +15,7 @@ async function factsOf(panel: Locator): Promise<Record<string, string>> {
   return Object.fromEntries(terms.map((term, index) => [term, definitions[index] ?? '']));
 }
 
-test.describe('a member that is well', () => {
+test.describe('a healthy member', () => {
   test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } }, certificate: 'viewer' });
 
   const describedTest = test.extend({
@@ -97,39 +97,35 @@ test.describe('a member that is well', () => {
     },
   );
 
-  test(
-    'has tabs that are addresses, and its neighbours open on the same one',
-    { tag: '@slow' },
-    async ({ board }) => {
-      const { page } = board;
-      await page.goto(member('node-2'));
-      const tabs = tabsOf(page);
-      for (const [label, address] of [
-        ['Hardware', '/hardware'],
-        ['Instances', '/instances'],
-        ['Storage', '/storage'],
-        ['Events', '/events'],
-        ['Raw', '/raw'],
-        ['Overview', ''],
-      ] as const) {
-        await tabs.getByRole('link', { name: label }).click();
-        await expect(page).toHaveURL(new RegExp(`/members/node-2${address}$`));
-        await expect(tabs.locator('[aria-current=page]')).toHaveText(new RegExp(`^${label}`));
-        await expect(board.title).toHaveText('node-2');
-      }
-      await page.goto(member('node-2', '/storage'));
-      await page.getByRole('link', { name: /^Next member/ }).click();
-      await expect(page).toHaveURL(/\/members\/node-3\/storage$/);
-      await expect(board.title).toHaveText('node-3');
-      await page.getByRole('link', { name: /^Previous member/ }).click();
-      await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
-      await page.goBack();
-      await expect(board.title).toHaveText('node-3');
-    },
-  );
+  test('has a URL per tab and keeps the tab for adjacent members', { tag: '@slow' }, async ({ board }) => {
+    const { page } = board;
+    await page.goto(member('node-2'));
+    const tabs = tabsOf(page);
+    for (const [label, address] of [
+      ['Hardware', '/hardware'],
+      ['Instances', '/instances'],
+      ['Storage', '/storage'],
+      ['Events', '/events'],
+      ['Raw', '/raw'],
+      ['Overview', ''],
+    ] as const) {
+      await tabs.getByRole('link', { name: label }).click();
+      await expect(page).toHaveURL(new RegExp(`/members/node-2${address}$`));
+      await expect(tabs.locator('[aria-current=page]')).toHaveText(new RegExp(`^${label}`));
+      await expect(board.title).toHaveText('node-2');
+    }
+    await page.goto(member('node-2', '/storage'));
+    await page.getByRole('link', { name: /^Next member/ }).click();
+    await expect(page).toHaveURL(/\/members\/node-3\/storage$/);
+    await expect(board.title).toHaveText('node-3');
+    await page.getByRole('link', { name: /^Previous member/ }).click();
+    await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
+    await page.goBack();
+    await expect(board.title).toHaveText('node-3');
+  });
 });
 
-test('what became of it is drawn, and read by keys', { tag: '@slow' }, async ({ board, page, sim }) => {
+test('member history is charted and readable by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
   await page.goto(member('node-3'));
   await expect(board.verdict).toContainText('node-3 is online');
   await sim.control.freeze('node-3');

@@ -29,7 +29,7 @@ async function loseMember(board: Board, die: () => Promise<void>): Promise<void>
 }
 
 test(
-  'a page is as it was, for everybody who has its link, while the present goes on',
+  'a link to a past time shows everyone the same view as live data changes',
   { tag: '@slow' },
   async ({ board, page, newVisitor, rollcall, sim }) => {
     await page.context().grantPermissions(['clipboard-write']);
@@ -122,7 +122,7 @@ test(
 test.describe('a certificate that may see instances', () => {
   test.use({ certificate: 'restrictedWithProjects' });
 
-  test('each part of a member is as it was', { tag: '@slow' }, async ({ board, page, rollcall, sim }) => {
+  test('each member tab shows its past state', { tag: '@slow' }, async ({ board, page, rollcall, sim }) => {
     await board.open('/clusters/prod');
     await expect(board.cell('node-3', 'Memory')).toContainText('%');
     await expect(board.cell('node-3', 'Instances')).not.toHaveText('–');
@@ -177,11 +177,11 @@ test.describe('before the first record', () => {
   });
 });
 
-test.describe('a proxy that was away', () => {
+test.describe('after proxy downtime', () => {
   test.use({ failedRequestsExpected: true });
 
   test(
-    'a time in which nobody looked is told as such',
+    'the unobserved period is shown as a data gap',
     { tag: '@slow' },
     async ({ board, page, rollcall, sim }) => {
       await board.open('/clusters/prod');
@@ -208,10 +208,10 @@ test.describe('a proxy that was away', () => {
   );
 });
 
-test.describe('what is no moment', () => {
+test.describe('an invalid time', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('is the present, or leads back to it', { tag: '@slow' }, async ({ board, page }) => {
+  test('shows the live view or links to it', { tag: '@slow' }, async ({ board, page }) => {
     await board.open('/clusters/prod?at=yesterday');
     await expect(timeBanner(board)).toContainText('Showing live data.');
     await expect(timeBanner(board)).toContainText('“yesterday”');
@@ -228,7 +228,7 @@ test.describe('what is no moment', () => {
   });
 });
 
-test('keys lead to a moment and back', { tag: '@slow' }, async ({ board, page, rollcall }) => {
+test('the keyboard opens a past time and returns', { tag: '@slow' }, async ({ board, page, rollcall }) => {
   await board.open('/clusters/prod');
   await waitUntilHealthy(rollcall);
   await awaitKeyboard(page);
@@ -290,7 +290,7 @@ test(
   },
 );
 
-test('a finger steps through time', { tag: '@slow' }, async ({ newVisitor, rollcall }) => {
+test('steps through time by touch', { tag: '@slow' }, async ({ newVisitor, rollcall }) => {
   const wellMs = await waitUntilHealthy(rollcall);
   const other = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   await other.page.goto(`/clusters/prod?at=${rfc(wellMs)}`);
@@ -306,7 +306,7 @@ test('a finger steps through time', { tag: '@slow' }, async ({ newVisitor, rollc
 test.describe('several clusters', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10 } } });
 
-  test('are listed as they were', { tag: '@slow' }, async ({ board, page, rollcall, sim }) => {
+  test('are listed with their past state', { tag: '@slow' }, async ({ board, page, rollcall, sim }) => {
     await board.open('/clusters/prod');
     const wellMs = await waitUntilHealthy(rollcall);
     await loseMember(board, () => sim.control.freeze('node-3'));

@@ -39,7 +39,7 @@ const NOT_FOUND_CASES = [
   },
 ];
 
-test('what does not exist has a page that says so, and leads on', async ({ board, page, sim }) => {
+test('unknown URLs show a not-found page with links', async ({ board, page, sim }) => {
   for (const { what, path, status, title, shown, linkName } of NOT_FOUND_CASES) {
     await test.step(what, async () => {
       const response = await page.goto(path);

@@ -141,7 +141,7 @@ const HOSTILE = [
   '```\n</pre><iframe>\n```',
 ].join('\n\n');
 
-test('what is written is text and nothing else', async ({ page }) => {
+test('note content renders as plain text', async ({ page }) => {
   const notes = await open(page);
   await write(notes, HOSTILE);
   await expect(notes.items).toContainText('onerror=alert(1)');

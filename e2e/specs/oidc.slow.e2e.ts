@@ -11,7 +11,7 @@ import {
 // API requests are rejected before login.
 test.use({ failedRequestsExpected: true });
 
-test('leads to the provider, from there to where one was, and out again', async ({
+test('logs in through the provider, returns to the original page and logs out', async ({
   page,
   board,
   publicUrl,
@@ -47,11 +47,7 @@ test('leads to the provider, from there to where one was, and out again', async 
   await expect(board.header).toContainText('live');
 });
 
-test('tells somebody without a role that there is nothing here for them', async ({
-  page,
-  board,
-  publicUrl,
-}) => {
+test('shows a no-access message to a user without a role', async ({ page, board, publicUrl }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(publicUrl);
   await page.getByRole('link', { name: 'Log in with Acme SSO' }).click();
@@ -69,7 +65,7 @@ test('tells somebody without a role that there is nothing here for them', async 
   await expect(board.header).toContainText('live');
 });
 
-test('says nothing that an address makes up', async ({ page, publicUrl }) => {
+test('does not display messages forged in the URL', async ({ page, publicUrl }) => {
   await page.goto(`${publicUrl}/login?problem=Call%20%2B1%20555%200100&error=x&next=//evil.example`);
   await expect(page.getByRole('link', { name: 'Log in with Acme SSO' })).toHaveAttribute(
     'href',

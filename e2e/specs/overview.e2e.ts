@@ -2,7 +2,7 @@ import { expect, expectAccessible, expectNoSlips, historyTest, test } from '../f
 
 test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
 
-test('says how the cluster is, who votes, who is there by both witnesses, and what may not be seen', async ({
+test('shows the verdict, voters, member status from both sources and missing access', async ({
   board,
   sim,
 }) => {
@@ -57,7 +57,7 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
   });
 });
 
-test.describe('the numbers', () => {
+test.describe('metrics', () => {
   test.use({ certificate: 'admin' });
 
   const busyTest = test.extend({
@@ -125,19 +125,15 @@ test.describe('the numbers', () => {
     },
   );
 
-  test(
-    'of a member that is gone grow old, and are no part of a sum',
-    { tag: '@slow' },
-    async ({ board, sim }) => {
-      await board.open();
-      await expect(board.cell('node-5', 'Load')).toHaveText(/\d/);
-      await sim.control.kill('node-5');
-      await expect(board.cell('node-5', 'Load')).toHaveText('–');
-      await expect(board.cell('node-5', 'Memory')).toContainText(/updated \d+ s ago/);
-      await expect(board.totals).toContainText('Load, 4 of 5 members');
-      await expectAccessible(board.page, 'old numbers');
-    },
-  );
+  test('of a down member go stale and are excluded from totals', { tag: '@slow' }, async ({ board, sim }) => {
+    await board.open();
+    await expect(board.cell('node-5', 'Load')).toHaveText(/\d/);
+    await sim.control.kill('node-5');
+    await expect(board.cell('node-5', 'Load')).toHaveText('–');
+    await expect(board.cell('node-5', 'Memory')).toContainText(/updated \d+ s ago/);
+    await expect(board.totals).toContainText('Load, 4 of 5 members');
+    await expectAccessible(board.page, 'old numbers');
+  });
 });
 
 test.describe('an old server', () => {

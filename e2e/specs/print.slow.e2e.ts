@@ -35,7 +35,7 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await expect(page.getByRole('main')).toBeVisible();
 });
 
-test('no list of the overview is cut on paper', async ({ board, page, sim }) => {
+test('no overview list is cut off in print', async ({ board, page, sim }) => {
   await page.setViewportSize({ width: 700, height: 150 });
   await board.open();
   await sim.control.kill('node-3');

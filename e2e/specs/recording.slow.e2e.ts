@@ -9,7 +9,7 @@ import {
 const missing = await whyNoSmallDisk();
 test.skip(missing !== undefined, missing);
 
-test('a full disk is told on the board, which stays live', async ({ board, page, disk, sim }) => {
+test('a full disk is reported on the overview, which stays live', async ({ board, page, disk, sim }) => {
   const note = page.getByRole('region', { name: 'Recording' });
   let revision = 0;
   /** Makes a change that the proxy must record. */

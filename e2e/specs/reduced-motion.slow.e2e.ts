@@ -12,7 +12,7 @@ const RECORDER = `{
 
 const PATHS = ['/wall', '/clusters/prod', '/clusters/prod/members/node-3', '/clusters/prod/timeline'];
 
-test('nothing moves on any page for those who do not want it to', async ({ context, sim }) => {
+test('no page animates with reduced motion', async ({ context, sim }) => {
   await context.addInitScript(RECORDER);
   for (const address of PATHS) await (await context.newPage()).goto(address);
   const expectTitles = (level: RegExp) =>
@@ -35,7 +35,7 @@ test('nothing moves on any page for those who do not want it to', async ({ conte
   }
 });
 
-test('rows move only for those who want it', async ({ board, page, sim }) => {
+test('rows animate only without reduced motion', async ({ board, page, sim }) => {
   await board.open();
   await sim.control.evacuate('node-3');
   await expect(board.statusCell('node-3')).toContainText('Evacuated');

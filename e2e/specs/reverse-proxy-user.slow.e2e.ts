@@ -5,10 +5,10 @@ const header = { name: 'X-Forwarded-User', from: ['127.0.0.1'], viewers: ['ben']
 // Unauthenticated API requests are rejected.
 test.use({ settings: { access: { header } }, failedRequestsExpected: true });
 
-test.describe('of whom the proxy names a viewer', () => {
+test.describe('with a viewer named by the reverse proxy', () => {
   test.use({ extraHTTPHeaders: { 'X-Forwarded-User': 'ben' } });
 
-  test('the board is there at once, live, and there is nothing to log out from', async ({ page, board }) => {
+  test('the live overview opens without login or logout', async ({ page, board }) => {
     await page.goto('/clusters/prod');
     await expect(board.names.first()).toBeVisible();
     await expect(board.header).toContainText('live');
@@ -21,10 +21,10 @@ test.describe('of whom the proxy names a viewer', () => {
   });
 });
 
-test.describe('of whom the proxy names somebody without a role', () => {
+test.describe('with a reverse proxy user who has no role', () => {
   test.use({ extraHTTPHeaders: { 'X-Forwarded-User': 'eve' }, viewport: { width: 390, height: 844 } });
 
-  test('the page says so', async ({ page }) => {
+  test('the page reports the missing access', async ({ page }) => {
     await page.goto('/clusters/prod');
     const { title, problem, password } = logInPageOf(page);
     await expect(title).toBeVisible();
@@ -35,7 +35,7 @@ test.describe('of whom the proxy names somebody without a role', () => {
   });
 });
 
-test('of whom the proxy says nothing, the page says how to get in', async ({ page }) => {
+test('explains how to log in when the reverse proxy names no user', async ({ page }) => {
   await page.goto('/clusters/prod');
   await expect(logInPageOf(page).title).toBeVisible();
   await expect(page.getByText('Open Rollcall through the reverse proxy')).toBeVisible();

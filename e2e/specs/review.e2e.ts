@@ -8,7 +8,7 @@ const reviewOf = (page: Page) => ({
 });
 
 test(
-  'says what a marked stretch comes to, and nothing of what lies outside; it can be taken along as Markdown and as a link',
+  'summarizes only the selected range, and exports it as Markdown and a link',
   { tag: '@slow' },
   async ({ board, context, page, rollcall, sim, newVisitor }) => {
     await context.grantPermissions(['clipboard-write']);

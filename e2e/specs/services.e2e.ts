@@ -25,10 +25,7 @@ test.use({
   },
 });
 
-test('links to other clusters and replicators are told, with what is wrong with them', async ({
-  board,
-  page,
-}) => {
+test('shows cluster links and replicators with their problems', async ({ board, page }) => {
   await board.open('/clusters/prod');
   const panel = page.getByRole('region', { name: 'Placement and replication' });
   await expect(panel).toContainText('Link to site-b: 127.0.0.191:8443 is unreachable.');

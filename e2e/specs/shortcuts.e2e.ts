@@ -1,9 +1,9 @@
 import { awaitKeyboard, checkedStep, expect, expectAccessible, pressAll, test } from '../fixtures.ts';
 
-test.describe('places', () => {
+test.describe('pages', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10 } } });
 
-  test('are two keys away', { tag: '@slow' }, async ({ board, page }) => {
+  test('open with two-key shortcuts', { tag: '@slow' }, async ({ board, page }) => {
     await board.open('/clusters/prod?theme=dark&sort=-name');
     await awaitKeyboard(page);
     await pressAll(page, 'g t');
@@ -27,7 +27,7 @@ test.describe('places', () => {
     await expect(page).toHaveURL(/\/clusters\/prod\/timeline$/);
   });
 
-  test('are not gone to twice', { tag: '@slow' }, async ({ board, page }) => {
+  test('add no duplicate history entries', { tag: '@slow' }, async ({ board, page }) => {
     await board.open('/clusters/prod');
     await awaitKeyboard(page);
     await pressAll(page, 'g t');
@@ -39,7 +39,7 @@ test.describe('places', () => {
   });
 });
 
-test('members follow each other', async ({ board, page }) => {
+test('[ and ] switch members and keep the tab', async ({ board, page }) => {
   await page.goto('/clusters/prod/members/node-2/hardware');
   await expect(board.title).toHaveText('node-2');
   await awaitKeyboard(page);
@@ -75,7 +75,7 @@ test(
 );
 
 test(
-  'the help tells our keys, and the browser keeps the others',
+  'the help lists the shortcuts, and other keys reach the browser',
   { tag: '@slow' },
   async ({ board, page }) => {
     await checkedStep(page, 'what is not ours is left to the browser', async () => {

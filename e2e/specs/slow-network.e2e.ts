@@ -12,7 +12,7 @@ const loadingOn = (page: Page) =>
   page.getByText('Loading…', { exact: true }).and(page.getByRole('status', { includeHidden: true }));
 
 test(
-  'how the cluster stands can be read within 3 s at 50 kB/s',
+  'cluster status is readable within 3 s at 50 kB/s',
   { tag: '@slow' },
   async ({ board, page, rollcall }) => {
     await board.open();
@@ -87,21 +87,17 @@ for (const [button, tag] of [
   );
 }
 
-test(
-  'what is long on its way does not keep the rest from being live',
-  { tag: '@slow' },
-  async ({ board, page }) => {
-    const loadParts = await delayChunk(page, 'common');
-    await board.open('/clusters/prod');
-    await expect(page.getByText(/^live · /).first()).toBeVisible();
-    await expect(board.names).toHaveCount(3);
-    await loadParts();
-    await expect(page.getByText('No activity yet.')).toBeVisible();
-  },
-);
+test('a slow download does not block live updates', { tag: '@slow' }, async ({ board, page }) => {
+  const loadParts = await delayChunk(page, 'common');
+  await board.open('/clusters/prod');
+  await expect(page.getByText(/^live · /).first()).toBeVisible();
+  await expect(board.names).toHaveCount(3);
+  await loadParts();
+  await expect(page.getByText('No activity yet.')).toBeVisible();
+});
 
 test(
-  'what is typed right after Ctrl+K is searched for, and is no shortcut',
+  'typing right after Ctrl+K searches and triggers no shortcut',
   { tag: '@slow' },
   async ({ board, page }) => {
     const loadKeyboard = await delayChunk(page, 'common');
@@ -135,23 +131,19 @@ test(
   },
 );
 
-test(
-  'a press in the menu is answered while the page is on its way',
-  { tag: '@slow' },
-  async ({ board, page }) => {
-    const loadTimeline = await delayChunk(page, 'timeline');
-    await board.open();
-    await board.started();
-    await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
-    await expect(page.getByRole('navigation', { name: 'Clusters' })).toBeVisible();
-    await page.keyboard.press('Escape');
-    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
-    await expect(loadingOn(page)).toBeVisible();
-    await loadTimeline();
-    await expect(board.title).toHaveText('Timeline');
-    await expect(loadingOn(page)).toHaveCount(0);
-  },
-);
+test('a menu click gives feedback while the page loads', { tag: '@slow' }, async ({ board, page }) => {
+  const loadTimeline = await delayChunk(page, 'timeline');
+  await board.open();
+  await board.started();
+  await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
+  await expect(page.getByRole('navigation', { name: 'Clusters' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
+  await expect(loadingOn(page)).toBeVisible();
+  await loadTimeline();
+  await expect(board.title).toHaveText('Timeline');
+  await expect(loadingOn(page)).toHaveCount(0);
+});
 
 test.describe('more members than are drawn at once', () => {
   test.use({ plans: { prod: { members: 61, speed: 10 } } });
@@ -189,7 +181,7 @@ test('a page whose scripts are not there says what may be wrong, and is not to b
   await expect(page.locator('html')).toHaveAttribute('translate', 'no');
 });
 
-test('a browser that is too old is told which are not, and nothing of its scripts', async ({
+test('an outdated browser shows the supported browsers and no script notice', async ({
   browser,
   rollcall,
 }) => {

@@ -33,7 +33,7 @@ async function openByKeys(
 
 const TIME = /\d\d:\d\d:\d\d UTC/;
 
-test('keys work the lanes', async ({ page, rollcall }) => {
+test('the lanes respond to the keyboard', async ({ page, rollcall }) => {
   await checkedStep(page, 'go from change to change, in a lane and in all of them', async () => {
     const { cursorDetails } = await openByKeys(page, rollcall);
     await expect(cursorDetails).toContainText(/Cluster status/);

@@ -26,7 +26,7 @@ async function halfADay(rollcall: {
 
 const lengthOf = ({ fromMs, toMs }: Stretch): number => toMs - fromMs;
 
-test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) => {
+test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) => {
   await checkedStep(page, 'the wheel looks closer and wider at what is under the pointer', async () => {
     const before = await halfADay(rollcall);
     const { lanes } = await openTimeline(page, stretchQuery(before));

@@ -36,7 +36,7 @@ async function openHalfADay(
   return { before, lanes, place: await placeOn(page, lanes), fingers: await fingersOn(page) };
 }
 
-test('fingers work the lanes', async ({ page, rollcall }) => {
+test('the lanes respond to touch', async ({ page, rollcall }) => {
   await checkedStep(page, 'a tap chooses the moment', async () => {
     const { before, place } = await openHalfADay(page, rollcall);
     const { x, y } = place(0.5, 1);

@@ -10,45 +10,41 @@ import {
 } from '../fixtures.ts';
 import { goToLane } from '../fixtures/timeline.ts';
 
-test(
-  'tells who was away, from when to when, by the keys alone',
-  { tag: '@slow' },
-  async ({ board, page, sim }) => {
-    await goAndComeBack(board, sim.control);
-    const { cursorDetails } = await openTimeline(page);
-    await expect(page.getByRole('main')).toContainText('Recorded since');
-    await expectAccessible(page, 'lanes');
+test('shows which member was down and when, by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
+  await goAndComeBack(board, sim.control);
+  const { cursorDetails } = await openTimeline(page);
+  await expect(page.getByRole('main')).toContainText('Recorded since');
+  await expectAccessible(page, 'lanes');
 
-    await goToLane(page, 'node-3');
-    await expect(cursorDetails).toContainText(/node-3\s*Online\s*since \d\d:\d\d:\d\d, \d+ s/);
-    await expect(cursorDetails).toHaveAttribute('aria-live', 'polite');
-    const readings: string[] = [];
-    for (let step = 0; step < 8; step += 1) {
-      await page.keyboard.press('ArrowLeft');
-      readings.push(await cursorDetails.innerText());
-    }
-    expect(
-      readings.some((text) => /Offline\s*\d\d:\d\d:\d\d to \d\d:\d\d:\d\d, \d+ s/.test(text)),
-      readings.join('\n'),
-    ).toBe(true);
-    expect(readings.at(-1)).toContain('at least');
+  await goToLane(page, 'node-3');
+  await expect(cursorDetails).toContainText(/node-3\s*Online\s*since \d\d:\d\d:\d\d, \d+ s/);
+  await expect(cursorDetails).toHaveAttribute('aria-live', 'polite');
+  const readings: string[] = [];
+  for (let step = 0; step < 8; step += 1) {
+    await page.keyboard.press('ArrowLeft');
+    readings.push(await cursorDetails.innerText());
+  }
+  expect(
+    readings.some((text) => /Offline\s*\d\d:\d\d:\d\d to \d\d:\d\d:\d\d, \d+ s/.test(text)),
+    readings.join('\n'),
+  ).toBe(true);
+  expect(readings.at(-1)).toContain('at least');
 
-    await page.keyboard.press('e');
-    await expect(page.getByRole('button', { name: 'Evidence for node-3', expanded: true })).toBeVisible();
-    for (const key of ['ArrowDown', 'ArrowDown', 'End', 'ArrowLeft', 'ArrowLeft'])
-      await page.keyboard.press(key);
-    await expect(cursorDetails).toContainText(/node-3\s*Probe\s*unreachable/);
+  await page.keyboard.press('e');
+  await expect(page.getByRole('button', { name: 'Evidence for node-3', expanded: true })).toBeVisible();
+  for (const key of ['ArrowDown', 'ArrowDown', 'End', 'ArrowLeft', 'ArrowLeft'])
+    await page.keyboard.press(key);
+  await expect(cursorDetails).toContainText(/node-3\s*Probe\s*unreachable/);
 
-    await page.keyboard.press('m');
-    await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);
-  },
-);
+  await page.keyboard.press('m');
+  await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);
+});
 
 test.describe(() => {
   // At the default interval, a busy machine misses polls, and each data gap splits the rows.
   test.use({ beatMs: 4000 });
 
-  test('says as a table what it draws', { tag: '@slow' }, async ({ board, page, sim }) => {
+  test('shows the timeline data as a table', { tag: '@slow' }, async ({ board, page, sim }) => {
     await goAndComeBack(board, sim.control);
     const { entries, table } = await openTimeline(page, '?as=table');
     await expect(entries.filter({ hasText: 'node-3' }).filter({ hasText: 'Offline' })).toHaveCount(1);
@@ -67,42 +63,38 @@ test.describe(() => {
   });
 });
 
-test(
-  'shows the stretch of time that its address names',
-  { tag: '@slow' },
-  async ({ page, newVisitor, rollcall }) => {
-    const { watchedSinceMs } = (await rollcall.cluster('prod')).snapshot;
-    const { lanes, ranges, steps } = await openTimeline(page);
-    await expect(ranges.getByRole('link', { name: '1 h', exact: true })).toHaveAttribute(
-      'aria-current',
-      'true',
-    );
-    await ranges.getByRole('link', { name: 'all', exact: true }).click();
-    await expect(page).toHaveURL(/\?range=all$/);
+test('shows the time range given in the URL', { tag: '@slow' }, async ({ page, newVisitor, rollcall }) => {
+  const { watchedSinceMs } = (await rollcall.cluster('prod')).snapshot;
+  const { lanes, ranges, steps } = await openTimeline(page);
+  await expect(ranges.getByRole('link', { name: '1 h', exact: true })).toHaveAttribute(
+    'aria-current',
+    'true',
+  );
+  await ranges.getByRole('link', { name: 'all', exact: true }).click();
+  await expect(page).toHaveURL(/\?range=all$/);
 
-    await steps.getByRole('button', { name: 'Zoom in' }).click();
-    await expect(page).toHaveURL(/[?&]from=[^&]+&to=[^&]+$/);
-    const { fromMs, toMs } = stretchIn(page);
-    expect(fromMs).toBeGreaterThanOrEqual(watchedSinceMs - 60_000);
-    expect(toMs).toBeGreaterThan(fromMs);
-    await expect(ranges.locator('[aria-current]')).toHaveCount(0);
+  await steps.getByRole('button', { name: 'Zoom in' }).click();
+  await expect(page).toHaveURL(/[?&]from=[^&]+&to=[^&]+$/);
+  const { fromMs, toMs } = stretchIn(page);
+  expect(fromMs).toBeGreaterThanOrEqual(watchedSinceMs - 60_000);
+  expect(toMs).toBeGreaterThan(fromMs);
+  await expect(ranges.locator('[aria-current]')).toHaveCount(0);
 
-    const other = await newVisitor();
-    await other.page.goto(page.url());
-    const shown = page.getByRole('region', { name: 'Members' }).locator('time').first();
-    const theirs = other.page.getByRole('region', { name: 'Members' }).locator('time').first();
-    await expect(theirs).toHaveAttribute('datetime', (await shown.getAttribute('datetime')) ?? '');
+  const other = await newVisitor();
+  await other.page.goto(page.url());
+  const shown = page.getByRole('region', { name: 'Members' }).locator('time').first();
+  const theirs = other.page.getByRole('region', { name: 'Members' }).locator('time').first();
+  await expect(theirs).toHaveAttribute('datetime', (await shown.getAttribute('datetime')) ?? '');
 
-    await steps.getByRole('button', { name: 'Zoom out' }).click();
-    await expect(page).not.toHaveURL(other.page.url());
-    await page.goto('/clusters/prod/timeline?from=nonsense&to=2026&range=never&as=moon&lanes=none');
-    await expect(ranges.getByRole('link', { name: '1 h', exact: true })).toHaveAttribute(
-      'aria-current',
-      'true',
-    );
-    await expect(lanes).toBeVisible();
-  },
-);
+  await steps.getByRole('button', { name: 'Zoom out' }).click();
+  await expect(page).not.toHaveURL(other.page.url());
+  await page.goto('/clusters/prod/timeline?from=nonsense&to=2026&range=never&as=moon&lanes=none');
+  await expect(ranges.getByRole('link', { name: '1 h', exact: true })).toHaveAttribute(
+    'aria-current',
+    'true',
+  );
+  await expect(lanes).toBeVisible();
+});
 
 test('the legend lists only what the range contains', { tag: '@slow' }, async ({ page, sim }) => {
   await openTimeline(page);
@@ -114,7 +106,7 @@ test('the legend lists only what the range contains', { tag: '@slow' }, async ({
   await expect(legend).toContainText('Down');
 });
 
-test('a pointer reads what it is at', async ({ page }) => {
+test('hovering shows details', async ({ page }) => {
   const { lanes, cursorDetails } = await openTimeline(page);
   await expect(cursorDetails).toContainText('Hover for details');
   const place = await placeOn(page, lanes);
@@ -190,10 +182,10 @@ historyTest.describe('a short outage', () => {
   }
 });
 
-test.describe('what nobody saw', () => {
+test.describe('a data gap', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('is not known, and stays so', { tag: '@slow' }, async ({ page, rollcall }) => {
+  test('stays unknown', { tag: '@slow' }, async ({ page, rollcall }) => {
     const { cursorDetails } = await openTimeline(page, '?range=all&evidence=node-2');
     await goToLane(page, 'node-2');
     await expect(cursorDetails).toContainText(/node-2\s*Online/);

@@ -32,7 +32,7 @@ test(
 );
 
 test(
-  'nonsense is no answer, and a cluster that refuses our certificate is unknown, with the reason',
+  'an invalid response is a failure, and a rejected certificate is unknown with a reason',
   { tag: '@slow' },
   async ({ board, sim }) => {
     await board.open();

@@ -30,7 +30,7 @@ async function onlineColours({ header, statusCell }: Board): Promise<string[]> {
 }
 
 test(
-  'a proxy that hangs, and a cluster of which nobody answers, are unknown and not down; they come back by themselves',
+  'a hung proxy or unreachable cluster shows as unknown, not down, and recovers',
   { tag: '@slow' },
   async ({ board, rollcall, sim }) => {
     await board.open();
@@ -74,7 +74,7 @@ test(
 );
 
 test(
-  'a proxy that is gone is told on the board, in the settings and by the palette, and is found again without a reload',
+  'proxy loss shows in the overview, settings and palette, and clears without a reload',
   { tag: '@slow' },
   async ({ board, context, newVisitor, rollcall }) => {
     await board.open();

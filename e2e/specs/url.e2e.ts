@@ -28,11 +28,11 @@ async function expectDisplay(
   await expect(page.getByRole('main')).toContainText(since);
 }
 
-test.describe('somebody in Tokyo', () => {
+test.describe('a user in Tokyo', () => {
   test.use({ timezoneId: 'Asia/Tokyo', colorScheme: 'light' });
 
   test(
-    'shares the view by its address, and keeps colours and zone for themselves',
+    'shares the view by URL without theme or time zone',
     { tag: '@slow' },
     async ({ board, newVisitor }) => {
       await board.open();
@@ -73,7 +73,7 @@ test.describe('somebody in Tokyo', () => {
     },
   );
 
-  test('gets the colours and the zone of an older link for one tab', { tag: '@slow' }, async ({ board }) => {
+  test("applies a legacy link's theme and time zone to one tab", { tag: '@slow' }, async ({ board }) => {
     const { page } = board;
     await board.open('/clusters/prod?theme=dark&zone=local&q=node');
     await expect(page).toHaveURL(/\/clusters\/prod\?q=node$/);
@@ -110,7 +110,7 @@ test(
   },
 );
 
-test('takes no harm from an address that makes no sense', async ({ board }) => {
+test('tolerates invalid URL parameters', async ({ board }) => {
   const { page } = board;
   await board.open(
     '/clusters/prod?sort=nope&theme=constructor&zone=toString&q=%20&columns=__proto__,name,seen,nope',

@@ -10,7 +10,7 @@ const lane = (board: Board, kind: string, name: string) =>
   lanesOf(board, kind).filter({ has: board.page.getByRole('heading', { name, exact: true }) });
 
 test(
-  'members stand by failure domain, with what the loss of each would mean',
+  'groups members by failure domain and shows the impact of losing each',
   { tag: '@slow' },
   async ({ board, sim }) => {
     await board.open();

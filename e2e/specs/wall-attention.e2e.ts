@@ -152,7 +152,7 @@ test.describe('sound', () => {
   const note = (page: Page) => page.getByText('The browser has blocked sound');
 
   test(
-    'waits for somebody where the browser wants that, and says so',
+    'prompts for interaction when the browser blocks autoplay',
     { tag: '@slow' },
     async ({ playwright, rollcall, sim }, info) => {
       const browser = await launch(playwright, info, '--autoplay-policy=document-user-activation-required');
@@ -177,7 +177,7 @@ test.describe('sound', () => {
   );
 
   test(
-    'comes by itself where the browser allows it and the address asks for it: falling, blind, rising',
+    'autoplays when allowed and set in the URL: worse, no data, better',
     { tag: '@slow' },
     async ({ playwright, rollcall, sim }, info) => {
       const browser = await launch(playwright, info, '--autoplay-policy=no-user-gesture-required');

@@ -63,7 +63,7 @@ const stripOf = (page: Page) => {
   return { strip, entries: strip.getByRole('listitem'), current: strip.locator('[aria-current]') };
 };
 
-test.describe('in turns', () => {
+test.describe('cluster rotation', () => {
   test.use({ plans: THREE_CLUSTERS });
 
   test('each cluster is shown for its time, and all are named', async ({ page, rollcall }) => {
@@ -96,7 +96,7 @@ test.describe('in turns', () => {
     }
   });
 
-  test('a cluster in trouble breaks in, and keeps the screen until it is well', async ({
+  test('an unhealthy cluster interrupts and stays on screen until it recovers', async ({
     page,
     clusters,
   }) => {
@@ -121,7 +121,7 @@ test.describe('in turns', () => {
   test.describe('without the proxy', () => {
     test.use({ failedRequestsExpected: true });
 
-    test('all of them are unknown, and the board stays that was shown last', async ({
+    test('all clusters are unknown and the last one stays on screen', async ({
       page,
       clusters,
       rollcall,
@@ -155,7 +155,7 @@ test.describe('in turns', () => {
   });
 });
 
-test('a single cluster has the screen to itself, whatever is said of turns', async ({ page }) => {
+test('a single cluster fills the screen regardless of rotation settings', async ({ page }) => {
   await page.goto('/wall?rotate=5s');
   await expect(wallOf(page).title).toHaveText(/online and reachable/);
   await expect(stripOf(page).strip).toHaveCount(0);

@@ -30,7 +30,7 @@ async function scanned(page: Page): Promise<string | undefined> {
   return jsQR(pixels, widthPx, heightPx)?.data;
 }
 
-test('makes the link, shows what comes of it, and gives it to a camera', async ({ page, rollcall }) => {
+test('builds the link with a preview and a QR code', async ({ page, rollcall }) => {
   const { title, form, preview, tiles, board, link, qr } = helpOf(page);
   await page.goto('/');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();

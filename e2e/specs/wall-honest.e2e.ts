@@ -47,10 +47,7 @@ async function expectStaleInTime(page: Page, fault: () => unknown): Promise<void
   await expectStale(page);
 }
 
-test('a proxy that hangs, and one that is gone, turn the board; it comes back by itself', async ({
-  page,
-  rollcall,
-}) => {
+test('a hung or stopped proxy marks the wall stale until it recovers', async ({ page, rollcall }) => {
   const { title, age } = wallOf(page);
   await page.clock.install();
   await page.goto('/wall');
@@ -68,7 +65,7 @@ test('a proxy that hangs, and one that is gone, turn the board; it comes back by
 });
 
 test(
-  'a network that is cut without a word turns the board; it comes back by itself',
+  'a silent network failure marks the wall stale until it recovers',
   { tag: '@slow' },
   async ({ page, relay }) => {
     const { title } = wallOf(page);
@@ -92,7 +89,7 @@ test(
 );
 
 test(
-  'a cluster of which nobody answers turns the board; one without quorum does only with the proxy',
+  'an unreachable cluster marks the wall stale, but quorum loss alone does not',
   { tag: '@slow' },
   async ({ page, rollcall, sim }) => {
     const { title, verdict, age, tiles, database } = wallOf(page);
@@ -151,7 +148,7 @@ fakeClustersTest(
 );
 
 test(
-  'frames that cannot be read turn the board, until they can',
+  'unreadable frames mark the wall stale until valid ones arrive',
   { tag: '@slow' },
   async ({ browser, relay }) => {
     const page = await openUncheckedPage(browser);

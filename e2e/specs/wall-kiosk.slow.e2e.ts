@@ -35,7 +35,7 @@ test('a screen that is started as the recipe says shows the wall, alone, and may
   expect(await page.evaluate('[innerWidth, innerHeight]')).toEqual([1920, 1080]);
 });
 
-test('a screen that was there before Rollcall was finds it by itself', async ({ rollcall, start }) => {
+test('a kiosk started before Rollcall connects automatically', async ({ rollcall, start }) => {
   await rollcall.kill();
   const kiosk = await start('/wall');
   // Attaching before the browser has shown a page would hang.

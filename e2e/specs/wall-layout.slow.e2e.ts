@@ -287,7 +287,7 @@ test('clusters without data do not displace a degraded cluster', async ({ page, 
   await expect(others).toContainText(/and (\d+) more: \1 Unknown/);
 });
 
-test('long names are without the domain that all have in common', async ({ page, serve }) => {
+test('long names omit their common domain', async ({ page, serve }) => {
   const named = (index: number): string => `rack${index}-node-07.dc2.example.net`;
   const members = memberRow(12, (_name, number) =>
     number === 12 ? offline(named(12)) : online(named(number), rolesOf(number)),

@@ -39,7 +39,7 @@ const test = base.extend<{ month: Month }>({
   },
 });
 
-test('a wall holds on to nothing of what has gone by', async ({ context, month }, testInfo) => {
+test('a long-running wall does not leak memory', async ({ context, month }, testInfo) => {
   // The test processes about 30,000 frames.
   const complaints = collectBrowserErrors(context, true);
   const startMs = month.nowMs();

@@ -19,13 +19,10 @@ import {
   wallOf,
 } from '../fixtures/wall.ts';
 
-test.describe('a proxy that goes away', () => {
+test.describe('with the proxy down', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('whose verdict it is can be read on every screen, and since when where the data are old', async ({
-    page,
-    serve,
-  }) => {
+  test("every screen shows the verdict's cluster and when the data went stale", async ({ page, serve }) => {
     const name = 'prod-eu-central-1';
     const members = memberRow(12, (each, number) => (number === 3 ? offline(each) : online(each)));
     const boards = await serve([{ key: name, members }]);
@@ -61,10 +58,7 @@ test.describe('a proxy that goes away', () => {
     [200, 'line'],
     [1000, 'heat'],
   ] as const) {
-    test(`what ${count} members were can be seen, and nothing of it is taken for the present`, async ({
-      page,
-      serve,
-    }) => {
+    test(`the last known state of ${count} members is shown as stale`, async ({ page, serve }) => {
       const was = new Map([
         ['node-3', offline('node-3')],
         ['node-7', online('node-7', [], { probe: silent() })],

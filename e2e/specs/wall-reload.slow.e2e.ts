@@ -27,7 +27,7 @@ const buildOf = (page: Page) =>
   })`);
 
 test.describe('a newer build', () => {
-  test('is loaded by itself while all is calm', async ({ page, relay, rollcall }) => {
+  test('loads automatically while the cluster is quiet', async ({ page, relay, rollcall }) => {
     const { title } = wallOf(page);
     await page.goto(`${relay.url}/wall`);
     await expect(title).toHaveText(HEALTHY);
@@ -42,7 +42,7 @@ test.describe('a newer build', () => {
     await expect(title).toHaveText(HEALTHY);
   });
 
-  test('waits while something happens, and takes over at once when the old one understands no more', async ({
+  test('is deferred during activity, but loads at once if the old build is incompatible', async ({
     browser,
     relay,
     rollcall,
@@ -120,11 +120,7 @@ test.describe('a newer build, with several clusters', () => {
   });
 });
 
-test('an address without a cluster is tried again for ever, until there is one', async ({
-  browser,
-  relay,
-  rollcall,
-}) => {
+test('a URL without a cluster is retried until one exists', async ({ browser, relay, rollcall }) => {
   const page = await openUncheckedPage(browser);
   const { title } = wallOf(page);
   await page.clock.install();
@@ -154,10 +150,7 @@ test('an address without a cluster is tried again for ever, until there is one',
   }
 });
 
-test('a cluster that was taken out of the settings is said to be none, on pages that show it', async ({
-  browser,
-  relay,
-}) => {
+test('open pages report a removed cluster as not found', async ({ browser, relay }) => {
   const [board, wall] = [await openUncheckedPage(browser), await openUncheckedPage(browser)];
   for (const page of [board, wall]) await page.clock.install();
   await board.goto(`${relay.url}/clusters/prod`);
@@ -183,7 +176,7 @@ test('a cluster that was taken out of the settings is said to be none, on pages 
 });
 
 for (const path of ['/wall', '/wall/prod']) {
-  test(`${path} gets over a proxy that can give no answer yet`, async ({ browser, rollcall }) => {
+  test(`${path} recovers from a proxy that is not ready yet`, async ({ browser, rollcall }) => {
     const page = await openUncheckedPage(browser);
     const { title } = wallOf(page);
     await page.clock.install();

@@ -130,11 +130,11 @@ const textsOutside = (page: Page): Promise<string[]> =>
     return outside;
   })()`);
 
-test.describe('night', () => {
+test.describe('night mode', () => {
   // On a busy machine, a late poll would count as a change and prevent dimming. A long interval avoids that.
   test.use({ beatMs: 5000 });
 
-  test('takes most of the light, but not by day, and only until something happens', async ({ page, sim }) => {
+  test('dims the screen only at night, until something changes', async ({ page, sim }) => {
     await page.goto(`/wall?night=${clockIn(60)}-${clockIn(120)}`);
     await expect(wallOf(page).title).toHaveText(/online and reachable/);
     await expect(dimOf(page)).toHaveCount(0);
@@ -174,7 +174,7 @@ const contrastUnder = (page: Page, colour: string): Promise<number> =>
     return (luminance('${colour}') + 0.05) / (luminance('--color-page') + 0.05);
   })()`);
 
-test.describe('instead of a board', () => {
+test.describe('wall error screens', () => {
   test.use({ failedRequestsExpected: true });
 
   /** Checks that all text fits on the screen and is readable from 5 meters. */
@@ -191,7 +191,7 @@ test.describe('instead of a board', () => {
     }
   }
 
-  test('a cluster that there is none of is said from afar, with those that there are', async ({ page }) => {
+  test('an unknown cluster shows a large message and the available clusters', async ({ page }) => {
     await page.goto('/wall/nope?theme=light&show=none&shift=off');
     await expect(wallOf(page).title).toHaveText('Cluster not found');
     await expect(page.getByRole('main')).toContainText('Retrying automatically');
@@ -204,9 +204,7 @@ test.describe('instead of a board', () => {
     await expect(page).toHaveURL(/\/wall\/prod\?theme=light&show=none&shift=off$/);
   });
 
-  test('a proxy that answers with an error is so, too, and nobody has to press anything', async ({
-    page,
-  }) => {
+  test('a proxy error shows a large message and needs no user input', async ({ page }) => {
     await page.route('**/api/clusters**', (route) => route.fulfill({ status: 500, body: '' }));
     await withoutRendering(page);
     await page.goto('/wall/prod?shift=off');
@@ -219,7 +217,7 @@ test.describe('instead of a board', () => {
   });
 });
 
-test('settings that cannot be read are named on the board, which goes on without them', async ({ page }) => {
+test('invalid settings are listed on the wall and ignored', async ({ page }) => {
   const problems = page.getByRole('alert', { name: 'Invalid settings' });
   await page.goto(`/wall?rotate=30x&scale=9&theme=${encodeURIComponent('<b>'.repeat(50))}`);
   await expect(wallOf(page).title).toHaveText(/online and reachable/);

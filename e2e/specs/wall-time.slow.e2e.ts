@@ -7,8 +7,8 @@ import { wallOf } from '../fixtures/wall.ts';
 
 test.use(WALL_FAULTS);
 
-test.describe('time', () => {
-  test('leaves the bar full until the next list is due, and is not taken for the present when it was slept through', async ({
+test.describe('wall clock and data age', () => {
+  test('the bar stays full until the next poll is due, and data is stale after sleep', async ({
     page,
     browser,
   }) => {
@@ -37,7 +37,7 @@ test.describe('time', () => {
     for (const text of await seen()) expect(text).not.toMatch(/^live · (?:[4-9]|\d\d+) s old/);
   });
 
-  test('is not that of the screen, not even before the stream begins', async ({ page }) => {
+  test('the browser clock is ignored, even before the stream connects', async ({ page }) => {
     await page.addInitScript(`{
       window.titles = [];
       new MutationObserver(() => window.titles.push(document.title)).observe(document, { subtree: true, childList: true, characterData: true });
@@ -58,7 +58,7 @@ test.describe('time', () => {
     }
   });
 
-  test('that was set is not believed', async ({ page }) => {
+  test('browser clock changes are ignored', async ({ page }) => {
     const { title, age, clock } = wallOf(page);
     await page.clock.install();
     await page.goto('/wall');
@@ -80,7 +80,7 @@ test.describe('a proxy whose clock is wrong', () => {
   /** Clock offsets in ms. */
   const WRONG = { ahead: 5 * 3_600_000, behind: -29 * 3_600_000 };
 
-  test('is believed in what is old, and set back is not taken for news', async ({
+  test('determines the data age, and a backward jump does not count as fresh data', async ({
     page,
     rollcall,
     sim,

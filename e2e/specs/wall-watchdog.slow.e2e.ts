@@ -61,7 +61,7 @@ const brightest = (page: Page, png: string, { x, y, width, height }: Box) =>
   })()`);
 
 test.describe('the watchdog', () => {
-  test('covers a page of which no script runs any more', async ({ page }) => {
+  test('covers a page whose scripts have stopped', async ({ page }) => {
     await page.clock.install();
     await page.goto('/wall');
     await expect(wallOf(page).title).toHaveText(HEALTHY);
@@ -93,11 +93,7 @@ test.describe('the watchdog', () => {
     await expect(title).toHaveText(HEALTHY);
   });
 
-  test('covers a board that has fallen to pieces, and has another page take its place', async ({
-    browser,
-    rollcall,
-    sim,
-  }) => {
+  test('covers a crashed wall and reloads the page', async ({ browser, rollcall, sim }) => {
     const page = await openUncheckedPage(browser);
     const { title } = wallOf(page);
     await page.goto(`${rollcall.url}/wall`);

@@ -46,7 +46,7 @@ const textLeft = (text: Locator): Promise<number> =>
 /** Parses the count from "and N more" or "+N". */
 const restIn = (words: string): number => Number(/(?:and |\+)(\d+)( more|$)/.exec(words)?.[1] ?? 0);
 
-test('names from right to left turn round neither a sentence nor a list', async ({ page, serve }) => {
+test('right-to-left names do not reverse sentences or lists', async ({ page, serve }) => {
   const boards = await serve([
     { key: 'alpha', members: rtlMembers(2) },
     { key: 'beta', members: rtlMembers(2) },
@@ -75,7 +75,7 @@ test('names from right to left turn round neither a sentence nor a list', async 
   expect(await textLeft(name)).toBeCloseTo(await textLeft(words), 0);
 });
 
-test('whoever is in trouble is named or counted, however large the letters', async ({ page, serve }) => {
+test('every unhealthy member is named or counted at any font size', async ({ page, serve }) => {
   const broken = [2, 3, 7, 10, 12, 17, 22, 24, 27];
   const long = brokenRow(30, broken, 'hypervisor-rack-production-frankfurt-', 4 * DAY_MS);
   const boards = await serve([{ key: 'prod', members: long }]);

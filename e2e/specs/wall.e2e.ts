@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { expectReadableLayout, resizeWall, wallOf } from '../fixtures/wall.ts';
 
-test('tells what changed, what may still be lost, the time, and how old it is', async ({ page, sim }) => {
+test('shows changes, fault tolerance, the time and the data age', async ({ page, sim }) => {
   const { title, tiles, changes, database, clock, age } = wallOf(page);
   await page.goto('/wall/prod');
   await expect(title).toHaveText('All 3 members are online and reachable. Instances are not monitored.');
@@ -24,7 +24,7 @@ test('tells what changed, what may still be lost, the time, and how old it is', 
   expect(await changes.getByRole('listitem').count()).toBe(3);
 });
 
-test('shows a way back to whoever moves a mouse', { tag: '@slow' }, async ({ board, page }) => {
+test('shows a back link on mouse movement', { tag: '@slow' }, async ({ board, page }) => {
   await page.goto('/wall/prod');
   await expect(wallOf(page).age).toContainText('live');
   const back = page.getByRole('link', { name: 'Exit wall' });
@@ -42,16 +42,12 @@ test('shows a way back to whoever moves a mouse', { tag: '@slow' }, async ({ boa
   await expect(board.rows).toHaveCount(3);
 });
 
-test(
-  'has light colours and another zone where the address asks for them',
-  { tag: '@slow' },
-  async ({ page }) => {
-    await page.goto('/wall?theme=light&zone=local');
-    await expect(wallOf(page).title).toBeVisible();
-    await expect(page.locator('html')).toHaveCSS('color-scheme', 'light');
-    await expectAccessible(page, 'light');
-  },
-);
+test('applies the light theme and time zone from the URL', { tag: '@slow' }, async ({ page }) => {
+  await page.goto('/wall?theme=light&zone=local');
+  await expect(wallOf(page).title).toBeVisible();
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'light');
+  await expectAccessible(page, 'light');
+});
 
 test.describe('with access to instances', () => {
   test.use({ certificate: 'admin', plans: { prod: { members: 3, instances: 0, speed: 10 } } });
@@ -101,7 +97,7 @@ test.describe('with access to instances', () => {
 test.describe('an unknown cluster', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('is said to be none', { tag: '@slow' }, async ({ page }) => {
+  test('is reported as not found', { tag: '@slow' }, async ({ page }) => {
     await page.goto('/wall/nosuch');
     await expect(wallOf(page).title).toHaveText('Cluster not found');
   });

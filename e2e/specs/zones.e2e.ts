@@ -12,7 +12,7 @@ import { chooseDisplay, openUserMenu } from '../fixtures/user-menu.ts';
 /** A time before recording started, so the tests need no history. */
 const AT = 'at=2026-07-01T12:00:00Z';
 
-test('any zone is found by a city in it, and is kept for every page', { tag: '@slow' }, async ({ board }) => {
+test('a time zone is found by city and applies to every page', { tag: '@slow' }, async ({ board }) => {
   const { page } = board;
   await board.open('/clusters/prod');
   await awaitKeyboard(page);
@@ -47,7 +47,7 @@ test('any zone is found by a city in it, and is kept for every page', { tag: '@s
   await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText('UTC');
 });
 
-test('an address names the zone of all times', { tag: '@slow' }, async ({ board, page }) => {
+test('the URL sets the time zone of all timestamps', { tag: '@slow' }, async ({ board, page }) => {
   await checkedStep(page, 'a zone that there is not is UTC', async () => {
     await board.open('/clusters/prod?zone=Mars/Olympus');
     await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);

@@ -91,7 +91,7 @@ describe.each(KINDS)('Rollcall below a path of $title', (kind) => {
     });
     afterAll(() => front?.stop());
 
-    it('is whole: log-in, board, stream, pages, wall and events, and nothing outside of its path', async () => {
+    it('serves login, overview, stream, pages, wall and events only under its base path', async () => {
       const launched = await launchChromium({ resolve: `MAP ${HOST} 127.0.0.1` });
       if ('missing' in launched) throw new Error(launched.missing);
       const { browser } = launched;
@@ -156,7 +156,7 @@ describe.each(KINDS)('Rollcall below a path of $title', (kind) => {
   });
 });
 
-it('leads whoever comes past the reverse proxy below its path, too', async () => {
+it('redirects direct requests to the base path', async () => {
   const launched = await launchChromium();
   if ('missing' in launched) throw new Error(launched.missing);
   const { browser } = launched;

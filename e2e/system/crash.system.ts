@@ -24,7 +24,7 @@ const POLL_INTERVAL_MS = 500;
 /** Upper bound for one poll on a busy machine. */
 const SEEN_WITHIN_MS = 3000;
 
-describe('a proxy that is killed while it records', () => {
+describe('a proxy killed while recording', () => {
   const undo: (() => Promise<unknown>)[] = [];
   let sim: Sim;
   let watch: RestartableProxy;
@@ -136,18 +136,18 @@ describe('a proxy that is killed while it records', () => {
     downtimes.push({ fromMs, toMs: Date.now() });
   };
 
-  it('has lost nothing that it had committed, and changed nothing in it', () => {
+  it('keeps all committed data unchanged', () => {
     const found = new Map(changes.map((change) => [change.id, change]));
     expect(committed.size).toBeGreaterThan(KILLS);
     for (const [id, change] of committed) expect(found.get(id)).toEqual(change);
   });
 
-  it('numbers its changes in their order, each once', () => {
+  it('numbers changes in order, without duplicates', () => {
     const ids = changes.map(({ id }) => id);
     expect(ids).toEqual([...new Set(ids)].toSorted((a, b) => a - b));
   });
 
-  it('tells of each member an unbroken story, which is the true one', async () => {
+  it('keeps a continuous, accurate history of each member', async () => {
     const world = await sim.control.members();
     for (const { name, description } of world) {
       const mine = changes.filter((change) => change.kind === 'description' && change.member === name);
@@ -173,7 +173,7 @@ describe('a proxy that is killed while it records', () => {
   });
 
   it.each(['status', 'answering'] as const)(
-    'tells of the %s of each member as steps that follow each other',
+    'records the %s of each member as consecutive transitions',
     (kind) => {
       const first = kind === 'status' ? 'Online' : 'answering';
       const ofKind = changes.filter((change) => change.kind === kind);

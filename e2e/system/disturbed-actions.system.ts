@@ -18,7 +18,7 @@ const Instances = z.array(z.object({ name: z.string(), location: z.string(), sta
 const Ended = z.object({ status_code: z.int().check(z.gte(200)) });
 
 function disturbedActionChecks(subject: () => Subject): void {
-  describe('an action of Rollcall that is disturbed', () => {
+  describe('a disrupted action', () => {
     const { begin, run, ended, runAction, done } = useActingRollcall(subject);
 
     let member = '';
@@ -97,7 +97,7 @@ function disturbedActionChecks(subject: () => Subject): void {
       else expect(state).toBe('failed');
     };
 
-    it('is not cancelled where the cluster can not, and goes on to its end', async () => {
+    it('runs to completion if the cluster cannot cancel it', async () => {
       const id = await startPartialEvacuation('kept');
       const { operation } = await run(id);
       expect(await runAction({ kind: 'cancel-operation', operation: operation ?? '' })).toMatchObject({
@@ -111,7 +111,7 @@ function disturbedActionChecks(subject: () => Subject): void {
       expect(await countOutcomes()).toEqual({ moved: 0, stopped: 0 });
     });
 
-    it('cancels what can be', async () => {
+    it('is canceled if cancelable', async () => {
       const download = await subject().cluster.startLongOperation();
       try {
         await done({ kind: 'cancel-operation', operation: download.operation.split('/').at(-1) ?? '' });
@@ -144,7 +144,7 @@ function disturbedActionChecks(subject: () => Subject): void {
       });
     });
 
-    it('goes on while another member becomes the leader, or says why it did not', async () => {
+    it('survives a leader change, or reports why it failed', async () => {
       const leader = await subject().cluster.leader();
       const id = await startPartialEvacuation('led');
       await subject().cluster.kill(leader);

@@ -33,7 +33,7 @@ const linesOf = (report: Report, ...findings: string[]): string[] =>
 
 // The unit tests cover the simulated cluster.
 for (const target of [await realLxd(), await realIncus(6)]) {
-  describe(`the doctor at ${target.title}`, () => {
+  describe(`doctor on ${target.title}`, () => {
     if ('missing' in target) {
       it.skip(`not here: ${target.missing}`);
       return;
@@ -99,7 +99,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       expect(linesOf(report, 'note').join('\n')).toContain('warnings');
     });
 
-    it('calls out a certificate that may do everything', async () => {
+    it('flags an unrestricted certificate', async () => {
       const report = await examine(await settings(await cluster.leader(), await as(cluster.admin)));
       expect(report.code).toBe(1);
       expect(linesOf(report, 'warning')).toEqual([

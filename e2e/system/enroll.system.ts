@@ -36,7 +36,7 @@ const expectLive = (proxyUrl: string, { cluster }: EnrollFixture): Promise<void>
   });
 
 for (const target of [await realLxd(), await realIncus(6)]) {
-  describe(`enrolment at ${target.title}`, () => {
+  describe(`enrollment on ${target.title}`, () => {
     if ('missing' in target) {
       it.skip(`not here: ${target.missing}`);
       return;

@@ -22,7 +22,7 @@ const Size = z.object({
   maxBytes: z.number(),
 });
 
-describe('the commands of the history', () => {
+describe('history commands', () => {
   let cwd = '';
   let sim: Sim;
   let proxy: ProxyProcess;
@@ -60,7 +60,7 @@ describe('the commands of the history', () => {
 
   describe('before the first start', () => {
     it.each([[['--size']], [['export']], [['backup', 'b.db']], [['check']]])(
-      '%j says that there is none',
+      '%j reports that no history exists',
       async (args) => {
         const { exitCode, line } = await expectFailure(args);
         expect(exitCode).toBe(2);
@@ -112,7 +112,7 @@ describe('the commands of the history', () => {
       expect(await expectSuccess(['export'], 'restored')).toContain(DESCRIPTION);
     });
 
-    it('keeps the file to its owner', async () => {
+    it('restricts the file to its owner', async () => {
       expect((await stat(inside('data/rollcall.db'))).mode & 0o777).toBe(0o600);
       await expectSuccess(['export', 'private.ndjson']);
       expect((await stat(inside('private.ndjson'))).mode & 0o777).toBe(0o600);
@@ -135,7 +135,7 @@ describe('the commands of the history', () => {
     });
   });
 
-  describe('when it has ended', () => {
+  describe('after recording has stopped', () => {
     let exported = '';
     beforeAll(async () => {
       expect((await proxy.stop()).code).toBe(0);
@@ -152,7 +152,7 @@ describe('the commands of the history', () => {
       expect(line).toMatch(/empty/);
     });
 
-    it('imports nothing of a file that has something wrong in it', async () => {
+    it('imports nothing from an invalid file', async () => {
       const lines = exported.split('\n');
       await writeFile(inside('wrong.ndjson'), lines.with(5, '{"odd": true}').join('\n'));
       const { exitCode, line } = await expectFailure(['import', 'wrong.ndjson'], 'wrong');
@@ -231,14 +231,14 @@ describe('the commands of the history', () => {
       },
     );
 
-    it('goes on after it was imported', async () => {
+    it('resumes recording after an import', async () => {
       const again = await startProxy({ cwd, env: { ROLLCALL_DATA: 'imported' } });
       expect((await again.stop()).code).toBe(0);
       expect(await expectSuccess(['export'], 'imported')).toContain(DESCRIPTION);
       await expectSuccess(['check'], 'imported');
     });
 
-    it('ends with 1 when the file is damaged', async () => {
+    it('exits with 1 when the file is damaged', async () => {
       await mkdir(inside('damaged'));
       const file = inside('damaged/rollcall.db');
       await writeFile(file, await readFile(inside('backup.db')));

@@ -22,7 +22,7 @@ const BEAT_MS = 500;
 
 const noDisk = await whyNoSmallDisk();
 
-describe('the record of a proxy', () => {
+describe('history recording', () => {
   const undo: (() => Promise<unknown>)[] = [];
   let sim: Sim;
   let cwd = '';
@@ -91,7 +91,7 @@ describe('the record of a proxy', () => {
       it.skip(`not here: ${noDisk}`);
       return;
     }
-    it('says that it fails while the disk is full, and goes on by itself when there is room', async () => {
+    it('reports a full disk and resumes when space is available', async () => {
       const disk = await smallDisk();
       const watch = await watchFrom(disk.path);
       const live = await follow(watch);
@@ -142,7 +142,7 @@ describe('the record of a proxy', () => {
       expect(watch.output()).toMatch(/record/i);
     });
 
-    it('begins without a record on a read-only disk, and makes one when it can', async () => {
+    it('starts on a read-only disk and records once it is writable', async () => {
       const disk = await smallDisk();
       const watch = await watchFrom(disk.path);
       await changeUntil(watch, 'recording');
@@ -171,7 +171,7 @@ describe('the record of a proxy', () => {
     });
   });
 
-  it('says of the time in which the proxy hung that nobody looked, and finds what happened', async () => {
+  it('records a proxy hang as a data gap and detects missed changes', async () => {
     const watch = await watchFrom(join(cwd, 'data'));
     await changeUntil(watch, 'recording');
     const follower = (await sim.control.members()).find(({ leader }) => !leader)?.name ?? '';
@@ -223,7 +223,7 @@ describe('the record of a proxy', () => {
   it.each([
     { way: 'back', offMs: -600_000 },
     { way: 'forward', offMs: 600_000 },
-  ])('goes on when the clock is set $way by ten minutes, and tells nothing twice', async ({ offMs }) => {
+  ])('continues without duplicates when the clock is set $way by ten minutes', async ({ offMs }) => {
     const clock = join(cwd, 'clock');
     const dataDir = join(cwd, 'data');
     const env = {

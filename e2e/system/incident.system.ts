@@ -163,7 +163,7 @@ describe('an incident on a real LXD cluster', () => {
     for (const step of undo.splice(0).toReversed()) await step();
   });
 
-  it('is remembered by the word of LXD, each turn within 3 s of LXD itself', () => {
+  it('records each LXD status change within 3 s of LXD', () => {
     expect(Object.keys(trails.members).toSorted()).toEqual([...members].toSorted());
     for (const name of members) {
       const spans = trails.members[name] ?? [];
@@ -176,7 +176,7 @@ describe('an incident on a real LXD cluster', () => {
     }
   });
 
-  it('is remembered by our own word, each turn within 3 s of what was done to the daemon', () => {
+  it("records each probe change within 3 s of the daemon's", () => {
     for (const name of members) {
       const spans = trails.members[name] ?? [];
       const seen = intervalsOf(spans, ({ ours }) => (ours === 'unknown' ? null : ours), toMs);
@@ -188,12 +188,12 @@ describe('an incident on a real LXD cluster', () => {
     }
   });
 
-  it('is remembered with who led', () => {
+  it('records the leader', () => {
     const seen = intervalsOf(trails.leaders, ({ member }) => member, toMs);
     expectSequence(seen, { first: firstLeader, turns: turnsOf('leader'), earlyMs }, story());
   });
 
-  it('leaves no doubt about when nobody looked, and when LXD said nothing', () => {
+  it('distinguishes data gaps from periods without an LXD response', () => {
     const notRunning = trails.blind.filter(({ cause }) => cause === 'not-running');
     expect(notRunning, JSON.stringify(trails.blind)).toHaveLength(2);
     const [stopped, killed] = notRunning;
@@ -220,7 +220,7 @@ describe('an incident on a real LXD cluster', () => {
     }
   });
 
-  it('is never all right on the verdict lane while a member is away', () => {
+  it('never shows OK on the verdict lane while a member is down', () => {
     const levels = intervalsOf(trails.levels, ({ level }) => level, toMs);
     expect(levels[0]?.word).toBe('ok');
     expect(levels.at(-1)?.word).toBe('ok');
@@ -242,7 +242,7 @@ describe('an incident on a real LXD cluster', () => {
     }
   });
 
-  it('is a list of changes in which each stands once, and what nobody saw says since when it may be', () => {
+  it('lists each change once, with a lower bound for unobserved ones', () => {
     const ids = changes.map(({ id }) => id);
     expect(ids).toEqual([...new Set(ids)].toSorted((a, b) => a - b));
     for (const kind of ['status', 'answering'] as const) {
@@ -281,7 +281,7 @@ describe('an incident on a real LXD cluster', () => {
     for (const { atMs } of observedLive) expect(absenceAt(atMs), isoOf(atMs)).toBeUndefined();
   });
 
-  it('has the evacuation among what it heard, once', async () => {
+  it('records the evacuation event once', async () => {
     const { events } = EventsResponse.parse(await watch.ask(`/events?${range()}&limit=1000`));
     const evacuations = events.filter(
       (each) => each.kind === 'operation' && each.operation.description === 'Evacuating cluster member',
@@ -334,7 +334,7 @@ describe('an incident on a real LXD cluster', () => {
     expectLast('leader', null, response.snapshot.leadership?.member, firstLeader);
   };
 
-  it('can be asked for the moment at which each thing was noticed, and shows it', async () => {
+  it('shows each change when queried at its detection time', async () => {
     expect(noticedAtMs.size).toBeGreaterThan(10);
     for (const [event, atMs] of noticedAtMs) {
       const response = await at(atMs);
@@ -344,7 +344,7 @@ describe('an incident on a real LXD cluster', () => {
     }
   });
 
-  it('shows of a moment at which nobody looked what was known last, and says so', async () => {
+  it('shows and labels the last known state during a data gap', async () => {
     for (const { fromMs: since, toMs: until } of absences()) {
       const atMs = Math.round((since + until) / 2);
       const response = await at(atMs);
@@ -358,7 +358,7 @@ describe('an incident on a real LXD cluster', () => {
     expect(before.snapshot.members).toEqual([]);
   });
 
-  it('is on the timeline page of a browser, each turn in a row of its own', async ({ skip }) => {
+  it('appears on the timeline page with one row per transition', async ({ skip }) => {
     const chromium = await launchChromium();
     if ('missing' in chromium) return skip(`not here: ${chromium.missing}`);
     try {

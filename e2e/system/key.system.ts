@@ -88,7 +88,7 @@ const settings = (...clusters: string[]): Promise<void> =>
   writeFile(join(dir, 'rollcall.yaml'), `${BEAT}clusters:\n${clusters.join('')}`);
 const ENV = { ROLLCALL_LOG_LEVEL: 'trace', ROLLCALL_DATA: 'data' };
 
-describe('settings that are wrong', () => {
+describe('invalid configuration', () => {
   /** Runs Rollcall and returns the options that it reports as invalid. */
   const invalidOptions = async (env: Record<string, string>, args: string[]): Promise<string[]> => {
     const { code, stdout, stderr } = await runProxy({ cwd: dir, env, args });
@@ -98,7 +98,7 @@ describe('settings that are wrong', () => {
   };
 
   it.each([['start'], ['check']])(
-    '%s tells what is wrong with each of many clusters, and no key',
+    "%s reports each cluster's error without leaking a key",
     async (command) => {
       const inOneLine = JSON.stringify(pem);
       const mistakes: [line: string, setting: string][] = [
@@ -173,8 +173,8 @@ async function expectNothingIn(folder: string): Promise<void> {
   }
 }
 
-describe('a run in which much goes wrong', () => {
-  it('leaves no trace of the key in answers, in the log at its finest, or on the disk', async () => {
+describe('a run with many failures', () => {
+  it('leaks no key to responses, verbose logs or disk', async () => {
     await settings(clusterWith('clientKey: open.key'));
     const proxy = await startProxy({ cwd: dir, env: ENV });
     const responses: string[] = [];

@@ -77,14 +77,14 @@ describe.skipIf(whyNot !== undefined)('Prometheus', () => {
     return QueryResponse.parse(await response.json()).data.result.map(({ metric }) => metric);
   };
 
-  it('finds nothing to complain of in names, units and rules', async () => {
+  it('accepts the metric names, units and rules', async () => {
     const checked = execute('promtool', ['check', 'metrics']);
     checked.child.stdin?.end(await (await fetch(`${rollcall.url}/metrics`)).text());
     expect(await checked).toEqual({ stdout: '', stderr: '' });
     expect((await execute('promtool', ['check', 'rules', RULES])).stdout).toContain('SUCCESS');
   });
 
-  it('has numbers for every panel of the dashboard', async () => {
+  it('has data for every dashboard panel', async () => {
     const { panels } = Dashboard.parse(JSON.parse(await readFile(join(DOCS, 'grafana.json'), 'utf8')));
     expect(panels.length).toBeGreaterThan(5);
     for (const { targets } of panels)
@@ -97,7 +97,7 @@ describe.skipIf(whyNot !== undefined)('Prometheus', () => {
           .toBeGreaterThan(0);
   });
 
-  it('reads every member, and has the alert of one that dies', async () => {
+  it('scrapes every member and alerts when one dies', async () => {
     await expect
       .poll(async () => (await found('rollcall_member_online == 1')).length, POLL_OPTIONS)
       .toBe(cluster.memberNames.length);

@@ -29,7 +29,7 @@ const POLL_OPTIONS = { timeout: 240_000 };
 type CertificateKind = 'admin' | 'restricted' | 'restrictedWithProjects';
 
 for (const { product, software } of PRODUCTS) {
-  describe(`the numbers of a real ${product} cluster`, () => {
+  describe(`metrics of a real ${product} cluster`, () => {
     if ('missing' in software) {
       it.skip(`not here: ${software.missing}`);
       return;
@@ -78,13 +78,16 @@ for (const { product, software } of PRODUCTS) {
       ['admin', 'unrestricted', []],
       ['restricted', 'restricted', []],
       ['restrictedWithProjects', 'restricted', ['default']],
-    ] as const)('are asked for as %s, which the settings tell to be %s', async (who, kind, projects) => {
-      const reported = async () =>
-        SettingsResponse.parse((await getJson(`${proxies.get(who)?.url}/api/settings`)).body).clusters;
-      await expect
-        .poll(reported, POLL_OPTIONS)
-        .toMatchObject([{ key: KEY, from: 'environment', grant: { kind, projects, groups: [] } }]);
-    });
+    ] as const)(
+      'are requested as %s, whose access the settings report as %s',
+      async (who, kind, projects) => {
+        const reported = async () =>
+          SettingsResponse.parse((await getJson(`${proxies.get(who)?.url}/api/settings`)).body).clusters;
+        await expect
+          .poll(reported, POLL_OPTIONS)
+          .toMatchObject([{ key: KEY, from: 'environment', grant: { kind, projects, groups: [] } }]);
+      },
+    );
 
     it('are read in full with an unrestricted certificate, but for what the server does not offer', async () => {
       await expect
@@ -131,7 +134,7 @@ for (const { product, software } of PRODUCTS) {
       expect(JSON.stringify(value)).not.toMatch(/config|devices/);
     });
 
-    it('follow an instance that is made and deleted, by the events of the cluster', async () => {
+    it('track instance creation and deletion through events', async () => {
       const names = async (): Promise<string[]> => {
         const { body } = await getJson(at('admin', `/members/${second()}/instances`));
         return (InstancesResponse.parse(body).value ?? []).map(({ name }) => name);
@@ -148,7 +151,7 @@ for (const { product, software } of PRODUCTS) {
       await expect.poll(reported, POLL_OPTIONS).toContainEqual(['instance-deleted', 'late-1']);
     });
 
-    it('say what a restricted certificate is refused, and never call that none', async () => {
+    it('report data denied to a restricted certificate as denied, not empty', async () => {
       await expect
         .poll(() => statuses('restricted'), POLL_OPTIONS)
         .toMatchObject({
@@ -165,7 +168,7 @@ for (const { product, software } of PRODUCTS) {
       expect(instances).toMatchObject({ part: { status: 'refused' }, value: null });
     });
 
-    it('are those that the member tells itself', async () => {
+    it('match the values that the member reports', async () => {
       const client = connectTo(cluster.endpointOf(second()), cluster.admin);
       const metadataOf = async (path: string): Promise<unknown> => {
         const { body } = await client.ask(path);
@@ -203,7 +206,7 @@ for (const { product, software } of PRODUCTS) {
     // The remaining behavior does not depend on the product.
     if (product === 'Incus') return;
 
-    it('stay, with their own time, when the member hangs, and are read again when it is back', async () => {
+    it('keep their timestamp while the member hangs, and refresh on recovery', async () => {
       const before = await vitals('admin', second());
       await cluster.freeze(second());
       const probe = async () =>

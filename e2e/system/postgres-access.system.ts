@@ -15,7 +15,7 @@ const HOUR_MS = 3_600_000;
 const whyNot = whyNoPostgres();
 
 describe.skipIf(whyNot !== undefined)(
-  `who has access to three Rollcalls${whyNot === undefined ? '' : ` (${whyNot})`}`,
+  `access across three proxies${whyNot === undefined ? '' : ` (${whyNot})`}`,
   () => {
     let all: SharedProxies;
     let one: Proxy;
@@ -71,10 +71,10 @@ describe.skipIf(whyNot !== undefined)(
     const everywhere = [200, 200, 200];
     const nowhere = [401, 401, 401];
 
-    it('whoever logs in at one is known to all', () =>
+    it('a login on one proxy is valid on all', () =>
       expect.poll(reads({ cookie }), POLL_OPTIONS).toEqual(everywhere));
 
-    it('a token made at one reads at all, until another one revokes it', async () => {
+    it('a token works on all proxies until another revokes it', async () => {
       const draft = { name: 'curl', clusters: 'all', role: 'viewer', forMs: null };
       const { secret, token } = await made(CreateTokenResponse, send(one, 'POST', '/api/tokens', draft));
       const asProgram = reads({ authorization: `Bearer ${secret}` });
@@ -83,7 +83,7 @@ describe.skipIf(whyNot !== undefined)(
       await expect.poll(asProgram, POLL_OPTIONS).toEqual(nowhere);
     });
 
-    it('a link for a wall made at one opens at another, until a third one revokes it', async () => {
+    it('a display link works on a second proxy until a third revokes it', async () => {
       const draft = { name: 'control room', clusters: [KEY] };
       const { token, display } = await made(CreateDisplayResponse, send(one, 'POST', '/api/displays', draft));
       let wall = '';
@@ -99,7 +99,7 @@ describe.skipIf(whyNot !== undefined)(
       await expect.poll(reads({ cookie: wall }), POLL_OPTIONS).toEqual(nowhere);
     });
 
-    it('a silence and a note made at one are seen at all', async () => {
+    it('silences and notes are visible on all proxies', async () => {
       const nowMs = Date.now();
       const draft = { cluster: KEY, member: null, fromMs: nowMs, toMs: nowMs + HOUR_MS, why: 'new switches' };
       const { id } = await made(Silence, send(another, 'POST', '/api/alerts/silences', draft));
@@ -121,7 +121,7 @@ describe.skipIf(whyNot !== undefined)(
       }
     });
 
-    it('the audit log of each tells of all of it', async () => {
+    it("every proxy's audit log has all entries", async () => {
       const kinds = await Promise.all(
         all.proxies.map(async (proxy) => {
           const { entries } = await made(AuditResponse, send(proxy, 'GET', '/api/audit'));

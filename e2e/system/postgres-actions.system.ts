@@ -68,7 +68,7 @@ describe.skipIf(whyNot !== undefined)(
       expect(await ordersGiven()).toBe(1);
     });
 
-    it('is refused while another one has something done with the same member, be it at the same moment', async () => {
+    it('is rejected while another proxy acts on the same member, even simultaneously', async () => {
       await all.sim.control.clearRequests();
       const restore: Action = { kind: 'restore', member: 'node-2', moveBack: true };
       const answers = await Promise.all(all.proxies.map((proxy) => beginAt(proxy, randomUUID(), restore)));

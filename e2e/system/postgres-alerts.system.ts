@@ -87,7 +87,7 @@ describe.skipIf(whyNot !== undefined)(
       await eventually(() => expect(notificationsFor('node-5')).toContain('ended'));
     });
 
-    it('come from the same one while the database is away', async () => {
+    it('come from the same proxy while the database is down', async () => {
       const others = all.proxies.filter((proxy) => proxy !== all.leader());
       expect(others).toHaveLength(2);
       await all.server.stop();

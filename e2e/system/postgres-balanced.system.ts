@@ -102,7 +102,7 @@ describe.skipIf(missing !== undefined)(
       expect(await areSamePages()).toBe(true);
     });
 
-    it('they come back by themselves while any of them hangs, and others can be opened', async () => {
+    it('pages recover and new ones open while any proxy hangs', async () => {
       // After the restarts above, nginx may still skip both of the proxies that do not hang.
       await sleep(NGINX_SKIPS_MS);
       for (const { watch } of all.proxies) {
@@ -122,7 +122,7 @@ describe.skipIf(missing !== undefined)(
       expect(await areSamePages()).toBe(true);
     });
 
-    it('who logs out at one of them is logged out at all', async () => {
+    it('a logout on one proxy applies to all', async () => {
       const [viewer] = viewers;
       if (viewer === undefined) throw new Error('expected two viewers');
       const { page, board } = viewer;

@@ -13,7 +13,7 @@ const MAX_RATIO = 1.5;
 const whyNot = whyNoPostgres();
 
 describe.skipIf(whyNot !== undefined)(
-  `what Rollcalls ask a cluster${whyNot === undefined ? '' : ` (${whyNot})`}`,
+  `request load on a cluster${whyNot === undefined ? '' : ` (${whyNot})`}`,
   () => {
     let all: SharedProxies;
     beforeAll(async () => {
@@ -37,7 +37,7 @@ describe.skipIf(whyNot !== undefined)(
       return (await all.sim.control.requests()).length;
     };
 
-    it('is the same for five and for one', async () => {
+    it('is the same for five proxies as for one', async () => {
       const leader = all.leader();
       const others = all.proxies.filter((proxy) => proxy !== leader);
       expect(others).toHaveLength(4);

@@ -166,7 +166,7 @@ describe.skipIf(whyNot !== undefined)(
       await untilLive(proxies);
     };
 
-    it('tell of each member an unbroken story, which is the true one', async () => {
+    it('keep a continuous, accurate history of each member', async () => {
       expect(worlds).toHaveLength(3);
       for (const { key, sim, unrest, changes } of worlds) {
         expect(changes.map(({ id }) => id)).toEqual([...new Set(changes.map(({ id }) => id))]);

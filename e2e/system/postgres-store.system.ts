@@ -46,7 +46,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
     return { store, dispose: () => store.close() };
   });
 
-  describe('a database of it', () => {
+  describe('the store', () => {
     let place: PostgresLocation;
     let scratch: Scratch;
     let opened: HistoryStore[];
@@ -72,12 +72,12 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
     };
     const written = (seq: number) => batch(seq, DAY_0 + seq, { changes: [change(seq, DAY_0 + seq)] });
 
-    test('two that begin at once make the tables once', async () => {
+    test('two concurrent starts create the tables once', async () => {
       const answers = await Promise.all([open(), open(), open()].map((store) => store.lastChangeId()));
       expect(answers.map(valueOf)).toEqual([0, 0, 0]);
     });
 
-    test('who has the lease records, until another one has it', async () => {
+    test('the lease holder records until it loses the lease', async () => {
       const store = open();
       const peers = openPeerDatabase(place, () => {});
       const take = async (run: string, replaces = true) =>
@@ -100,7 +100,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       await peers.close();
     });
 
-    test('what one tells is heard by the others, and from nobody else', async () => {
+    test("only the lease holder's writes reach other proxies", async () => {
       const news: (string | null)[] = [];
       const [one, other] = [
         openPeerDatabase(place, () => {}),
@@ -124,7 +124,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
     test('a writer that is killed loses nothing that it acknowledged, and writes nothing twice', () =>
       expectNothingLost(place, [4, 11, 7]));
 
-    test('connections that are cut are made again, and a server that is away is waited for', async () => {
+    test('reconnects after a disconnect and waits for an unavailable server', async () => {
       const store = open();
       valueOf(await store.write(written(1)));
       await server.query(
@@ -155,7 +155,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       expect(await checkHistory(place)).toMatchObject({ error: { kind: 'newer' } });
     });
 
-    test('whoever a newer Rollcall overtakes writes no more, has no lease, and still hears what others tell', async () => {
+    test('a proxy superseded by a newer version loses writes and lease but still gets messages', async () => {
       const store = open();
       const peers = openPeerDatabase(place, () => {});
       expect(valueOf(await peers.acquire(POLLING_LEASE, 'first', true))).toBe('us');
@@ -199,7 +199,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       expect(await textOf(place)).toBe(exported);
     });
 
-    test('an empty database is none to read, and none is made of it', async () => {
+    test('an empty database is neither read as a history nor initialized', async () => {
       for (const refused of [await checkHistory(place), await readSize(place)])
         expect(refused).toMatchObject({ error: { kind: 'not-found' } });
       expect(await server.query(place, `select to_regnamespace('rollcall') as made`)).toEqual([
@@ -237,7 +237,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         expect(valueOf(await open().tokens())).toEqual([DISPLAY]);
       });
 
-      it('is moved while it is recorded, and what came since by another move', async () => {
+      it('is moved during recording, and a second move copies newer rows', async () => {
         valueOf(await sqlite.write(more(1)));
         await move();
         valueOf(await sqlite.write(more(2)));
@@ -257,7 +257,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         expect(await moveHistory(file, place, Date.now)).toMatchObject({ error: { kind: 'conflict' } });
       });
 
-      it('is not used before all of it is there, and a move that was cut off goes on', async () => {
+      it('is unused until fully moved, and an interrupted move resumes', async () => {
         await move();
         await server.query(
           place,

@@ -146,7 +146,7 @@ describe.skipIf(whyNot !== undefined)(
       await untilRecorded(watch, await change(watch));
     });
 
-    it('goes on where another Rollcall ended', async () => {
+    it('resumes where another proxy stopped', async () => {
       await settings(store());
       const first = await watchFrom('one');
       await changeUntil(first, 'recording');
@@ -340,7 +340,7 @@ describe.skipIf(whyNot !== undefined)(
       expect((await doctor()).output).toMatch(/^ok +history proxies +postgres:/m);
     });
 
-    it('has commands for it, or says what to use', async () => {
+    it('supports the history commands or names an alternative', async () => {
       await settings(store());
       const watch = await watchFrom();
       await firstRecorded(watch);

@@ -39,7 +39,7 @@ describe(`certificates at ${target.title}`, () => {
       }),
     );
 
-  it('has its own renewed by itself, while Rollcall runs and stays live', async () => {
+  it('renews the client certificate while Rollcall stays live', async () => {
     const { enroll, modeOf, pair } = fixture;
     const proxy = await startEnrolled();
     try {

@@ -97,7 +97,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     }
   });
 
-  it('passes frames and events on as they come, for longer than it waits for anything else', async () => {
+  it('streams frames and events unbuffered, beyond the usual timeout', async () => {
     const accept = { accept: 'text/event-stream', 'accept-encoding': 'gzip, br, zstd' };
     const streams = [
       site.stream('/api/stream?cluster=lxd', accept),
@@ -133,14 +133,14 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     socket.terminate();
   });
 
-  it('answers a client of LXD', async () => {
+  it('serves an LXD client', async () => {
     const { status, body } = await site.ask('/1.0');
     expect([status, JSON.parse(body)]).toMatchObject([200, { type: 'sync', metadata: { auth: 'trusted' } }]);
     const members = await site.ask('/1.0/cluster/members?recursion=1');
     expect(JSON.parse(members.body)).toMatchObject({ status_code: 200, metadata: { length: 3 } });
   });
 
-  it('lets write who comes from its own pages, and nobody else', async () => {
+  it('accepts only same-origin writes', async () => {
     const write = (headers: Record<string, string>) =>
       site.ask('/api/clusters/lxd/notes', {
         method: 'POST',
@@ -160,7 +160,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     expect(String(error)).toContain('403');
   });
 
-  it('has the audit log tell the address of the browser, and not what that says of itself', async () => {
+  it("audits the browser's real address, not a spoofed one", async () => {
     const elsewhere = clientOf(front.httpsPort, pair.cert, '127.0.0.2');
     const { status, body } = await elsewhere.ask('/api/clusters/lxd/notes', {
       method: 'POST',
@@ -178,7 +178,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     expect(entries[0]).toMatchObject({ kind: 'note-written', address: '127.0.0.2' });
   });
 
-  it('leads from http to https, has browsers remember that, and speaks nothing old', async () => {
+  it('redirects to HTTPS, sets HSTS and rejects old TLS versions', async () => {
     const plain = await fetch(`http://127.0.0.1:${front.httpPort}/clusters/lxd?at=now`, {
       redirect: 'manual',
       headers: { host: HOST },
@@ -191,14 +191,14 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     await expect(connectTls(front.httpsPort, { ...oldest, servername: HOST })).rejects.toThrow(/alert/);
   });
 
-  it('refuses what is longer than any note', async () => {
+  it('rejects a body larger than any note', async () => {
     const body = JSON.stringify({ fromMs: 1, toMs: null, text: 'x'.repeat(200_000) });
     const headers = { 'content-type': 'application/json', origin: site.origin };
     expect((await site.ask('/api/clusters/lxd/notes', { method: 'POST', headers, body })).status).toBe(413);
   });
 });
 
-describe.each(KINDS)('What $title tells of a client', (kind) => {
+describe.each(KINDS)('a client behind $title', (kind) => {
   const missing = whyNot(kind);
   if (missing !== undefined) {
     it.skip(`not here: ${missing}`);
@@ -235,7 +235,7 @@ describe.each(KINDS)('What $title tells of a client', (kind) => {
     upstream?.close();
   });
 
-  it('is what it knows itself, never what the client says', async () => {
+  it('is identified by the reverse proxy, never by its own headers', async () => {
     const site = clientOf(front.httpsPort, pair.cert);
     heads = [];
     const claims = {

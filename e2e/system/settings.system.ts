@@ -164,13 +164,13 @@ describe('Rollcall with wrong settings', () => {
     expectOneLine(await start(mistake), line);
   });
 
-  it('says a port in use in one line, and ends with 2', async () => {
+  it('reports a port in use in one line and exits with 2', async () => {
     const port = fixture?.takenPort;
     const ending = await start({ env: { ...GOOD, ROLLCALL_LISTEN: `127.0.0.1:${port}` } });
     expectOneLine(ending, new RegExp(`listen: 127\\.0\\.0\\.1:${port} is in use.*ROLLCALL_LISTEN`));
   });
 
-  it('says every mistake at once, each in its line', async () => {
+  it('reports all errors at once, one per line', async () => {
     const env = {
       ...GOOD,
       LXD_SERVER_FINGERPRINT: 'abcd',

@@ -58,7 +58,7 @@ function get(port: number, path: string, ca: string): Promise<IncomingMessage> {
 }
 
 describe('Rollcall with a certificate', () => {
-  it('serves by https, and goes on with the renewed one without ending a stream', async () => {
+  it('serves HTTPS and loads a renewed certificate without closing streams', async () => {
     const [old, renewed] = await Promise.all([issue(90), issue(90)]);
     await putPair(old);
     const running = (proxy = await startProxy({ cwd: dir }));

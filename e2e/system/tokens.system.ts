@@ -19,7 +19,7 @@ const POLL_OPTIONS = { timeout: 100_000, interval: 200 };
 const noPrometheus = process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined;
 const noPylxd = (await whyNoPylxd()) !== undefined;
 
-describe('where people have to log in', () => {
+describe('with login required', () => {
   let dir = '';
   let cluster: TestCluster;
   let rollcall: ProxyProcess;

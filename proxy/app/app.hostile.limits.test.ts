@@ -69,7 +69,7 @@ async function expectLive(): Promise<void> {
 }
 
 describe('streams', () => {
-  it('of one address come to an end, and others still get theirs', async () => {
+  it('are limited per address without affecting other clients', async () => {
     const greedy = Array.from({ length: 130 }, () => streamFrom('10.6.6.6'));
     await until(() => greedy.every(({ head }) => head() !== ''));
     const statuses = greedy.map(({ head }) => head().slice(9, 12));
@@ -90,24 +90,20 @@ describe('streams', () => {
     await expect.poll(next).toBe('200');
   });
 
-  it(
-    'a thousand of them, half of which never read, keep nothing from the one that does',
-    { tags: 'slow' },
-    async () => {
-      await end();
-      // Use a long interval so that a busy machine can serve all clients.
-      await begin(400);
-      const many = Array.from({ length: 1000 }, (_, index) => streamFrom(`10.1.${index % 20}.1`));
-      await until(() => many.every(({ head }) => head().startsWith('HTTP/1.1 200')));
-      for (const { socket } of many.filter((_, index) => index % 2 === 0)) socket.pause();
-      for (let step = 0; step < 3; step += 1) await expectLive();
-      const last = many.at(-1);
-      await until(() => viewAfter(last?.events() ?? [], 'prod')?.seq === clusters.view('prod')?.seq);
-    },
-  );
+  it('keep serving a reader when half of 1,000 clients never read', { tags: 'slow' }, async () => {
+    await end();
+    // Use a long interval so that a busy machine can serve all clients.
+    await begin(400);
+    const many = Array.from({ length: 1000 }, (_, index) => streamFrom(`10.1.${index % 20}.1`));
+    await until(() => many.every(({ head }) => head().startsWith('HTTP/1.1 200')));
+    for (const { socket } of many.filter((_, index) => index % 2 === 0)) socket.pause();
+    for (let step = 0; step < 3; step += 1) await expectLive();
+    const last = many.at(-1);
+    await until(() => viewAfter(last?.events() ?? [], 'prod')?.seq === clusters.view('prod')?.seq);
+  });
 });
 
-it('websockets of one address come to an end, too', async () => {
+it('limits WebSockets per address', async () => {
   const listening = await makeApp({
     access: createOpenAuthenticator(['127.0.0.1']),
   });
@@ -136,40 +132,36 @@ it('websockets of one address come to an end, too', async () => {
 });
 
 describe('requests that never end', () => {
-  it(
-    'are cut off in their headers, in their body, and where nothing comes at all',
-    { tags: 'slow' },
-    async () => {
-      expect([app.server.headersTimeout, app.server.requestTimeout]).toEqual([15_000, 30_000]);
-      // Node.js checks these timeouts every 5 s. Shorten them so that the test waits for only one check.
-      app.server.headersTimeout = 300;
-      app.server.requestTimeout = 600;
-      const head = 'GET /api/clusters HTTP/1.1\r\nHost: localhost\r\n';
-      const post =
-        'POST /api/clusters/prod/notes HTTP/1.1\r\nHost: localhost\r\nX-Rollcall: 1\r\nContent-Type: application/json\r\nContent-Length: 500\r\n\r\n';
-      const slow = Array.from({ length: 300 }, (_, index) => open([head, post, 'G'][index % 3] ?? ''));
-      let ended = 0;
-      for (const socket of slow) {
-        // Trickling bytes must not extend the timeout.
-        const drip = setInterval(() => socket.write('x'), 100);
-        socket.resume().on('close', () => {
-          clearInterval(drip);
-          ended += 1;
-        });
-      }
-      await expectLive();
-      await until(() => ended === slow.length);
-      await expectLive();
-    },
-  );
+  it('time out in the headers, in the body or before any data', { tags: 'slow' }, async () => {
+    expect([app.server.headersTimeout, app.server.requestTimeout]).toEqual([15_000, 30_000]);
+    // Node.js checks these timeouts every 5 s. Shorten them so that the test waits for only one check.
+    app.server.headersTimeout = 300;
+    app.server.requestTimeout = 600;
+    const head = 'GET /api/clusters HTTP/1.1\r\nHost: localhost\r\n';
+    const post =
+      'POST /api/clusters/prod/notes HTTP/1.1\r\nHost: localhost\r\nX-Rollcall: 1\r\nContent-Type: application/json\r\nContent-Length: 500\r\n\r\n';
+    const slow = Array.from({ length: 300 }, (_, index) => open([head, post, 'G'][index % 3] ?? ''));
+    let ended = 0;
+    for (const socket of slow) {
+      // Trickling bytes must not extend the timeout.
+      const drip = setInterval(() => socket.write('x'), 100);
+      socket.resume().on('close', () => {
+        clearInterval(drip);
+        ended += 1;
+      });
+    }
+    await expectLive();
+    await until(() => ended === slow.length);
+    await expectLive();
+  });
 
-  it('nor are connections kept that nothing is asked on', () => {
+  it('idle connections are closed too', () => {
     expect(app.server.keepAliveTimeout).toBe(72_000);
   });
 });
 
-describe('what is too large', () => {
-  it('is refused before it has come', async () => {
+describe('an oversized request', () => {
+  it('is rejected before it is fully received', async () => {
     const big = 'x'.repeat(20_000);
     for (const [bytes, status] of [
       [`GET /api/clusters HTTP/1.1\r\nHost: localhost\r\nX-Big: ${big}\r\n\r\n`, 431],
@@ -203,7 +195,7 @@ describe('a flood', () => {
     await expectLive();
   });
 
-  it('of connections ends at what there may be', async () => {
+  it('of connections is capped at the limit', async () => {
     expect(app.server.maxConnections).toBe(4000);
     app.server.maxConnections = 10;
     const more = Array.from({ length: 30 }, () => open(''));
@@ -214,7 +206,7 @@ describe('a flood', () => {
   });
 });
 
-it('an address has no more connections than its quota, unless it is a proxy of ours', () => {
+it('limits connections per address, except for trusted proxies', () => {
   const server = new Server();
   limitConnections(server, createQuota(2), createClientOf(['10.0.0.9'], null));
   const arrive = (remoteAddress: string) => {

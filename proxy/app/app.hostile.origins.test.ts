@@ -71,7 +71,7 @@ describe.each([
   'http://localhost:8485',
   'https://localhost',
   'file://',
-])('whoever is of %s', (origin) => {
+])('a request from %s', (origin) => {
   it('is allowed nothing on any route', async () => {
     for (const route of routes) {
       const head = await headOf(route, ['Host: localhost', `Origin: ${origin}`, 'Cookie: a=b']);
@@ -79,7 +79,7 @@ describe.each([
     }
   });
 
-  it('is not told by any route that it may ask', async () => {
+  it('passes no preflight on any route', async () => {
     for (const { url } of routes) {
       for (const method of ['GET', 'POST', 'DELETE']) {
         const head = await headOf({ method: 'OPTIONS', url }, [
@@ -96,14 +96,14 @@ describe.each([
   });
 });
 
-describe('a site that has its own name point to our address', () => {
+describe('a DNS rebinding site', () => {
   const foreign = [
     'Host: evil.example:8484',
     'Origin: http://evil.example:8484',
     'Sec-Fetch-Site: same-origin',
   ];
 
-  it('is told on every route that this is not it', async () => {
+  it('is rejected on every route', async () => {
     for (const route of routes) {
       const head = await headOf(route, foreign);
       expect([route, head]).toEqual([route, expect.stringMatching(/^421\n/)]);
@@ -113,7 +113,7 @@ describe('a site that has its own name point to our address', () => {
     }
   });
 
-  it('sees nothing of the page', async () => {
+  it('cannot load the page', async () => {
     for (const url of ['/', '/clusters/prod', '/assets/app-4f2a.js']) {
       const answer = await app.inject({ url, headers: { host: 'evil.example' } });
       expect(answer.body).not.toContain(PAGE);
@@ -121,7 +121,7 @@ describe('a site that has its own name point to our address', () => {
     }
   });
 
-  it('gets no websocket, nor does one that another site opens', async () => {
+  it('cannot open a WebSocket, nor can a cross-origin site', async () => {
     const handshake = [
       'GET /1.0/events HTTP/1.1',
       'Connection: Upgrade, close',
@@ -141,7 +141,7 @@ describe('a site that has its own name point to our address', () => {
     }
   });
 
-  it('has no better luck with another spelling', async () => {
+  it('is rejected under alternative spellings', async () => {
     for (const host of [
       'evil.example.',
       'EVIL.example',

@@ -125,7 +125,7 @@ function expectDocumented(status: number, body: string): void {
   expect((status === 409 ? NoteConflict : ApiError).parse(json)).toEqual(json);
 }
 
-it('answers every query in a documented way', async () => {
+it('returns a documented response to every query', async () => {
   const pair = fc
     .tuple(
       fc.constantFrom(...NAMES),
@@ -162,7 +162,7 @@ it('gives out every change once, whatever the size of a page and what is between
   );
 });
 
-it('takes no body for more than it is', { tags: 'slow' }, async () => {
+it('handles arbitrary request bodies', { tags: 'slow' }, async () => {
   const ours = { 'x-rollcall': '1', 'content-type': 'application/json' };
   const body = fc.oneof(
     fc.json(),
@@ -228,12 +228,12 @@ describe('over a socket', () => {
     expectDocumented(answer?.status ?? 0, answer?.body ?? '');
   });
 
-  it('a body that is said to be huge is refused before it comes', async () => {
+  it('a huge Content-Length is rejected before the body arrives', async () => {
     const [answer] = await exchange(port, post(10_000_000, '', 'X-Rollcall: 1'));
     expect(answer?.status).toBe(413);
   });
 
-  it('a name of a file has no line of its own', async () => {
+  it('a file name cannot inject a header', async () => {
     const url = '/api/clusters/prod%0d%0aX-Evil:%201/export';
     const [answer] = await exchange(
       port,
@@ -242,7 +242,7 @@ describe('over a socket', () => {
     expect([answer?.status, answer?.headers.has('x-evil')]).toEqual([404, false]);
   });
 
-  it('a link to the next page has no line of its own', async () => {
+  it('a next-page link cannot inject a header', async () => {
     const url = '/api/clusters/prod/changes?limit=1&text=Online%0d%0aX-Evil:%201';
     const plain = '/api/clusters/prod/changes?limit=1&text=Online%3E';
     for (const each of [url, plain]) {

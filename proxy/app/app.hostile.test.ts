@@ -200,20 +200,23 @@ describe('methods', () => {
     expect(await upstream.asked()).toEqual([]);
   });
 
-  it.each(['get', 'Get', 'HACK', 'G\u00cbT', 'GET,POST', ''])('%j is no method', async (method) => {
-    const [answer] = await exchange(port, request(`${method} /1.0`));
-    if (answer === undefined) throw new Error('no answer');
-    expectRefusal(answer);
-    expect(await upstream.asked()).toEqual([]);
-  });
+  it.each(['get', 'Get', 'HACK', 'G\u00cbT', 'GET,POST', ''])(
+    '%j is rejected as a method',
+    async (method) => {
+      const [answer] = await exchange(port, request(`${method} /1.0`));
+      if (answer === undefined) throw new Error('no answer');
+      expectRefusal(answer);
+      expect(await upstream.asked()).toEqual([]);
+    },
+  );
 
-  it('CONNECT leads nowhere', async () => {
+  it('CONNECT opens no tunnel', async () => {
     expect(await exchange(port, request('CONNECT node-1:8443'))).toEqual([]);
     expect(await upstream.asked()).toEqual([]);
   });
 });
 
-describe('headers that would have a request read in two ways', () => {
+describe('request smuggling headers', () => {
   const inner = request('GET /1.0/instances');
   const chunked = `${inner.length.toString(16)}\r\n${inner}\r\n0\r\n\r\n`;
   const cases: [string, string][] = [
@@ -291,7 +294,7 @@ describe('headers that change nothing', () => {
     expect(await upstream.asked()).toEqual(['GET /1.0/cluster']);
   });
 
-  it('what comes after a request is a request of its own', async () => {
+  it('trailing data is parsed as a separate request', async () => {
     const first = 'GET /1.0/cluster HTTP/1.1\r\nHost: localhost\r\n\r\n';
     const answers = await exchange(port, first + request('DELETE /1.0/instances'));
     expect(answers.map(({ status }) => status)).toEqual([200, 404]);

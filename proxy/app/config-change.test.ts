@@ -9,8 +9,8 @@ function demo(yaml: string | null) {
   return read.config;
 }
 
-describe('new settings in the place of those in use', () => {
-  it('are served where the address is the same', () => {
+describe('changed settings', () => {
+  it('are applied if the address is unchanged', () => {
     expect(checkConfigChange(demo(null), parse(fileWith()))).toMatchObject({
       ok: true,
       value: { clusters: [{ name: 'prod' }] },
@@ -29,7 +29,7 @@ describe('new settings in the place of those in use', () => {
       /^listen is now 127\.0\.0\.1:9999 .* started with 127\.0\.0\.1:8484$/,
     ],
     ['speak https', parse(`tls:\n  cert: own.crt\n  key: own.key\n${fileWith()}`), /^tls has changed/],
-  ])('are not when they %s', (_, read, why) => {
+  ])('are not applied when they %s', (_, read, why) => {
     expect(checkConfigChange(demo(null), read)).toEqual({ ok: false, error: expect.stringMatching(why) });
   });
 });

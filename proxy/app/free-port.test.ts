@@ -2,7 +2,7 @@ import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
 import { waitForFreePort } from './free-port.ts';
 
-it('waits until somebody else lets go of a port', async () => {
+it('waits until a port is released', async () => {
   const other = createServer();
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
   const address = other.address();

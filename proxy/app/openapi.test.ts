@@ -109,7 +109,7 @@ const OTHER_TYPES: Readonly<Record<string, string[]>> = {
 };
 
 describe('the OpenAPI document', () => {
-  it('has every endpoint of ours, each with what it takes and every way it answers', () => {
+  it('lists every endpoint with its inputs and responses', () => {
     const endpoints = operations().map(([path, method, { responses }]) => [
       method === 'get' ? path : `${method} ${path}`,
       Object.keys(responses).map(Number),
@@ -198,7 +198,7 @@ describe('the OpenAPI document', () => {
     ]);
   });
 
-  it('has a schema for every answer with a body', () => {
+  it('has a schema for every response body', () => {
     for (const [path, , { responses }] of operations()) {
       for (const [status, { content }] of Object.entries(responses)) {
         const types = status === '200' ? OTHER_TYPES[path] : undefined;
@@ -213,14 +213,14 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('says what version it is of', () => {
+  it('states its version', () => {
     expect(document.info).toMatchObject({ title: 'Rollcall', version: '1.2.3' });
   });
 });
 
 const AT = '2026-11-23T03:00:00Z';
 
-describe('every answer is as published and as the contract has it', () => {
+describe('response conformance to OpenAPI and the contract', () => {
   it.each([
     ['/api/clusters', '/api/clusters', 200, ClustersResponse],
     ['/api/clusters/prod', '/api/clusters/{cluster}', 200, ClusterResponse],
@@ -260,7 +260,7 @@ describe('every answer is as published and as the contract has it', () => {
     expect(published(path, status).parse(json)).toEqual(json);
   });
 
-  it('would be told from another one', () => {
+  it('rejects nonconforming responses', () => {
     expect(published('/api/clusters', 200).safeParse({ nowMs: 'soon', clusters: [] }).success).toBe(false);
     expect(published('/api/clusters/{cluster}', 200).safeParse({ seq: 1 }).success).toBe(false);
   });

@@ -14,15 +14,15 @@ function stage(slow: Readonly<Record<string, Promise<void>>> = {}) {
   return { handover, told };
 }
 
-describe('one run after another', () => {
-  it('closes the one before it starts the next', async () => {
+describe('service restart', () => {
+  it('closes the current run before starting the next', async () => {
     const { handover, told } = stage();
     expect((await handover.serve('demo'))?.name).toBe('demo');
     expect((await handover.serve('prod'))?.name).toBe('prod');
     expect(told).toEqual(['start demo', 'serve demo', 'close demo', 'start prod', 'serve prod']);
   });
 
-  it('starts one alone for settings that two ask to be served, and another try after a failure', async () => {
+  it('starts one run for duplicate requests, and retries after a failure', async () => {
     const { handover, told } = stage();
     await handover.serve('demo');
     await Promise.all([handover.serve('prod'), handover.serve('prod')]);
@@ -32,7 +32,7 @@ describe('one run after another', () => {
     expect(told.filter((line) => line === 'start broken')).toHaveLength(2);
   });
 
-  it('closes the one that is there', async () => {
+  it('closes the current run', async () => {
     const { handover, told } = stage();
     await handover.serve('demo');
     await handover.serve('prod');
@@ -41,7 +41,7 @@ describe('one run after another', () => {
     expect(told.filter((line) => line === 'close demo')).toHaveLength(1);
   });
 
-  it('waits for one that is just being started, and closes it', async () => {
+  it('waits for a starting run, then closes it', async () => {
     const gate = Promise.withResolvers<void>();
     const { handover, told } = stage({ prod: gate.promise });
     await handover.serve('demo');
@@ -53,7 +53,7 @@ describe('one run after another', () => {
     expect(told.slice(-2)).toEqual(['serve prod', 'close prod']);
   });
 
-  it('starts nothing more once it was ended', async () => {
+  it('starts nothing after closing', async () => {
     const { handover, told } = stage();
     await handover.serve('demo');
     const next = handover.serve('prod');
@@ -62,7 +62,7 @@ describe('one run after another', () => {
     expect(told).toEqual(['start demo', 'serve demo', 'close demo']);
   });
 
-  it('tells whoever asked what could not be started, and still ends', async () => {
+  it('reports a failed start to the caller and still closes', async () => {
     const { handover, told } = stage();
     await handover.serve('demo');
     await expect(handover.serve('broken')).rejects.toThrow('the address is in use');

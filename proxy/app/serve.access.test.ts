@@ -63,7 +63,7 @@ async function logIn(url: string): Promise<string> {
 const ask = async (url: string, cookie: string, method = 'GET', path = '/api/clusters'): Promise<number> =>
   (await fetch(`${url}${path}`, { method, headers: { cookie, 'x-rollcall': '1' } })).status;
 
-it('hold on, and those that were ended stay ended', async () => {
+it('sessions and logouts survive restarts', async () => {
   const first = await start();
   const [one, other] = [await logIn(first), await logIn(first)];
   expect([await ask(first, one), await ask(first, '')]).toEqual([200, 401]);
@@ -77,7 +77,7 @@ it('hold on, and those that were ended stay ended', async () => {
     expect(logged).not.toContain(secret);
 });
 
-it('begin anew where it can not be told which were ended', async () => {
+it('requires a new login if logout records are unreadable', async () => {
   const cookie = await logIn(await start());
   const unread = await start({
     wrap: (store) => ({ ...store, endings: async () => err({ kind: 'corrupt', message: 'gone' }) }),
@@ -87,13 +87,13 @@ it('begin anew where it can not be told which were ended', async () => {
   expect(logged).toContain('all users must log in again');
 });
 
-it('of a demo are kept nowhere, nor is anything else of it', { tags: 'slow' }, async () => {
+it('a demo writes no sessions or other data to disk', { tags: 'slow' }, async () => {
   const url = await start({ demo: true });
   expect(await ask(url, await logIn(url))).toBe(200);
   expect(await readdir(dataDir)).toEqual([]);
 });
 
-describe('links for walls', () => {
+describe('display links', () => {
   const post = (url: string, path: string, body: object, cookie = '') =>
     fetch(`${url}${path}`, {
       method: 'POST',
@@ -125,7 +125,7 @@ describe('links for walls', () => {
     for (const secret of [token, cookie.slice('rollcall='.length)]) expect(logged).not.toContain(secret);
   });
 
-  it('hold over restarts, as do revocations', async () => {
+  it('survive restarts, as do revocations', async () => {
     const first = await start();
     const { token, display } = await make(first);
     const { cookie } = await enter(first, token);
@@ -138,7 +138,7 @@ describe('links for walls', () => {
     expect(kept.includes(token)).toBe(false);
   });
 
-  it('do not hold while it can not be read which there are, and do again once it can', async () => {
+  it('are rejected while their store is unreadable, and work again afterward', async () => {
     const { token } = await make(await start());
     let broken = true;
     const url = await start({

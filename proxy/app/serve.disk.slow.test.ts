@@ -7,9 +7,7 @@ import { startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
 import { ClusterResponse } from '../wire/api.ts';
 
-it('starts although the disk never answers, shows the present, and says what is wrong', async ({
-  onTestFinished,
-}) => {
+it('starts with a hung disk, serves live data and reports the problem', async ({ onTestFinished }) => {
   const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-disk-'));
   onTestFinished(() => rm(dataDir, { recursive: true }));
   const sim = await startSim({ members: 3 });

@@ -14,7 +14,7 @@ const Token = z.object({
   metadata: z.object({ id: z.string(), metadata: z.object({ secret: z.string().min(32) }) }),
 });
 
-it('is heard by any number of clients over one socket to the cluster, without the secrets of tokens', async ({
+it('relays events to many clients over one cluster socket, without token secrets', async ({
   onTestFinished,
 }) => {
   const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-serve-'));

@@ -84,7 +84,7 @@ async function trailsOf({ service }: Run): Promise<StatusHistory> {
   return StatusHistory.parse(await answer.json());
 }
 
-it('finds after a restart what happened meanwhile, once, and says so', async () => {
+it('reports changes missed during a restart once, marked as such', async () => {
   const one = await start();
   await expect.poll(() => isWell(one)).toBe(true);
   await sim.control.setDescription('node-2', 'before');
@@ -127,7 +127,7 @@ function breakable(store: HistoryStore): HistoryStore & { fail(failure: StoreFai
   };
 }
 
-it('stays live while nothing can be written, says so, and goes on by itself', { tags: 'slow' }, async () => {
+it('stays live while writes fail, reports it and recovers', { tags: 'slow' }, async () => {
   let broken: ReturnType<typeof breakable> | undefined;
   const run = await start((store) => (broken = breakable(store)));
   await expect.poll(() => isWell(run)).toBe(true);
@@ -146,7 +146,7 @@ it('stays live while nothing can be written, says so, and goes on by itself', { 
   expect(told).toMatchObject([{ level: 50, reason: 'the disk is full' }, { level: 30 }]);
 });
 
-it('shows the present without a past that can not be read', async () => {
+it('serves live data when the history is unreadable', async () => {
   const failing = async () => err<StoreFailure>({ kind: 'corrupt', message: 'not a database' });
   const run = await start((store) => ({
     ...store,
@@ -157,7 +157,7 @@ it('shows the present without a past that can not be read', async () => {
   await expect.poll(recordingOf).toMatchObject({ state: 'failing', reason: 'not a database' });
 });
 
-it('finds a member that was renamed and one that left while nobody looked', { tags: 'slow' }, async () => {
+it('detects a member rename and removal during a data gap', { tags: 'slow' }, async () => {
   const one = await start();
   await expect.poll(() => isWell(one)).toBe(true);
   await expect.poll(async () => (await recordedFrame(one))?.length).toBe(3);

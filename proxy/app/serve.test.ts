@@ -77,7 +77,7 @@ describe('a service', () => {
     expect(logged).toContainEqual(expect.objectContaining({ msg: expect.stringMatching(/^DEMO: /) }));
   });
 
-  it('is ready once the roll was called, and logs what changes, without secrets', async () => {
+  it('is ready after the first poll and logs changes without secrets', async () => {
     const { sim, cluster } = await startCluster('prod');
     const service = await start([cluster]);
     await expect.poll(() => isReady(service)).toBe(200);
@@ -90,7 +90,7 @@ describe('a service', () => {
     expect(JSON.stringify(logged)).not.toMatch(/PRIVATE KEY|BEGIN CERTIFICATE/);
   });
 
-  it('tells a changed certificate of the cluster, and goes on once the settings accept it', async () => {
+  it('reports a changed cluster certificate and resumes once it is accepted', async () => {
     const { sim, cluster } = await startCluster('prod');
     let now = cluster;
     const service = await start([cluster], 0, () => [now]);
@@ -111,7 +111,7 @@ describe('a service', () => {
     expect(verdict.reasons.map(({ code }) => code)).not.toContain('certificate-mismatch');
   });
 
-  it('goes on with a renewed certificate, although the old one is worth nothing any more', async () => {
+  it('continues with a renewed certificate when the old one is untrusted', async () => {
     const { sim, cluster } = await startCluster('prod');
     let now = cluster;
     const service = await start([cluster], 0, () => [now]);
@@ -127,7 +127,7 @@ describe('a service', () => {
     expect(logged).toContainEqual(expect.objectContaining({ msg: 'a new client certificate is in use' }));
   });
 
-  it('remembers the members that it was not told of', { tags: 'slow' }, async () => {
+  it('remembers discovered members', { tags: 'slow' }, async () => {
     const { sim, cluster } = await startCluster('prod');
     const service = await start([{ ...cluster, endpoints: sim.endpoints.slice(0, 1) }]);
     await expect.poll(() => isReady(service)).toBe(200);
@@ -159,7 +159,7 @@ describe('a service', () => {
 
 describe('closing', () => {
   it(
-    'ends with streams open, readers stuck, requests half said and all members frozen',
+    'completes despite open streams, stuck readers, partial requests and frozen members',
     { tags: 'slow' },
     async () => {
       const { sim, cluster } = await startCluster('prod');
@@ -186,7 +186,7 @@ describe('closing', () => {
     },
   );
 
-  it('can be asked for twice', async () => {
+  it('can be called twice', async () => {
     const { cluster } = await startCluster('prod');
     const service = await start([cluster]);
     await Promise.all([service.close(), service.close()]);

@@ -5,7 +5,7 @@ it.each([
   [null, ''],
   ['https://board.example.org', ''],
   ['https://tools.example.org/rollcall', '/rollcall'],
-])('of %s it is "%s"', (publicUrl, root) => expect(basePathOf(publicUrl)).toBe(root));
+])('the base path of %s is "%s"', (publicUrl, root) => expect(basePathOf(publicUrl)).toBe(root));
 
 it.each([
   ['/rollcall', '/rollcall/api/clusters?at=now', '/api/clusters?at=now'],
@@ -15,4 +15,4 @@ it.each([
   ['/rollcall', '/rollcalls/1.0', '/rollcalls/1.0'],
   ['/rollcall', '/api/clusters', '/api/clusters'],
   ['', '/api/clusters', '/api/clusters'],
-])('below "%s" %s asks for %s', (root, url, asked) => expect(stripBasePath(root, url)).toBe(asked));
+])('under "%s", %s resolves to %s', (root, url, asked) => expect(stripBasePath(root, url)).toBe(asked));

@@ -13,7 +13,7 @@ const addressOf = (from: string, forwarded: string, trusted = PROXIES) =>
   createClientOf(trusted, null)(came({ from, headers: { 'x-forwarded-for': forwarded } })).address;
 
 describe('the address of a client', () => {
-  it('is that of the connection where nobody else is trusted', () => {
+  it('is the socket address when no proxy is trusted', () => {
     expect(addressOf('127.0.0.1', '9.9.9.9', [])).toBe('127.0.0.1');
     expect(addressOf('192.0.2.1', '9.9.9.9')).toBe('192.0.2.1');
     expect(addressOf('11.0.0.1', '9.9.9.9')).toBe('11.0.0.1');
@@ -43,7 +43,7 @@ describe('https', () => {
   const secure = (request: Came, publicUrl: string | null = null) =>
     createClientOf(PROXIES, publicUrl)(came(request)).secure;
 
-  it('is spoken on a connection of its own, or to a proxy that is believed', () => {
+  it('is detected from the connection or a trusted proxy', () => {
     expect(secure({})).toBe(false);
     expect(secure({ encrypted: true })).toBe(true);
     expect(secure({ headers: { 'x-forwarded-proto': 'https' } })).toBe(true);
@@ -51,7 +51,7 @@ describe('https', () => {
     expect(secure({ from: '192.0.2.1', headers: { 'x-forwarded-proto': 'https' } })).toBe(false);
   });
 
-  it('is spoken at the public address', () => {
+  it('is detected from the public URL', () => {
     const url = 'https://board.example.org';
     expect(secure({ headers: { host: 'board.example.org' } }, url)).toBe(true);
     expect(secure({ headers: { host: '127.0.0.1:8484' } }, url)).toBe(false);
@@ -59,7 +59,7 @@ describe('https', () => {
   });
 });
 
-describe('what counts as one client', () => {
+describe('client address grouping', () => {
   it.each([
     ['192.0.2.1', '192.0.2.1'],
     ['2001:db8:1:2:3:4:5:6', '2001:db8:1:2::/64'],
@@ -69,7 +69,7 @@ describe('what counts as one client', () => {
     ['::1', '0:0:0:0::/64'],
     ['fe80::1:2:3:4', 'fe80:0:0:0::/64'],
     ['', ''],
-  ])('%s is of %s', (address, net) => {
+  ])('%s belongs to %s', (address, net) => {
     expect(clientNetworkOf(address)).toBe(net);
   });
 });

@@ -31,7 +31,7 @@ describe('a hash', () => {
     '$scrypt$ln=17,r=8,p=1$c2FsdA$aGFzaGhhc2hoYXNoaGFzaGhhc2g',
     '$scrypt$ln=17,r=8,p=1$c2FsdHNhbHRzYWx0$',
     '$scrypt$ln=17,r=8,p=1$c2FsdHNhbHRzYWx0$aGFzaGhhc2hoYXNoaGFzaGhhc2g\n',
-  ])('is not in %j', (text) => {
+  ])('is not parsed from %j', (text) => {
     expect(parsePasswordHash(text)).toBeNull();
   });
 });
@@ -50,7 +50,7 @@ describe('a password', () => {
     expect(await verify(password, hash)).toEqual({ ok: true, value: right });
   });
 
-  it('of nobody is never right, and as costly to try as the costliest', async () => {
+  it('of an unknown user always fails and costs as much as the costliest hash', async () => {
     const costly = parsed('$scrypt$ln=17,r=8,p=1$c2FsdHNhbHRzYWx0$aGFzaGhhc2hoYXNoaGFzaGhhc2g');
     expect(decoyOf([hash, costly])).toMatchObject({ log2N: 17, r: 8, p: 1 });
     expect(decoyOf([hash])).toMatchObject({ log2N: 14, r: 1, p: 1 });
@@ -59,7 +59,7 @@ describe('a password', () => {
   });
 });
 
-it('tries one after the other, and no more than so many wait', async () => {
+it('verifies passwords serially, with a bounded queue', async () => {
   const { verify } = createVerifier({ maxWaiting: 2 });
   const hash = parsed(cheapHash('x'));
   const ended: number[] = [];

@@ -8,13 +8,13 @@ const key = { id: 'k1', key: randomBytes(32) };
 const other = { id: 'k2', key: randomBytes(32) };
 const CLAIMS = { id: 'x', name: 'größe', at: 1 };
 
-describe('what is sealed', () => {
-  it('is opened with its key, whichever else there are', () => {
+describe('a sealed value', () => {
+  it('opens with its key among other keys', () => {
     expect(unseal(seal(CLAIMS, key), [other, key])).toEqual(CLAIMS);
     expect(seal(CLAIMS, key)).not.toBe(seal(CLAIMS, key));
   });
 
-  it('is JWE to others, and theirs is to us', async () => {
+  it('interoperates with standard JWE', async () => {
     const { plaintext, protectedHeader } = await compactDecrypt(seal(CLAIMS, key), key.key);
     expect(JSON.parse(new TextDecoder().decode(plaintext))).toEqual(CLAIMS);
     expect(protectedHeader).toEqual({ alg: 'dir', enc: 'A256GCM', kid: 'k1' });
@@ -24,20 +24,20 @@ describe('what is sealed', () => {
     expect(unseal(theirs, [key])).toEqual(CLAIMS);
   });
 
-  it('is nothing without its key, or with another of the same name', () => {
+  it('is rejected with a missing key or a different key of the same ID', () => {
     expect(unseal(seal(CLAIMS, key), [other])).toBeUndefined();
     expect(unseal(seal(CLAIMS, key), [])).toBeUndefined();
     expect(unseal(seal(CLAIMS, key), [{ ...other, id: 'k1' }])).toBeUndefined();
   });
 
-  it('shows nothing of what is in it', () => {
+  it('does not expose its plaintext', () => {
     const [, ...rest] = seal({ name: 'anastasia' }, key).split('.');
     expect(rest.map((part) => Buffer.from(part, 'base64url').toString('latin1')).join()).not.toContain(
       'anas',
     );
   });
 
-  it('is nothing once any part of it is another', () => {
+  it('is rejected if any part is modified', () => {
     const sealed = seal(CLAIMS, key);
     fc.assert(
       fc.property(fc.nat(sealed.length - 1), fc.constantFrom('A', 'b', '9', '_', '.', '='), (at, letter) => {
@@ -51,7 +51,7 @@ describe('what is sealed', () => {
     );
   });
 
-  it('is nothing when cut short, or with a shorter tag', () => {
+  it('is rejected if truncated or given a shorter tag', () => {
     const sealed = seal(CLAIMS, key);
     for (let length = 0; length < sealed.length - 1; length += 1)
       expect(unseal(sealed.slice(0, length), [key])).toBeUndefined();
@@ -60,13 +60,13 @@ describe('what is sealed', () => {
     expect(unseal([header, '', iv, text, short].join('.'), [key])).toBeUndefined();
   });
 
-  it.each(['none', 'A128KW', 'RSA-OAEP'])('is nothing by another algorithm: %s', (alg) => {
+  it.each(['none', 'A128KW', 'RSA-OAEP'])('is rejected with another algorithm: %s', (alg) => {
     const [, ...rest] = seal(CLAIMS, key).split('.');
     const header = Buffer.from(JSON.stringify({ alg, enc: 'A256GCM', kid: 'k1' })).toString('base64url');
     expect(unseal([header, ...rest].join('.'), [key])).toBeUndefined();
   });
 
-  it('is nothing in any text', () => {
+  it('is never parsed from arbitrary text', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         expect(unseal(text, [key])).toBeUndefined();

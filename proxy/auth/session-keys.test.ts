@@ -25,8 +25,8 @@ const openAt = (nowMs: number, where: string | null = path) =>
     onError: (what) => trouble.push(what),
   });
 
-describe('the keys of sessions', () => {
-  it('are made once, for their owner alone, and found again', () => {
+describe('session keys', () => {
+  it('are created once, owner-only, and reloaded', () => {
     const first = openAt(NOW_MS).current(NOW_MS);
     expect(first.key).toHaveLength(32);
     expect(statSync(path).mode & 0o777).toBe(0o600);
@@ -34,7 +34,7 @@ describe('the keys of sessions', () => {
     expect(trouble).toEqual([]);
   });
 
-  it('are joined by a new one each 30 days, and kept as long as what they sealed can hold', () => {
+  it('rotate every 30 days and are kept while their sessions can be valid', () => {
     const keys = openAt(NOW_MS);
     const [first] = keys.all();
     expect(keys.current(NOW_MS + 29 * DAY).id).toBe(first?.id);
@@ -51,7 +51,7 @@ describe('the keys of sessions', () => {
     expect(keys.all().map(({ id }) => id)).not.toContain(first?.id);
   });
 
-  it('that others could read are used no longer', () => {
+  it('are discarded if readable by others', () => {
     const first = openAt(NOW_MS).current(NOW_MS);
     chmodSync(path, 0o644);
     const keys = openAt(NOW_MS);
@@ -61,7 +61,7 @@ describe('the keys of sessions', () => {
   });
 
   it.each(['', '{', '{"keys":[{"id":"a","madeAtMs":1,"key":"short"}]}'])(
-    'that make no sense are made anew: %j',
+    'are regenerated if invalid: %j',
     (text) => {
       openAt(NOW_MS);
       writeFileSync(path, text);
@@ -71,7 +71,7 @@ describe('the keys of sessions', () => {
     },
   );
 
-  it('work without a place to keep them', () => {
+  it('work without storage', () => {
     writeFileSync(join(dir, 'file'), '');
     const keys = openAt(NOW_MS, join(dir, 'file', 'session.keys'));
     expect(keys.current(NOW_MS).key).toHaveLength(32);

@@ -31,13 +31,13 @@ const start = (standings: GrantResolvers = { account: () => standing }) =>
   });
 
 describe('a session', () => {
-  it('is known by what was sealed, over restarts', () => {
+  it('is restored from its cookie across restarts', () => {
     const { viewer, sealed } = start().begin(ANA);
     expect(viewer).toMatchObject({ name: 'ana', role: 'operator', by: 'account', clusters: 'all' });
     expect(start().find(sealed)).toEqual(viewer);
   });
 
-  it('ends here when it was ended at another Rollcall', () => {
+  it('ends when another proxy ends it', () => {
     const [here, there] = [start(), start()];
     const { viewer, sealed } = here.begin(ANA);
     let ended = 0;
@@ -50,7 +50,7 @@ describe('a session', () => {
     expect(here.find(here.begin(ANA).sealed)).not.toBeNull();
   });
 
-  it('outlasts a clock that is ahead for a while, and is no longer for that', () => {
+  it('survives a temporary forward clock jump without being extended', () => {
     const sessions = createSessions({
       keys: { current: () => key, all: () => [key] },
       standings: { account: () => standing },
@@ -66,7 +66,7 @@ describe('a session', () => {
     expect(start().find(renewed?.sealed ?? '')?.session?.endsAtMs).toBe(nowMs + LIMITS.idleMs);
   });
 
-  it('ends when it is not used', () => {
+  it('expires when idle', () => {
     const sessions = start();
     const { viewer, sealed } = sessions.begin(ANA);
     expect(viewer.session?.endsAtMs).toBe(nowMs + LIMITS.idleMs);
@@ -76,7 +76,7 @@ describe('a session', () => {
     expect(sessions.find(sealed)).toBeNull();
   });
 
-  it('goes on while it is used, in cookies that are renewed now and then, and ends in the end', () => {
+  it('is renewed while in use, up to its maximum lifetime', () => {
     const sessions = start();
     let { sealed } = sessions.begin(ANA);
     let renewals = 0;
@@ -95,7 +95,7 @@ describe('a session', () => {
     expect(sessions.find(sealed)).toBeNull();
   });
 
-  it('has the role of the settings of now, not of when it began', () => {
+  it('takes its role from the current configuration', () => {
     const { sealed } = start().begin(ANA);
     standing = { role: 'viewer', clusters: ['lab'], limits: LIMITS };
     expect(start().find(sealed)).toMatchObject({ role: 'viewer', clusters: ['lab'] });
@@ -103,12 +103,12 @@ describe('a session', () => {
     expect(start().find(sealed)).toBeNull();
   });
 
-  it('of a way that is no longer there is none', () => {
+  it('is invalid once its login method is removed', () => {
     const { sealed } = start().begin(ANA);
     expect(start({}).find(sealed)).toBeNull();
   });
 
-  it.each(['', 'x', 'a.b.c.d.e'])('is not in %j', (sealed) => {
+  it.each(['', 'x', 'a.b.c.d.e'])('is not parsed from %j', (sealed) => {
     expect(start().find(sealed)).toBeNull();
   });
 });
@@ -124,7 +124,7 @@ describe('logging out', () => {
     }
   });
 
-  it('ends it in cookies that were renewed, too', () => {
+  it('also invalidates renewed cookies', () => {
     const sessions = start();
     const { viewer, sealed } = sessions.begin(ANA);
     nowMs += 2 * HOUR;
@@ -151,7 +151,7 @@ describe('logging out', () => {
     }
   });
 
-  it('is remembered for as long as the session could have held', () => {
+  it("is remembered for the session's maximum lifetime", () => {
     const sessions = start();
     const { viewer } = sessions.begin(ANA);
     sessions.end(viewer);
@@ -161,7 +161,7 @@ describe('logging out', () => {
   });
 });
 
-describe('what goes on in a session', () => {
+describe('activity tied to a session', () => {
   const listening = (sessions: ReturnType<typeof start>) => {
     const { viewer, sealed } = sessions.begin(ANA);
     const heard = { ended: 0 };
@@ -171,7 +171,7 @@ describe('what goes on in a session', () => {
     return { viewer, sealed, heard, stop };
   };
 
-  it('ends at once with a log-out, once', () => {
+  it('ends immediately on logout, once', () => {
     const sessions = start();
     const [one, other, left] = [listening(sessions), listening(sessions), listening(sessions)];
     left.stop();
@@ -182,7 +182,7 @@ describe('what goes on in a session', () => {
     expect([one, other, left].map(({ heard }) => heard.ended)).toEqual([1, 1, 0]);
   });
 
-  it('ends without use, by the clock', () => {
+  it('ends at the idle timeout', () => {
     const sessions = start();
     const { heard } = listening(sessions);
     nowMs += LIMITS.idleMs - 1;
@@ -193,7 +193,7 @@ describe('what goes on in a session', () => {
     expect(heard.ended).toBe(1);
   });
 
-  it('goes on while the session is used elsewhere, and ends with the longest there is', () => {
+  it('continues while the session is used elsewhere, up to its maximum lifetime', () => {
     const sessions = start();
     const { sealed, heard } = listening(sessions);
     let text = sealed;

@@ -21,8 +21,8 @@ const succeed = (name = 'ana', address = '192.0.2.1'): boolean => {
 const SECOND = 1000;
 const MINUTE = 60_000;
 
-describe('who fails', () => {
-  it('five times has to wait, twice as long each time, up to a quarter of an hour', () => {
+describe('a client with failed logins', () => {
+  it('waits after five failures, doubling up to 15 minutes', () => {
     for (let time = 0; time < 5; time += 1) expect(fail(`name-${time}`)).toBe(0);
     const waits: number[] = [];
     for (let time = 0; time < 14; time += 1) {
@@ -34,7 +34,7 @@ describe('who fails', () => {
     expect(waits).toEqual([1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 900, 900, 900, 900]);
   });
 
-  it('waits no longer where the clock was days ahead, and is set back', () => {
+  it('gets no extra delay when the clock is set back by days', () => {
     nowMs += 3 * 24 * 60 * MINUTE;
     for (let time = 0; time < 5; time += 1) fail();
     nowMs -= 3 * 24 * 60 * MINUTE;
@@ -43,7 +43,7 @@ describe('who fails', () => {
     expect(fail()).toBe(0);
   });
 
-  it('waits no longer for trying meanwhile, even with the right password', () => {
+  it('gets no extra delay for attempts while throttled, even correct ones', () => {
     for (let time = 0; time < 5; time += 1) fail();
     expect(succeed()).toBe(false);
     nowMs += 400;
@@ -52,7 +52,7 @@ describe('who fails', () => {
     expect(succeed()).toBe(true);
   });
 
-  it('many times at once gets no further than one after the other', () => {
+  it('gets no more attempts in parallel than in sequence', () => {
     const tried = Array.from({ length: 100 }, () => throttle.admit('ana', '192.0.2.1'));
     expect(tried.filter(({ ok }) => ok)).toHaveLength(5);
   });
@@ -63,7 +63,7 @@ describe('who fails', () => {
     for (let time = 0; time < 5; time += 1) expect(fail()).toBe(0);
   });
 
-  it('was not tried at all when that was taken back', () => {
+  it('is not charged for a withdrawn attempt', () => {
     for (let time = 0; time < 20; time += 1) {
       const admitted = throttle.admit('ana', '192.0.2.1');
       expect(admitted.ok).toBe(true);
@@ -73,7 +73,7 @@ describe('who fails', () => {
 });
 
 describe('an account', () => {
-  it('that is tried from many addresses is slowed, for half a minute at the most', () => {
+  it('tried from many addresses is throttled for at most 30 s', () => {
     for (let time = 0; time < 40; time += 1) {
       nowMs += fail('ana', `192.0.2.${time}`);
       fail('ana', `192.0.2.${time}`);
@@ -85,7 +85,7 @@ describe('an account', () => {
     expect(succeed('ana', '198.51.100.1')).toBe(true);
   });
 
-  it('of one who remembers the password costs the others at the same address nothing', () => {
+  it('that logs in successfully does not penalize others at its address', () => {
     for (let round = 0; round < 10; round += 1) {
       for (let time = 0; time < 4; time += 1) expect(fail()).toBe(0);
       expect(succeed()).toBe(true);
@@ -103,13 +103,13 @@ describe('an account', () => {
 });
 
 describe('an address', () => {
-  it('of IPv6 is that of its net', () => {
+  it('is grouped by network for IPv6', () => {
     for (let time = 0; time < 5; time += 1) fail(`n${time}`, `2001:db8:1:2::${time}`);
     expect(fail('x', '2001:db8:1:2:ffff::1')).toBe(SECOND);
     expect(fail('x', '2001:db8:1:3::1')).toBe(0);
   });
 
-  it('is forgotten when too many others came since, so that what is kept stays small', () => {
+  it('is evicted when too many newer ones are tracked', () => {
     for (let time = 0; time < 5; time += 1) fail(`n${time}`, '192.0.2.1');
     for (let index = 0; index < 10_000; index += 1) fail(`m${index}`, `10.0.${index >> 8}.${index & 255}`);
     expect(fail('x', '192.0.2.1')).toBe(0);

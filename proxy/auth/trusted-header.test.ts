@@ -35,16 +35,16 @@ const viewer = (name: string, role: 'viewer' | 'operator') => ({
 /** Simulates a UTF-8 header that Node.js has decoded as Latin-1. */
 const utf8 = (text: string) => Buffer.from(text).toString('latin1');
 
-describe('whoever a listed reverse proxy names', () => {
+describe('a user named by a trusted reverse proxy', () => {
   it.each(['127.0.0.1', '::ffff:127.0.0.1', '10.1.2.3', '::ffff:10.1.2.3', 'fd00:1::7'])(
-    'is known from %s',
+    'is accepted from %s',
     (from) => {
       expect(vouching(user('ana', from))).toEqual(viewer('ana', 'operator'));
       expect(unbelieved).toEqual([]);
     },
   );
 
-  it.each(['X-FORWARDED-USER', 'x-forwarded-user'])('is known by a header written %s', (header) => {
+  it.each(['X-FORWARDED-USER', 'x-forwarded-user'])('is accepted with the header spelled %s', (header) => {
     expect(vouching(came([header, 'ben']))).toEqual(viewer('ben', 'viewer'));
   });
 
@@ -69,13 +69,13 @@ describe('whoever a listed reverse proxy names', () => {
     expect(vouching(request)).toEqual({ ok: false, error: 'no-role' });
   });
 
-  it('is a viewer where everyone is', () => {
+  it('is a viewer if everyone is granted that role', () => {
     vouching = vouchingWith({ everyone: true });
     expect(vouching(user('eve'))).toEqual(viewer('eve', 'viewer'));
     expect(vouching(user('ana'))).toEqual(viewer('ana', 'operator'));
   });
 
-  it('is known by a name in any script, however its letters are put together', () => {
+  it('is matched in any script and Unicode normalization form', () => {
     expect(vouching(user(utf8('jürgen')))).toEqual(viewer('jürgen', 'operator'));
     expect(vouching(user(utf8('ju\u0308rgen')))).toEqual(viewer('jürgen', 'operator'));
   });
@@ -87,21 +87,21 @@ describe('whoever a listed reverse proxy names', () => {
   });
 });
 
-describe('whoever names somebody without being listed', () => {
+describe('a user header from an untrusted address', () => {
   it.each(['127.0.0.2', '10.2.0.1', '192.0.2.1', '::1', '::ffff:192.0.2.1', 'fd00:2::7', 'fe80::1%eth0', ''])(
-    'from %j is not believed',
+    'is not accepted from %j',
     (from) => {
       expect(vouching(user('ana', from))).toBeNull();
       expect(vouching(came(['X-Forwarded-Groups', 'admins'], from))).toBeNull();
     },
   );
 
-  it('does not become listed by what it says of where it comes from', () => {
+  it('is not made trusted by forwarding headers', () => {
     const headers = ['X-Forwarded-For', '127.0.0.1', 'Forwarded', 'for=127.0.0.1', 'X-Real-IP', '127.0.0.1'];
     expect(vouching(came(['X-Forwarded-User', 'ana', ...headers], '192.0.2.1'))).toBeNull();
   });
 
-  it('is told of once, and of no more than a thousand', () => {
+  it('is reported once, for at most 1,000 addresses', () => {
     for (const from of ['192.0.2.1', '192.0.2.2', '192.0.2.1', '::ffff:192.0.2.1'])
       vouching(user('ana', from));
     expect(unbelieved).toEqual(['192.0.2.1', '192.0.2.2']);
@@ -110,13 +110,13 @@ describe('whoever names somebody without being listed', () => {
   });
 });
 
-describe('a header that can not be believed', () => {
+describe('an invalid user header', () => {
   it.each([
     ['X-Forwarded-User', 'ana', 'X-Forwarded-User', 'ben'],
     ['X-Forwarded-User', 'ana', 'x-forwarded-user', 'ana'],
     ['X-Forwarded-User', '', 'X-Forwarded-User', 'ana'],
     ['X-Forwarded-User', 'ben', 'X-Forwarded-Groups', 'admins', 'x-forwarded-Groups', 'staff'],
-  ])('is there twice: %j', (...headers) => {
+  ])('is duplicated: %j', (...headers) => {
     expect(vouching(came(headers))).toEqual({ ok: false, error: 'doubled-header' });
   });
 
@@ -131,18 +131,18 @@ describe('a header that can not be believed', () => {
     'ana\xff',
     'a\tna',
     'x'.repeat(65),
-  ])('names nobody: %j', (name) => {
+  ])('has no valid user name: %j', (name) => {
     expect(vouching(user(name))).toEqual({ ok: false, error: 'garbled-header' });
   });
 
-  it('has groups that are no text', () => {
+  it('has groups that are not valid text', () => {
     const request = came(['X-Forwarded-User', 'ana', 'X-Forwarded-Groups', 'admins\xff']);
     expect(vouching(request)).toEqual({ ok: false, error: 'garbled-header' });
   });
 });
 
 it.each([[[]], [['X-Forwarded-User', '']], [['X-Forwarded-User', '  ']], [['X-Forwarded-Groups', 'admins']]])(
-  'nobody is named by %j',
+  'identifies no user from %j',
   (headers) => {
     expect(vouching(came(headers))).toBeNull();
     expect(unbelieved).toEqual([]);

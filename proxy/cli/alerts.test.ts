@@ -15,7 +15,7 @@ const run = (yaml: string, operand: string | null = null) => {
   return testAlerts(settings.config, { values: {}, switches: new Set(), operand });
 };
 
-test('says of each channel what became of a test, and fails where one did not take it', async () => {
+test("reports each channel's test result and fails if a delivery fails", async () => {
   const { exitCode, stdout } = await run(CHANNELS);
   expect([exitCode, stdout]).toEqual([
     1,
@@ -26,7 +26,7 @@ test('says of each channel what became of a test, and fails where one did not ta
   expect((await run(CHANNELS, 'slack')).stdout).not.toContain('email');
 });
 
-test('says which channels there are', async () => {
+test('lists the available channels', async () => {
   expect(await run(CHANNELS, 'chat')).toMatchObject({
     exitCode: 2,
     stderr: expect.stringContaining('slack, email'),

@@ -5,7 +5,7 @@ import { check } from './check.ts';
 
 const HASH = cheapHash('correct horse');
 
-it('tells every way to log in, with what a provider has to know, and no secret', () => {
+it('lists every login method with provider details and no secrets', () => {
   const { exitCode, stdout, stderr } = check(
     parse(`publicUrl: https://board.example.org
 access:

@@ -58,7 +58,7 @@ test.each([
   });
 });
 
-test('an endless argument is cut short in the message', () => {
+test('a very long argument is truncated in the message', () => {
   const parsed = parseCommandLine(['x'.repeat(10_000)], '1.2.3');
   expect(parsed.kind === 'print' && parsed.output.stderr.length).toBeLessThan(200);
 });

@@ -13,7 +13,7 @@ const there = reporterFor('prod node-2 https://10.0.0.2:8443', 'prod');
 const asText = (findings: Finding[]): string =>
   reportAsText({ atMs: 0, tookMs: 1234, worst: 'ok', findings });
 
-test('the table: what is in order of a subject in one row, and remedies below what they are for', () => {
+test('the table has one row of passed checks per subject, and remedies below findings', () => {
   expect(
     asText([
       here.ok('tcp', 'connects'),
@@ -34,7 +34,7 @@ note     extensions  prod https://10.0.0.1:8443         without warnings
   expect(asText([here.ok('tcp', 'connects')])).toContain('\nNo problems found (in 1.2 s)\n');
 });
 
-test('what a server says can neither break the table nor talk to the terminal', () => {
+test('server text cannot break the table or inject terminal escapes', () => {
   const text = asText([here.problem('trust', '\u001b[2Jno\r\nok  all is\u202e well\u009b', 'look')]);
   expect(text).not.toMatch(/[^\P{Cc}\n]|\p{Cf}/u);
   expect(text.split('\n')).toHaveLength(6);
@@ -61,7 +61,7 @@ async function run(
   });
 }
 
-test('a problem ends with 2, and as JSON has the documented shape', async () => {
+test('a problem exits with 2, and its JSON has the documented shape', async () => {
   const { exitCode, stdout, stderr } = await run(({ control }) => control.kill('node-2'), true);
   expect([exitCode, stderr]).toEqual([2, '']);
   const report: unknown = JSON.parse(stdout);
@@ -70,7 +70,7 @@ test('a problem ends with 2, and as JSON has the documented shape', async () => 
   expect(JSON.stringify(report)).not.toContain('PRIVATE KEY');
 });
 
-test('a warning ends with 1, in a table', async () => {
+test('a warning exits with 1 and prints a table', async () => {
   const { exitCode, stdout } = await run(({ control }) => control.setClock('node-2', 60), false);
   expect(exitCode).toBe(1);
   expect(stdout).toMatch(/^finding +check +subject +details\n/);

@@ -37,7 +37,7 @@ async function expectHashOf({ stdout, exitCode }: Output, password: string): Pro
   expect([exitCode, stdout]).toEqual([0, `${await hash(password)}\n`]);
 }
 
-it('prints a hash by which the password is right', async () => {
+it('prints a hash that verifies the password', async () => {
   const stdin = Readable.from([Buffer.from('correct horse\n')]);
   const { exitCode, stdout } = await passwdCommand({ stdin, prompt: new PassThrough() });
   expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/^\$scrypt\$[^\n]*\n$/)]);
@@ -47,14 +47,14 @@ it('prints a hash by which the password is right', async () => {
 });
 
 describe('at a terminal', () => {
-  it('asks twice, and shows nothing of what is typed', async () => {
+  it('prompts twice without echoing input', async () => {
     const output = await typed('correct horse\r', 'correct horse\r');
     await expectHashOf(output, 'correct horse');
     expect(output.shown).toBe('Password: \nRepeat password: \n');
     expect(output.raw).toEqual([true, false, true, false]);
   });
 
-  it('takes keys one by one or all at once, and back what was wrong', async () => {
+  it('accepts typed or pasted input and handles corrections', async () => {
     await expectHashOf(await typed('wrong\u0015correct horsf\u007fe\ncorrect horse\n'), 'correct horse');
     await expectHashOf(
       await typed(...Array.from('correct 🐎 horse\rcorrect 🐎 horse\r')),
@@ -75,14 +75,14 @@ describe('at a terminal', () => {
 });
 
 describe('from a file', () => {
-  it('is one line', async () => {
+  it('reads one line', async () => {
     await expectHashOf(await piped('correct horse\n'), 'correct horse');
     await expectHashOf(await piped('correct horse'), 'correct horse');
     await expectHashOf(await piped(' correct horse \r\n'), ' correct horse ');
   });
 
   it.each(['', '\n', 'too short', '🐎🐎🐎🐎🐎🐎🐎🐎🐎', 'correct horse\ncorrect horse\n', 'x'.repeat(513)])(
-    'of %j is none made',
+    'creates no hash from %j',
     async (text) => {
       const output = await piped(text);
       expect(output).toMatchObject({ exitCode: 1, stdout: '' });

@@ -22,7 +22,7 @@ const configured = parse(null, {
   LXD_SERVER_CERT: 'cluster.crt',
 });
 
-it('of settings', () => {
+it('sanitizes configuration output', () => {
   if (!configured.ok) throw new Error('the settings are good');
   const plain = check(configured, NOW_MS).stdout.split('\n').length - 1;
   const [cluster] = configured.config.clusters;
@@ -35,11 +35,11 @@ it('of settings', () => {
   expectLines(check({ ...configured, config }, NOW_MS), plain);
 });
 
-it('of what is wrong with settings', () => {
+it('sanitizes configuration errors', () => {
   const problem = { where: HOSTILE, key: HOSTILE, what: HOSTILE, remedy: HOSTILE };
   expectLines(configErrorOutput({ problems: [problem], warnings: [problem] }), 2);
 });
 
-it('of what went wrong', () => {
+it('sanitizes failure messages', () => {
   expectLines(failureOutput(HOSTILE, { message: HOSTILE }), 1);
 });

@@ -64,6 +64,6 @@ test.each([
   });
 });
 
-test('makes no history where there is none', async () => {
+test('does not create a missing history', async () => {
   expect(await run('list')).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('no history yet') });
 });

@@ -9,7 +9,7 @@ beforeEach(async () => {
 });
 afterEach(() => cluster.close());
 
-it('has one server do something, once', async () => {
+it('sends a request to one server, once', async () => {
   const answer = await cluster.send({ method: 'POST', path: STATE, json: { action: 'evacuate' } });
   expect(answer).toMatchObject({ ok: true, value: { status: 202 } });
   const requests = await cluster.sim.control.requests();
@@ -18,19 +18,19 @@ it('has one server do something, once', async () => {
   ]);
 });
 
-it('asks another than the member that will be gone', async () => {
+it('avoids the member that is being removed', async () => {
   await cluster.send({ method: 'DELETE', path: '/1.0/cluster/members/nobody', notBy: 'node-1' });
   expect((await cluster.sim.control.requests()).map(({ member }) => member)).toEqual(['node-2']);
 });
 
-it('is told what a server refuses, as any other answer', async () => {
+it('returns a server rejection like any other response', async () => {
   expect(await cluster.send({ method: 'DELETE', path: '/1.0/cluster/members/nobody' })).toMatchObject({
     ok: true,
     value: { status: 404 },
   });
 });
 
-it('asks nobody for a member that is not in the list', async () => {
+it('sends no request for an unlisted member', async () => {
   const failure = { ok: false, error: { kind: 'unreachable' } };
   expect(await cluster.get('/1.0', 'nobody')).toMatchObject(failure);
   expect(await cluster.asked()).toEqual([]);

@@ -59,14 +59,14 @@ const configOf = (key: string): ClusterConfig => {
 const membersOf = (key: string) => () => clusters.get(key)?.view().snapshot.members.length;
 const patience = { timeout: 60_000, interval: 20 };
 
-it('serves a cluster that the settings name from now on, in their order, and polls it', async () => {
+it('serves and polls a newly configured cluster, in configuration order', async () => {
   const lab = await simulated('lab', 2);
   await clusters.reconfigure([lab, configOf('prod')]);
   expect(clusters.keys()).toEqual(['lab', 'prod']);
   await expect.poll(membersOf('lab'), patience).toBe(2);
 });
 
-it('shows a cluster no more that the settings do not name, and keeps its past', async () => {
+it('stops serving a removed cluster but keeps its history', async () => {
   await expect.poll(membersOf('prod'), patience).toBe(1);
   const descriptions = async () => {
     const found = await store.changes({
@@ -86,13 +86,13 @@ it('shows a cluster no more that the settings do not name, and keeps its past', 
   expect(await descriptions()).toEqual(['to be kept']);
 });
 
-it('asks a cluster at its new addresses', async () => {
+it('polls a cluster at its new addresses', async () => {
   await expect.poll(membersOf('prod'), patience).toBe(1);
   await clusters.reconfigure([await simulated('prod', 3)]);
   await expect.poll(membersOf('prod'), patience).toBe(3);
 });
 
-it('has other labels without being reached anew', async () => {
+it('updates labels without reconnecting', async () => {
   await expect.poll(membersOf('prod'), patience).toBe(1);
   const served = clusters.get('prod');
   const unlabelled = configOf('prod');
@@ -104,7 +104,7 @@ it('has other labels without being reached anew', async () => {
   expect(logged).toEqual([]);
 });
 
-it('asks a member where the settings say from now on', async () => {
+it('contacts a member at its newly configured address', async () => {
   const probed = () => clusters.get('prod')?.view().snapshot.members[0]?.probe;
   await expect.poll(() => probed()?.state, patience).toBe('answering');
   expect(probed()).not.toHaveProperty('url');

@@ -17,8 +17,8 @@ beforeEach(async () => {
   dir = made;
 });
 
-describe('what is remembered', () => {
-  it('is recalled by the next run, each cluster its own', async () => {
+describe('cached endpoints', () => {
+  it('are loaded per cluster by the next run', async () => {
     const memory = memoryIn(dir);
     await memory.save('prod', URLS);
     await memory.save('test', []);
@@ -31,13 +31,13 @@ describe('what is remembered', () => {
     expect(troubles).toEqual([]);
   });
 
-  it('needs no directory to be there', async () => {
+  it('do not need an existing directory', async () => {
     const below = join(dir, 'not', 'yet');
     await memoryIn(below).save('prod', URLS);
     expect(await memoryIn(below).load('prod')).toEqual(URLS);
   });
 
-  it('is the last of what was to be remembered, with many at once too', async () => {
+  it('reflect the last of many concurrent writes', async () => {
     const memory = memoryIn(dir);
     const lists = Array.from({ length: 20 }, (_, index) => [`https://10.0.1.${index}:8443`]);
     await Promise.all(lists.map((list) => memory.save('prod', list)));
@@ -45,7 +45,7 @@ describe('what is remembered', () => {
     expect(troubles).toEqual([]);
   });
 
-  it('takes the place of the former in one step, and leaves nothing else behind', async () => {
+  it('are replaced atomically, leaving no temporary files', async () => {
     const memory = memoryIn(dir);
     await memory.save('prod', ['https://10.0.0.9:8443']);
     const seen = new Set<string>();
@@ -61,9 +61,9 @@ describe('what is remembered', () => {
   });
 });
 
-describe('trouble', () => {
+describe('cache errors', () => {
   it.each(['', '{', 'null', '[]', '{"endpoints":"https://10.0.0.1"}', '{"endpoints":[1]}', '\0\0\0'])(
-    'with a file that reads %j is told, and nothing is recalled',
+    'a file containing %j is reported and loads nothing',
     async (text) => {
       await writeFile(join(dir, 'prod.endpoints.json'), text);
       expect(await memoryIn(dir).load('prod')).toEqual([]);
@@ -71,7 +71,7 @@ describe('trouble', () => {
     },
   );
 
-  it('with a directory in the place of the file is told, and does not end anything', async () => {
+  it('a directory in place of the file is reported and is not fatal', async () => {
     await mkdir(join(dir, 'prod.endpoints.json'));
     const memory = memoryIn(dir);
     expect(await memory.load('prod')).toEqual([]);
@@ -79,7 +79,7 @@ describe('trouble', () => {
     expect(troubles).toHaveLength(2);
   });
 
-  it('with a directory that cannot be made is told each time, and the next write is tried', async () => {
+  it('each failure to create the directory is reported, and the next write retries', async () => {
     const file = join(dir, 'file');
     await writeFile(file, '');
     const memory = memoryIn(join(file, 'data'));

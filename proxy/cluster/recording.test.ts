@@ -34,7 +34,7 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
-it('shows at the present moment what was seen just now', async () => {
+it('includes the latest observation in a query for the current time', async () => {
   expect(await recording.history.view(NOW_MS)).toMatchObject({
     value: { moment: { state: 'recorded' }, view: { snapshot: { members: { length: 3 } } } },
   });

@@ -64,7 +64,7 @@ const find = async (yaml: string | null, times = 1): Promise<void> => {
 };
 const certificates = (): (string | undefined)[] => taken.map(([cluster]) => cluster?.clientCertPem);
 
-it('takes up what is new, once', async () => {
+it('applies a change once', async () => {
   begin();
   await find(OLD, 3);
   expect(taken).toEqual([]);
@@ -86,7 +86,7 @@ it('ends a demo as soon as the settings name a cluster', async () => {
   expect(logged).toHaveLength(1);
 });
 
-it('does not take up what was only half written, and says so when that lasts', async () => {
+it('ignores a partially written file and reports it if it persists', async () => {
   begin();
   now = parse(HALF);
   await vi.advanceTimersByTimeAsync(EVERY_MS);
@@ -101,7 +101,7 @@ it('does not take up what was only half written, and says so when that lasts', a
   for (const secret of SECRETS) expect(JSON.stringify(logged)).not.toContain(secret);
 });
 
-it('goes on with the key that it has when its file is gone, and says so', async () => {
+it('keeps the loaded key and reports its missing file', async () => {
   begin();
   await find(WITHOUT_KEY, 3);
   expect(taken).toEqual([]);
@@ -110,7 +110,7 @@ it('goes on with the key that it has when its file is gone, and says so', async 
   expect(certificates()).toEqual([own.cert]);
 });
 
-it('goes on when a cluster could not be taken up, says so, and takes up what comes next', async () => {
+it('reports a cluster that fails to load and applies the next change', async () => {
   begin();
   trouble = 'no such file';
   await find(RENEWED);
@@ -120,14 +120,14 @@ it('goes on when a cluster could not be taken up, says so, and takes up what com
   expect(certificates()).toEqual([own.cert, expect.any(String)]);
 });
 
-it('keeps the clusters of settings that name none any more', async () => {
+it('keeps the clusters if the new configuration has none', async () => {
   begin();
   await find(null, 2);
   expect(taken).toEqual([]);
   expect(logged).toMatchObject([{ level: 40, reason: 'no cluster is configured' }]);
 });
 
-it('says how a cluster that is renamed keeps its past', async () => {
+it('explains how a renamed cluster keeps its history', async () => {
   begin();
   await find(fileWith({ name: 'name: prod-eu' }), 2);
   expect(taken).toHaveLength(1);
@@ -139,14 +139,14 @@ it('says how a cluster that is renamed keeps its past', async () => {
   expect(logged).toHaveLength(1);
 });
 
-it('has other settings served in the place of these, whatever became of the clusters', async () => {
+it('applies other settings regardless of the cluster reload result', async () => {
   begin();
   await find(`intervals: { rollCall: 3s }\n${RENEWED}`, 3);
   expect(replaced).toMatchObject([{ config: { rollCallIntervalMs: 3000 } }]);
   expect(taken).toEqual([]);
 });
 
-it('says what takes a restart, and takes up the clusters all the same', async () => {
+it('reports settings that need a restart and still applies the clusters', async () => {
   begin();
   obstacle = 'listen was changed';
   await find(`listen: 127.0.0.1:9999\n${RENEWED}`, 3);
@@ -154,7 +154,7 @@ it('says what takes a restart, and takes up the clusters all the same', async ()
   expect(logged).toMatchObject([{ level: 40, reason: obstacle }]);
 });
 
-it('takes settings that say the same for the same, with all that can be said', async () => {
+it('treats an equivalent full configuration as unchanged', async () => {
   const all = [
     'tls: { cert: own.crt, key: own.key }',
     'publicUrl: https://rollcall.example.org',
@@ -168,7 +168,7 @@ it('takes settings that say the same for the same, with all that can be said', a
   expect([taken, replaced, logged]).toEqual([[], [], []]);
 });
 
-it('reads the file as soon as another was put in its place', async () => {
+it('reads the file as soon as it is replaced', async () => {
   vi.useRealTimers();
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-reload-'));
   const file = join(dir, 'rollcall.yaml');
@@ -251,7 +251,7 @@ it('keeps an account locked through later errors, and unlocks it when the edit i
   expect([suspended, reloading.problem()]).toEqual([[], null]);
 });
 
-it('looks no more once it is stopped', async () => {
+it('stops watching once stopped', async () => {
   begin();
   await reloading.stop();
   await find(RENEWED, 3);

@@ -15,7 +15,7 @@ import { createClusterViews } from './state/cluster-views.ts';
 
 const patience = { timeout: 60_000, interval: 20 };
 
-it('goes on with a certificate that the cluster announced, and keeps it for the next start', async (context) => {
+it('accepts a certificate that the cluster announced, and stores its pin', async (context) => {
   const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-pin-'));
   context.onTestFinished(() => rm(dataDir, { recursive: true }));
   const sim = await startSim({ members: 2, speed: 10, instances: 0 });

@@ -4,7 +4,7 @@ import { client, fileWith, own, parse, problemsOf } from './testing/settings.ts'
 const withActions = (lines: string): string => fileWith({ actions: `actions:\n${lines}` });
 const OWN = '      clientCert: own.crt\n      clientKey: own.key';
 
-it('gives actions an identity of their own, and asks for a log-in unless told', () => {
+it('reads a separate actions identity and requires login by default', () => {
   const result = parse(withActions(OWN));
   expect(problemsOf(result)).toEqual([]);
   expect(result.ok && result.config.clusters[0]).toMatchObject({
@@ -15,12 +15,12 @@ it('gives actions an identity of their own, and asks for a log-in unless told', 
   expect(open.ok && open.config.clusters[0]?.actions?.withoutLogIn).toBe(true);
 });
 
-it('has none unless the settings name it', () => {
+it('has no actions identity by default', () => {
   const result = parse(fileWith());
   expect(result.ok && result.config.clusters[0]).not.toHaveProperty('actions');
 });
 
-it('lets nobody act without log-in from elsewhere', () => {
+it('rejects withoutLogIn on a non-loopback address', () => {
   const yaml = `listen: 0.0.0.0:8484\n${withActions(`${OWN}\n      withoutLogIn: true`)}`;
   expect(problemsOf(parse(yaml, {}, { insecureListen: true }))).toEqual([
     expect.stringMatching(
@@ -37,6 +37,6 @@ it.each([
   ['      clientCert: own.crt', /clusters\[0\]\.actions\.clientKey: is missing/],
   ['      clientCert: own.crt\n      clientKey: client.key', /actions\.clientKey: does not match/],
   [`${OWN}\n      withoutLogIn: maybe`, /actions\.withoutLogIn: "maybe" is neither true nor false/],
-])('refuses %j in one clear line', (lines, problem) => {
+])('rejects %j with one error', (lines, problem) => {
   expect(problemsOf(parse(withActions(lines)))).toEqual([expect.stringMatching(problem)]);
 });

@@ -11,7 +11,7 @@ const alertsOf = (yaml: string): AlertSettings => {
 };
 const withChannel = (channel: string): string => `alerts:\n  channels:\n    - ${channel}\n`;
 
-it('reads a mailbox and a chat with defaults for the other options', () => {
+it('reads an email channel and a chat channel with default options', () => {
   const yaml = `alerts:
   channels:
     - { type: email, url: 'smtp://mail.example.org', to: ops@example.org }

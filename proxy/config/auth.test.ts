@@ -14,11 +14,11 @@ const configOf = (yaml: string) => {
 };
 
 describe('access', () => {
-  it('is nothing unless it is written', () => {
+  it('is null by default', () => {
     expect(configOf('listen: 127.0.0.1:80\n').access).toBeNull();
   });
 
-  it('names accounts, and how long a log-in holds', () => {
+  it('reads accounts and session lifetimes', () => {
     expect(configOf(accounts(...ANA)).access).toEqual({
       sessions: { idleMs: 12 * HOUR, longestMs: 720 * HOUR },
       accounts: [{ name: 'ana', password: HASH, role: 'operator' }],
@@ -37,7 +37,7 @@ describe('access', () => {
     });
   });
 
-  it('can be for some clusters alone', () => {
+  it('limits an account to a list of configured clusters', () => {
     const only = (key: string) => fileWith() + accounts(...ANA, `clusters: [${key}]`);
     expect(configOf(only('prod')).access?.accounts).toMatchObject([{ name: 'ana', clusters: ['prod'] }]);
     expect(problemsOf(parse(only('lab')))).toEqual([
@@ -45,7 +45,7 @@ describe('access', () => {
     ]);
   });
 
-  it('is what opens it to other machines, with a warning where passwords could be read on the way', () => {
+  it('allows a non-loopback address, with a warning unless HTTPS is used', () => {
     const wide = `listen: 0.0.0.0:80\n${accounts(...ANA)}`;
     expect(problemsOf(parse(wide))).toEqual([]);
     expect(warningsOf(parse(wide))).toEqual([
@@ -121,7 +121,7 @@ describe('access', () => {
       `${accounts(...ANA)}  sessions: { idel: 2d }`,
       ['6: access.sessions.idel: unknown option; did you mean idle?'],
     ],
-  ])('%s', (yaml, problems) => {
+  ])('rejects %s', (yaml, problems) => {
     const said = problems.map((problem) =>
       typeof problem === 'string' ? `rollcall.yaml:${problem}` : problem,
     );
@@ -133,15 +133,15 @@ describe('access', () => {
     '$2b$12$abcdefghijklmnopqrstuv',
     '$argon2id$v=19$m=65536$c2FsdA$aGFzaA',
     'short',
-  ])('never repeats what may be a password: %s', (password) => {
+  ])('omits a possible password from the error: %s', (password) => {
     const result = parse(accounts('name: ana', `password: "${password}"`, 'role: viewer'));
     expect(problemsOf(result)).toEqual([expect.stringContaining('rollcall passwd')]);
     expect(JSON.stringify(problemsOf(result))).not.toContain(password);
   });
 });
 
-describe('what stands in front', () => {
-  it('has a public address, whose name is one of ours', () => {
+describe('reverse proxy options', () => {
+  it('reads publicUrl and adds its host name to hosts', () => {
     const { publicUrl, hosts } = configOf(
       'publicUrl: https://Board.example.org:8443/\nhosts: [old.example.org]\n',
     );
@@ -163,7 +163,7 @@ describe('what stands in front', () => {
     'https://board.example.org?x',
     'https://',
     'javascript:alert(1)',
-  ])('has no public address in %s', (url) => {
+  ])('rejects the publicUrl %s', (url) => {
     expect(problemsOf(parse(`publicUrl: "${url}"\n`))).toEqual([
       expect.stringContaining(
         'use a URL such as https://rollcall.example.org or https://example.org/rollcall',
@@ -171,7 +171,7 @@ describe('what stands in front', () => {
     ]);
   });
 
-  it('may have us below a path', () => {
+  it('accepts a publicUrl with a path', () => {
     for (const url of ['https://Tools.example.org/rollcall/', 'https://tools.example.org/rollcall'])
       expect(configOf(`publicUrl: ${url}\n`)).toMatchObject({
         publicUrl: 'https://tools.example.org/rollcall',
@@ -179,13 +179,13 @@ describe('what stands in front', () => {
       });
   });
 
-  it('tells no password in its public address', () => {
+  it('omits a password in publicUrl from errors', () => {
     expect(problemsOf(parse('publicUrl: https://ana:hunter2@board.example.org\n')).join()).not.toContain(
       'hunter2',
     );
   });
 
-  it('is believed where its address is listed', () => {
+  it('reads addresses and networks in trustedProxies', () => {
     const listed = ['127.0.0.1', '10.0.0.0/8', '::1', 'fd00::/8'];
     expect(configOf(`trustedProxies: ["${listed.join('", "')}"]\n`).trustedProxies).toEqual(listed);
     expect(configOf('listen: 127.0.0.1:80\n').trustedProxies).toEqual([]);
@@ -201,7 +201,7 @@ describe('what stands in front', () => {
     '0.0.0.0/0',
     '::/0',
     'fe80::1%eth0',
-  ])('is not believed as %j', (net) => {
+  ])('rejects %j in trustedProxies', (net) => {
     expect(problemsOf(parse(`trustedProxies: ["${net}"]\n`))).toEqual([
       expect.stringContaining('rollcall.yaml:1: trustedProxies[0]'),
     ]);

@@ -3,7 +3,7 @@ import { GOOD_ENVIRONMENT, fileWith, parse, problemsOf, server } from './testing
 
 const authority = { caPem: server.cert, name: 'lxd.example.org' };
 
-it('is a file and the name that it may vouch for', () => {
+it('reads the server CA and name from the file or environment', () => {
   const inFile = parse(
     fileWith({ serverCa: 'serverCa: cluster.crt', serverName: 'serverName: LXD.example.org' }),
   );
@@ -29,6 +29,6 @@ it.each([
     { serverCa: 'serverCa: cluster.crt', serverName: 'serverName: https://a.example' },
     `clusters[0].serverName: "https://a.example" is not a host name; use the host name in the cluster certificate, such as lxd.example.org`,
   ],
-])('refuses %o in one clear line', (lines, problem) => {
+])('rejects %o with one error', (lines, problem) => {
   expect(problemsOf(parse(fileWith(lines)))).toEqual([expect.stringContaining(problem)]);
 });

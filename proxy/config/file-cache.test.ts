@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { HOUR_MS } from '../domain/time.ts';
 import { cacheUntilFilesChange } from './file-cache.ts';
 
-it('reads again when a file says something else, comes, goes or has other permissions, and once an hour', () => {
+it("rereads hourly and when a file's content, existence or permissions change", () => {
   const texts = new Map([['a', 'one']]);
   let [mode, nowMs, reads] = [0o600, 0, 0];
   const files = {

@@ -43,7 +43,7 @@ it.each<[string, Save]>([
   await expectRead(save);
 });
 
-it('warns of letters of an old Windows code page, by which nothing else goes wrong', async () => {
+it('loads a file with invalid UTF-8, with a warning', async () => {
   const text = fileWith({ name: 'name: Büro' });
   await writeFile(join(dir, 'rollcall.yaml'), Buffer.from(text, 'latin1'));
   const pems = { 'client.crt': client.cert, 'client.key': client.key, 'cluster.crt': server.cert };
@@ -83,7 +83,7 @@ it.each([
   });
 });
 
-it('goes on with a key whose file is gone as soon as it was read', async () => {
+it('accepts a key file that is deleted right after it is read', async () => {
   await writeFile(join(dir, 'rollcall.yaml'), fileWith());
   const pems = { 'client.crt': client.cert, 'client.key': client.key, 'cluster.crt': server.cert };
   for (const [name, pem] of Object.entries(pems)) await writeFile(join(dir, name), pem, { mode: 0o600 });
@@ -101,7 +101,7 @@ it('goes on with a key whose file is gone as soon as it was read', async () => {
   expect(read()).toMatchObject({ ok: false, problems: [{ what: expect.stringContaining('no such file') }] });
 });
 
-it.each(['rollcall.yml', 'rollcall.yaml.txt'])('says that %s is not read', async (name) => {
+it.each(['rollcall.yml', 'rollcall.yaml.txt'])('warns that %s is ignored', async (name) => {
   await writeFile(join(dir, name), fileWith());
   const result = parseConfig({ env: {}, flags: {}, cwd: dir, files: systemFiles, nowMs: NOW_MS });
   expect(result).toMatchObject({

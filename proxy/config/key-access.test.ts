@@ -12,6 +12,6 @@ it.each([
   [0, 0, ROOT, 'owner'],
   [900, 900, ROOT, 'owner'],
   [0, 900, ROOT, 'group'],
-])('a file of %i:%i is read by %j as %s', (uid, gid, user, expected) => {
+])('a file owned by %i:%i is accessed by %j as %s', (uid, gid, user, expected) => {
   expect(accessClassOf({ uid, gid }, user)).toBe(expected);
 });

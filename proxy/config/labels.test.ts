@@ -3,13 +3,13 @@ import { fileWith, parse, problemsOf } from './testing/settings.ts';
 
 const withLabels = (text: string): string => fileWith({ labels: `labels: ${text}` });
 
-it('takes any labels of a cluster', () => {
+it('reads arbitrary cluster labels', () => {
   const result = parse(withLabels('{ site: Büro Köln, tier: 1 }'));
   expect(problemsOf(result)).toEqual([]);
   expect(result.ok && result.config.clusters[0]?.labels).toEqual({ site: 'Büro Köln', tier: '1' });
 });
 
-it('does without', () => {
+it('has no labels by default', () => {
   const result = parse(fileWith());
   expect(result.ok && result.config.clusters[0]).not.toHaveProperty('labels');
 });
@@ -23,6 +23,6 @@ it.each([
     '{ "the site": vienna }',
     /labels\."the site": "the site" is not valid as a label name; use 1 to 63 letters/,
   ],
-])('refuses %s in one clear line', (text, problem) => {
+])('rejects %s with one error', (text, problem) => {
   expect(problemsOf(parse(withLabels(text)))).toEqual([expect.stringMatching(problem)]);
 });

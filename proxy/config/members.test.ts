@@ -3,7 +3,7 @@ import { fileWith, parse, problemsOf } from './testing/settings.ts';
 
 const withMembers = (lines: string): string => fileWith({ members: `members:\n${lines}` });
 
-it('says where members are asked, by name', () => {
+it('reads member addresses by name', () => {
   const result = parse(withMembers('      node-1: https://10.0.0.1\n      node-2: "https://[fd42::2]:9443"'));
   expect(problemsOf(result)).toEqual([]);
   expect(result.ok && result.config.clusters[0]?.members).toEqual({
@@ -23,6 +23,6 @@ it.each([
     '      node-1: https://10.0.0.1\n      node-2: https://10.0.0.1:8443',
     /members\."node-2": "https:\/\/10\.0\.0\.1:8443" is already the address of "node-1"; give each member a unique address/,
   ],
-])('refuses %j in one clear line', (lines, problem) => {
+])('rejects %j with one error', (lines, problem) => {
   expect(problemsOf(parse(withMembers(lines)))).toEqual([expect.stringMatching(problem)]);
 });

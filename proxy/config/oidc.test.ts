@@ -15,7 +15,7 @@ const oidcOf = (yaml: string, env: Record<string, string> = {}) => {
 };
 
 describe('access.oidc', () => {
-  it('names a provider, what we are to it, and what its people are to us', () => {
+  it('reads the issuer, client and role mapping, with defaults', () => {
     expect(oidcOf(oidc(ISSUER, CLIENT, ROLES))).toEqual({
       issuer: 'https://sso.example.org/realms/main',
       clientId: 'rollcall',
@@ -37,18 +37,18 @@ describe('access.oidc', () => {
     });
   });
 
-  it('is enough to listen wider', () => {
+  it('allows listening on a non-loopback address', () => {
     expect(problemsOf(parse(`listen: 0.0.0.0:80\n${oidc(ISSUER, CLIENT, ROLES)}`))).toEqual([]);
   });
 
   it.each(['http://localhost:9000', 'http://127.0.0.1:9000/x', 'http://[::1]:9000'])(
-    'has the provider %s without https, since it is on this machine',
+    'accepts the loopback issuer %s without HTTPS',
     (issuer) => {
       expect(oidcOf(oidc(`issuer: "${issuer}"`, CLIENT, ROLES))?.issuer).toBe(issuer);
     },
   );
 
-  it('reads the secret from a file, or from the environment, which wins', () => {
+  it('reads the secret from a file unless the environment overrides it', () => {
     const yaml = oidc(ISSUER, CLIENT, ROLES, 'clientSecretFile: oidc.secret');
     expect(oidcOf(yaml)?.clientSecret).toBe('the secret of the file');
     expect(warningsOf(parse(yaml))).toEqual([]);
@@ -58,7 +58,7 @@ describe('access.oidc', () => {
     );
   });
 
-  it.each([null, PUBLIC, HEADER])('warns of a secret that is for no provider (%j)', (yaml) => {
+  it.each([null, PUBLIC, HEADER])('warns about an unused client secret (%j)', (yaml) => {
     const warnings = warningsOf(parse(yaml, { ROLLCALL_OIDC_CLIENT_SECRET: SECRET }));
     expect(warnings).toEqual([
       'environment: ROLLCALL_OIDC_CLIENT_SECRET: has no effect without access.oidc; set access.oidc in the configuration file, or unset the variable',
@@ -67,7 +67,7 @@ describe('access.oidc', () => {
   });
 
   it.each(['access: [', 'access: { oidc: 5 }\n', oidc(CLIENT)])(
-    'does not say so of a provider that is wrong, or of a file that can not be read (%j)',
+    'omits the unused-secret warning if the provider or file is invalid (%j)',
     (yaml) => {
       const result = parse(yaml, { ROLLCALL_OIDC_CLIENT_SECRET: SECRET });
       expect(problemsOf(result)).not.toEqual([]);
@@ -75,13 +75,13 @@ describe('access.oidc', () => {
     },
   );
 
-  it('says so beside what else is wrong in the environment', () => {
+  it('warns about an unused secret alongside other environment errors', () => {
     const result = parse(null, { ROLLCALL_OIDC_CLIENT_SECRET: SECRET, ROLLCALL_LISTN: '127.0.0.1:1' });
     expect(problemsOf(result)).toHaveLength(1);
     expect(warningsOf(result)).toEqual([expect.stringContaining('ROLLCALL_OIDC_CLIENT_SECRET')]);
   });
 
-  it('warns of a secret that others can read', () => {
+  it('warns about a secret file that other users can read', () => {
     expect(warningsOf(parse(oidc(ISSUER, CLIENT, ROLES, 'clientSecretFile: open.secret')))).toEqual([
       'rollcall.yaml:7: access.oidc.clientSecretFile: the secret can be read by others (mode 0644); chmod 640 the file',
     ]);
@@ -156,14 +156,14 @@ describe('access.oidc', () => {
       oidc(ISSUER, CLIENT, ROLES, 'clientSecretFile: client.key'),
       [expect.stringContaining('is not a valid client secret')],
     ],
-  ])('%s', (yaml, problems) => {
+  ])('rejects %s', (yaml, problems) => {
     const said = problems.map((problem) =>
       typeof problem === 'string' ? `rollcall.yaml:${problem}` : problem,
     );
     expect(problemsOf(parse(yaml)).toSorted()).toEqual(said);
   });
 
-  it('never repeats a secret, or a password in the address of the provider', () => {
+  it('omits the secret and a password in the issuer URL from errors', () => {
     const results = [
       parse(oidc(ISSUER, CLIENT, ROLES), { ROLLCALL_OIDC_CLIENT_SECRET: `${SECRET}\u00e4` }),
       parse(oidc(`issuer: https://ana:${SECRET}@sso.example.org`, CLIENT, ROLES)),

@@ -30,7 +30,7 @@ const cluster = {
   },
 };
 
-test('of wrong settings what could be understood remains, to be examined', () => {
+test('returns the valid parts of an invalid configuration', () => {
   const second = fileWith({ name: 'name: lab', clientKey: 'clientKey: other.key' }).replace(
     'clusters:\n',
     '',
@@ -52,13 +52,13 @@ test.each([
   ['Großraum (2)', 'grossraum-2'],
   ['矫俊', 'cluster-5105a663'],
   ['矫俊\n    id: office', 'office'],
-])('a cluster called %j has an id that can stand in an address: %s', (name, key) => {
+])('gives the cluster %j the URL-safe ID %s', (name, key) => {
   const parsed = parse(fileWith({ name: `name: ${name}` }));
   expect(parsed).toMatchObject({ ok: true, config: { clusters: [{ name: name.split('\n')[0], key }] } });
 });
 
-describe('good settings', () => {
-  test('nothing set: the demo, on the loopback address', () => {
+describe('valid configuration', () => {
+  test('defaults to the demo on the loopback address', () => {
     const config = {
       listen: { host: '127.0.0.1', port: 8484 },
       insecureListen: false,
@@ -89,7 +89,7 @@ describe('good settings', () => {
     expect(parse(null)).toEqual({ ok: true, config, warnings: [] });
   });
 
-  test('a file, with paths relative to it', () => {
+  test('resolves paths relative to the file', () => {
     const yaml = `listen: "[::1]:80"\ndata: ../state\nintervals: { rollCall: 500ms, probe: 1.5m }\n${fileWith()}`;
     expect(parse(yaml)).toMatchObject({
       ok: true,
@@ -106,7 +106,7 @@ describe('good settings', () => {
     });
   });
 
-  test('addresses and durations as other programs print them', () => {
+  test('accepts addresses and durations as other programs print them', () => {
     const yaml = `listen: "*:80"\nintervals: { rollCall: 1m30s, probe: 1min 5 sec }\n${fileWith()}`;
     expect(parse(yaml, {}, { insecureListen: true })).toMatchObject({
       ok: true,
@@ -119,7 +119,7 @@ describe('good settings', () => {
     expect(problemsOf(parse(yaml))).toEqual([expect.stringContaining('is open to other machines')]);
   });
 
-  test('the environment', () => {
+  test('reads environment variables', () => {
     const env = {
       ...GOOD_ENVIRONMENT,
       ROLLCALL_LOG_LEVEL: 'DEBUG',
@@ -139,7 +139,7 @@ describe('good settings', () => {
     });
   });
 
-  test('the environment wins over the file for listen and data', () => {
+  test('prefers the environment to the file for listen and data', () => {
     const yaml = `listen: 127.0.0.1:1\ndata: file-data\n${fileWith()}`;
     expect(parse(yaml, { ROLLCALL_LISTEN: '127.0.0.1:2', ROLLCALL_DATA: 'env-data' })).toMatchObject({
       config: {
@@ -150,7 +150,7 @@ describe('good settings', () => {
     });
   });
 
-  test('the names of hosts, and that of the address to listen on', () => {
+  test('normalizes hosts and adds the listen host name', () => {
     const file = `hosts: [Rollcall.Example.ORG., board]\n${fileWith()}`;
     expect(parse(file)).toMatchObject({ ok: true, config: { hosts: ['rollcall.example.org', 'board'] } });
     const env = { ROLLCALL_HOSTS: 'wall.example.org, board', ROLLCALL_LISTEN: 'localhost:80' };
@@ -170,7 +170,7 @@ describe('good settings', () => {
     ]);
   });
 
-  test('how long the past is kept, in any unit; what is not written is as by default', () => {
+  test('reads history retention in any unit, with defaults for omitted values', () => {
     const yaml = 'history: { keep: { changes: 1.5d, raw: 90m, minutes: 12 h }, maxSize: 1.5GiB }';
     expect(parse(yaml)).toMatchObject({
       ok: true,
@@ -194,12 +194,12 @@ describe('good settings', () => {
     ['2 tb', 2_000_000_000_000],
     ['700000kB', 700_000_000],
     ['80000000B', 80_000_000],
-  ])('a size of %s', (maxSize, maxBytes) => {
+  ])('parses the size %s', (maxSize, maxBytes) => {
     const result = parse(`history: { maxSize: ${maxSize} }`);
     expect(result.ok && result.config.history.retention.maxBytes).toBe(maxBytes);
   });
 
-  test('a name with quotes of its own', () => {
+  test('keeps typographic quotes in a name', () => {
     const result = parse(fileWith({ name: 'name: “Prod”' }));
     expect(result.ok && result.config.clusters[0]?.name).toBe('“Prod”');
   });
@@ -216,7 +216,7 @@ describe('good settings', () => {
     ['lxc info prints it', `certificate_fingerprint: ${server.fingerprint}`],
     ['browsers show it', colons.replaceAll(':', ' ')],
     ['ssh and others mark it', `SHA-256: ${server.fingerprint}`],
-  ])('a fingerprint in place of the certificate, as %s', (_who, written) => {
+  ])('accepts a server fingerprint as %s', (_who, written) => {
     expect(parse(fileWith({ serverCert: `serverFingerprint: "${written}"` }))).toMatchObject({
       config: {
         clusters: [
@@ -226,7 +226,7 @@ describe('good settings', () => {
     });
   });
 
-  test('lists of the environment may end with a comma, and quotes may be left around them', () => {
+  test('accepts trailing commas and surrounding quotes in environment lists', () => {
     const env = {
       ...GOOD_ENVIRONMENT,
       LXD_ENDPOINTS: '"https://a.example:8443, https://b.example:8443,"',
@@ -241,7 +241,7 @@ describe('good settings', () => {
     });
   });
 
-  test('addresses may stand without https://, in capitals, and before a comma at the end of their line', () => {
+  test('accepts addresses without https://, in uppercase or with a trailing comma', () => {
     const endpoints = ['10.0.0.1:8443,', 'HTTPS://Node-2.Example.org,', '"[FD42::3]:8443"'];
     const yaml = fileWith({ endpoints: ['endpoints:', ...endpoints].join('\n      - ') });
     expect(parse(yaml)).toMatchObject({
@@ -255,21 +255,21 @@ describe('good settings', () => {
     });
   });
 
-  test('blank variables are no settings', () => {
+  test('ignores blank variables', () => {
     expect(parse(fileWith(), { LXD_ENDPOINTS: '', LXD_CLIENT_KEY: ' ' })).toMatchObject({
       ok: true,
       config: { clusters: [cluster] },
     });
   });
 
-  test('several clusters keep their order', () => {
+  test('preserves the order of clusters', () => {
     const second = fileWith({ name: 'name: lab' }).replace('clusters:\n', '');
     const result = parse(fileWith() + second);
     expect(result.ok && result.config.clusters.map(({ name }) => name)).toEqual(['prod', 'lab']);
   });
 });
 
-test('every problem is told at once', () => {
+test('reports all errors at once', () => {
   const yaml = `listen: nowhere\n${fileWith({ name: 'name: "--"', serverCert: 'serverCrt: x', clientKey: '' })}`;
   expect(problemsOf(parse(yaml, { ROLLCALL_LOG_LEVEL: 'loud' }))).toHaveLength(6);
 });
@@ -301,7 +301,7 @@ describe('warnings', () => {
     expect(warningsOf(result)).toEqual([line]);
   });
 
-  test('an expired certificate says until when it was good', () => {
+  test('include the expiration date of an expired certificate', () => {
     const result = parse(
       fileWith({ clientCert: 'clientCert: expired.crt', clientKey: 'clientKey: expired.key' }),
     );

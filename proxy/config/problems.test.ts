@@ -123,7 +123,7 @@ test.each([
     'colour: blue',
     '8: clusters[0].colour: unknown option; use name, id, endpoints, clientCert, clientKey, serverCert, serverFingerprint, serverCa, serverName, members, labels, actions, metrics, allowWriteAccess, ignore, uiUrl, runsOn, watch, thresholds, healing, maintenance',
   ],
-])('%s as "%s"', (field, line, problem) => {
+])('rejects %s written as "%s"', (field, line, problem) => {
   // Add a leading line, so that an incorrect line number cannot match by chance.
   const yaml = `listen: 127.0.0.1:80\n${fileWith({ [field]: line })}`;
   expect(problemsOf(parse(yaml))).toEqual([`rollcall.yaml:${problem}`]);
@@ -238,11 +238,11 @@ test.each([
     '2:1: not valid YAML: a tab as indentation; use spaces; correct the line',
   ],
   ['data: a\ndata: b', '2:1: not valid YAML: the same key twice; correct the line'],
-])('the file %j', (yaml, problem) => {
+])('rejects the file %j', (yaml, problem) => {
   expect(problemsOf(parse(yaml))).toEqual([`rollcall.yaml:${problem}`]);
 });
 
-test('two clusters of one name', () => {
+test('rejects duplicate cluster names', () => {
   const twice = fileWith() + fileWith().replace('clusters:\n', '');
   expect(problemsOf(parse(twice))).toEqual([
     'rollcall.yaml:7: clusters[1].name: "prod" is already the name of another cluster; rename one of them',
@@ -271,11 +271,11 @@ test.each([
     `LXD_CLUSTER_NAME: "-" is not valid as a cluster name; ${NAME_REMEDY}`,
   ],
   [{ ROLLCALL_LOG_LEVEL: 'debgu' }, 'ROLLCALL_LOG_LEVEL: "debgu" is not a log level; use debug'],
-])('the environment %j', (env, problem) => {
+])('rejects the environment %j', (env, problem) => {
   expect(problemsOf(parse(null, env))).toEqual([`environment: ${problem}`]);
 });
 
-test('clusters in both places: which to remove', () => {
+test('rejects clusters defined in both the file and the environment', () => {
   expect(problemsOf(parse(fileWith(), GOOD_ENVIRONMENT))).toEqual([
     'rollcall.yaml:1: clusters: clusters are defined both here and in the environment; unset LXD_ENDPOINTS, LXD_CLIENT_CERT, LXD_CLIENT_KEY, LXD_SERVER_CERT, or remove clusters from rollcall.yaml',
   ]);
@@ -284,13 +284,13 @@ test('clusters in both places: which to remove', () => {
 test.each([
   ['~/client.key', '~'],
   ['$HOME/client.key', 'a variable'],
-])('a path that only a shell understands: %s', (path, what) => {
+])('rejects a path that needs shell expansion: %s', (path, what) => {
   expect(problemsOf(parse(null, { ...GOOD_ENVIRONMENT, LXD_CLIENT_KEY: path }))).toEqual([
     `environment: LXD_CLIENT_KEY: cannot read "${path}": no such file, because ${what} is not expanded here: use the full path; use the path of a PEM file, relative to /etc/rollcall`,
   ]);
 });
 
-test('--config names a file that is not there', () => {
+test('rejects --config with a missing file', () => {
   expect(problemsOf(parse(null, {}, { config: '/nowhere.yaml' }))).toEqual([
     'command line: --config: cannot read "/nowhere.yaml": no such file; use the path of a readable configuration file',
   ]);
@@ -299,7 +299,7 @@ test('--config names a file that is not there', () => {
 /** Forms in which a key may be pasted by mistake: whole, partial, on one line, or as base64. */
 const misplaced = fc.constantFrom(client.key, client.key.replaceAll('\n', ' '), ...SECRETS, SECRETS.join(''));
 
-test('key material is never repeated, wherever it was put', () => {
+test('omits misplaced key material from errors', () => {
   const fields = ['name', 'endpoints', 'clientCert', 'clientKey', 'serverCert', 'serverFingerprint'];
   const places = fc.constantFrom(...fields, 'key', 'listen', 'raw');
   fc.assert(

@@ -86,13 +86,13 @@ test.each([
   expect(JSON.stringify(parsed)).not.toContain('hunter2');
 });
 
-test('unless that is refused', () => {
+test('disables TLS with sslmode=disable', () => {
   expect(storeOf({ DATABASE_URL: 'postgres://rollcall@db/history?sslmode=disable' })).toMatchObject({
     tls: null,
   });
 });
 
-test('the password is in a file, and the environment wins', () => {
+test('reads passwordFile and prefers DATABASE_URL to the configured URL', () => {
   const yaml = `store:\n  postgres: ${URL_HERE}\n  passwordFile: oidc.secret\n`;
   const password = 'the secret of the file';
   expect(storeOf({}, yaml)).toEqual({ ...here, password, isFromEnvironment: false });
@@ -123,11 +123,11 @@ test.each([
     'postgres://me:hunter2@db/x?sslrootcert=missing.crt',
     'cannot read "missing.crt": no such file; use the path of a PEM file, relative to /etc/rollcall',
   ],
-])('%s is refused in one line without its password', (url, problem) => {
+])('rejects %s with one error that omits the password', (url, problem) => {
   expect(problemsOf(parse(null, { DATABASE_URL: url }))).toEqual([`environment: DATABASE_URL: ${problem}`]);
 });
 
-test('what has no effect in a URL is a warning', () => {
+test('warns about an unsupported URL parameter', () => {
   const parsed = parse(null, { DATABASE_URL: `${URL_HERE}?channel_binding=require` });
   expect(warningsOf(parsed)).toEqual([
     'environment: DATABASE_URL: "channel_binding" in the URL has no effect; remove it; supported parameters: host, port, dbname, user, password, target_session_attrs, connect_timeout, sslmode, sslrootcert, sslcert, sslkey',
@@ -137,7 +137,7 @@ test('what has no effect in a URL is a warning', () => {
 test.each([
   ['mysql://me:hunter2@db/x', '"mysql://***@db/x"'],
   ['hunter2', '(value not shown)'],
-])('what is in the environment for another program has no effect: %s', (url, shown) => {
+])('ignores a non-PostgreSQL DATABASE_URL with a warning: %s', (url, shown) => {
   const parsed = parse(null, { DATABASE_URL: url });
   expect(parsed).toMatchObject({ ok: true, config: { store: null } });
   expect(warningsOf(parsed)).toEqual([

@@ -21,7 +21,7 @@ function reachedWith(kept: string | null): ClusterConfig {
   return withStoredPin(cluster, '/data', files);
 }
 
-it('is in force for as long as the settings pin the one that it is in place of', () => {
+it('uses a stored pin only while the pin that it replaces is configured', () => {
   expect(reachedWith(JSON.stringify({ insteadOf: CONFIGURED, fingerprint: TAKEN_OVER }))).toMatchObject({
     serverFingerprint: TAKEN_OVER,
     settingsFingerprint: CONFIGURED,
@@ -32,7 +32,7 @@ it('is in force for as long as the settings pin the one that it is in place of',
 });
 
 it.each([null, '', '{', '[]', '{"insteadOf":1}', JSON.stringify({ insteadOf: CONFIGURED, fingerprint: '' })])(
-  'is not there where the file has %j',
+  'ignores a pin file with the content %j',
   (kept) => {
     expect(reachedWith(kept)).toEqual(cluster);
   },

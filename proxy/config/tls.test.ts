@@ -6,8 +6,8 @@ import { fileWith, own, parse, problemsOf, SECRETS, warningsOf } from './testing
 const tls = (cert: string, key: string, more = ''): string =>
   `tls:\n  cert: ${cert}\n  key: ${key}\n${more}${fileWith()}`;
 
-describe('the certificate that is presented', () => {
-  it('is none unless one is given', () => {
+describe('the HTTPS certificate', () => {
+  it('is unset by default', () => {
     expect(parse(fileWith())).toMatchObject({ ok: true, config: { tls: null } });
   });
 
@@ -18,7 +18,7 @@ describe('the certificate that is presented', () => {
     names: ['rollcall.example.org'],
   };
 
-  it('is given by two files, and its names are names of ours, but for those of wildcards', () => {
+  it('is read from two files and adds its non-wildcard names to hosts', () => {
     const result = parse(tls('own.crt', 'own.key', 'hosts: [board.example.org]\n'));
     expect(result).toMatchObject({
       ok: true,
@@ -30,7 +30,7 @@ describe('the certificate that is presented', () => {
     });
   });
 
-  it('is given by the environment, which wins over the file', () => {
+  it('is read from the environment, which overrides the file', () => {
     const env = { ROLLCALL_TLS_CERT: 'own.crt', ROLLCALL_TLS_KEY: '/etc/rollcall/own.key' };
     for (const yaml of [null, tls('missing.crt', 'missing.key')]) {
       expect(parse(yaml, env)).toMatchObject({ ok: true, config: { tls: { pair } }, warnings: [] });
@@ -98,14 +98,14 @@ test.each([
     tls('own-damaged-chain.crt', 'own.key'),
     'rollcall.yaml:2: tls.cert: cannot be used for TLS: its key or signature is too weak, or its chain is corrupt; use a certificate and chain issued by certbot or a company CA',
   ],
-])('%s is one clear error', (_title, yaml, line) => {
+])('reports one error for %s', (_title, yaml, line) => {
   const text = yaml.includes('clusters:') ? yaml : yaml + fileWith();
   const problems = problemsOf(parse(text));
   expect(problems).toEqual([line]);
   for (const secret of SECRETS) expect(problems.join()).not.toContain(secret);
 });
 
-test('one of the two variables alone is an error', () => {
+test('rejects setting only one of the two TLS variables', () => {
   expect(problemsOf(parse(null, { ROLLCALL_TLS_CERT: 'own.crt' }))).toEqual([
     'environment: ROLLCALL_TLS_KEY: is required with ROLLCALL_TLS_CERT; set it, or unset the other',
   ]);
@@ -143,7 +143,7 @@ test.each([
     tls('nameless.crt', 'nameless.key'),
     'rollcall.yaml:2: tls.cert: has no host name or IP address (subjectAltName), so browsers reject it; get a certificate for the host name that browsers use',
   ],
-])('%s is a warning', (_title, yaml, line) => {
+])('warns about %s', (_title, yaml, line) => {
   const result = parse(yaml);
   expect(result.ok).toBe(true);
   expect(warningsOf(result)).toEqual([line]);
@@ -158,7 +158,7 @@ test.each([
   expect(warningsOf(result)).toContain(`rollcall.yaml:2: tls.cert: ${warning}`);
 });
 
-test('a key that a group can read is as on most servers', () => {
+test('accepts a group-readable key without a warning', () => {
   expect(warningsOf(parse(tls('own.crt', 'group.key')))).toEqual([]);
 });
 
@@ -169,12 +169,12 @@ test.each([
   [0.1, 'expires on 2026-01-01, in less than a day'],
   [0, 'expired on 2026-01-01'],
   [-400, 'expired on 2024-11-27'],
-])('%d days before its end', (days, said) => {
+])('expiresSoon handles a certificate with %d days left', (days, said) => {
   const nowMs = Date.UTC(2026, 0, 1);
   expect(expiresSoon(nowMs + days * 86_400_000, nowMs)).toBe(said);
 });
 
-describe('a certificate that curl takes and browsers refuse', () => {
+describe('browser compatibility of the certificate', () => {
   const remedy = 'get a server certificate with a P-256 (prime256v1) or RSA key';
   it.each([
     ['p521', 'has a key on the curve secp521r1, which browsers reject (ERR_SSL_VERSION_OR_CIPHER_MISMATCH)'],
@@ -182,19 +182,19 @@ describe('a certificate that curl takes and browsers refuse', () => {
     ['for-clients', 'is not a server certificate (extendedKeyUsage), so browsers reject it'],
     ['for-signing', 'does not allow digital signatures (keyUsage), so browsers reject it'],
     ['demanding', 'has an unknown critical extension (1.3.6.1.4.1.99999.1), so browsers reject it'],
-  ])('is warned of: %s', (name, what) => {
+  ])('warns about the certificate %s', (name, what) => {
     const result = parse(tls(`${name}.crt`, `${name}.key`));
     expect(result.ok).toBe(true);
     expect(warningsOf(result)).toEqual([`rollcall.yaml:2: tls.cert: ${what}; ${remedy}`]);
   });
 
-  it('is warned of where only some refuse it: those of Apple, for its many years', () => {
+  it('warns about a validity period that macOS and iOS reject', () => {
     expect(warningsOf(parse(tls('for-years.crt', 'for-years.key')))).toEqual([
       'rollcall.yaml:2: tls.cert: is valid for 3652 days, and browsers on macOS and iOS reject more than 825; get a certificate that is valid for one year',
     ]);
   });
 
-  it('is not one for servers', () => {
+  it('accepts a server certificate without a warning', () => {
     expect(warningsOf(parse(tls('for-servers.crt', 'for-servers.key')))).toEqual([]);
   });
 });

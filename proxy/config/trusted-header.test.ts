@@ -10,7 +10,7 @@ const headerOf = (yaml: string) => {
 };
 
 describe('access.header', () => {
-  it('names a header, who may send it, and what that makes of whoever it names', () => {
+  it('reads the header names, trusted sources and role mapping', () => {
     expect(headerOf(header(...GOOD))).toEqual({
       name: 'x-forwarded-user',
       groups: null,
@@ -43,7 +43,7 @@ describe('access.header', () => {
     });
   });
 
-  it('is enough to listen wider', () => {
+  it('allows listening on a non-loopback address', () => {
     expect(problemsOf(parse(`listen: 0.0.0.0:80\n${header(...GOOD)}`))).toEqual([]);
   });
 
@@ -112,7 +112,7 @@ describe('access.header', () => {
       [expect.stringContaining('contains a comma')],
     ],
     [header(...GOOD, 'operator: [ana]'), [expect.stringContaining('did you mean operators?')]],
-  ])('%s', (yaml, problems) => {
+  ])('rejects %s', (yaml, problems) => {
     const said = problems.map((problem) =>
       typeof problem === 'string' ? `rollcall.yaml:${problem}` : problem,
     );

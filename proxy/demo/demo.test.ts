@@ -40,8 +40,8 @@ const pastOf = () =>
     now: () => endMs,
   });
 
-describe('the past of the demo', () => {
-  test('has a lost quorum that is told as one, with a note', async () => {
+describe('the demo history', () => {
+  test('has one quorum loss, with a matching verdict and a note', async () => {
     const past = pastOf();
     const trails = await past.trails(endMs - 30 * DAY_MS, endMs, endMs);
     if (!trails.ok) throw new Error(trails.error.message);
@@ -116,7 +116,7 @@ describe('the past of the demo', () => {
       .toMatchObject({ value: { items: [{ member: 'ash', cpuCores: expect.any(Number) }] } });
   });
 
-  test('has LXD say of who was Offline when the last heartbeat came', async () => {
+  test('has the last heartbeat time in the message of an Offline member', async () => {
     const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });
     if (!changes.ok) throw new Error(changes.error.message);
     const offline = changes.value.items.filter(({ kind, after }) => kind === 'status' && after === 'Offline');
@@ -133,7 +133,7 @@ describe('the past of the demo', () => {
     }
   });
 
-  test('comes to an availability that is neither whole nor nothing', async () => {
+  test('has an availability between 99% and 100%', async () => {
     const [fromMs, toMs] = [endMs - 30 * DAY_MS, endMs];
     const trails = await pastOf().trails(fromMs, toMs, toMs);
     if (!trails.ok || trails.value === undefined) throw new Error('there are no trails');
@@ -144,7 +144,7 @@ describe('the past of the demo', () => {
     }
   });
 
-  test('says at each moment what its timeline says', async () => {
+  test('has past verdicts that match its timeline', async () => {
     const past = pastOf();
     const trails = await past.trails(endMs - 30 * DAY_MS, endMs, endMs);
     if (!trails.ok) throw new Error(trails.error.message);

@@ -52,7 +52,7 @@ it.each<[string, SnapshotOverrides, string[]]>([
     [],
   ],
   ['silent as every member is', cutOff, []],
-])('one that is %s', (_what, scene, down) => {
+])('isDown classifies a member that is %s', (_what, scene, down) => {
   const snapshot = snapshotOf(scene);
   const found = snapshot.members.filter((member) => isDown(member, snapshot, NOW_MS));
   expect(found.map(({ server_name }) => server_name)).toEqual(down);

@@ -51,8 +51,8 @@ const viewOf = (seq: number, members = [one, two, three], changes = 0): ClusterV
 /** Round-trips a delta through JSON and its schema. */
 const sent = (delta: Delta): Delta => Delta.parse(JSON.parse(JSON.stringify(delta)));
 
-describe('a step', () => {
-  it('in which nothing changed carries no members, no order and no changes', () => {
+describe('a delta', () => {
+  it('is empty if nothing changed', () => {
     expect(deltaOf(viewOf(1), viewOf(2))).toMatchObject({
       from: 1,
       seq: 2,
@@ -69,13 +69,13 @@ describe('a step', () => {
     });
   });
 
-  it('carries only the numbers of a member of which LXD says nothing new', () => {
+  it('contains only the vitals of an otherwise unchanged member', () => {
     const busy = vitals({ load: [9, 5, 1] });
     const delta = deltaOf(viewOf(1), viewOf(2, [one, { ...two, vitals: busy }, three]));
     expect(delta).toMatchObject({ members: [], probes: {}, pulses: {}, vitals: { 'node-2': busy } });
   });
 
-  it('carries operations and warnings whole where they changed, and only then', () => {
+  it('contains the full operation and warning lists only if they changed', () => {
     const [before, after] = [viewOf(1), viewOf(2)];
     after.snapshot = { ...after.snapshot, operations: [operation('a')] };
     expect(deltaOf(before, after)).toMatchObject({ operations: [operation('a')], warnings: null });
@@ -83,20 +83,20 @@ describe('a step', () => {
     expect(deltaOf(before, after)).toMatchObject({ operations: null, warnings: [warning('w')] });
   });
 
-  it('carries only latency and time of a probe that found nothing new', () => {
+  it('contains only the latency and time of an otherwise unchanged probe', () => {
     const probe = { ...two.probe, latencyMs: 9, observedAtMs: NOW_MS + SECOND };
     const delta = deltaOf(viewOf(1), viewOf(2, [one, { ...two, probe }, three]));
     const pulses = { 'node-2': [9, NOW_MS + SECOND] };
     expect(delta).toMatchObject({ order: null, members: [], probes: {}, pulses });
   });
 
-  it('carries only the probe of a member of which LXD says nothing new', () => {
+  it('contains only the probe of an otherwise unchanged member', () => {
     const probe = { ...two.probe, state: 'silent' as const, latencyMs: null };
     const delta = deltaOf(viewOf(1), viewOf(2, [one, { ...two, probe }, three]));
     expect(delta).toMatchObject({ order: null, members: [], probes: { 'node-2': probe }, pulses: {} });
   });
 
-  it('carries the whole of a member of which LXD says something new', () => {
+  it('contains the whole member if its LXD data changed', () => {
     const evacuated = { ...two, status: 'Evacuated' };
     expect(deltaOf(viewOf(1), viewOf(2, [one, evacuated, three]))).toMatchObject({
       order: null,
@@ -105,7 +105,7 @@ describe('a step', () => {
     });
   });
 
-  it('carries the order where members came, went or moved', () => {
+  it('contains the order if members were added, removed or reordered', () => {
     const four = member('node-4');
     expect(deltaOf(viewOf(1), viewOf(2, [one, two, three, four]))).toMatchObject({
       order: ['node-1', 'node-2', 'node-3', 'node-4'],
@@ -121,20 +121,20 @@ describe('a step', () => {
     });
   });
 
-  it('carries the changes and events since, newest first', () => {
+  it('contains new changes and events, newest first', () => {
     const { changes, events } = deltaOf(viewOf(1, [one], 3), viewOf(2, [one], 5));
     expect(changes.map(({ id }) => id)).toEqual([5, 4]);
     expect(events.map(({ id }) => id)).toEqual([5, 4]);
   });
 
-  it('does not follow a view that it was not made from', () => {
+  it('does not apply to a view other than its base', () => {
     const delta = deltaOf(viewOf(2), viewOf(3));
     expect(applyDelta(viewOf(1), delta)).toBeNull();
     expect(applyDelta(viewOf(3), delta)).toBeNull();
     expect(applyDelta(viewOf(2), delta)).toEqual(viewOf(3));
   });
 
-  it('passes over a probe and numbers of a member that is not there', () => {
+  it('ignores the probe and vitals of an unknown member', () => {
     const strangers = {
       probes: { nobody: answering() },
       pulses: { nobody: [1, NOW_MS] as [number, number] },
@@ -163,7 +163,7 @@ describe('for any two views of one run', () => {
     more: fc.nat(2 * MAX_CHANGES),
   });
 
-  it('the step from one to the other leads there, changes beyond the cap included', () => {
+  it('applying the delta yields the second view, even with changes beyond the cap', () => {
     fc.assert(
       fc.property(steps, ({ before, after, seq, changes, more }) => {
         const recordedAfter = (count: number) => ({
@@ -180,7 +180,7 @@ describe('for any two views of one run', () => {
     );
   });
 
-  it('a step carries no member that it need not', () => {
+  it('the delta contains no unchanged member', () => {
     fc.assert(
       fc.property(someView, fc.nat(), (snapshot, seq) => {
         const view = { seq, snapshot, changes: [], events: [], flapping: flappingAfter(3) };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isFresh, isProbeFresh, isReadingFresh, staleAfterMs } from './freshness.ts';
 import { NOW_MS } from './testing/snapshots.ts';
 
-describe('three beats are the limit', () => {
+describe('the freshness limit of three poll intervals', () => {
   it.each([
     [2000, 0, true],
     [2000, 6000, true],
@@ -11,20 +11,20 @@ describe('three beats are the limit', () => {
     [10_000, 30_001, false],
     // A timestamp in the future counts as fresh.
     [2000, -60_000, true],
-  ])('with beats of %i ms, what is %i ms old is fresh: %s', (rollCallIntervalMs, ageMs, fresh) => {
+  ])('with an interval of %i ms, data aged %i ms is fresh: %s', (rollCallIntervalMs, ageMs, fresh) => {
     expect(isFresh({ observedAtMs: NOW_MS - ageMs }, { rollCallIntervalMs }, NOW_MS)).toBe(fresh);
   });
 
-  it('what was never observed is not fresh', () => {
+  it('data that was never observed is not fresh', () => {
     expect(isFresh({ observedAtMs: null }, { rollCallIntervalMs: 2000 }, NOW_MS)).toBe(false);
   });
 
-  it('is told in ms', () => {
+  it('staleAfterMs returns the limit in ms', () => {
     expect(staleAfterMs({ rollCallIntervalMs: 2000 })).toBe(6000);
   });
 });
 
-describe('a probe has a beat of its own', () => {
+describe('isProbeFresh', () => {
   it.each([
     [2000, 2000, 6000, true],
     [2000, 2000, 6001, false],
@@ -35,7 +35,7 @@ describe('a probe has a beat of its own', () => {
     [500, 500, 6000, true],
     [500, 500, 6001, false],
   ])(
-    'with a roll call each %i ms and probes each %i ms, one that is %i ms old is fresh: %s',
+    'with polls every %i ms and probes every %i ms, at age %i ms returns %s',
     (rollCallIntervalMs, probeIntervalMs, ageMs, fresh) => {
       const probe = { observedAtMs: NOW_MS - ageMs };
       expect(isProbeFresh(probe, { rollCallIntervalMs, probeIntervalMs }, NOW_MS)).toBe(fresh);
@@ -47,6 +47,6 @@ it.each([
   [10_000, NOW_MS - 30_000, true],
   [10_000, NOW_MS - 30_001, false],
   [10_000, null, false],
-])('a number that is read each %i ms, and was at %i, is fresh: %s', (everyMs, atMs, fresh) => {
+])('a reading polled every %i ms and taken at %i is fresh: %s', (everyMs, atMs, fresh) => {
   expect(isReadingFresh(atMs, { everyMs }, NOW_MS)).toBe(fresh);
 });

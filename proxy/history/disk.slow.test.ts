@@ -23,7 +23,7 @@ function canMount(): boolean {
   }
 }
 
-describe.skipIf(!canMount())('a disk of its own', () => {
+describe.skipIf(!canMount())('a store on a separate file system', () => {
   let scratch: Scratch;
   let dir: string;
   let file: string;
@@ -50,7 +50,7 @@ describe.skipIf(!canMount())('a disk of its own', () => {
     return valueOf(await store.changes(query)).items.map(({ id }) => id);
   };
 
-  test('that is full keeps what it has, can be read, and takes more as soon as there is room', async () => {
+  test('stays readable on a full disk, and resumes writing once there is space', async () => {
     let seq = 1;
     let written = await store.write(changeIn(seq));
     while (written.ok) written = await store.write(changeIn((seq += 1)));
@@ -64,14 +64,14 @@ describe.skipIf(!canMount())('a disk of its own', () => {
     expect(valueOf(await checkHistory(file))).toEqual([]);
   });
 
-  test('that is full from the start says so', async () => {
+  test('reports disk-full if the disk is full at startup', async () => {
     execFileSync('sh', ['-c', `dd if=/dev/zero of=${dir}/other bs=64k 2>/dev/null; true`]);
     expect(await store.write(changeIn(1))).toMatchObject({ ok: false, error: { kind: 'disk-full' } });
     execFileSync('rm', [`${dir}/other`]);
     valueOf(await store.write(changeIn(1)));
   });
 
-  test('that can only be read says so, can be read, and takes more as soon as it can be written', async () => {
+  test('rejects writes while read-only, and resumes after a remount', async () => {
     valueOf(await store.write(changeIn(1)));
     // A file system can be remounted read-only only while no file is open for writing, so close the store
     // first.

@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 afterEach(() => scratch.dispose());
 
-test('a writer that is killed again and again loses nothing that it acknowledged, and writes nothing twice', () => {
+test('a repeatedly killed writer loses no acknowledged writes and duplicates none', () => {
   const kills = Array.from({ length: KILLS }, () => 1 + Math.floor(Math.random() * 20));
   return expectNothingLost(scratch.path('rollcall.db'), kills);
 });

@@ -9,5 +9,5 @@ beforeEach(async () => {
 afterEach(() => scratch.dispose());
 
 // killed.slow.test.ts repeats this with many more kills.
-test('a writer that is killed loses nothing that it acknowledged, and writes nothing twice', () =>
+test('a killed writer loses no acknowledged writes and duplicates none', () =>
   expectNothingLost(scratch.path('rollcall.db'), [4, 11]));

@@ -32,7 +32,7 @@ beforeEach(async () => {
 });
 afterEach(() => scratch.dispose());
 
-test('what was written is there when the file is opened again', async () => {
+test('keeps written data after the file is reopened', async () => {
   const first = valueOf(await openSqlite(file));
   valueOf(await first.write(batch(1, DAY_0, { facts: [fact('a', DAY_0, 1)], changes: [change(7, DAY_0)] })));
   await first.close();
@@ -42,7 +42,7 @@ test('what was written is there when the file is opened again', async () => {
   await second.close();
 });
 
-test('a file of a newer Rollcall is left alone', async () => {
+test('rejects a newer file format without modifying the file', async () => {
   const database = new Database(file);
   database.pragma('user_version = 1000');
   database.close();
@@ -51,7 +51,7 @@ test('a file of a newer Rollcall is left alone', async () => {
   expect(await readFile(file)).toEqual(before);
 });
 
-test('a file of an older format is copied before it is brought up to date', async () => {
+test('copies a file in an older format before migrating it', async () => {
   const first = valueOf(await openSqlite(file));
   valueOf(await first.write(batch(1, DAY_0, { changes: [change(7, DAY_0)] })));
   await first.close();
@@ -69,7 +69,7 @@ test('a file of an older format is copied before it is brought up to date', asyn
   expect((await stat(`${file}.format-2`)).mode & 0o777).toBe(0o600);
 });
 
-test('a file of before programs had tokens keeps its display links', async () => {
+test('keeps display links when migrating from format 3', async () => {
   const before = valueOf(await openSqlite(file));
   valueOf(await before.putToken(DISPLAY, 0));
   await before.close();
@@ -86,7 +86,7 @@ test('a file of before programs had tokens keeps its display links', async () =>
   await store.close();
 });
 
-test('a file of another program is left alone', async () => {
+test("rejects another program's file without modifying it", async () => {
   const database = new Database(file);
   database.exec('CREATE TABLE theirs (x)');
   database.close();
@@ -97,7 +97,7 @@ test('a file of another program is left alone', async () => {
   expect(await openSqlite(file)).toMatchObject({ ok: false, error: { kind: 'cannot-open' } });
 });
 
-test('a backup is the history as it was when the backup began', async () => {
+test('a backup excludes writes made after it started', async () => {
   const store = valueOf(await openSqlite(file));
   const note = 'x'.repeat(2000);
   const many = Array.from({ length: 2000 }, (_, index) => change(index + 1, DAY_0, { note }));
@@ -112,7 +112,7 @@ test('a backup is the history as it was when the backup began', async () => {
   await backup.close();
 });
 
-test('of log-ins that were refused the last are kept, and all that went well', async () => {
+test('upkeep keeps the latest failed logins and all successful ones', async () => {
   await valueOf(await openSqlite(file)).close();
   const database = new Database(file);
   const add = database.prepare(
@@ -133,7 +133,7 @@ test('of log-ins that were refused the last are kept, and all that went well', a
   await store.close();
 });
 
-test('a file of before there was an audit log gets one, and keeps what it holds', async () => {
+test('adds the audit log to a format 1 file and keeps its data', async () => {
   const before = valueOf(await openSqlite(file));
   valueOf(await before.write(batch(1, DAY_0, { changes: [change(7, DAY_0)] })));
   await before.close();

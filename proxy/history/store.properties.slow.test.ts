@@ -46,7 +46,7 @@ function modelAt(batches: readonly Batch[], kind: string, atMs: number): Map<str
 const byName = (a: Fact, b: Fact): number =>
   a.name < b.name ? -1 : a.name > b.name ? 1 : a.fromMs - b.fromMs;
 
-test('facts at any moment, and over any range, are those of a naive model', async () => {
+test('point and range queries for facts match a naive model', async () => {
   await fc.assert(
     fc.asyncProperty(someBatches, time, time, async (batches, one, other) => {
       const [fromMs, toMs] = [Math.min(one, other), Math.max(one, other)];
@@ -90,7 +90,7 @@ const somePoints = timesIn(MINUTE).chain((times) =>
   ),
 );
 
-test('packed points come back as they were', () => {
+test('points round-trip through pack and unpack', () => {
   fc.assert(
     fc.property(somePoints, (points) => {
       expect(unpack(pack(points, DAY_0, MINUTE), DAY_0, MINUTE)).toEqual(points);
@@ -98,7 +98,7 @@ test('packed points come back as they were', () => {
   );
 });
 
-test('what is no whole number is refused', () => {
+test('pack rejects values that are not safe integers', () => {
   for (const min of [0.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53])
     expect(() => pack([{ atMs: DAY_0, count: 1, min, sum: min, max: min }], DAY_0, MINUTE)).toThrow(
       RangeError,
@@ -127,7 +127,7 @@ const someEvents: fc.Arbitrary<Event[]> = fc.array(
   { maxLength: 12 },
 );
 
-test('roll-ups are the sums of what was measured, whenever it came and whenever it was rolled up', async () => {
+test('rollups match the raw samples for any order of writes and upkeep', async () => {
   // Short retention for the finer tiers, so that some samples arrive after their tier has expired.
   const retention = {
     changesMs: 400 * DAY,
@@ -166,7 +166,7 @@ test('roll-ups are the sums of what was measured, whenever it came and whenever 
   );
 });
 
-test('pages have every change exactly once, in order, while new ones are added', async () => {
+test('pagination returns each change once, in order, while changes are added', async () => {
   const times = fc.array(fc.integer({ min: 0, max: 5 }), { minLength: 1, maxLength: 30 });
   await fc.assert(
     fc.asyncProperty(times, fc.integer({ min: 1, max: 7 }), async (steps, limit) => {

@@ -69,7 +69,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   backup: (store) => store.backup('/nowhere/backup.db'),
 };
 
-test('a store in a thread of its own answers as one without', async () => {
+test('a store in a worker thread returns the same results as a direct one', async () => {
   const scratch = await makeScratch();
   onTestFinished(() => scratch.dispose());
   const plain = valueOf(await openSqlite(scratch.path('plain.db')));
@@ -83,7 +83,7 @@ test('a store in a thread of its own answers as one without', async () => {
   expect(await threaded.last('prod')).toEqual(await plain.last('prod'));
 });
 
-describe('the thread and its file', () => {
+describe('worker thread recovery', () => {
   let scratch: Scratch;
   let store: HistoryStore;
   beforeEach(async () => {
@@ -96,7 +96,7 @@ describe('the thread and its file', () => {
 
   const changeIn = (seq: number) => batch(seq, DAY_0 + seq, { changes: [change(seq, DAY_0 + seq)] });
 
-  test('a thread that crashed is started again', async () => {
+  test('restarts a crashed thread', async () => {
     const threads: Worker[] = [];
     store = openInThread(scratch.path('rollcall.db'), (path) => {
       const thread = new Worker(new URL('worker/thread.ts', import.meta.url), { workerData: path });
@@ -113,7 +113,7 @@ describe('the thread and its file', () => {
     expect(threads).toHaveLength(2);
   });
 
-  test('a file that cannot be opened is opened as soon as it can', async () => {
+  test('retries opening the file after a failure', async () => {
     await writeFile(scratch.path('data'), 'in the way of the directory');
     store = openInThread(scratch.path('data/rollcall.db'));
     expect(await store.write(changeIn(1))).toMatchObject({ ok: false, error: { kind: 'cannot-open' } });
@@ -122,7 +122,7 @@ describe('the thread and its file', () => {
     valueOf(await store.write(changeIn(1)));
   });
 
-  test('a file that was damaged says so, and does again', async () => {
+  test('reports a corrupt file on every call', async () => {
     await mkdir(scratch.path('data'));
     await writeFile(scratch.path('data/rollcall.db'), 'x'.repeat(10_000));
     store = openInThread(scratch.path('data/rollcall.db'));
@@ -130,7 +130,7 @@ describe('the thread and its file', () => {
       expect(await store.last('prod')).toMatchObject({ ok: false, error: { kind: 'cannot-open' } });
   });
 
-  test('a file that is taken away is made anew at the next upkeep', { tags: 'slow' }, async () => {
+  test('recreates a removed file at the next upkeep', { tags: 'slow' }, async () => {
     store = openInThread(scratch.path('rollcall.db'));
     valueOf(await store.write(changeIn(1)));
     await rename(scratch.path('rollcall.db'), scratch.path('elsewhere.db'));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createQuota } from './quota.ts';
 
-it('lets each address have so many, and no other pays for it', () => {
+it('limits each address separately', () => {
   const quota = createQuota(2);
   const [give] = [quota.acquire('10.0.0.1'), quota.acquire('10.0.0.1')];
   expect([quota.isFull('10.0.0.1'), quota.isFull('10.0.0.2')]).toEqual([true, false]);
@@ -12,7 +12,7 @@ it('lets each address have so many, and no other pays for it', () => {
   expect(quota.isFull('10.0.0.1')).toBe(true);
 });
 
-it('takes the addresses that one client of IPv6 has for one', () => {
+it('counts an IPv6 /64 as one client', () => {
   const quota = createQuota(2);
   quota.acquire('2001:db8::1');
   quota.acquire('2001:db8::2');
@@ -20,7 +20,7 @@ it('takes the addresses that one client of IPv6 has for one', () => {
   expect(quota.isFull('2001:db8:0:1::1')).toBe(false);
 });
 
-it('binds nobody on this machine', () => {
+it('exempts loopback addresses', () => {
   const quota = createQuota(1);
   for (const address of ['127.0.0.1', '127.0.0.2', '::1']) {
     quota.acquire(address);

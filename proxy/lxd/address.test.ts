@@ -6,20 +6,20 @@ import { connectAs, identityFor } from './testing/connect.ts';
 /** Long enough for a busy machine, so only a hang exceeds it. */
 const SOON = { timeout: 60_000 };
 
-describe('an address', () => {
+describe('addressOf and formatAddress', () => {
   it.each([
     ['https://[::1]:8443', { host: '::1', port: 8443 }, '[::1]:8443'],
     ['https://[2001:db8::7]', { host: '2001:db8::7', port: 443 }, '[2001:db8::7]:443'],
     ['https://10.0.0.1:8443', { host: '10.0.0.1', port: 8443 }, '10.0.0.1:8443'],
     ['https://node-1.example', { host: 'node-1.example', port: 443 }, 'node-1.example:443'],
-  ])('of %s', (url, address, written) => {
+  ])('parse and format %s', (url, address, written) => {
     expect(addressOf(new URL(url))).toEqual(address);
     expect(formatAddress(address)).toBe(written);
   });
 });
 
 describe('a cluster with IPv6 addresses', () => {
-  it('is asked and listened to', async ({ onTestFinished }) => {
+  it('supports requests and the event socket', async ({ onTestFinished }) => {
     const sim = await startSim({ members: 1, host: '::1', speed: 10 });
     onTestFinished(() => sim.close());
     const [origin = ''] = sim.endpoints;
@@ -43,7 +43,7 @@ describe('a cluster with IPv6 addresses', () => {
     expect(await message).toContain('cluster-member-updated');
   });
 
-  it('has a certificate that does not match the pin noted by its address', async ({ onTestFinished }) => {
+  it('has a pin mismatch recorded under its origin', async ({ onTestFinished }) => {
     const sim = await startSim({ members: 1, host: '::1', speed: 10 });
     onTestFinished(() => sim.close());
     const [origin = ''] = sim.endpoints;

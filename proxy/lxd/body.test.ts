@@ -5,7 +5,7 @@ import { addPiece, bytesOf, createBodyBuffer } from './body.ts';
 /** A small alphabet makes common prefixes likely. */
 const text = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 4 });
 
-it('is what arrived, whatever was likely, and the very same buffer where that arrived', () => {
+it('returns the received bytes, and reuses the expected buffer if they match', () => {
   fc.assert(
     fc.property(fc.array(text, { maxLength: 5 }), fc.nat(20), text, (pieces, kept, other) => {
       const whole = pieces.join('');

@@ -52,7 +52,7 @@ describe('the User-Agent header', () => {
 });
 
 describe('connections', () => {
-  it('are kept for the next request, also where that follows at once', async () => {
+  it('are reused for consecutive requests', async () => {
     const recording = await startSaying(httpResponse('{}'));
     const client = connect();
     for (let round = 0; round < 5; round++) await client.get(recording.origin, '/1.0', DEADLINE);
@@ -60,7 +60,7 @@ describe('connections', () => {
     expect(recording.connections()).toBe(1);
   });
 
-  it('are several where one is kept waiting', async () => {
+  it('are added while another request is pending', async () => {
     const recording = await startTlsServer(server, (socket, request) => {
       if (request > 1) socket.write(httpResponse('{}'));
     });
@@ -71,7 +71,7 @@ describe('connections', () => {
     expect(await waiting).toMatchObject({ ok: false, error: { kind: 'timeout' } });
   });
 
-  it('that break under a request are replaced, and it is asked once more', async () => {
+  it('are replaced after a reset, and the request is retried', async () => {
     const recording = await startTlsServer(server, (socket, request) => {
       if (request === 1) socket.destroy();
       else socket.write(httpResponse('{"second":true}'));
@@ -81,7 +81,7 @@ describe('connections', () => {
     expect(recording.connections()).toBe(2);
   });
 
-  it('that break again are not asked a third time', async () => {
+  it('are not retried after a second reset', async () => {
     const recording = await startTlsServer(server, (socket) => void socket.destroy());
     expect(await connect().get(recording.origin, '/1.0', DEADLINE)).toMatchObject({
       ok: false,
@@ -90,7 +90,7 @@ describe('connections', () => {
     expect(recording.received).toHaveLength(2);
   });
 
-  it('are nine at most, and who has to wait is served by the first that is free', async () => {
+  it('are limited to nine, and queued requests use the first free one', async () => {
     const held: TLSSocket[] = [];
     const recording = await startTlsServer(server, (socket, request) => {
       if (request <= 9) held.push(socket);
@@ -116,7 +116,7 @@ describe('connections', () => {
   it.each([
     ['says that it closes', httpResponse('1', 'Connection: close\r\n')],
     ['answers twice', httpResponse('1') + httpResponse('"for nobody"')],
-  ])('are not used again where the server %s', async (_what, bytes) => {
+  ])('are not reused if the server %s', async (_what, bytes) => {
     const recording = await startSaying(bytes);
     const client = connect();
     for (const connections of [1, 2]) {
@@ -156,7 +156,7 @@ describe('connections', () => {
     expect(recording.connections()).toBe(connections);
   });
 
-  it('are not made to what is no address', async () => {
+  it('are not opened to an invalid address', async () => {
     expect(await connect().get('https://[fe80::1%eth0]:8443', '/1.0', DEADLINE)).toMatchObject({
       error: {
         kind: 'unreachable',
@@ -165,7 +165,7 @@ describe('connections', () => {
     });
   });
 
-  it('are gone when the client is closed, and it answers nothing any more', async () => {
+  it('are unusable after the client is closed', async () => {
     const recording = await startSaying(httpResponse('{}'));
     const client = connect();
     await client.get(recording.origin, '/1.0', DEADLINE);
@@ -175,14 +175,14 @@ describe('connections', () => {
   });
 });
 
-describe('what is asked', () => {
-  it('is the path as it is, with GET', async () => {
+describe('a request', () => {
+  it('uses GET with the path unchanged', async () => {
     const recording = await startSaying(httpResponse('{}'));
     await connect().get(recording.origin, '/1.0/cluster/members?recursion=1', DEADLINE);
     expect(recording.received[0]).toMatch(/^GET \/1\.0\/cluster\/members\?recursion=1 HTTP\/1\.1\r\n/);
   });
 
-  it('has its body in UTF-8, with the number of its bytes and the etag', async () => {
+  it('has a UTF-8 body, its length in bytes and If-Match', async () => {
     const recording = await startSaying(httpResponse('{}'));
     await connect().send(recording.origin, 'PUT', '/1.0/a', { name: 'ž€' }, '"e"');
     expect(Buffer.from(recording.received.join(''), 'latin1').toString()).toBe(
@@ -206,8 +206,8 @@ describe('what is asked', () => {
   });
 });
 
-describe('answers', () => {
-  it('come with status, type, etag and the time they took', async () => {
+describe('a response', () => {
+  it('includes the status, content type, ETag and duration', async () => {
     const { origin } = await startSaying(
       'HTTP/1.1 404 Not Found\r\nContent-Type: application/json\r\nETag: "abc"\r\nContent-Length: 2\r\n\r\n{}',
     );
@@ -219,7 +219,7 @@ describe('answers', () => {
     expect(answer.ok && answer.value.ms).toBeGreaterThan(0);
   });
 
-  it('may lack type and etag', async () => {
+  it('may omit the content type and ETag', async () => {
     const { origin } = await startSaying('HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n');
     expect(await connect().get(origin, '/1.0', DEADLINE)).toMatchObject({
       ok: true,
@@ -227,13 +227,13 @@ describe('answers', () => {
     });
   });
 
-  it('may end with their connection', async () => {
+  it('may be terminated by closing the connection', async () => {
     const { origin } = await startSaying('HTTP/1.1 200 OK\r\n\r\n{}', 'ends');
     const answer = await connect().get(origin, '/1.0', DEADLINE);
     expect(answer.ok && answer.value.body.toString()).toBe('{}');
   });
 
-  it('that arrive side by side stay whole', async () => {
+  it('stays intact when others arrive concurrently', async () => {
     const bodies = ['a', 'b', 'c'].map((letter) => letter.repeat(300_000));
     const servers = await Promise.all(bodies.map((body) => startSaying(httpResponse(body))));
     const client = connect();
@@ -241,7 +241,7 @@ describe('answers', () => {
     expect(answers.map((answer) => answer.ok && answer.value.body.toString())).toEqual(bodies);
   });
 
-  it('may come in chunks', async () => {
+  it('may be chunked', async () => {
     const { origin } = await startSaying(
       'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n{"a":\r\n2\r\n1}\r\n0\r\n\r\n',
     );
@@ -262,13 +262,13 @@ describe('answers', () => {
     ],
     ['invalid HTTP response', 'SSH-2.0-OpenSSH_9.2p1\r\n', ['garbage']],
     ['has a chunk of no length', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n', ['garbage']],
-  ])('is refused when it %s', async (_why, bytes, kinds) => {
+  ])('is rejected if malformed: %s', async (_why, bytes, kinds) => {
     const { origin } = await startSaying(bytes, 'ends');
     const answer = await connect().get(origin, '/1.0', DEADLINE);
     expect(answer.ok ? 'ok' : kinds).toContain(answer.ok ? '' : answer.error.kind);
   });
 
-  it('is refused when it never ends, long before the memory does', async () => {
+  it('is rejected before 64 MiB if it never ends', async () => {
     const piece = Buffer.alloc(2 ** 20, 'x');
     let sentBytes = 0;
     const { origin } = await startTlsServer(server, (socket) => {

@@ -61,17 +61,17 @@ function expectAt(ended: Ended, kind: FailureKind, dueMs: number): void {
   expect(ended.awakeMs).toBeLessThan(dueMs + TOLERANCE_MS);
 }
 
-describe('a server that takes the connection and never finishes TLS', () => {
-  it('is told from one that does not answer, when the deadline leaves time for that', async () => {
+describe('a stalled TLS handshake', () => {
+  it('fails with tls-timeout if the deadline is long enough', async () => {
     expectAt(await ask(await startSilentServer(), 3000), 'tls-timeout', 1500);
   });
 
-  it('keeps nobody longer than the deadline', async () => {
+  it('fails with timeout at a shorter deadline', async () => {
     expectAt(await ask(await startSilentServer(), 200), 'timeout', 200);
   });
 });
 
-describe('a connection that is made too late', () => {
+describe('a slow connection attempt', () => {
   let relay: HeldRelay;
 
   beforeEach(async () => {
@@ -81,7 +81,7 @@ describe('a connection that is made too late', () => {
     client = connectAs({ ...identityFor(sim), serverFingerprint: certificate.fingerprint });
   });
 
-  it('for its own time limit is waited for by the next request', async () => {
+  it('is reused by the next request after a TLS timeout', async () => {
     expect((await ask(relay.origin, LONG_MS)).kind).toBe('tls-timeout');
     const next = ask(relay.origin, LONG_MS);
     relay.release();
@@ -89,7 +89,7 @@ describe('a connection that is made too late', () => {
     expect(relay.connections()).toBe(1);
   });
 
-  it('for the deadline of its request serves the next', async () => {
+  it('is reused by the next request after a missed deadline', async () => {
     expect((await ask(relay.origin, 100)).kind).toBe('timeout');
     relay.release();
     await vi.waitUntil(() => client.serverNotAfterMs() !== null, LONG_MS);
@@ -98,22 +98,22 @@ describe('a connection that is made too late', () => {
   });
 });
 
-it('fails at once where nobody listens', async () => {
+it('fails immediately on a closed port', async () => {
   expectAt(await ask(CLOSED_ORIGIN, LONG_MS), 'refused', 0);
 });
 
-it('ends at the deadline when the server froze after it was connected to', async () => {
+it('times out at the deadline if a connected server freezes', async () => {
   expect((await ask(member, LONG_MS)).kind).toBe('ok');
   await sim.control.freeze('node-1');
   expectAt(await ask(member, 300), 'timeout', 300);
 });
 
-it('ends at the deadline when the body stops half way', async () => {
+it('times out at the deadline if the body stalls', async () => {
   await sim.control.garbage('node-1', 'stall');
   expectAt(await ask(member, 300), 'timeout', 300);
 });
 
-it('gives the second attempt no more than what is left', async () => {
+it('limits a retry to the remaining time', async () => {
   const certificate = await selfSigned(SERVER);
   const { origin, received } = await startTlsServer(certificate, (socket, request) => {
     if (request === 1) setTimeout(() => socket.destroy(), 600);
@@ -123,8 +123,8 @@ it('gives the second attempt no more than what is left', async () => {
   expect(received).toHaveLength(2);
 });
 
-describe('a caller that gives up', () => {
-  it('has its answer at once', async () => {
+describe('an aborted request', () => {
+  it('returns immediately', async () => {
     await sim.control.freeze('node-1');
     const abort = new AbortController();
     const pending = ask(member, LONG_MS, abort.signal);
@@ -132,13 +132,13 @@ describe('a caller that gives up', () => {
     expectAt(await pending, 'timeout', 0);
   });
 
-  it('before it began sends nothing', async () => {
+  it('is not sent if it was aborted beforehand', async () => {
     expect((await ask(member, LONG_MS)).kind).toBe('ok');
     expectAt(await ask(member, LONG_MS, AbortSignal.abort()), 'timeout', 0);
     expect(await sim.control.requests()).toHaveLength(1);
   });
 
-  it('is served again afterwards', async () => {
+  it('does not affect the next request', async () => {
     await sim.control.freeze('node-1');
     expect((await ask(member, 100)).kind).toBe('timeout');
     await sim.control.thaw('node-1');
@@ -146,7 +146,7 @@ describe('a caller that gives up', () => {
   });
 });
 
-it('an answer that came in time is not missed because this process was busy', async () => {
+it('accepts a response that arrived in time while the event loop was blocked', async () => {
   const certificate = await selfSigned(SERVER);
   const step = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(new URL('testing/delayed-response.ts', import.meta.url), {

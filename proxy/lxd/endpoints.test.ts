@@ -18,38 +18,38 @@ describe('originOf', () => {
     ['', null],
     ['https://0.0.0.0:8443', null],
     ['https://[::]:8443', null],
-  ])('of %j is %j', (url, origin) => {
+  ])('maps %j to %j', (url, origin) => {
     expect(originOf(url)).toBe(origin);
   });
 });
 
-describe('the order', () => {
-  it('is that of the configuration, then of what was learned', () => {
+describe('endpoint order', () => {
+  it('lists configured endpoints before learned ones', () => {
     const endpoints = createEndpoints([at(2), at(1)], [at(4)]);
     endpoints.learn([at(3)]);
     expect(endpoints.order(nobody)).toEqual([at(2), at(1), at(4), at(3)]);
   });
 
-  it('begins with the one that answered last', () => {
+  it('starts with the endpoint that responded last', () => {
     const endpoints = createEndpoints([at(1), at(2), at(3)], []);
     endpoints.markResponding(at(3));
     endpoints.markResponding(at(2));
     expect(endpoints.order(nobody)).toEqual([at(2), at(1), at(3)]);
   });
 
-  it('leaves out those known to be silent, the best one too', () => {
+  it('omits unreachable endpoints, even the preferred one', () => {
     const endpoints = createEndpoints([at(1), at(2), at(3)], []);
     endpoints.markResponding(at(2));
     expect(endpoints.order(new Set([at(2), at(1)]))).toEqual([at(3)]);
   });
 
-  it('has all of them when all are silent', () => {
+  it('includes all endpoints if all are unreachable', () => {
     const endpoints = createEndpoints([at(1), at(2)], []);
     endpoints.markResponding(at(2));
     expect(endpoints.order(new Set([at(1), at(2)]))).toEqual([at(2), at(1)]);
   });
 
-  it('names each once, however often and in whatever way it was given', () => {
+  it('deduplicates equivalent URLs', () => {
     const endpoints = createEndpoints([at(1), `${at(1)}/`], [at(1)]);
     endpoints.learn([at(1), `${at(1)}/1.0`]);
     endpoints.markResponding(at(1));
@@ -57,27 +57,27 @@ describe('the order', () => {
   });
 });
 
-describe('learning', () => {
-  it('tells whether anything was new', () => {
+describe('learn', () => {
+  it('returns whether any endpoint was new', () => {
     const endpoints = createEndpoints([at(1)], []);
     expect(endpoints.learn([at(1)])).toBe(false);
     expect(endpoints.learn([at(1), at(2)])).toBe(true);
     expect(endpoints.learn([at(2)])).toBe(false);
   });
 
-  it('keeps what was learned, not what was configured', () => {
+  it('does not list configured endpoints as learned', () => {
     const endpoints = createEndpoints([at(1)], [at(2)]);
     endpoints.learn([at(1), at(3)]);
     expect(endpoints.learned()).toEqual([at(2), at(3)]);
   });
 
-  it('passes over what is not https', () => {
+  it('ignores non-HTTPS URLs', () => {
     const endpoints = createEndpoints([at(1)], ['http://10.0.0.9', 'nonsense']);
     expect(endpoints.learn(['http://10.0.0.2:8443', '', 'ftp://10.0.0.3'])).toBe(false);
     expect(endpoints.order(nobody)).toEqual([at(1)]);
   });
 
-  it('ends at a number that no cluster reaches', () => {
+  it('stops at 4096 endpoints', () => {
     const endpoints = createEndpoints([at(1)], []);
     const many = Array.from({ length: 5000 }, (_, index) => `https://member-${index}.example:8443`);
     expect(endpoints.learn(many)).toBe(true);
@@ -87,10 +87,10 @@ describe('learning', () => {
   });
 });
 
-describe('the way to a member', () => {
+describe('originFor', () => {
   const member = (name: string, number: number) => ({ server_name: name, url: at(number) });
 
-  it('is its address in the list, unless it was found elsewhere', () => {
+  it('returns the listed address unless another was discovered', () => {
     const endpoints = createEndpoints([at(1)], []);
     expect(endpoints.originFor(member('a', 101))).toBe(at(101));
     endpoints.setOrigin(member('a', 101), at(1));
@@ -99,14 +99,14 @@ describe('the way to a member', () => {
     expect(endpoints.originFor(member('a', 102))).toBe(at(102));
   });
 
-  it('is what the settings say, wherever it was found', () => {
+  it('prefers a configured address to a discovered one', () => {
     const endpoints = createEndpoints([at(1)], [], new Map([['a', at(9)]]));
     endpoints.setOrigin(member('a', 101), at(1));
     expect(endpoints.originFor(member('a', 101))).toBe(at(9));
     expect(endpoints.order(nobody)).toContain(at(9));
   });
 
-  it('is none where the list has a wildcard address', () => {
+  it('returns null for a wildcard address', () => {
     expect(createEndpoints([], []).originFor({ server_name: 'a', url: 'https://[::]:8443' })).toBeNull();
   });
 });

@@ -19,13 +19,13 @@ const sync = (metadata: unknown, more: object = {}): string =>
   });
 const refusal = (code: number, text: string): string => JSON.stringify(errorEnvelope(code, text));
 
-describe('an answer', () => {
+describe('an LXD response', () => {
   it.each([
     ['as LXD sends it', sync({ name: 'a', size: 1 }), { name: 'a', size: 1 }],
     ['with fields that we do not know', sync({ name: 'a', colour: 'red' }, { newer: true }), { name: 'a' }],
     ['without what an older server does not have', '{"type":"sync","metadata":{"name":"a"}}', { name: 'a' }],
     ['with white space around it', `\n${sync({ name: 'a' })}\n`, { name: 'a' }],
-  ])('is understood %s', (_how, body, value) => {
+  ])('is parsed %s', (_how, body, value) => {
     expect(parse(body)).toEqual({ ok: true, value });
   });
 
@@ -51,7 +51,7 @@ describe('an answer', () => {
     ['no metadata', 200, '{"type":"sync"}', 'garbage', 'not an LXD response'],
     ['null for metadata', 200, sync(null), 'garbage', 'metadata'],
   ];
-  it.each(cases)('is refused for %s', (_what, status, body, kind, says) => {
+  it.each(cases)('is rejected for %s', (_what, status, body, kind, says) => {
     const parsed = parse(body, status);
     expect(parsed).toMatchObject({ ok: false, error: { kind } });
     const message = parsed.ok ? '' : parsed.error.message;
@@ -59,13 +59,13 @@ describe('an answer', () => {
     expect(message).toContain(says);
   });
 
-  it('shows an error text that is no sentence in part only', () => {
+  it('has a very long error message truncated', () => {
     const parsed = parse(refusal(500, 'x'.repeat(1_000_000)), 500);
     expect(parsed.ok ? 0 : parsed.error.message.length).toBeLessThan(1000);
   });
 });
 
-it('makes an error that it would understand itself', () => {
+it('errorEnvelope builds an error that the parser accepts', () => {
   expect(parse(JSON.stringify(errorEnvelope(404, 'Cluster member not found')), 404)).toEqual({
     ok: false,
     error: { kind: 'not-found', message: 'GET /1.0/thing: 404 Cluster member not found' },

@@ -28,14 +28,14 @@ function open(origin: string): EventSocket & { seen: string[] } {
 }
 
 describe('an event socket', () => {
-  it('hears the events of the cluster', async () => {
+  it('receives cluster events', async () => {
     const { seen } = open(sim.endpoints[0] ?? '');
     await expect.poll(() => seen).toEqual(['open']);
     await sim.control.setDescription('node-1', 'spare parts');
     await expect.poll(() => seen).toEqual(['open', 'message']);
   });
 
-  it('ends at once although the server is frozen and will never agree', async () => {
+  it('closes immediately even if the server is frozen', async () => {
     const { seen, end } = open(sim.endpoints[0] ?? '');
     await expect.poll(() => seen).toEqual(['open']);
     await sim.control.freeze('node-1');
@@ -43,20 +43,20 @@ describe('an event socket', () => {
     await expect.poll(() => seen).toEqual(['open', 'close']);
   });
 
-  it('ends at once while the server has not finished TLS', async () => {
+  it('closes immediately during the TLS handshake', async () => {
     const { seen, end } = open(await startSilentServer());
     end();
     await expect.poll(() => seen).toEqual(['close']);
   });
 
-  it('ends at once while the server has not answered the upgrade', async () => {
+  it('closes immediately while the upgrade is pending', async () => {
     const { seen, end } = open(sim.endpoints[0] ?? '');
     await sim.control.freeze('node-1');
     end();
     await expect.poll(() => seen).toEqual(['close']);
   });
 
-  it('may be ended twice, and after its end', async () => {
+  it('can be closed repeatedly', async () => {
     const { seen, end } = open(sim.endpoints[0] ?? '');
     await expect.poll(() => seen).toEqual(['open']);
     end();

@@ -26,11 +26,11 @@ describe('toFailure', () => {
     ['ERR_SSL_WRONG_VERSION_NUMBER', 'garbage'],
     ['EPROTO', 'garbage'],
     ['SOMETHING_NEW', 'reset'],
-  ])('takes %s for %s', (code, kind) => {
+  ])('maps %s to %s', (code, kind) => {
     expect(toFailure(withCode(code)).kind).toBe(kind);
   });
 
-  it('keeps the words of the error, and its code where it has none', () => {
+  it('uses the error message, or the code if there is none', () => {
     expect(toFailure(withCode('ECONNREFUSED')).message).toBe('it went wrong');
     // node:net produces this error when all addresses of a host refuse the connection.
     expect(toFailure(Object.assign(new AggregateError([]), { code: 'ECONNREFUSED' }))).toEqual({
@@ -39,7 +39,7 @@ describe('toFailure', () => {
     });
   });
 
-  it('keeps the kind that the connector found', () => {
+  it('keeps the kind of a ConnectionError', () => {
     expect(toFailure(new ConnectionError('pin-mismatch', 'another one'))).toEqual({
       kind: 'pin-mismatch',
       message: 'another one',
@@ -47,14 +47,14 @@ describe('toFailure', () => {
   });
 
   it.each([undefined, null, 'a string', { code: 'ECONNREFUSED' }])(
-    'survives what is no error: %j',
+    'handles the non-Error value %j',
     (thrown) => {
       expect(toFailure(thrown)).toEqual({ kind: 'reset', message: '' });
     },
   );
 });
 
-describe('mostTelling', () => {
+describe('mostRelevantFailure', () => {
   it.each([
     ['a wrong certificate rather than anything', 'pin-mismatch', kinds],
     ["the database's own error rather than waiting for it", 'lxd-error', ['timeout', 'blocked', 'lxd-error']],
@@ -66,11 +66,11 @@ describe('mostTelling', () => {
       ['not-clustered', 'refused'],
     ],
     ['what one says that left where nobody else was asked', 'not-clustered', ['not-clustered']],
-  ] satisfies [string, FailureKind, readonly FailureKind[]][])('tells %s', (_what, expected, of) => {
+  ] satisfies [string, FailureKind, readonly FailureKind[]][])('reports %s', (_what, expected, of) => {
     expect(mostRelevantFailure(of.map(failure)).kind).toBe(expected);
   });
 
-  it('tells one of them, whatever their order, and does not touch them', () => {
+  it('picks the same failure in any order, without mutating the input', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray([...kinds], { minLength: 1 }), (subset) => {
         const failures = subset.map(failure);
@@ -81,7 +81,7 @@ describe('mostTelling', () => {
     );
   });
 
-  it('has words for nobody to ask', () => {
+  it('returns unreachable for an empty list', () => {
     expect(mostRelevantFailure([])).toEqual({ kind: 'unreachable', message: 'no server is available' });
   });
 });

@@ -12,7 +12,7 @@ it.each([
   ['Not found {ID:0 Name:"web 1" Config:map[]}', 'Not found'],
   ['Failed with status %!d(string=Offline)', 'Failed with status'],
   ['Bad handle (0xc000123abc): <nil>', 'Bad handle'],
-])('%j is told as %j', (text, told) => {
+])('rewrites %j as %j', (text, told) => {
   expect(withoutGoValues(text)).toBe(told);
 });
 
@@ -20,6 +20,6 @@ it.each([
   'Failed to connect to [fd42::1]:8443: context deadline exceeded',
   'Invalid value {"a": 1} for key [b]',
   '{0 0}',
-])('%j stays as it is', (text) => {
+])('leaves %j unchanged', (text) => {
   expect(withoutGoValues(text)).toBe(text);
 });

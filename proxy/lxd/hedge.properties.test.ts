@@ -61,7 +61,7 @@ async function play({ manners, maxInFlight, deadlineMs }: Script) {
   return { results, most, left: inFlight };
 }
 
-it('settles once, by the deadline, with nothing left in flight and never more than the limit', async () => {
+it('settles once by the deadline, within the concurrency limit, leaking no request', async () => {
   await fc.assert(
     fc.asyncProperty(script, async (played) => {
       const { results, most, left } = await play(played);
@@ -72,7 +72,7 @@ it('settles once, by the deadline, with nothing left in flight and never more th
   );
 });
 
-it('answers with what somebody answered, and with nothing else', async () => {
+it('succeeds only with a result from an endpoint that responded', async () => {
   await fc.assert(
     fc.asyncProperty(script, async (played) => {
       const [result] = (await play(played)).results;
@@ -81,7 +81,7 @@ it('answers with what somebody answered, and with nothing else', async () => {
   );
 });
 
-it('finds the one that would answer, whoever else hangs or fails', async () => {
+it('finds the responsive endpoint when all others hang or fail', async () => {
   const others: fc.Arbitrary<Manner[]> = fc.array(
     manner.filter(({ kind }) => kind !== 'answers'),
     { maxLength: 7 },

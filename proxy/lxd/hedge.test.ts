@@ -50,8 +50,8 @@ function question(origins: readonly string[], differs: Partial<HedgeOptions> = {
   };
 }
 
-describe('the first answer', () => {
-  it('of the best is enough', async () => {
+describe('the first response', () => {
+  it('avoids further requests if it comes from the preferred endpoint', async () => {
     const { names, nth, settled } = question(['a', 'b', 'c']);
     await nth(1).answer();
     expect(settled()).toEqual(ok('a'));
@@ -59,7 +59,7 @@ describe('the first answer', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('ends the others', async () => {
+  it('aborts the other requests', async () => {
     const { names, nth, settled, pass } = question(['a', 'b', 'c']);
     await pass(2000);
     expect(names()).toBe('a b c');
@@ -68,7 +68,7 @@ describe('the first answer', () => {
     expect([nth(1).signal.aborted, nth(3).signal.aborted]).toEqual([true, true]);
   });
 
-  it('stays the only one', async () => {
+  it('wins over later responses', async () => {
     const { nth, settled, pass } = question(['a', 'b']);
     await pass(1000);
     await nth(2).answer('early');
@@ -77,8 +77,8 @@ describe('the first answer', () => {
   });
 });
 
-describe('the next is asked', () => {
-  it('at once when one fails', async () => {
+describe('the next attempt', () => {
+  it('starts immediately after a failure', async () => {
     const { names, nth } = question(['a', 'b', 'c']);
     await nth(1).fail();
     expect(names()).toBe('a b');
@@ -86,7 +86,7 @@ describe('the next is asked', () => {
     expect(names()).toBe('a b c');
   });
 
-  it('after a while when one hangs, and not before', async () => {
+  it('starts only after the hedge delay if a request hangs', async () => {
     const { names, pass, open } = question(['a', 'b', 'c']);
     await pass(999);
     expect(names()).toBe('a');
@@ -95,7 +95,7 @@ describe('the next is asked', () => {
     expect(open()).toHaveLength(2);
   });
 
-  it('again where there is only one, as a fresh call may come through an election sooner', async () => {
+  it('uses the same endpoint if there is only one', async () => {
     const { names, nth, pass, settled } = question(['a']);
     await pass(2000);
     expect(names()).toBe('a a a');
@@ -103,7 +103,7 @@ describe('the next is asked', () => {
     expect(settled()).toEqual(ok('fresh'));
   });
 
-  it('from the best on when all hang, without those that failed', async () => {
+  it('wraps around when all endpoints hang, skipping failed ones', async () => {
     const { names, nth, pass } = question(['a', 'b', 'c'], { maxInFlight: 8 });
     await pass(2000);
     await nth(2).fail();
@@ -112,8 +112,8 @@ describe('the next is asked', () => {
   });
 });
 
-describe('somebody keeps us waiting', () => {
-  it('is told once, when the first has hung for a while', async () => {
+describe('onWaiting', () => {
+  it('is called once, after the hedge delay', async () => {
     const onWaiting = vi.fn();
     const { pass } = question(['a', 'b'], { onWaiting });
     await pass(999);
@@ -122,7 +122,7 @@ describe('somebody keeps us waiting', () => {
     expect(onWaiting).toHaveBeenCalledOnce();
   });
 
-  it('is not told of failures that come at once', async () => {
+  it('is not called for immediate failures', async () => {
     const onWaiting = vi.fn();
     const { nth, settled, pass } = question(['a', 'b'], { onWaiting });
     await nth(1).fail();
@@ -133,8 +133,8 @@ describe('somebody keeps us waiting', () => {
   });
 });
 
-describe('the limit', () => {
-  it('keeps the oldest, and a fresh one takes the place of the next', async () => {
+describe('the concurrency limit', () => {
+  it('keeps the oldest request and replaces the second oldest', async () => {
     const { names, open, nth, pass, settled } = question(['a', 'b', 'c', 'd', 'e']);
     await pass(4000);
     expect(names()).toBe('a b c d e');
@@ -147,13 +147,13 @@ describe('the limit', () => {
     expect(settled()).toEqual(ok('a'));
   });
 
-  it('of one replaces that one', async () => {
+  it('replaces the only request if the limit is 1', async () => {
     const { open, pass } = question(['a', 'b'], { maxInFlight: 1 });
     await pass(1000);
     expect(open().map(({ origin }) => origin)).toEqual(['b']);
   });
 
-  it('does not count a replaced one as failed', async () => {
+  it('does not count a replaced request as failed', async () => {
     const { nth, open, pass } = question(['a', 'b'], { maxInFlight: 2 });
     await pass(2000);
     expect(nth(2).signal.aborted).toBe(true);
@@ -163,8 +163,8 @@ describe('the limit', () => {
   });
 });
 
-describe('no answer', () => {
-  it('is the most telling failure, at once when the last has failed', async () => {
+describe('a failing hedged request', () => {
+  it('returns the most relevant failure as soon as all attempts fail', async () => {
     const { nth, settled } = question(['a', 'b', 'c']);
     await nth(1).fail('refused');
     await nth(2).fail('lxd-error');
@@ -174,7 +174,7 @@ describe('no answer', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('waits for one that was asked twice to fail twice', async () => {
+  it('waits for both attempts on the same endpoint to fail', async () => {
     const { nth, pass, settled } = question(['a']);
     await pass(1000);
     await nth(1).fail('timeout');
@@ -183,7 +183,7 @@ describe('no answer', () => {
     expect(settled()).toMatchObject({ error: { kind: 'lxd-error' } });
   });
 
-  it('comes at the deadline, and ends everything', async () => {
+  it('aborts all attempts at the deadline', async () => {
     const { open, pass, settled } = question(['a', 'b', 'c']);
     await pass(9999);
     expect(settled()).toBeNull();
@@ -193,7 +193,7 @@ describe('no answer', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('tells an error of the database rather than that others were waiting for it', async () => {
+  it('reports an LXD error in preference to a timeout', async () => {
     const { nth, pass, settled } = question(['a', 'b']);
     await pass(5000);
     await nth(1).fail('lxd-error');
@@ -201,15 +201,15 @@ describe('no answer', () => {
     expect(settled()).toMatchObject({ error: { kind: 'lxd-error' } });
   });
 
-  it('comes at once where there is nobody to ask', async () => {
+  it('returns immediately if there are no endpoints', async () => {
     const { settled, pass } = question([]);
     await pass(0);
     expect(settled()).toEqual(err({ kind: 'unreachable', message: 'no server is available' }));
   });
 });
 
-describe('a question that nobody wants answered any more', () => {
-  it('ends with everything that was asked', async () => {
+describe('an aborted hedged request', () => {
+  it('aborts all pending attempts', async () => {
     const stop = new AbortController();
     const { open, pass, settled } = question(['a', 'b'], { signal: stop.signal });
     await pass(1500);
@@ -220,7 +220,7 @@ describe('a question that nobody wants answered any more', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('is not even asked', async () => {
+  it('sends nothing if it was aborted beforehand', async () => {
     const { asked, settled, pass } = question(['a'], { signal: AbortSignal.abort() });
     await pass(0);
     expect(asked).toEqual([]);

@@ -41,11 +41,11 @@ it.each<[string, unknown, unknown, string | null]>([
 it.each([
   ['no list', {}],
   ['nothing', null],
-])('fails where the whole is %s', (_what, input) => {
+])('fails if the top-level value is %s', (_what, input) => {
   expect(parseLenient(Members, input)).toMatchObject({ ok: false });
 });
 
-it('does not touch what it was given', () => {
+it('does not mutate its input', () => {
   const input = [{ name: 'a', status: 5 }];
   parseLenient(Members, input);
   expect(input).toEqual([{ name: 'a', status: 5 }]);

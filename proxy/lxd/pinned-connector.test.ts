@@ -43,7 +43,7 @@ const startClosingServer = (options: TlsOptions = {}): Promise<RecordingServer> 
   startTlsServer(server, (socket) => void socket.end(httpResponse('{}', 'Connection: close\r\n')), options);
 
 describe('a server that presents the pinned certificate', () => {
-  it('is answered to, and shows when its certificate ends', async () => {
+  it('is accepted, and its certificate expiry is recorded', async () => {
     const { origin } = await startTlsServer(server, (socket) => void socket.write(httpResponse('{"a":1}')));
     const client = connectWith(server.fingerprint);
     expect(client.serverNotAfterMs()).toBeNull();
@@ -53,7 +53,7 @@ describe('a server that presents the pinned certificate', () => {
     expect(Math.abs((client.serverNotAfterMs() ?? 0) - Date.now() - yearMs)).toBeLessThan(120_000);
   });
 
-  it('is recognised again at each new connection, although it offers to resume the session', async () => {
+  it('is accepted on each new connection, even if it offers session resumption', async () => {
     const recording = await startClosingServer();
     const client = connectWith(server.fingerprint);
     for (let round = 1; round <= 4; round++) {
@@ -62,7 +62,7 @@ describe('a server that presents the pinned certificate', () => {
     }
   });
 
-  it('may speak TLS 1.2', async () => {
+  it('may use TLS 1.2', async () => {
     const { origin } = await startTlsServer(server, (socket) => void socket.write(httpResponse('{}')), {
       maxVersion: 'TLSv1.2',
     });
@@ -76,7 +76,7 @@ describe('a server that presents another certificate', () => {
     ['TLSv1.3', 'with', false],
     ['TLSv1.3', 'without', true],
   ] as const)(
-    'is sent nothing by %s, however often it is asked %s our certificate',
+    'receives no data over %s in repeated attempts %s the client certificate',
     async (version, _with, asStranger) => {
       const recording = await startClosingServer({ minVersion: version, maxVersion: version });
       const client = connectWith(OTHER_PIN);
@@ -92,13 +92,13 @@ describe('a server that presents another certificate', () => {
     },
   );
 
-  it.each(['', 'ab', 'not hexadecimal'])('is refused for the pin %j, which matches nothing', async (pin) => {
+  it.each(['', 'ab', 'not hexadecimal'])('is rejected for the invalid pin %j', async (pin) => {
     const recording = await startClosingServer();
     expect((await failureAt(connectWith(pin), recording.origin)).kind).toBe('pin-mismatch');
     expect(recording.received).toEqual([]);
   });
 
-  it('is sent nothing over a websocket either', async () => {
+  it('receives no data over a WebSocket', async () => {
     const recording = await startClosingServer();
     const { socket, end } = connectWith(OTHER_PIN).openEvents(recording.origin, '/1.0/events');
     onTestFinished(end);
@@ -124,12 +124,12 @@ it('sends nothing to a server that has no certificate at all', async () => {
   expect(recording.received).toEqual([]);
 });
 
-it('calls it garbage when something else than TLS is spoken', async () => {
+it('reports a garbage failure for a non-TLS server', async () => {
   const origin = await startPlainServer();
   expect((await failureAt(connectWith(server.fingerprint), origin)).kind).toBe('garbage');
 });
 
-describe('our private key', () => {
+describe("the client's private key", () => {
   /** The forms in which the key could leak: PEM, DER in common encodings, and the private scalar. */
   const secretsOf = (keyPem: string): string[] => {
     const key = createPrivateKey(keyPem);
@@ -144,7 +144,7 @@ describe('our private key', () => {
     ];
   };
 
-  it('is in no failure, whatever goes wrong', async () => {
+  it('never appears in a failure', async () => {
     const good = connectWith(server.fingerprint);
     const { origin: garbled } = await startTlsServer(server, (socket) => void socket.end('\0\0 no HTTP'));
     const { origin: resetting } = await startTlsServer(server, (socket) => void socket.destroy());

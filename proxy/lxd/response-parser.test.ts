@@ -25,8 +25,8 @@ const anyText = fc.string({
   unit: fc.constantFrom('\r\n', '\n', '0', '5', ';', ':', 'é', '\0', OK, CHUNKED),
 });
 
-describe('an answer', () => {
-  it('reads the same wherever its pieces end, by its length or in chunks', () => {
+describe('an HTTP response', () => {
+  it('parses the same however it is split, with Content-Length or chunked', () => {
     fc.assert(
       fc.property(fc.array(anyText), fc.boolean(), pieceSizes, (parts, isChunked, sizes) => {
         const body = parts.join('');
@@ -48,7 +48,7 @@ describe('an answer', () => {
     );
   });
 
-  it('comes to the same wherever its pieces end, whatever it says', () => {
+  it('parses the same however it is split, for arbitrary input', () => {
     fc.assert(
       fc.property(fc.constantFrom('', OK, CHUNKED), anyText, pieceSizes, (beginning, rest, sizes) => {
         const { body, fault, next } = read(beginning + rest);
@@ -67,7 +67,7 @@ describe('an answer', () => {
     ['follows a hint', `HTTP/1.1 103 Early\r\nETag: x\r\n\r\n${OK}Content-Length: 1\r\n\r\na`, 200, 'a'],
     ['has no content', 'HTTP/1.1 204\r\n\r\n', 204, ''],
     ['is not modified', 'HTTP/1.1 304 Not Modified\r\nContent-Length: 9\r\n\r\n', 304, ''],
-  ])('is whole when it %s', (_how, text, status, body) => {
+  ])('is complete when it %s', (_how, text, status, body) => {
     expect(read(text)).toMatchObject({
       status,
       body,
@@ -83,7 +83,7 @@ describe('an answer', () => {
     ['is of HTTP/1.0', 'HTTP/1.0 200 OK\r\nContent-Length: 1\r\n\r\na', 'nothing'],
     ['is followed by more', `${OK}Content-Length: 1\r\n\r\na${OK}`, 'nothing'],
     ['tells no length', `${OK}\r\na`, 'until-closed'],
-  ])('is the last of its connection when it %s', (_why, text, next) => {
+  ])('disables keep-alive when it %s', (_why, text, next) => {
     expect(read(text)).toMatchObject({ body: 'a', fault: null, next, keepAlive: false });
   });
 
@@ -106,7 +106,7 @@ describe('an answer', () => {
     [`${OK}Transfer-Encoding: gzip, chunked\r\n`, 'Transfer-Encoding is not chunked'],
     [`${CHUNKED}-1\r\n`, 'a chunk has no size'],
     [`${CHUNKED}1\r\nab\r\n`, 'a chunk exceeds its declared size'],
-  ])('%j is refused: %s', (text, fault) => {
+  ])('%j is rejected: %s', (text, fault) => {
     expect(read(text).fault).toBe(fault);
   });
 
@@ -115,7 +115,7 @@ describe('an answer', () => {
     ['headers', OK + 'A: a\r\n'.repeat(4000)],
     ['hints', 'HTTP/1.1 100 Continue\r\n\r\n'.repeat(1000)],
     ['trailers', `${CHUNKED}0\r\n${'A: a\r\n'.repeat(4000)}`],
-  ])('is refused for %s without end', (_what, text) => {
+  ])('is rejected for exceeding the header limit with %s', (_what, text) => {
     expect(read(text, [100]).fault).toBe('the headers are too long');
   });
 });

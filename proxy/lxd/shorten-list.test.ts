@@ -18,7 +18,7 @@ function shorten(text: string, bytes: number): string {
   return Buffer.concat(pieces.map(shortener)).toString();
 }
 
-it('leaves of each entry what is wanted, wherever the pieces end', () => {
+it('keeps the selected fields of each entry, however the input is split', () => {
   const answer = { type: 'sync', status: 'Success {', metadata: entries };
   for (const bytes of [1, 2, 3, 7, 64, 10_000]) {
     expect(JSON.parse(shorten(JSON.stringify(answer), bytes))).toEqual({
@@ -38,6 +38,6 @@ it.each([
   '{"type":"sync","metadata":[{"name":nonsense}]}',
   '<html>502 Bad Gateway</html>',
   '',
-])('leaves everything else as it is: %s', (text) => {
+])('passes other input through unchanged: %s', (text) => {
   for (const bytes of [1, 5, 1000]) expect(shorten(text, bytes)).toBe(text);
 });

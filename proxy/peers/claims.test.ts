@@ -33,7 +33,7 @@ const open = (holder: string) =>
     () => nowMs,
   );
 
-it('what one sees to is left alone by the others, until that one is frozen', async () => {
+it('a claim is exclusive until its holder misses the lease renewal', async () => {
   const [one, other] = [open('one'), open('other')];
   expect(await one.claim('a')).toBe(true);
   expect(await other.claim('a')).toBe(false);
@@ -52,7 +52,7 @@ it('what one sees to is left alone by the others, until that one is frozen', asy
   expect(rows.size).toBe(0);
 });
 
-it('of two that want some of the same, one gets all of its own, and the other leaves the rest free', async () => {
+it('one of two overlapping claimAll calls wins, and the other is rolled back', async () => {
   const [one, other] = [open('one'), open('other')];
   expect(await Promise.all([one.claimAll(['c', 'b']), other.claimAll(['b', 'c', 'a'])])).toEqual([
     true,

@@ -48,19 +48,19 @@ async function pass(ms: number, proxies: readonly Proxy[]): Promise<void> {
 }
 const kinds = (proxies: readonly Proxy[]) => proxies.map(({ lease }) => lease.role()?.kind);
 
-describe('of several proxies on one database', () => {
+describe('several proxies on one database', () => {
   let all: [Proxy, Proxy, Proxy];
   beforeEach(async () => {
     all = [proxy('a'), proxy('b'), proxy('c')];
     await pass(HEARTBEAT_MS, all);
   });
 
-  it('one leads, for as long as it goes on', async () => {
+  it('keep the same leader while it is running', async () => {
     await pass(60_000, all);
     expect(all.map(({ turns }) => turns)).toEqual([['leads'], ['follows'], ['follows']]);
   });
 
-  it('another one takes the place of one that is frozen within 3 s, and that one then follows', async () => {
+  it('replace a frozen leader within 3 s, which then becomes a follower', async () => {
     all[0].isFrozen = true;
     await pass(3000, all);
     expect(kinds(all)).toEqual(['leads', 'leads', 'follows']);
@@ -70,7 +70,7 @@ describe('of several proxies on one database', () => {
     expect(kinds(all)).toEqual(['follows', 'leads', 'follows']);
   });
 
-  it('the same one leads on after the database was away, and the others see for themselves meanwhile', async () => {
+  it('poll independently during a database outage, and keep their leader', async () => {
     isAway = true;
     await pass(2000, all);
     expect(kinds(all)).toEqual(['leads', 'follows', 'follows']);
@@ -86,7 +86,7 @@ describe('of several proxies on one database', () => {
     ]);
   });
 
-  it('another one goes on when that one does not come back with the database', async () => {
+  it('elect a new leader if the old one is gone after a database outage', async () => {
     isAway = true;
     await pass(10_000, all);
     all[0].isFrozen = true;
@@ -97,7 +97,7 @@ describe('of several proxies on one database', () => {
     expect(kinds(all)).toEqual(['leads', 'leads', 'follows']);
   });
 
-  it('none leads that may not write any more: one that may does, and without such a one each sees for itself', async () => {
+  it('replace an outdated leader, and poll independently if all are outdated', async () => {
     outdated = ['a', 'b'];
     await pass(3000, all);
     expect(kinds(all)).toEqual(['follows', 'follows', 'leads']);
@@ -112,7 +112,7 @@ describe('of several proxies on one database', () => {
   });
 });
 
-it('one that starts without the database sees for itself at once, and leads when that is there', async () => {
+it('a proxy that starts without the database runs alone, then leads once it connects', async () => {
   isAway = true;
   const only = [proxy('a')];
   await pass(HEARTBEAT_MS, only);

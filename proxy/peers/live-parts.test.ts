@@ -75,7 +75,7 @@ const clusterIn = ({ clusters }: { clusters: ManagedClusters }) => {
   return cluster;
 };
 
-it('who follows shows all that the other one sees, asks nothing, and goes on when that one ends', async () => {
+it('a follower mirrors the leader without polling, and takes over when it stops', async () => {
   const [first, second] = [await start(), await start()];
   first.parts.lead('run-1');
   await first.clusters.takeOver('run-1', true);
@@ -129,7 +129,7 @@ it('who follows shows all that the other one sees, asks nothing, and goes on whe
     .toEqual(told);
 });
 
-it('who follows one of another version leaves out what it does not know, and sees for itself what it lacks', async () => {
+it('a follower of another version ignores unknown data, and polls if data is missing', async () => {
   const [first, second] = [await start(), await start()];
   first.parts.lead('run-1');
   await first.clusters.takeOver('run-1', true);
@@ -194,7 +194,7 @@ it('who follows one of another version leaves out what it does not know, and see
 it.each([
   { title: 'before it has read the record', fails: false },
   { title: 'while the record can not be read', fails: true },
-])('who takes over shows what happens $title, and records that all the same', async ({ fails }) => {
+])('a new leader shows and records changes that happen $title', async ({ fails }) => {
   const first = await start();
   await first.clusters.takeOver('run-1', true);
   const recorded = async (): Promise<(string | null)[]> => {

@@ -5,7 +5,7 @@ import { shareSessionKeys } from './session-keys.ts';
 
 type Key = { id: string; key: Buffer };
 
-it('each opens what the others have sealed, also with keys that they made later or could not share at first', async () => {
+it('proxies share session keys, also after a rotation or a database outage', async () => {
   const table: Key[] = [];
   const listeners: (() => unknown)[] = [];
   let isAway = false;

@@ -19,7 +19,7 @@ const settle = async (): Promise<void> => {
   await setImmediate();
 };
 
-it('does one thing after the other, and leaves as many instances as it found', async () => {
+it('runs activities in sequence and leaves the instances unchanged', async () => {
   const clock = fakeClock();
   const done: string[] = [];
   const spied = <Input, Output>(verb: string, act: (input: Input) => Promise<Output>) =>
@@ -66,7 +66,7 @@ it('does one thing after the other, and leaves as many instances as it found', a
   expect(clock.pending()).toBe(0);
 });
 
-it('goes on when there is nobody to do it', async () => {
+it('keeps running while all members are down', async () => {
   const clock = fakeClock();
   for (const name of ['node-1', 'node-2', 'node-3']) await sim.control.kill(name);
   const bustle = startActivity(sim.control, { clock });

@@ -6,6 +6,6 @@ it.each([
   [['--members', '0'], 'members'],
   [['--guise', 'lxd-4'], 'guise'],
   [['--nonsense'], 'nonsense'],
-])('refuses %j with a reason', (args, mentions) => {
+])('rejects %j with a reason', (args, mentions) => {
   expect(() => readArguments(args)).toThrow(mentions);
 });

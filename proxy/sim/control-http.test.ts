@@ -36,8 +36,8 @@ async function post(
 }
 const read = async (what: string): Promise<unknown> => (await fetch(`${server.url}${what}`)).json();
 
-describe('the control over HTTP', () => {
-  it('does what a program can do', async () => {
+describe('the HTTP control API', () => {
+  it('injects and clears faults', async () => {
     expect(await post('freeze', '{"member":"node-2"}')).toEqual({
       status: 200,
       body: { ok: true, result: null },
@@ -55,7 +55,7 @@ describe('the control over HTTP', () => {
     expect(await read('/control/world')).toMatchObject({ members: [{}, { frozen: false }, {}] });
   });
 
-  it('lists what there is', async () => {
+  it('lists faults and requests', async () => {
     expect(await read('/control')).toHaveLength(faultsOf(sim.control).length);
     expect(await read('/control/requests')).toEqual([]);
   });
@@ -70,13 +70,13 @@ describe('the control over HTTP', () => {
     ['explode', '{}', 404, 'explode'],
     ['toString', '{}', 404, 'toString'],
     ['rename', '{"member":"node-2","to":"node-1"}', 409, 'already'],
-  ])('refuses %s %s with %i', async (name, body, status, mentions) => {
+  ])('rejects %s %s with %i', async (name, body, status, mentions) => {
     const reply = await post(name, body);
     expect(reply.status).toBe(status);
     expect(reply.body).toEqual({ error: expect.stringContaining(mentions) });
   });
 
-  it('is not for web pages', async () => {
+  it('rejects text/plain bodies and foreign Host headers', async () => {
     expect(await post('loseQuorum', '{}', 'text/plain')).toMatchObject({ status: 400 });
     const status = await new Promise((resolve, reject) => {
       request(`${server.url}/control/world`, { headers: { Host: 'evil.example' } }, (response) => {
@@ -92,7 +92,7 @@ describe('the control over HTTP', () => {
 });
 
 describe('README', () => {
-  it('lists every fault as the table has it', async () => {
+  it('matches the fault table', async () => {
     const readme = await readFile(path.join(import.meta.dirname, 'README.md'), 'utf8');
     for (const { name, summary, example } of faultsOf(sim.control)) {
       const input = Object.keys(example).length === 0 ? '' : `\`${JSON.stringify(example)}\``;

@@ -39,10 +39,10 @@ const opened = (socket: WebSocket): Promise<void> =>
     socket.once('error', reject);
   });
 
-describe('the events of the cluster', () => {
+describe('cluster events', () => {
   beforeEach(() => start('lxd-5.21'));
 
-  it('come to every member', async () => {
+  it('are delivered through other members', async () => {
     const socket = connect('?type=lifecycle,operation', sim.viewer, 3);
     const frames: unknown[] = [];
     socket.on('message', (data) => frames.push(parsed(data)));
@@ -57,7 +57,7 @@ describe('the events of the cluster', () => {
     ]);
   });
 
-  it('are only of the types asked for', async () => {
+  it('are filtered by the requested types', async () => {
     const socket = connect('?type=lifecycle', sim.viewer);
     const frames: unknown[] = [];
     socket.on('message', (data) => frames.push(parsed(data)));
@@ -66,7 +66,7 @@ describe('the events of the cluster', () => {
     await waitFor(() => expect(frames).toMatchObject([{ type: 'lifecycle' }]));
   });
 
-  it('come with pings, at once and again', async () => {
+  it('are accompanied by repeated pings', async () => {
     const socket = connect('?type=lifecycle', sim.viewer);
     const pinged = vi.fn();
     socket.on('ping', pinged);
@@ -79,14 +79,14 @@ describe('the events of the cluster', () => {
     ['a privileged type for a restricted client', '?type=lifecycle,logging', true, 403],
     ['an unknown type', '?type=weather&all-projects=true', true, 400],
     ['a project and all of them', '?project=default&all-projects=true', true, 400],
-  ])('are refused for %s', async (_why, query, trusted, status) => {
+  ])('are denied for %s', async (_why, query, trusted, status) => {
     await expect(opened(connect(query, trusted ? sim.restricted : undefined))).rejects.toThrow(
       String(status),
     );
   });
 });
 
-it('are refused by LXD 5.0 with its own status', async () => {
+it('LXD 5.0 rejects a privileged event type with 500', async () => {
   await start('lxd-5.0');
   await expect(opened(connect('?type=logging', sim.restricted))).rejects.toThrow('500');
 });
@@ -94,12 +94,12 @@ it('are refused by LXD 5.0 with its own status', async () => {
 describe.each(['incus-6', 'lxd-6'] as const)('the events of %s', (version) => {
   beforeEach(() => start(version));
 
-  it('are refused to a restricted certificate that does not ask for all projects', async () => {
+  it('are denied to a restricted certificate without all-projects', async () => {
     await expect(opened(connect('?type=lifecycle', sim.restricted))).rejects.toThrow('403');
     await expect(opened(connect('?all-projects=false', sim.restricted))).rejects.toThrow('403');
   });
 
-  it('open for one that does, and do not come; to an admin they do', async () => {
+  it('reach an admin, but not a restricted certificate with all-projects', async () => {
     const query = '?type=lifecycle,operation&all-projects=true';
     const restricted = connect(query, sim.restricted);
     const heard = vi.fn();
@@ -118,7 +118,7 @@ describe.each(['incus-6', 'lxd-6'] as const)('the events of %s', (version) => {
   });
 });
 
-describe('a plain read of the events', () => {
+describe('GET /1.0/events without an upgrade', () => {
   const project = (name: string) => `User does not have permission for project "${name}"`;
   it.each([
     ['lxd-5.0', '?type=logging', 500, 'Forbidden'],
@@ -127,7 +127,7 @@ describe('a plain read of the events', () => {
     ['incus-6', '?type=logging', 403, project('default')],
     ['incus-6', '?type=weather', 403, project('default')],
     ['incus-6', '?type=logging&all-projects=true', 403, 'Forbidden'],
-  ] as const)('by %s with %j is refused with %i', async (version, query, status, text) => {
+  ] as const)('on %s with %j is rejected with %i', async (version, query, status, text) => {
     await start(version);
     const reply = await sendRequest(`${sim.endpoints[0]}/1.0/events${query}`, { client: sim.restricted });
     expect([reply.status, reply.json]).toEqual([status, error(status, text)]);
@@ -136,7 +136,7 @@ describe('a plain read of the events', () => {
   it.each([
     ['lxd-5.0', ''],
     ['incus-6', '?all-projects=true'],
-  ] as const)('by %s with %j wants an upgrade', async (version, query) => {
+  ] as const)('on %s with %j returns 400, or 403 without a certificate', async (version, query) => {
     await start(version);
     const url = `${sim.endpoints[0]}/1.0/events${query}`;
     expect(await sendRequest(url, { client: sim.restricted })).toMatchObject({

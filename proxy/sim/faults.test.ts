@@ -39,7 +39,7 @@ describe('a frozen member', () => {
     socket.destroy();
   });
 
-  it('leaves requests on kept-alive connections unanswered, and answers all of them when thawed', async () => {
+  it('holds requests on keep-alive connections until it is thawed', async () => {
     const agent = new https.Agent({ keepAlive: true });
     const client = sim.restricted;
     await sendRequest(at('/1.0', 2), { client, agent });
@@ -60,7 +60,7 @@ describe('a frozen member', () => {
 });
 
 describe('a leader that is killed', () => {
-  it('leaves the others waiting, then with a view in which all are Offline, then with the truth', async () => {
+  it('blocks requests, then all members appear Offline, then statuses recover', async () => {
     await start();
     await sim.control.kill('node-1');
     const client = sim.restricted;
@@ -77,8 +77,8 @@ describe('a leader that is killed', () => {
   });
 });
 
-describe('without a majority', () => {
-  it('/1.0 goes on with its own configuration while the database fails', { tags: 'slow' }, async () => {
+describe('quorum loss', () => {
+  it('/1.0 still serves the local configuration while database requests fail', { tags: 'slow' }, async () => {
     // The first error is returned for 4 s at speed 1. Two connections must fit in that window, even on a busy
     // machine.
     await start({ version: 'lxd-5.0', speed: 5 });
@@ -106,7 +106,7 @@ describe('without a majority', () => {
   });
 });
 
-describe('nonsense', () => {
+describe('the garbage fault', () => {
   const seen: Record<
     GarbageKind,
     (reply: Promise<Awaited<ReturnType<typeof sendRequest>>>) => Promise<void>
@@ -123,7 +123,7 @@ describe('nonsense', () => {
     reset: (reply) => expect(reply).rejects.toMatchObject({ code: 'ECONNRESET' }),
   };
 
-  it.each([...garbageKinds])('of the kind %s comes from that member alone, until it ends', async (kind) => {
+  it.each([...garbageKinds])('%s affects only the target member, until it is cleared', async (kind) => {
     await start();
     await sim.control.garbage('node-2', kind);
     const client = sim.restricted;
@@ -135,7 +135,7 @@ describe('nonsense', () => {
 });
 
 describe('a slow member', () => {
-  it('answers late, and others do not', async () => {
+  it('responds late without delaying other members', async () => {
     await start();
     await sim.control.slow('node-2', 5000);
     const client = sim.restricted;
@@ -148,8 +148,8 @@ describe('a slow member', () => {
   });
 });
 
-describe('the state of a member', () => {
-  it('that is down is an error after a while when another is asked', async () => {
+describe('a forwarded member state request', () => {
+  it('returns 503 if the target is down', async () => {
     await start({ version: 'lxd-6' });
     await sim.control.kill('node-3');
     expect(
@@ -157,7 +157,7 @@ describe('the state of a member', () => {
     ).toEqual(error(503, 'Missing event connection with target cluster member'));
   });
 
-  it('that is frozen comes when it is thawed', async () => {
+  it('waits until a frozen target is thawed', async () => {
     await start({ version: 'incus-6' });
     await sim.control.freeze('node-3');
     const path = at('/1.0/cluster/members/node-3/state');
@@ -170,7 +170,7 @@ describe('the state of a member', () => {
   });
 });
 
-it('an operation ends with its member: others wait for what that would say, until it is up again', async () => {
+it('reading an operation fails while its member is down, and returns 404 afterward', async () => {
   await start();
   const { control } = sim;
   const id = await control.startOperation({ member: 'node-2', description: 'Copying it', seconds: 600 });
@@ -182,8 +182,8 @@ it('an operation ends with its member: others wait for what that would say, unti
   await waitFor(async () => expect(await look()).toBe(404));
 });
 
-describe('what can not be done', () => {
-  it('is refused with a reason', async () => {
+describe('an impossible control command', () => {
+  it('is rejected with an error kind', async () => {
     await start();
     const { control } = sim;
     await expect(control.kill('nobody')).rejects.toMatchObject({ kind: 'unknown-member' });

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { named, createTestWorld } from './testing/test-world.ts';
 
 describe('joining and leaving', () => {
-  it('keeps the roles right at every size', () => {
+  it('keeps the correct voter count at every size', () => {
     const { clock, world } = createTestWorld(1);
     const voterCounts: number[] = [];
     for (let size = 2; size <= 5; size++) {
@@ -20,7 +20,7 @@ describe('joining and leaving', () => {
     expect(voterCounts).toEqual([1, 3, 3, 3, 3, 3, 1]);
   });
 
-  it('in LXD 5.0 takes a heartbeat, within 13 s, for the newcomer to know whom to trust', () => {
+  it('gives a new LXD 5.0 member its trust store by heartbeat within 13 s', () => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 30_000 }), (seed, atMs) => {
         const { clock, world } = createTestWorld(3, seed);
@@ -40,7 +40,7 @@ describe('joining and leaving', () => {
     );
   });
 
-  it('is told to those who listen', () => {
+  it('emits lifecycle events', () => {
     const { world, events } = createTestWorld(2);
     const actions: string[] = [];
     events.subscribe(({ metadata }) =>

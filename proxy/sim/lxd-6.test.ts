@@ -59,8 +59,8 @@ function atAnyTime(check: (stage: TestWorld) => void): void {
   );
 }
 
-describe('a leader of LXD 6', () => {
-  it('that is killed is followed by another after 5 s, and reads Offline later, without its vote', () => {
+describe('an LXD 6 leader', () => {
+  it('is replaced 5 s after a kill, then goes Offline and loses its vote', () => {
     atAnyTime((stage) => {
       const { world } = stage;
       const { newLeaderAfterS, list, offlineAfterS, listAtLast } = observed.leaderKilled;
@@ -77,7 +77,7 @@ describe('a leader of LXD 6', () => {
     });
   });
 
-  it('that is frozen is followed by another after 15 s, and the list is right again seconds after that', () => {
+  it('is replaced 15 s after a freeze, and the member list recovers seconds later', () => {
     atAnyTime((stage) => {
       const { world } = stage;
       const { newLeaderAfterS, rightListAfterS, listAtLast } = observed.leaderFrozen;
@@ -90,7 +90,7 @@ describe('a leader of LXD 6', () => {
   });
 });
 
-it('a follower of LXD 6 that was stopped has no vote, and is Online with its first heartbeat', () => {
+it('a stopped LXD 6 follower loses its vote, and is Online soon after a restart', () => {
   atAnyTime((stage) => {
     const { world, clock } = stage;
     const { listAtLast, onlineAfterStartS } = observed.followerStopped;
@@ -121,7 +121,7 @@ it('an evacuated member of LXD 6 has no vote until shortly after it is restored'
   });
 });
 
-it('LXD 6 without a majority lets everybody wait whom it may know, and then fails', async () => {
+it('LXD 6 without quorum delays and then fails lookups of trusted clients', async () => {
   const stage = createTestWorld(3, 1, 0, 'lxd-6');
   const { world, clock } = stage;
   for (const name of ['node-1', 'node-2']) world.powerOff(named(world, name), 'kill');
@@ -133,10 +133,8 @@ it('LXD 6 without a majority lets everybody wait whom it may know, and then fail
   expect(await lookUpFailure({ ...known, trust: 'untrusted' }, world)).toBeUndefined();
 });
 
-describe('over HTTP, LXD 6', () => {
-  it('answers a stranger at once while it has no leader, and others when it has one', async ({
-    onTestFinished,
-  }) => {
+describe('LXD 6 over HTTP', () => {
+  it('responds only to untrusted clients until a leader is elected', async ({ onTestFinished }) => {
     const clock = fakeClock();
     const sim = await startSim({ members: 3, version: 'lxd-6', clock });
     onTestFinished(() => sim.close());
@@ -156,9 +154,7 @@ describe('over HTTP, LXD 6', () => {
     expect((await pending).json).toMatchObject({ metadata: { auth: 'trusted' } });
   });
 
-  it('is upgraded one by one: who has the newer version answers when all have it', async ({
-    onTestFinished,
-  }) => {
+  it('holds requests to upgraded members until all members are upgraded', async ({ onTestFinished }) => {
     const clock = fakeClock();
     const sim = await startSim({ members: 3, version: 'lxd-6', clock });
     onTestFinished(() => sim.close());

@@ -35,7 +35,7 @@ function run(...args: string[]): { child: ChildProcess; output: () => string } {
 }
 
 describe('node proxy/sim/main.ts', () => {
-  it('serves a cluster with its certificates on disk until it is told to end', async () => {
+  it('writes its certificates to disk and serves a cluster until SIGTERM', async () => {
     const { child: process_, output } = run(
       '--members',
       '4',
@@ -65,7 +65,7 @@ describe('node proxy/sim/main.ts', () => {
     expect(await once(process_, 'exit')).toEqual([0, null]);
   });
 
-  it('refuses what makes no sense with a reason and exit code 2', async () => {
+  it('rejects invalid arguments with a reason and exit code 2', async () => {
     const { child: process_, output } = run('--members', '0');
     expect(await once(process_, 'close')).toEqual([2, null]);
     expect(output()).toContain('members');

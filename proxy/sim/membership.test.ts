@@ -41,7 +41,7 @@ const untrusted = success(expect.objectContaining({ auth: 'untrusted' }));
 const trusted = success(expect.objectContaining({ auth: 'trusted' }));
 
 describe.each(['lxd-5.0', 'incus-6'] as const)('a removed member of %s', (version) => {
-  it('goes on with a certificate of its own, and knows nobody', async () => {
+  it('keeps running with its own certificate and trusts no client', async () => {
     await start({ version });
     await time.during(sim.control.remove('node-3'));
     const own = await fingerprintAt(3);
@@ -55,7 +55,7 @@ describe.each(['lxd-5.0', 'incus-6'] as const)('a removed member of %s', (versio
     }
   });
 
-  it('leaves the others as they were', async () => {
+  it('does not affect the remaining members', async () => {
     await start({ version });
     await time.during(sim.control.remove('node-3'));
     expect(await fingerprintAt(2)).toBe(sim.serverFingerprint);
@@ -66,7 +66,7 @@ describe.each(['lxd-5.0', 'incus-6'] as const)('a removed member of %s', (versio
 });
 
 describe('a member that is being removed', () => {
-  it('drops its listener and its connections, and is back soon', async () => {
+  it('closes its listener and connections, then restarts', async () => {
     await start();
     const idle = await connectTo(3);
     const closed = new Promise((resolve) => idle.once('close', resolve));
@@ -77,17 +77,14 @@ describe('a member that is being removed', () => {
     expect((await sendRequest(at('/1.0', 3))).status).toBe(200);
   });
 
-  it.each(['freeze', 'kill'] as const)(
-    'after %s has its own certificate when it is up again',
-    async (how) => {
-      await start();
-      await sim.control[how]('node-3');
-      await time.during(sim.control.remove('node-3'));
-      await time.during(how === 'freeze' ? sim.control.thaw('node-3') : sim.control.start('node-3'));
-      expect(await fingerprintAt(3)).not.toBe(sim.serverFingerprint);
-      expect(await serverAt(at('', 3), sim.admin)).toEqual(untrusted);
-    },
-  );
+  it.each(['freeze', 'kill'] as const)('has its own certificate once it recovers from a %s', async (how) => {
+    await start();
+    await sim.control[how]('node-3');
+    await time.during(sim.control.remove('node-3'));
+    await time.during(how === 'freeze' ? sim.control.thaw('node-3') : sim.control.start('node-3'));
+    expect(await fingerprintAt(3)).not.toBe(sim.serverFingerprint);
+    expect(await serverAt(at('', 3), sim.admin)).toEqual(untrusted);
+  });
 
   it('stays down when it is killed meanwhile', async () => {
     await start();
@@ -107,7 +104,7 @@ describe('a new member', () => {
     return (await sim.control.members()).find((member) => member.name === name)?.url ?? '';
   };
 
-  it('of LXD 5.0 trusts nobody until a heartbeat has reached it', async () => {
+  it('trusts no client on LXD 5.0 until its first heartbeat', async () => {
     await start({ version: 'lxd-5.0', members: 1 });
     const url = await add();
     const client = sim.restricted;
@@ -119,8 +116,11 @@ describe('a new member', () => {
     expect((await sendRequest(url + membersPath, { client })).status).toBe(200);
   });
 
-  it.each(['lxd-5.21', 'incus-6'] as const)('of %s trusts at once whom the others trust', async (version) => {
-    await start({ version });
-    expect(await serverAt(await add(), sim.restricted)).toEqual(trusted);
-  });
+  it.each(['lxd-5.21', 'incus-6'] as const)(
+    "trusts the cluster's clients immediately on %s",
+    async (version) => {
+      await start({ version });
+      expect(await serverAt(await add(), sim.restricted)).toEqual(trusted);
+    },
+  );
 });

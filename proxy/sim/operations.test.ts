@@ -28,8 +28,8 @@ function workshop(version: VersionName = 'lxd-5.21') {
   return { clock, changes, operations, timings: timingsAt(1) };
 }
 
-describe('an operation in the background', () => {
-  it('tells each second how far it has come, and ends', () => {
+describe('a background operation', () => {
+  it('reports progress every second, then succeeds', () => {
     const shop = workshop();
     const work = { description: 'Copying instance', location: 'node-1', seconds: 4, stage: 'migrate' };
     const { id } = runInBackground({ ...work, may_cancel: true }, shop);
@@ -51,7 +51,7 @@ describe('an operation in the background', () => {
     expect(shop.clock.pending()).toBe(0);
   });
 
-  it('may fail in the end, with a code for it in LXD 6', () => {
+  it('can fail, with an err_code on LXD 6', () => {
     const shop = workshop('lxd-6');
     runInBackground({ description: 'x', location: 'node-1', seconds: 2, error: 'no space' }, shop);
     shop.clock.advance(2000);
@@ -59,7 +59,7 @@ describe('an operation in the background', () => {
     expect(shop.changes[0]).toMatchObject({ metadata: null, err_code: 0 });
   });
 
-  it('says no more once it was cancelled, or its member is gone', () => {
+  it('emits no updates after it is canceled or its member is lost', () => {
     const shop = workshop();
     const work = { description: 'x', location: 'node-1', seconds: 10, stage: 'download' };
     const stubborn = runInBackground(work, shop);
@@ -76,7 +76,7 @@ describe('an operation in the background', () => {
   });
 });
 
-describe('tokens', () => {
+describe('token operations', () => {
   let sim: Sim;
   let socket: WebSocket | undefined;
   afterEach(async () => {
@@ -109,7 +109,7 @@ describe('tokens', () => {
     ['lxd-5.0', 'restricted', true],
     ['incus-6', 'restricted', false],
     ['incus-6', 'restrictedWithProjects', true],
-  ] as const)('by %s are readable for %s: %s', async (version, who, isReadable) => {
+  ] as const)('on %s are readable by %s: %s', async (version, who, isReadable) => {
     await start(version);
     const heard = version === 'lxd-5.0' || isReadable ? await listen(sim[who]) : [];
     const bodies = [
@@ -145,7 +145,7 @@ describe('tokens', () => {
     }
   });
 
-  it('name who asked for them, and are made for admins alone', async () => {
+  it('include the requestor and require an admin', async () => {
     await start('lxd-5.21');
     const heard = await listen(sim.admin);
     expect((await call('/1.0/cluster/members', sim.restricted, 'POST', { server_name: 'x' })).json).toEqual(
@@ -177,7 +177,7 @@ describe('tokens', () => {
   it.each([
     ['lxd-5.0', undefined],
     ['incus-6', error(500, 'The cluster already has a member with name: node-2')],
-  ] as const)('by %s are refused, or not, for a member that there is', async (version, refusal) => {
+  ] as const)("on %s follow that version's rule for an existing member name", async (version, refusal) => {
     await start(version);
     const { json } = await call('/1.0/cluster/members', sim.admin, 'POST', { server_name: 'node-2' });
     if (refusal) expect(json).toEqual(refusal);
@@ -188,7 +188,7 @@ describe('tokens', () => {
     );
   });
 
-  it('can not be told apart from others that may not be cancelled', async () => {
+  it('DELETE returns 400 for a non-cancelable operation and 404 for an unknown one', async () => {
     await start('lxd-5.0');
     const id = await sim.control.startOperation({ member: 'node-2', description: 'x', seconds: 1000 });
     expect((await call(`/1.0/operations/${id}`, sim.admin, 'DELETE')).json).toEqual(

@@ -47,13 +47,16 @@ describe('the list of instances', () => {
     ['incus-6', inWeb, noPermission('web'), noPermission('web')],
     ['incus-7', all, restricted500, restricted500],
     ['incus-7', inDefault, noPermission('default'), ['default']],
-  ] as const)('by %s at %s', async (version, path, withoutProjects, withProjects) => {
-    await start(version);
-    expect(projectsIn(await get(path, 'restricted'))).toEqual(withoutProjects);
-    expect(projectsIn(await get(path, 'restrictedWithProjects'))).toEqual(withProjects);
-  });
+  ] as const)(
+    'on %s applies certificate restrictions at %s',
+    async (version, path, withoutProjects, withProjects) => {
+      await start(version);
+      expect(projectsIn(await get(path, 'restricted'))).toEqual(withoutProjects);
+      expect(projectsIn(await get(path, 'restrictedWithProjects'))).toEqual(withProjects);
+    },
+  );
 
-  it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)('by %s is for an admin whole', async (version) => {
+  it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)('on %s is complete for an admin', async (version) => {
     await start(version);
     expect(projectsIn(await get(all, 'admin'))).toEqual(['batch', 'default', 'web']);
     expect(projectsIn(await get(inDefault, 'admin'))).toEqual(['default']);
@@ -67,7 +70,7 @@ describe('the list of instances', () => {
 
 describe('projects', () => {
   it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)(
-    'by %s are those of the certificate',
+    'on %s are limited to those the certificate can access',
     async (version) => {
       await start(version);
       const paths = ['batch', 'default', 'web'].map((name) => `/1.0/projects/${name}`);
@@ -97,8 +100,8 @@ describe('projects', () => {
   );
 });
 
-describe('what uses a pool', () => {
-  it('is shown as far as the certificate reaches', async () => {
+describe("a pool's used_by list", () => {
+  it("is limited to the certificate's projects", async () => {
     await start('lxd-5.0');
     const Pools = z.object({ metadata: z.array(z.object({ used_by: z.array(z.string()) })) });
     const users = async (who: Who) =>
@@ -136,16 +139,19 @@ describe('operations', () => {
     ['incus-6', plain, ['home', 'none'], [], ['home']],
     ['incus-6', web, ['shop', 'none'], [], []],
     ['incus-6', everything, ['home', 'shop', 'none'], [], ['home']],
-  ] as const)('by %s at %s', async (version, path, admin, withoutProjects, withProjects) => {
-    await start(version);
-    const work = { member: 'node-2', seconds: 1000 };
-    await sim.control.startOperation({ ...work, description: 'home', project: 'default' });
-    await sim.control.startOperation({ ...work, description: 'shop', project: 'web' });
-    await sim.control.startOperation({ ...work, description: 'none' });
-    expect(described(await get(path, 'admin'))).toEqual(admin);
-    expect(described(await get(path, 'restricted'))).toEqual(withoutProjects);
-    expect(described(await get(path, 'restrictedWithProjects'))).toEqual(withProjects);
-  });
+  ] as const)(
+    'on %s are filtered by certificate at %s',
+    async (version, path, admin, withoutProjects, withProjects) => {
+      await start(version);
+      const work = { member: 'node-2', seconds: 1000 };
+      await sim.control.startOperation({ ...work, description: 'home', project: 'default' });
+      await sim.control.startOperation({ ...work, description: 'shop', project: 'web' });
+      await sim.control.startOperation({ ...work, description: 'none' });
+      expect(described(await get(path, 'admin'))).toEqual(admin);
+      expect(described(await get(path, 'restricted'))).toEqual(withoutProjects);
+      expect(described(await get(path, 'restrictedWithProjects'))).toEqual(withProjects);
+    },
+  );
 });
 
 describe('warnings', () => {
@@ -153,7 +159,7 @@ describe('warnings', () => {
     ['lxd-5.0', notAuthorized],
     ['lxd-6', restricted403],
     ['incus-6', restricted403],
-  ] as const)('by %s are for admins alone', async (version, refusal) => {
+  ] as const)('on %s require an admin', async (version, refusal) => {
     await start(version);
     for (const path of ['/1.0/warnings', '/1.0/warnings?recursion=1', '/1.0/warnings/none']) {
       expect(await get(path, 'restricted')).toEqual(refusal);

@@ -47,7 +47,7 @@ describe('rebalance', () => {
     },
   );
 
-  it('never exceeds what is wanted, and fills it while somebody is online', () => {
+  it('never exceeds the role targets, and fills voter slots with online members', () => {
     fc.assert(
       fc.property(holders, (before) => {
         const wanted = wantedRoles(before.length);
@@ -64,7 +64,7 @@ describe('rebalance', () => {
     );
   });
 
-  it('done twice changes nothing more', () => {
+  it('is idempotent', () => {
     fc.assert(
       fc.property(holders, (before) => {
         const once = applied(before, rebalance(before, undefined));
@@ -73,7 +73,7 @@ describe('rebalance', () => {
     );
   });
 
-  it('leaves the leader its vote', () => {
+  it('keeps the leader a voter', () => {
     fc.assert(
       fc.property(holders, (before) => {
         const leader = before.find(({ role, online }) => role === 'voter' && online);
@@ -101,7 +101,7 @@ describe('roleNames', () => {
     ['lxd-5.0', ['database-leader', 'database'], ['database']],
     ['lxd-6', ['database-leader'], ['database-voter']],
     ['incus-7', ['database-leader', 'database'], ['database']],
-  ] as const)('speaks %s', (name, leader, voter) => {
+  ] as const)('uses the role names of %s', (name, leader, voter) => {
     expect(roleNames('voter', true, versions[name])).toEqual(leader);
     expect(roleNames('voter', false, versions[name])).toEqual(voter);
     expect(roleNames('standby', false, versions[name])).toEqual(['database-standby']);
@@ -109,6 +109,6 @@ describe('roleNames', () => {
   });
 });
 
-it('needs more than half of the voters', () => {
+it('quorum requires more than half of the voters', () => {
   expect([1, 2, 3, 4, 5].map(quorumOf)).toEqual([1, 2, 2, 3, 3]);
 });

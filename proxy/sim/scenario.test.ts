@@ -63,7 +63,7 @@ function recorder(): { control: ScenarioControl; calls: string[] } {
   return { control, calls };
 }
 
-it('has something to show soon, troubles one member at a time, and begins again', async () => {
+it('starts within 30 s, injects one fault at a time, and repeats', async () => {
   const clock = fakeClock();
   const { control, calls } = recorder();
   const story = startScenario(control, { clock, seed: 3 });
@@ -87,7 +87,7 @@ it('has something to show soon, troubles one member at a time, and begins again'
   expect(clock.pending()).toBe(0);
 });
 
-it('never harms the leader, save by moving its office', async () => {
+it('never evacuates, freezes or stops the leader', async () => {
   const clock = fakeClock();
   const { control, calls } = recorder();
   const story = startScenario(control, { clock, seed: 7 });
@@ -99,7 +99,7 @@ it('never harms the leader, save by moving its office', async () => {
   expect(calls.filter((method) => method.endsWith(' a') && !method.startsWith('slow'))).toEqual([]);
 });
 
-it('is played by five members in three halls', async () => {
+it('the demo has five members in three failure domains', async () => {
   demo = await startDemo({ speed: 20 });
   const { members } = await demo.control.world();
   expect(members.map(({ name, failureDomain }) => [name, failureDomain])).toEqual([

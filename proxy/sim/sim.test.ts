@@ -19,10 +19,10 @@ const membersPath = '/1.0/cluster/members?recursion=1';
 
 afterEach(() => sim.close());
 
-describe('who asks', () => {
+describe('a client', () => {
   beforeEach(() => start({ version: 'lxd-5.0' }));
 
-  it('without a certificate sees that it is untrusted, and 403 elsewhere', async () => {
+  it('without a certificate is untrusted at /1.0 and gets 403 elsewhere', async () => {
     const { status, json } = await sendRequest(at('/1.0'));
     expect(status).toBe(200);
     expect(json).toMatchObject({ metadata: { auth: 'untrusted', api_version: '1.0' } });
@@ -32,7 +32,7 @@ describe('who asks', () => {
     expect((await sendRequest(at('/1.0/nosuch'))).json).toEqual(error(404, 'not found'));
   });
 
-  it('with a restricted certificate reads everything and changes nothing', async () => {
+  it('with a restricted certificate can read but not write', async () => {
     const client = sim.restricted;
     expect((await sendRequest(at('/1.0'), { client })).json).toMatchObject({
       metadata: { auth: 'trusted', config: null },
@@ -52,14 +52,14 @@ describe('who asks', () => {
     expect(json).toMatchObject({ metadata: { config: { 'core.https_address': new URL(at('/')).host } } });
   });
 
-  it('is a stranger while certificates are refused', async () => {
+  it('gets 403 while certificates are rejected', async () => {
     await sim.control.refuseCertificate(true);
     expect((await sendRequest(at(membersPath), { client: sim.admin })).status).toBe(403);
     await sim.control.refuseCertificate(false);
     expect((await sendRequest(at(membersPath), { client: sim.admin })).status).toBe(200);
   });
 
-  it('is still known on a resumed TLS session', async () => {
+  it('stays trusted on a resumed TLS session', async () => {
     const agent = new https.Agent({ keepAlive: false, maxCachedSessions: 10 });
     for (let round = 0; round < 3; round++) {
       expect((await sendRequest(at(membersPath), { client: sim.restricted, agent })).status).toBe(200);
@@ -67,7 +67,7 @@ describe('who asks', () => {
     agent.destroy();
   });
 
-  it('finds the same certificate at every member', async () => {
+  it('receives the same certificate from every member', async () => {
     expect(fingerprintOf(new X509Certificate(sim.serverCertPem))).toBe(sim.serverFingerprint);
     for (const endpoint of sim.endpoints) {
       const socket = tls.connect({
@@ -85,8 +85,8 @@ describe('who asks', () => {
   });
 });
 
-describe('what is answered', () => {
-  it.each([...versionNames])('by %s has the fields and words of that release', async (version) => {
+describe('the simulated API', () => {
+  it.each([...versionNames])('returns the fields and values of %s', async (version) => {
     await start({ version });
     const client = sim.restricted;
     const product = version.startsWith('lxd') ? 'lxd' : 'incus';
@@ -139,7 +139,7 @@ describe('what is answered', () => {
       expect(state.json).toMatchObject(success({ sysinfo: { total_swap: 0 }, storage_pools: { local: {} } }));
   });
 
-  it('covers cluster, single members, groups and lists of URLs', async () => {
+  it('serves the cluster, single members, groups and URL lists', async () => {
     await start({ version: 'lxd-5.0' });
     await sim.control.setGroups('node-3', ['gpu']);
     const client = sim.restricted;
@@ -164,7 +164,7 @@ describe('what is answered', () => {
     );
   });
 
-  it('is an operation when an admin evacuates', async () => {
+  it('returns an operation when an admin evacuates a member', async () => {
     await start({ version: 'lxd-5.0' });
     const client = sim.admin;
     const body = { action: 'evacuate' };
@@ -185,7 +185,7 @@ describe('what is answered', () => {
     });
   });
 
-  it('is refused for a member that is dead, which would have to do it', async () => {
+  it('rejects the evacuation of a member that is down', async () => {
     await start({ version: 'lxd-5.0' });
     await sim.control.kill('node-3');
     const [client, body] = [sim.admin, { action: 'evacuate' }];
@@ -204,7 +204,7 @@ describe('what is answered', () => {
     ['lxd-5.0', 'Cluster group not found'],
     ['lxd-5.21', 'Cluster group not found'],
     ['incus-6', 'Cluster_group not found'],
-  ] as const)('by %s of a group that there is none of is: %s', async (version, text) => {
+  ] as const)('on %s reports an unknown group as: %s', async (version, text) => {
     await start({ version });
     const { json } = await sendRequest(at('/1.0/cluster/groups/nothing'), { client: sim.restricted });
     expect(json).toEqual(error(404, text));
@@ -214,7 +214,7 @@ describe('what is answered', () => {
     ['lxd-5.0', 'h%25C3%25B6st%25201', 'r%25C3%25A4ck%25253%253F%2523'],
     ['lxd-5.21', 'h%C3%B6st%201', 'r%C3%A4ck%253%3F%23'],
     ['incus-6', 'h%C3%B6st%201', 'r%C3%A4ck%253%3F%23'],
-  ] as const)('by %s has the paths %s and %s in its lists', async (version, memberPath, groupPath) => {
+  ] as const)('on %s encodes names in URL lists as %s and %s', async (version, memberPath, groupPath) => {
     await start({ version });
     await sim.control.rename('node-3', 'höst 1');
     await sim.control.setGroups('node-2', ['räck%3?#']);
@@ -228,7 +228,7 @@ describe('what is answered', () => {
     );
   });
 
-  it.each(['lxd-5.0', 'incus-6'] as const)('by %s to HEAD is that there is no such verb', async (version) => {
+  it.each(['lxd-5.0', 'incus-6'] as const)('on %s returns 501 for HEAD', async (version) => {
     await start({ version });
     const head = async (path: string, client?: PemPair) => {
       const { status, text } = await sendRequest(at(path), { client, method: 'HEAD' });
@@ -242,7 +242,7 @@ describe('what is answered', () => {
   });
 
   it.each(['//1.0/cluster', '/1.0//cluster', '//', '/1.0/../1.0/cluster', '/1.0/./cluster'])(
-    'of the path %s, sent as it is, is that it is not known',
+    'returns 404 for the unnormalized path %s',
     async (path) => {
       await start();
       const { status, json } = await sendRequest(at('/'), { client: sim.restricted, path });
@@ -250,7 +250,7 @@ describe('what is answered', () => {
     },
   );
 
-  it('is refused by the port of a member that is down', async () => {
+  it('refuses connections to a member that is down', async () => {
     await start();
     await sim.control.kill('node-2');
     await expect(sendRequest(at('/1.0', 2))).rejects.toMatchObject({ code: 'ECONNREFUSED' });
@@ -258,7 +258,7 @@ describe('what is answered', () => {
     expect((await sendRequest(at('/1.0', 2))).status).toBe(200);
   });
 
-  it('is logged as it arrives', async () => {
+  it('logs incoming requests', async () => {
     await start();
     await sendRequest(at('/1.0/cluster/members?recursion=1', 2));
     expect(await sim.control.requests()).toEqual([

@@ -11,7 +11,7 @@ const nowMs = Date.UTC(2026, 10, 23, 10, 57, 48);
 const member: StatusSource = { evacuation: 'none', blocked: false, heartbeatAtMs: nowMs };
 
 describe('statusOf', () => {
-  it('says Offline only after the threshold', () => {
+  it('returns Offline only after the threshold', () => {
     fc.assert(
       fc.property(fc.nat(60_000), fc.constantFrom(...versionNames), (ageMs, version) => {
         const { status } = statusOf(
@@ -25,7 +25,7 @@ describe('statusOf', () => {
     );
   });
 
-  it('hides Offline and Blocked behind Evacuated', () => {
+  it('gives Evacuated precedence over Offline and Blocked', () => {
     const lost = { evacuation: 'evacuated' as const, blocked: true, heartbeatAtMs: 0 };
     const shown = { status: 'Evacuated', message: 'Unavailable due to maintenance' };
     expect(statusOf(lost, nowMs, thresholdMs, versions['lxd-5.0'])).toEqual(shown);
@@ -46,11 +46,11 @@ describe('statusOf', () => {
     ['incus-6', 'restoring', 'Online'],
     ['incus-7', 'evacuating', 'Evacuating'],
     ['incus-7', 'restoring', 'Restoring'],
-  ] as const)('of %s while %s is %s', (version, evacuation, status) => {
+  ] as const)('on %s maps %s to %s', (version, evacuation, status) => {
     expect(statusOf({ ...member, evacuation }, nowMs, thresholdMs, versions[version]).status).toBe(status);
   });
 
-  it('says Blocked of a member that is heard of', () => {
+  it('returns Blocked for a blocked member with a recent heartbeat', () => {
     expect(statusOf({ ...member, blocked: true }, nowMs, thresholdMs, versions['incus-6'])).toEqual({
       status: 'Blocked',
       message: 'Needs updating to newer version',
@@ -62,6 +62,6 @@ it.each([
   [45_000, '45s'],
   [79_000, '1m19s'],
   [3_723_000, '1h2m3s'],
-])('writes %i ms as %s', (ms, text) => {
+])('goDuration formats %i ms as %s', (ms, text) => {
   expect(goDuration(ms, { rounded: true })).toBe(text);
 });

@@ -31,13 +31,13 @@ async function warnings(type?: string) {
   return list.filter((warning) => type === undefined || warning.type === type);
 }
 
-describe('a member that is away', () => {
+describe('an offline member', () => {
   const type = 'Offline cluster member';
 
   it.each([
     ['kill', 'start', 'connection refused'],
     ['freeze', 'thaw', 'context deadline exceeded'],
-  ] as const)('after %s is a warning of the leader, until %s', async (harm, heal, reason) => {
+  ] as const)('raises a warning on the leader after %s, until %s', async (harm, heal, reason) => {
     await start();
     expect(await warnings(type)).toEqual([]);
     await sim.control[harm]('node-3');
@@ -58,8 +58,8 @@ describe('a member that is away', () => {
   });
 });
 
-describe('any warning', () => {
-  it('can be raised, again, and resolved', async () => {
+describe('a warning', () => {
+  it('can be raised repeatedly and resolved', async () => {
     await start();
     const { control } = sim;
     const skew = { member: 'node-2', type: 'Time skew', message: '12 s ahead' };
@@ -90,7 +90,7 @@ describe('any warning', () => {
     expect(json).toMatchObject({ metadata: { uuid } });
   });
 
-  it('is there from the start, about the kernel', async () => {
+  it('about the kernel exists at startup', async () => {
     await start();
     expect(await warnings()).toMatchObject([
       { location: 'node-1', count: 1, last_message: 'disk priority will be ignored' },

@@ -30,8 +30,8 @@ const stateOf = (name: string) => metadata(State, `/1.0/cluster/members/${name}/
 
 const shareOf = ({ used, total }: z.output<typeof Usage>): number => used / total;
 
-describe('what a member has to do', () => {
-  it('can be made too much, until it is let be', async () => {
+describe("a member's workload", () => {
+  it('can have its load and memory overridden and reset', async () => {
     const { control } = sim;
     const before = await stateOf('node-2');
     await control.setLoad('node-2', 1.5);
@@ -52,7 +52,7 @@ describe('what a member has to do', () => {
     expect(after.free_ram / before.sysinfo.free_ram).toBeCloseTo(1, 2);
   });
 
-  it('can fill its own pool, and the one that all share', async () => {
+  it('can fill the local and shared pools', async () => {
     await sim.control.fillPool('node-2', 'local', 0.92);
     await sim.control.fillPool('node-2', 'remote', 0.81);
     const shares = await Promise.all(
@@ -67,7 +67,7 @@ describe('what a member has to do', () => {
     await expect(sim.control.fillPool('node-2', 'puddle', 1)).rejects.toMatchObject({ kind: 'not-possible' });
   });
 
-  it('is mended with everything else', async () => {
+  it('is reset by mend', async () => {
     await sim.control.setLoad('node-2', 3);
     await sim.control.fillPool('node-2', 'local', 1);
     await sim.control.mend();

@@ -10,7 +10,7 @@ const statuses = ({ world, clock }: TestWorld): string[] =>
   world.members().map((member) => apiMember(world, member, clock.nowMs()).status);
 
 describe('heartbeats', () => {
-  it('keep everybody Online for hours, no older than 13 s', () => {
+  it('are never older than 13 s in a healthy cluster', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 7 }),
@@ -29,7 +29,7 @@ describe('heartbeats', () => {
     );
   });
 
-  it.each(['kill', 'freeze', 'stop'] as const)('miss a follower after %s: Offline 7 to 20 s later', (how) => {
+  it.each(['kill', 'freeze', 'stop'] as const)('mark a follower Offline 7 to 20 s after %s', (how) => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 60_000 }), (seed, atMs) => {
         const stage = createTestWorld(3, seed);
@@ -57,7 +57,7 @@ describe('heartbeats', () => {
     expect(statuses(stage)[2]).toBe('Online');
   });
 
-  it('do not grow old while a busy machine holds up the simulation, except for a member that is gone', () => {
+  it('stay fresh for running members while the simulation is stalled', () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat(20_000), fc.nat(20_000), (seed, beforeMs, afterMs) => {
         const stage = createTestWorld(3, seed);
@@ -74,7 +74,7 @@ describe('heartbeats', () => {
     );
   });
 
-  it('take one timer for a thousand members', () => {
+  it('use one timer for 1000 members', () => {
     const { clock, world } = createTestWorld(1000);
     clock.advance(60_000);
     expect(world.members().every((member) => !world.isOverdue(member))).toBe(true);
@@ -83,7 +83,7 @@ describe('heartbeats', () => {
 });
 
 describe('a leader that dies', () => {
-  it('leaves no database for 5 s, then a view in which all are Offline, then the truth', async () => {
+  it('blocks the database for 5 s, then all appear Offline, then statuses recover', async () => {
     const stage = createTestWorld(5);
     const { clock, world } = stage;
     clock.advance(30_000);
@@ -101,7 +101,7 @@ describe('a leader that dies', () => {
     expect(statuses(stage)).toEqual(['Offline', 'Online', 'Online', 'Online', 'Online']);
   });
 
-  it('takes twice as long to be missed when it is frozen', () => {
+  it('takes twice as long to detect if it is frozen', () => {
     const { clock, world } = createTestWorld(3);
     world.freeze(named(world, 'node-1'));
     clock.advance(9999);
@@ -134,7 +134,7 @@ describe('a leader that dies', () => {
 });
 
 describe('leadership', () => {
-  it('moves to the voter that is named, and to no other', () => {
+  it('moves only to the specified voter', () => {
     const stage = createTestWorld(5);
     const { clock, world } = stage;
     expect(world.changeLeader(named(world, 'node-4'))).toBe(false);
@@ -145,14 +145,14 @@ describe('leadership', () => {
   });
 });
 
-describe('a lost majority', () => {
+describe('quorum loss', () => {
   const withoutQuorum = (): TestWorld => {
     const stage = createTestWorld(3);
     for (const name of ['node-1', 'node-2']) stage.world.powerOff(named(stage.world, name), 'kill');
     return stage;
   };
 
-  it('fails the first calls after 10.5 s and later ones after 5 s, each in its words', async () => {
+  it('fails the first calls after 10.5 s and later ones after 5 s, with distinct errors', async () => {
     const { clock, world } = withoutQuorum();
     expect(world.databaseState()).toBe('lost');
     const first = world.waitForDatabase('usual');
@@ -166,7 +166,7 @@ describe('a lost majority', () => {
     expect(await longWait).toEqual({ ok: false, error: 'transaction-deadline' });
   });
 
-  it('lasts until the majority is back, and then all are Offline for 3 s', () => {
+  it('lasts until a majority returns, then all members are Offline for 3 s', () => {
     const stage = withoutQuorum();
     const { clock, world } = stage;
     clock.advance(100_000);
@@ -179,7 +179,7 @@ describe('a lost majority', () => {
     expect(statuses(stage)).toEqual(['Online', 'Offline', 'Online']);
   });
 
-  it('is a matter of the responsive voters alone', () => {
+  it('depends only on the responsive voters', () => {
     const step = fc.tuple(
       fc.integer({ min: 1, max: 5 }),
       fc.constantFrom('kill', 'freeze', 'back'),

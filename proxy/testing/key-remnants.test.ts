@@ -32,7 +32,7 @@ it.each([
   expect(find(said)).not.toBeNull();
 });
 
-it('finds nothing in another key, and nothing in less', () => {
+it('ignores another key and short fragments', () => {
   const other = newKey();
   // Skip the prefix that all keys of this type share.
   const secret = createPrivateKey(other).export({ format: 'der', type: 'pkcs8' }).subarray(36);

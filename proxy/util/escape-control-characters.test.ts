@@ -13,11 +13,11 @@ it.each([
   ['no\u200Bde', 'no[U+200B]de'],
   ['\u{E0041}tag', '[U+E0041]tag'],
   ['half \uD83D', 'half [U+D83D]'],
-])('%j reads %j', (text, line) => {
+])('converts %j to %j', (text, line) => {
   expect(escapeControlCharacters(text)).toBe(line);
 });
 
-it('is one line without controls, whatever comes, and once is enough', () => {
+it('escapes all control characters in any input, and is idempotent', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       const line = escapeControlCharacters(text);

@@ -25,7 +25,7 @@ describe.each([
   ['for machines', false],
   ['at a terminal', true],
 ])('a log %s', (_what, isTTY) => {
-  it.each(HOSTILE)('tells of %j in one line, in which nothing is hidden', (name) => {
+  it.each(HOSTILE)('writes %j on one line with control characters escaped', (name) => {
     const { log, text } = hear(isTTY);
     log.info({ cluster: 'prod', member: name, before: { [name]: [name] }, note: null }, 'change');
     const plain = text().replaceAll(COLOUR, '');
@@ -35,7 +35,7 @@ describe.each([
     expect(plain).toContain('change');
   });
 
-  it.each(HOSTILE)('tells of an error about %j, and where it was', (name) => {
+  it.each(HOSTILE)('writes an error about %j with its stack trace', (name) => {
     const { log, text } = hear(isTTY);
     log.error({ err: new TypeError(`no member ${name}`), name }, 'a request failed');
     const plain = text().replaceAll(COLOUR, '');
@@ -48,7 +48,7 @@ describe.each([
     else expect(plain).not.toMatch(/^(?:\{|\[04:10)/m);
   });
 
-  it('holds no key, however it came there', () => {
+  it('redacts private keys wherever they appear', () => {
     const pem = generateKeyPairSync('ec', { namedCurve: 'P-384' })
       .privateKey.export({ format: 'pem', type: 'pkcs8' })
       .toString();

@@ -10,7 +10,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('tells by how much the clock was set, forward and back, once each', () => {
+it('reports each forward and backward clock jump once, with its size', () => {
   const leaps: number[] = [];
   let wrongByMs = 0;
   const steady = (): number => Date.now() - 99 * DAY_MS;
@@ -33,7 +33,7 @@ it('tells by how much the clock was set, forward and back, once each', () => {
   expect(leaps).toEqual([3 * DAY_MS, -3 * DAY_MS - 20]);
 });
 
-it('has nothing end by a clock that has leapt, for an hour', () => {
+it('the expiry clock ignores a forward jump for an hour', () => {
   let steady = 0;
   let wrongByMs = 0;
   const right = (): number => 100 * DAY_MS + steady;

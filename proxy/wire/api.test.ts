@@ -16,8 +16,8 @@ const views = fc.tuple(snapshots, snapshots, fc.nat()).map(([before, snapshot, s
   return { seq, snapshot, changes: changes.toReversed(), events: [lifecycle(1)], flapping };
 });
 
-describe('what is sent arrives as it was', () => {
-  it('a view, alone and in its event', () => {
+describe('JSON round trip', () => {
+  it('preserves a view and a view event', () => {
     fc.assert(
       fc.property(views, (view) => {
         expect(ClusterView.parse(overTheWire(view))).toEqual(view);
@@ -27,7 +27,7 @@ describe('what is sent arrives as it was', () => {
     );
   });
 
-  it('a delta', () => {
+  it('preserves a delta', () => {
     fc.assert(
       fc.property(views, views, (before, after) => {
         const event = { nowMs: NOW_MS, cluster: 'prod', delta: deltaOf(before, after) };
@@ -36,7 +36,7 @@ describe('what is sent arrives as it was', () => {
     );
   });
 
-  it('an answer with its verdict', () => {
+  it('preserves a cluster response with its verdict', () => {
     fc.assert(
       fc.property(views, (view) => {
         const answer = { ...view, verdict: assess(view.snapshot, NOW_MS), moment: null };
@@ -45,7 +45,7 @@ describe('what is sent arrives as it was', () => {
     );
   });
 
-  it('the list of clusters, a greeting and a beat', () => {
+  it('preserves the clusters, hello and beat events', () => {
     const { cluster } = snapshotOf();
     const verdict = assess(snapshotOf(), NOW_MS);
     const clusters = {
@@ -75,7 +75,7 @@ describe('what is sent arrives as it was', () => {
   });
 });
 
-describe('what arrives is checked', () => {
+describe('ClusterView validation', () => {
   const view = { seq: 1, snapshot: snapshotOf(), changes: [], events: [], flapping: [] };
 
   it.each<[string, unknown]>([
@@ -93,11 +93,11 @@ describe('what arrives is checked', () => {
     ],
     ['a part without its failure', { ...view, snapshot: { ...view.snapshot, parts: {} } }],
     ['nothing', null],
-  ])('%s is refused', (_what, value) => {
+  ])('rejects %s', (_what, value) => {
     expect(ClusterView.safeParse(value).success).toBe(false);
   });
 
-  it('any status and any role are let through', () => {
+  it('accepts unknown statuses and roles', () => {
     const odd = {
       ...view,
       snapshot: snapshotOf({ members: [member('a', { status: 'Hibernating', roles: ['oracle'] })] }),
@@ -105,7 +105,7 @@ describe('what arrives is checked', () => {
     expect(ClusterView.parse(overTheWire(odd))).toEqual(odd);
   });
 
-  it('fields of a later version are dropped', () => {
+  it('drops unknown fields', () => {
     expect(ClusterView.parse({ ...view, mood: 'good' })).toEqual(view);
   });
 });

@@ -8,7 +8,7 @@ it('waits longer with each failure, up to ten seconds', () => {
   ]);
 });
 
-it('takes at most half of the wait away', () => {
+it('jitter shortens the delay by at most half', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 1e6 }),

@@ -15,8 +15,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-describe('an answer of the proxy', () => {
-  it('is taken where it has the promised shape', async () => {
+describe('an API request', () => {
+  it('returns a response that matches the schema', async () => {
     answer('{"nowMs":1,"clusters":[],"newer":"field"}');
     await expect(ask()).resolves.toEqual({ nowMs: 1, clusters: [] });
   });
@@ -24,12 +24,12 @@ describe('an answer of the proxy', () => {
   it.each([
     ['another shape', '{"nowMs":"soon"}'],
     ['no JSON', '<html>'],
-  ])('is garbled with %s', async (_what, body) => {
+  ])('fails as garbled for %s', async (_what, body) => {
     answer(body);
     await expect(ask()).rejects.toMatchObject({ kind: 'garbled' });
   });
 
-  it('that refuses is told in its own words', async () => {
+  it("fails with the proxy's error code, message and remedy", async () => {
     answer('{"code":"unknown-cluster","message":"There is no cluster.","remedy":"Ask for another."}', 404);
     await expect(ask()).rejects.toMatchObject({
       kind: 'refused',
@@ -39,17 +39,17 @@ describe('an answer of the proxy', () => {
     });
   });
 
-  it('from something in between is told by its status', async () => {
+  it('reports the HTTP status of a gateway error', async () => {
     answer('<html>Bad Gateway</html>', 502);
     await expect(ask()).rejects.toMatchObject({ kind: 'refused', code: null, message: /502/ });
   });
 
-  it('that does not come is said to be out of reach', async () => {
+  it('fails as unreachable on a network error', async () => {
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')));
     await expect(ask()).rejects.toMatchObject({ kind: 'unreachable' });
   });
 
-  it('that is cut off in the middle is out of reach, too', async () => {
+  it('fails as unreachable if the body is cut off', async () => {
     const body = new ReadableStream({
       pull: (controller) => controller.error(new TypeError('network error')),
     });
@@ -57,7 +57,7 @@ describe('an answer of the proxy', () => {
     await expect(ask()).rejects.toMatchObject({ kind: 'unreachable' });
   });
 
-  it('that nobody wants any more is no failure of the proxy', async () => {
+  it('rejects with the abort reason when aborted', async () => {
     const reason = new Error('went elsewhere');
     vi.stubGlobal('fetch', () => Promise.reject(reason));
     await expect(get(ClustersResponse, '/api/clusters', AbortSignal.abort(reason))).rejects.toBe(reason);

@@ -109,12 +109,12 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('a stream that ends without a word', () => {
+describe('a stream that fails', () => {
   const hello = { nowMs: NOW_MS, version: '1', build: null, beatMs: BEAT_MS };
   const viewer = { name: 'ana', role: 'operator', by: 'account' } as const;
   beforeEach(() => onPossibleLogout.mockClear());
 
-  it('may have ended with the session, where somebody had to log in', () => {
+  it('signals a possible logout if the viewer was logged in', () => {
     expect(live.viewer()).toBeNull();
     latest().send('hello', { ...hello, viewer });
     expect(live.viewer()).toEqual(viewer);
@@ -123,12 +123,12 @@ describe('a stream that ends without a word', () => {
     expect(onPossibleLogout.mock.calls).toEqual([[true]]);
   });
 
-  it('may not have been admitted, where it never began', () => {
+  it('signals a possible rejection if it never opened', () => {
     latest().fail();
     expect(onPossibleLogout.mock.calls).toEqual([[false]]);
   });
 
-  it('may mean that the login was enabled, where there was no session', () => {
+  it('signals a possible login requirement if there was no session', () => {
     latest().send('hello', hello);
     latest().fail();
     expect(onPossibleLogout.mock.calls).toEqual([[true]]);
@@ -137,7 +137,7 @@ describe('a stream that ends without a word', () => {
 });
 
 describe('frames', () => {
-  it('put whole views, steps and the list into the cache', () => {
+  it('write views, deltas and the cluster list to the cache', () => {
     greet(latest());
     latest().send('view', { nowMs: NOW_MS, cluster: 'prod', view: before });
     expect(cachedView(queryClient, 'prod')).toEqual(before);
@@ -146,14 +146,14 @@ describe('frames', () => {
     expect(queryClient.getQueryData(clustersQuery().queryKey)).toEqual({ nowMs: NOW_MS, clusters: [] });
   });
 
-  it('keep members that a step does not touch as they are', () => {
+  it('preserve the identity of members that a delta does not change', () => {
     greet(latest());
     queryClient.setQueryData(clusterQuery('prod').queryKey, before);
     latest().send('delta', { nowMs: NOW_MS, cluster: 'prod', delta: deltaOf(before, after) });
     expect(cachedView(queryClient, 'prod')?.snapshot.members[2]).toBe(before.snapshot.members[2]);
   });
 
-  it('ask for the whole again when a step does not follow', () => {
+  it('reopen the stream if a delta is out of sequence', () => {
     greet(latest());
     queryClient.setQueryData(clusterQuery('prod').queryKey, { ...before, seq: 7 });
     latest().send('delta', { nowMs: NOW_MS, cluster: 'prod', delta: deltaOf(before, after) });
@@ -173,7 +173,7 @@ describe('frames', () => {
     expect(sources.length).toBe(2);
   });
 
-  it('of a stream that was closed no longer count', () => {
+  it('from a closed stream are ignored', () => {
     const old = latest();
     greet(old);
     old.fail();
@@ -182,14 +182,14 @@ describe('frames', () => {
   });
 });
 
-describe('the build that the proxy serves', () => {
+describe("the proxy's build ID", () => {
   const meet = (build: string | null): void => {
     latest().fail();
     pass(500);
     greet(latest(), build);
   };
 
-  it('loads the page anew once it is another than before', () => {
+  it('marks the page as outdated when it changes', () => {
     greet(latest());
     meet('b1');
     meet(null);
@@ -198,15 +198,15 @@ describe('the build that the proxy serves', () => {
     expect(onOutdated).toHaveBeenCalledOnce();
   });
 
-  it('is taken as it is when it is the first', () => {
+  it('is accepted when first received', () => {
     greet(latest(), null);
     meet('b2');
     expect(onOutdated).not.toHaveBeenCalled();
   });
 });
 
-describe('the watch on the stream', () => {
-  it('reopens one that has been silent for more than three beats, and not sooner', () => {
+describe('reconnection', () => {
+  it('starts only after more than three missed heartbeats', () => {
     greet(latest());
     pass(3 * BEAT_MS);
     live.check();
@@ -217,7 +217,7 @@ describe('the watch on the stream', () => {
     expect(latest().closed).toBe(true);
   });
 
-  it('tries for ever, at longer and longer intervals, and says since when', () => {
+  it('retries indefinitely with backoff, and keeps the time of the loss', () => {
     greet(latest());
     const waits: number[] = [];
     for (let attempt = 0; attempt < 8; attempt += 1) {
@@ -234,7 +234,7 @@ describe('the watch on the stream', () => {
     expect(live.connection()).toEqual({ state: 'lost', sinceMs: NOW_MS, cause: 'silent' });
   });
 
-  it('is live again with the first frame, and patient no more', () => {
+  it('goes live and resets the backoff on the first frame', () => {
     greet(latest());
     latest().fail();
     pass(500);
@@ -245,7 +245,7 @@ describe('the watch on the stream', () => {
     expect(sources.length).toBe(3);
   });
 
-  it('tries at once when the network is back', () => {
+  it('retries immediately when the network returns', () => {
     greet(latest());
     for (let attempt = 0; attempt < 6; attempt += 1) {
       latest().fail();
@@ -258,14 +258,14 @@ describe('the watch on the stream', () => {
   });
 });
 
-describe('a stream that is held back', () => {
+describe('the polling fallback', () => {
   const transports = (): StreamTransport[] => sources.map(({ transport }) => transport);
   const goQuiet = (): void => {
     pass(3 * BEAT_MS + 1);
     live.check();
   };
 
-  it('is asked for instead, and nobody is told that the proxy is away', () => {
+  it('replaces a buffered stream without reporting a lost connection', () => {
     goQuiet();
     expect(transports()).toEqual(['stream', 'asked']);
     expect(live.connection().state).toBe('opening');
@@ -273,7 +273,7 @@ describe('a stream that is held back', () => {
     expect(live.connection().state).toBe('live');
   });
 
-  it('is tried again beside that, and taken once it says something', () => {
+  it('retries the stream in parallel, and switches back on its first frame', () => {
     goQuiet();
     greet(latest());
     const polled = latest();
@@ -287,7 +287,7 @@ describe('a stream that is held back', () => {
     expect([polled.closed, latest().transport, latest().closed]).toEqual([true, 'stream', false]);
   });
 
-  it('is asked for, too, where it is refused', () => {
+  it('is also used if the stream is rejected', () => {
     latest().fail();
     expect(live.connection().state).toBe('lost');
     pass(500);
@@ -295,13 +295,13 @@ describe('a stream that is held back', () => {
     expect([latest().transport, live.connection().state]).toEqual(['asked', 'live']);
   });
 
-  it('means that the proxy is away where it does not answer either', () => {
+  it('reports a lost connection if polling also fails', () => {
     goQuiet();
     latest().fail();
     expect(live.connection().state).toBe('lost');
   });
 
-  it('is asked for at once by a page that was hidden for long', () => {
+  it('stays live after the page was hidden for a long time', () => {
     goQuiet();
     greet(latest());
     goQuiet();
@@ -309,7 +309,7 @@ describe('a stream that is held back', () => {
   });
 });
 
-it('a page that gives way asks instead of listening', () => {
+it('fallBackToPolling closes the stream and starts polling once', () => {
   greet(latest());
   live.fallBackToPolling();
   live.fallBackToPolling();
@@ -319,8 +319,8 @@ it('a page that gives way asks instead of listening', () => {
   ]);
 });
 
-describe('what is followed', () => {
-  it('is asked for by one stream', async () => {
+describe('following a cluster', () => {
+  it('uses one stream at a time', async () => {
     expect(sources.map((source) => source.url)).toEqual(['/api/stream?cluster=prod&compress=1']);
     unfollow();
     live.follow('other');
@@ -352,7 +352,7 @@ describe.each([
     clock.subscribe(live.check);
   });
 
-  it('the first answer sets the clock, and none after it, nor after a frame', () => {
+  it('only the first response initializes the clock', () => {
     live.initClock(NOW_MS);
     expect(clock.tickMs()).toBe(NOW_MS);
     live.initClock(NOW_MS - 60_000);
@@ -362,7 +362,7 @@ describe.each([
     expect(clock.nowMs()).toBe(NOW_MS);
   });
 
-  it('a stream that has not said anything yet is not lost because of that, nor kept for longer', () => {
+  it('setting the clock does not change the timeout of an opening stream', () => {
     const opened = latest();
     pass(BEAT_MS);
     live.initClock(NOW_MS + elapsedMs);
@@ -373,7 +373,7 @@ describe.each([
     expect(opened.closed).toBe(true);
   });
 
-  it('neither is one that begins with the time', () => {
+  it('a stream stays live when its first frame sets the clock', () => {
     const opened = latest();
     greet(opened);
     expect(clock.tickMs()).toBe(NOW_MS);

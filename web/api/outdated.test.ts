@@ -44,7 +44,7 @@ function outdated(before: ClusterView, after: ClusterView): string[] {
     .map((key) => key.slice(2).join(' '));
 }
 
-it('asks again for what was still on its way for the first time', async () => {
+it('refetches a query that was invalidated during its first fetch', async () => {
   const client = new QueryClient();
   const answers = [Promise.withResolvers<string>(), Promise.withResolvers<string>()];
   let asked = 0;
@@ -94,12 +94,12 @@ it('invalidates instance lists when the instances of a member become unknown', (
   ).toContain('instances node-1');
 });
 
-describe('what a new view makes old', () => {
-  it('is nothing when nothing is new', () => {
+describe('a new view', () => {
+  it('invalidates nothing if it is unchanged', () => {
     expect(outdated(viewOf(), viewOf())).toEqual([]);
   });
 
-  it('is the detail of the member whose numbers are new', () => {
+  it('invalidates the details of a member with new metrics', () => {
     const after = viewOf({ members: [online('node-1'), online('node-2', undefined, { vitals: vitals() })] });
     expect(outdated(viewOf(), after)).toEqual(['detail node-2', 'hardware node-2']);
     const later = { ...vitals(), stateAtMs: NOW_MS + 1 };
@@ -108,14 +108,14 @@ describe('what a new view makes old', () => {
     ]);
   });
 
-  it('is every list of instances when they were read again', () => {
+  it('invalidates all instance lists after an instance poll', () => {
     expect(outdated(viewOf({ rings: { instances: ring(1) } }), viewOf())).toEqual([
       'instances node-1',
       'instances node-2',
     ]);
   });
 
-  it('is what turns out to be refused, or not to be offered', () => {
+  it('invalidates data whose poll becomes denied or unsupported', () => {
     const turned = (status: 'refused' | 'unsupported') => ({ ...ring(), status });
     const pending = { ...ring(), status: 'pending' as const };
     expect(
@@ -135,7 +135,7 @@ describe('what a new view makes old', () => {
     ).toEqual(['hardware node-1', 'hardware node-2']);
   });
 
-  it('is the detail of a member that runs another version', () => {
+  it('invalidates the details of a member whose version changed', () => {
     const upgraded = online('node-2');
     const after = viewOf({
       members: [online('node-1'), { ...upgraded, probe: { ...upgraded.probe, version: '6.2' } }],
@@ -144,13 +144,13 @@ describe('what a new view makes old', () => {
     expect(outdated(viewOf(), after)).not.toContain('detail node-1');
   });
 
-  it('is every series with each of its steps', () => {
+  it('invalidates each series at its step boundaries', () => {
     const at = (observedAtMs: number) => viewOf({ observedAtMs });
     expect(outdated(at(25_001), at(29_999))).toEqual([]);
     expect(outdated(at(29_999), at(30_000))).toEqual(['series node-1 hour', 'series node-2 hour']);
   });
 
-  it('is the past of everybody when something changed', () => {
+  it('invalidates all status histories after a change', () => {
     const change = {
       id: 1,
       atMs: 0,
@@ -164,7 +164,7 @@ describe('what a new view makes old', () => {
     expect(outdated(viewOf(), viewOf({}, [change]))).toEqual(['trails node-1', 'trails node-2']);
   });
 
-  it('is the past of everybody when a witness fell silent, although nothing changed', () => {
+  it('invalidates all status histories when a probe or the member list has no data', () => {
     const trails = ['trails node-1', 'trails node-2'];
     const pending = online('node-2', undefined, { probe: notProbed() });
     expect(outdated(viewOf(), viewOf({ members: [online('node-1'), pending] }))).toEqual(trails);
@@ -172,7 +172,7 @@ describe('what a new view makes old', () => {
     expect(outdated(viewOf(), viewOf({ watchedSinceMs: 1 }))).toEqual(trails);
   });
 
-  it('is the past of everybody after a while in which nothing came', () => {
+  it('invalidates all status histories after a gap between views', () => {
     const gap = (ms: number) => outdated(viewOf({ observedAtMs: NOW_MS - ms }), viewOf());
     expect(gap(TOO_OLD_MS)).toContain('trails node-1');
     expect(gap(STILL_FRESH_MS)).not.toContain('trails node-1');

@@ -21,7 +21,7 @@ afterEach(() => {
 const begin = (): Promise<void> =>
   pollFrames('/api/stream?cluster=prod', (event, data) => heard.push(`${event} ${data}`), closed.signal);
 
-it('tells the frames of each answer, and goes on from the last of them', async () => {
+it('emits the frames of each response, and resumes from the last event ID', async () => {
   fetched.mockImplementation(
     async () => new Response('event: hello\ndata: {"a":": b"}\n\nevent: view\nid: run/prod/7\ndata: 1\n\n'),
   );
@@ -42,7 +42,7 @@ it('tells the frames of each answer, and goes on from the last of them', async (
 it.each([
   ['no answer', () => Promise.reject(new TypeError('failed'))],
   ['a refusal', () => Promise.resolve(new Response('', { status: 401 }))],
-])('ends with %s', async (_what, answer) => {
+])('stops polling and rejects after %s', async (_what, answer) => {
   fetched.mockImplementation(answer);
   await expect(begin()).rejects.toThrow();
   expect(fetched).toHaveBeenCalledOnce();

@@ -25,7 +25,7 @@ function openTabs(count: number) {
   return { streaming, opens };
 }
 
-it('leaves the streams to the tabs that opened theirs last', () => {
+it('keeps streams only in the three tabs that opened one last', () => {
   const { streaming, opens } = openTabs(7);
   for (const open of opens) open();
   expect([...streaming]).toEqual([4, 5, 6]);
@@ -33,7 +33,7 @@ it('leaves the streams to the tabs that opened theirs last', () => {
   expect([...streaming]).toEqual([5, 6, 0]);
 });
 
-it('takes nothing from anybody where one tab opens its stream again and again', () => {
+it('does not evict other tabs when one tab reopens its stream repeatedly', () => {
   const { streaming, opens } = openTabs(2);
   for (const open of opens) open();
   for (let times = 0; times < 9; times += 1) opens[1]?.();

@@ -6,14 +6,14 @@ const make = () => {
   return { reload, updates: createUpdates(reload, () => 7) };
 };
 
-it('loads another build at once', () => {
+it('reloads immediately when a new build is available', () => {
   const { reload, updates } = make();
   expect(updates.waitingSinceMs()).toBeNull();
   updates.markAvailable();
   expect(reload).toHaveBeenCalledOnce();
 });
 
-it('has it wait while somebody holds it back, until it is taken', () => {
+it('defers the reload during a hold, until the update is applied', () => {
   const { reload, updates } = make();
   updates.hold();
   updates.markAvailable();
@@ -24,7 +24,7 @@ it('has it wait while somebody holds it back, until it is taken', () => {
   expect(reload).toHaveBeenCalledOnce();
 });
 
-it('loads it once nobody holds it back any more', () => {
+it('reloads when the last hold is released', () => {
   const { reload, updates } = make();
   const [first, second] = [updates.hold(), updates.hold()];
   updates.markAvailable();

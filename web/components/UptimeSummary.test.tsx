@@ -39,11 +39,11 @@ test.each([
   ['of a week', 7 * DAY, 0, 'Available 99.50% over 24 h, 99.50% since recording started'],
   ['of a month', 30 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days'],
   ['of a year', 365 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days, 99.50% over 90 days'],
-])('a record %s', (_what, recordedMs, missedMs, words) => {
+])('summarizes a history %s', (_what, recordedMs, missedMs, words) => {
   expect(renderSummary(recordedMs, missedMs)).toBe(words);
 });
 
-test('of a member it says for how long it was reachable', () => {
+test('shows the share of time that a member was reachable', () => {
   expect(renderSummary(MINUTE, 0, 'node-1')).toBe('Reachable 100% since recording started');
   expect(renderSummary(MINUTE, 0, 'node-9')).toBe('');
 });

@@ -27,8 +27,8 @@ const idsOf = (lines: readonly Activity[]) =>
         : line.events.map(({ id }) => id),
   );
 
-describe('the list', () => {
-  it('is newest first, whoever told', () => {
+describe('mergeActivity', () => {
+  it('sorts changes and events together, newest first', () => {
     const lines = mergeActivity(
       [change(2, NOW_MS - SECOND), change(1, NOW_MS - 3 * MINUTE)],
       [event(2, 0), event(1, 2 * MINUTE)],
@@ -36,12 +36,12 @@ describe('the list', () => {
     expect(idsOf(lines)).toEqual([[2], 'change 2', [1], 'change 1']);
   });
 
-  it('has a change before the event of the same moment', () => {
+  it('puts a change before an event with the same time', () => {
     expect(idsOf(mergeActivity([change(1, NOW_MS)], [event(7, 0)]))).toEqual(['change 1', [7]]);
   });
 });
 
-describe('the same done again', () => {
+describe('a repeated event', () => {
   const root = { username: 'root', protocol: 'unix', address: '@' };
   it.each<[string, RecordedEvent[], number[][]]>([
     ['is one line', [event(3, 0), event(2, 20 * SECOND), event(1, MINUTE)], [[3, 2, 1]]],
@@ -70,7 +70,7 @@ describe('the same done again', () => {
   });
 });
 
-describe('of any changes and events', () => {
+describe('for arbitrary changes and events', () => {
   const times = fc.integer({ min: 0, max: 5 * MINUTE });
   const events = fc
     .array(fc.tuple(times, fc.constantFrom('instance-started', 'instance-stopped'), fc.boolean()))
@@ -81,7 +81,7 @@ describe('of any changes and events', () => {
     );
   const changes = fc.array(times).map((ages) => ages.map((ageMs, index) => change(index, NOW_MS - ageMs)));
 
-  it('every one is told once, in order, and no line tells of more than a minute', () => {
+  it('each appears once, in order, and no line spans more than a minute', () => {
     fc.assert(
       fc.property(changes, events, (seen, told) => {
         const lines = mergeActivity(seen, told);
@@ -102,7 +102,7 @@ describe('of any changes and events', () => {
     );
   });
 
-  it('what comes later changes nothing but the line that it joins', () => {
+  it('a new event does not change lines outside the fold window', () => {
     fc.assert(
       fc.property(events, (told) => {
         const [newest, ...older] = told.toSorted((a, b) => b.atMs - a.atMs || b.id - a.id);
@@ -114,7 +114,7 @@ describe('of any changes and events', () => {
   });
 });
 
-describe('a line reads the same', () => {
+describe('a line renders the same', () => {
   const MIDNIGHT_MS = Date.UTC(2026, 10, 23);
   const shown = (changes: RecordedChange[], events: RecordedEvent[], nowMs: number) => {
     const [line] = mergeActivity(changes, events);
@@ -133,7 +133,7 @@ describe('a line reads the same', () => {
     expect(rendersSame(shown(changes, [], nowMs), shown(changes, [], nowMs + laterMs))).toBe(isSame);
   });
 
-  it('until another event is folded into it, or another change has its id', () => {
+  it('until an event is folded into it, or another change reuses its ID', () => {
     const [first, second] = [event(1, 5 * MINUTE), event(2, 5 * MINUTE)];
     expect(rendersSame(shown([], [first], NOW_MS), shown([], [first], NOW_MS))).toBe(true);
     expect(rendersSame(shown([], [first], NOW_MS), shown([], [second, first], NOW_MS))).toBe(false);

@@ -8,7 +8,7 @@ test.each([
   [{ kind: 'identity', projects: [], groups: ['viewers'] }, 'Group: viewers', false],
   [{ kind: 'identity', projects: [], groups: [] }, 'No group', false],
   [{ kind: 'unrestricted', projects: [], groups: [] }, 'unrestricted', true],
-] as const)('%j is %s', (grant, label, needsAttention) => {
+] as const)('labels the grant %j as %s', (grant, label, needsAttention) => {
   const given =
     grant === null ? null : { ...grant, projects: [...grant.projects], groups: [...grant.groups] };
   expect(describeGrant(given)).toEqual({ label, needsAttention });
@@ -21,6 +21,6 @@ test.each([
   [NOW_MS + 30 * DAY_MS + 1, null],
   [NOW_MS + 12 * DAY_MS, 'expires in 12 d'],
   [NOW_MS - 2 * DAY_MS, 'expired 2 d ago'],
-])('an end at %s is told as %s', (endMs, told) => {
+])('describes an expiry at %s as %s', (endMs, told) => {
   expect(expiryWarning(endMs, NOW_MS)).toBe(told);
 });

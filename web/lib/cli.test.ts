@@ -28,7 +28,7 @@ const names = fc.oneof(
 );
 const typable = names.filter((name) => shellQuote(name) !== null);
 
-describe('a word', () => {
+describe('shellQuote', () => {
   it.each([
     ['node-3', 'node-3'],
     ['node3.example.com', 'node3.example.com'],
@@ -38,7 +38,7 @@ describe('a word', () => {
     ['a b', "'a b'"],
     ['~', "'~'"],
     ['nœud', "'nœud'"],
-  ])('%s is typed as %s', (text, typed) => {
+  ])('quotes %s as %s', (text, typed) => {
     expect(shellQuote(text)).toBe(typed);
   });
 
@@ -52,11 +52,11 @@ describe('a word', () => {
     'a\u009b',
     'a\u2028b',
     'a\ud800',
-  ])('%j is not typed at all', (text) => {
+  ])('returns null for %j', (text) => {
     expect(shellQuote(text)).toBeNull();
   });
 
-  it('comes out of a shell as it went in', () => {
+  it('round-trips through shell parsing', () => {
     fc.assert(
       fc.property(fc.array(typable, { minLength: 1 }), (words) => {
         expect(readAsShell(words.map(shellQuote).join(' '))).toEqual(words);
@@ -65,12 +65,12 @@ describe('a word', () => {
   });
 });
 
-describe('the commands', () => {
+describe('CLI commands', () => {
   it.each([
     ['lxd', 'lxc'],
     [null, 'lxc'],
     ['incus', 'incus'],
-  ] as const)('of %s are those of its client', (product, client) => {
+  ] as const)('use the client for %s', (product, client) => {
     const commands = commandsOf(product);
     expect([
       commands.members(),
@@ -95,7 +95,7 @@ describe('the commands', () => {
     );
   });
 
-  it('at the machine are those of the service that the product is installed as', () => {
+  it("use the product's systemd service names", () => {
     expect(daemonServices('lxd').map(({ status }) => status)).toEqual([
       'systemctl status snap.lxd.daemon',
       'systemctl status lxd',
@@ -103,14 +103,14 @@ describe('the commands', () => {
     expect(daemonServices('incus').map(({ log }) => log)).toEqual(['journalctl -u incus -n 50']);
   });
 
-  it('ask for the operations of all projects where the client can', () => {
+  it('list the operations of all projects if the client supports it', () => {
     const ofLxd = (version: string | null) => commandsOf('lxd', version).operations();
     expect([null, '5.0.2', '5.20'].map(ofLxd)).toEqual(Array(3).fill('lxc operation list'));
     expect(['5.21', '5.21.3', '6.1'].map(ofLxd)).toEqual(Array(3).fill('lxc operation list --all-projects'));
     expect(commandsOf('incus').operations()).toBe('incus operation list --all-projects');
   });
 
-  it('take no name for an option or a remote', () => {
+  it('prevent a name from being parsed as an option or a remote', () => {
     expect(commandsOf('lxd').member('-force')).toBe('lxc cluster show -- -force');
     expect(commandsOf('lxd').member("a:b's")).toBe(
       String.raw`lxc cluster show "$(lxc remote get-default)":'a:b'\''s'`,
@@ -118,7 +118,7 @@ describe('the commands', () => {
     expect(commandsOf('incus').pool('-x', '-y')).toBe('incus storage info --target -y -- -x');
   });
 
-  it('give a shell the very name, whatever it is', () => {
+  it('pass any name through the shell unchanged', () => {
     fc.assert(
       fc.property(typable, typable, (member, pool) => {
         const commands = commandsOf('lxd');
@@ -134,7 +134,7 @@ describe('the commands', () => {
     );
   });
 
-  it('are not offered for what no terminal lets through', () => {
+  it('are null for names with control characters', () => {
     fc.assert(
       fc.property(names, fc.constantFrom('\n', '\r', '\u001b', '\u0007'), names, (before, control, after) => {
         const name = before + control + after;
@@ -148,7 +148,7 @@ describe('the commands', () => {
     );
   });
 
-  it('find the instances of the very member, as far as the filter can tell', () => {
+  it('filter instances by the full member name', () => {
     fc.assert(
       fc.property(typable, (member) => {
         const filter = readAsShell(commandsOf('lxd').instances(member) ?? '')[2] ?? '';
@@ -160,7 +160,7 @@ describe('the commands', () => {
   });
 });
 
-describe('the command for an action', () => {
+describe('commandFor', () => {
   const web = { project: 'default', name: 'web-1' };
   const both = [web, { project: 'default', name: 'db-1' }];
   it.each<[Action, string | undefined]>([
@@ -190,7 +190,7 @@ describe('the command for an action', () => {
     [{ kind: 'move-instances', instances: [web], to: 'm' }, 'lxc move --project default --target m web-1'],
     [{ kind: 'evacuate', member: 'm', mode: 'auto', retry: true }, undefined],
     [{ kind: 'move-back', member: 'm' }, undefined],
-  ])('%j is %s', (action, command) => {
+  ])('maps %j to %s', (action, command) => {
     expect(commandFor(action, 'lxd')).toBe(command);
   });
 
@@ -201,7 +201,7 @@ describe('the command for an action', () => {
     expect(command).toBe('lxc cluster restore m && lxc start --project default on-n');
   });
 
-  it('has the words of the other client', () => {
+  it('uses "resume" to unfreeze on Incus', () => {
     const thaw: Action = { kind: 'change-instances', change: 'unfreeze', instances: [web], force: false };
     expect(commandFor(thaw, 'incus')).toBe('incus resume --project default web-1');
   });

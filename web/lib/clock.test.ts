@@ -12,11 +12,11 @@ describe('estimateMs', () => {
     ['the wall clock was set back', 3500, 1000, 3000],
     ['the wall clock was set forward: too old is safe', 600, 3_609_000, 3_600_000],
     ['no time has passed', 500, 9000, 0],
-  ])('%s', (_what, monotonicMs, wallMs, elapsed) => {
+  ])('estimates the time when %s', (_what, monotonicMs, wallMs, elapsed) => {
     expect(estimateMs(mark, { monotonicMs, wallMs })).toBe(START + elapsed);
   });
 
-  it('is never earlier than either clock says, nor than the mark', () => {
+  it('advances by the larger of the two elapsed times, and never goes back', () => {
     const ms = fc.integer({ min: -1e9, max: 1e9 });
     fc.assert(
       fc.property(ms, ms, (monotonic, wall) => {
@@ -39,7 +39,7 @@ describe('createProxyClock', () => {
     vi.advanceTimersByTime(ms);
   };
 
-  it('goes by our own clock until it is told the time', () => {
+  it('uses the local clock until the first sync', () => {
     const clock = createProxyClock(() => reading);
     expect(clock.nowMs()).toBe(5000);
     clock.sync(START);
@@ -47,7 +47,7 @@ describe('createProxyClock', () => {
     expect(clock.nowMs()).toBe(START + 40);
   });
 
-  it('is told the first time at once, to whoever has read its own until then, and no other before the next tick', () => {
+  it('notifies subscribers immediately on the first sync only', () => {
     const clock = createProxyClock(() => reading);
     const reader = vi.fn();
     const end = clock.subscribe(reader);
@@ -59,7 +59,7 @@ describe('createProxyClock', () => {
     end();
   });
 
-  it('has nothing drawn anew for a reader that comes in the second of the last tick', () => {
+  it('does not notify a new subscriber before the next tick', () => {
     const clock = createProxyClock(() => reading);
     clock.sync(START);
     pass(700);
@@ -72,7 +72,7 @@ describe('createProxyClock', () => {
     clock.subscribe(reader)();
   });
 
-  it('ticks for everybody at whole seconds, with one timer, and not for nobody', () => {
+  it('ticks on whole seconds with one timer, which stops without subscribers', () => {
     const clock = createProxyClock(() => reading);
     clock.sync(START);
     const [one, other] = [vi.fn(), vi.fn()];
@@ -89,7 +89,7 @@ describe('createProxyClock', () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('holds still between ticks, and catches up when asked', () => {
+  it('keeps tickMs constant until the next tick', () => {
     const clock = createProxyClock(() => reading);
     clock.sync(START);
     clock.tick();

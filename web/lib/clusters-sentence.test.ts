@@ -10,6 +10,6 @@ test.each([
   [['unknown', 'unknown'], false, '2 clusters unknown.'],
   [['unknown', 'unknown'], true, 'No data: this page cannot reach Rollcall.'],
   [['unknown', 'ok'], true, '1 cluster unknown.'],
-] as const)('%j, proxy lost: %s', (levels, proxyLost, sentence) =>
+] as const)('summarizes the levels %j (proxy lost: %s)', (levels, proxyLost, sentence) =>
   expect(clustersSentence(levels, proxyLost)).toBe(sentence),
 );

@@ -10,9 +10,12 @@ test.each([
   ['restricted', ['default'], 'can modify their instances'],
   ['unrestricted', [], 'can change anything'],
   ['identity', [], 'the permissions of its groups'],
-] satisfies [Grant['kind'], string[], string][])('%s, projects %j: %s', (kind, projects, words) => {
-  expect(explainGrant({ kind, projects, groups: [] }, older)).toContain(words);
-});
+] satisfies [Grant['kind'], string[], string][])(
+  'explains a grant of kind %s with projects %j as: %s',
+  (kind, projects, words) => {
+    expect(explainGrant({ kind, projects, groups: [] }, older)).toContain(words);
+  },
+);
 
 test('recommends only a view-only identity if the server supports identities', () => {
   for (const kind of ['restricted', 'unrestricted'] as const) {
@@ -22,6 +25,6 @@ test('recommends only a view-only identity if the server supports identities', (
   }
 });
 
-test('nothing that was not said', () => {
+test('describes a missing grant as unknown', () => {
   expect(explainGrant(null, older)).toContain('unknown');
 });

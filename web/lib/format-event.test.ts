@@ -13,7 +13,7 @@ const say = (first: LifecycleEvent, ...more: LifecycleEvent[]): string => {
   return [before, name, after].filter((part) => part !== '').join(' ');
 };
 
-describe('an event in words', () => {
+describe('describeEvents', () => {
   it.each([
     ['instance-started', '/1.0/instances/web-1', 'started web-1'],
     ['instance-shutdown', '/1.0/instances/web-1', 'shut down web-1'],
@@ -38,11 +38,11 @@ describe('an event in words', () => {
     ['gizmo-created', '/1.0/gizmos/a', 'created gizmo a'],
     ['constructor', '/1.0/gizmos/a', 'constructor a'],
     ['created', '/1.0/gizmos/a', 'created a'],
-  ])('%s of %s', (action, source, words) => {
+  ])('describes %s of %s', (action, source, words) => {
     expect(say(at(action, source))).toBe(words);
   });
 
-  it('counts what was done again and again', () => {
+  it('counts repeated events', () => {
     const started = ['a', 'b', 'c'].map((name) => at('instance-started', `/1.0/instances/${name}`));
     const [first = at('', ''), ...others] = started;
     expect(say(first, ...others)).toBe('started 3 instances');
@@ -60,7 +60,7 @@ describe('an event in words', () => {
     expect(say(odd, odd)).toBe('turned gizmo a 2 times');
   });
 
-  it('can be had of anything', () => {
+  it('returns text for arbitrary events', () => {
     const events = fc.record({ action: fc.string(), source: fc.string(), subject: fc.string() });
     fc.assert(
       fc.property(fc.array(events, { minLength: 1, maxLength: 3 }), ([first, ...rest]) => {
@@ -74,7 +74,7 @@ describe('an event in words', () => {
   });
 });
 
-describe('who asked for it', () => {
+describe('actorOf', () => {
   it.each([
     [{ username: FINGERPRINT, protocol: 'tls', address: '10.0.0.9' }, 'certificate 5aefa2e81b15'],
     [{ username: 'root', protocol: 'unix', address: '@' }, 'root'],
@@ -83,7 +83,7 @@ describe('who asked for it', () => {
     [{ username: '', protocol: 'unix', address: '@' }, 'a local user'],
     [{ username: '', protocol: '', address: '' }, null],
     [null, null],
-  ])('%j', (requestor, words) => {
+  ])('labels the requestor %j', (requestor, words) => {
     expect(actorOf(lifecycle(1, { requestor }))).toBe(words);
   });
 });

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { extendFullRows } from './full-rows.ts';
 
-describe('rows that are drawn whole', () => {
+describe('extendFullRows', () => {
   const ranges = fc
     .tuple(fc.nat(80), fc.integer({ min: 1, max: 40 }))
     .map(([first, count]) => ({ first, end: first + count }));
 
-  it('become more by a few with each step, until they are all that are drawn', () => {
+  it('adds a few rows per step until all rendered rows are full', () => {
     fc.assert(
       fc.property(ranges, ranges, fc.nat(), fc.integer({ min: 1, max: 6 }), (before, drawn, place, most) => {
         const count = drawn.end - drawn.first;
@@ -22,7 +22,7 @@ describe('rows that are drawn whole', () => {
     );
   });
 
-  it('begin with those in sight after a leap', () => {
+  it('starts with the visible rows after a scroll jump', () => {
     expect(extendFullRows({ first: 0, end: 30 }, { first: 492, end: 530 }, 500, 4)).toEqual({
       first: 500,
       end: 504,

@@ -23,8 +23,8 @@ function wallMs(atMs: number, timeZone: string): number {
   return Date.parse(`${shown.replace(' ', 'T')}Z`);
 }
 
-describe('a zone', () => {
-  it('is ahead of UTC by as much as its clocks are', () => {
+describe('a time zone', () => {
+  it('has a UTC offset that matches its local time', () => {
     fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
         expect(zoneOffsetMs(atMs, zone)).toBe(wallMs(atMs, zone) - atMs);
@@ -33,7 +33,7 @@ describe('a zone', () => {
     );
   });
 
-  it('shows the times of its clocks, and the day', () => {
+  it('determines the formatted time and date', () => {
     fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
         const shown = new Date(wallMs(atMs, zone));
@@ -45,7 +45,7 @@ describe('a zone', () => {
     );
   });
 
-  it('has another name with another offset, so that the hour that comes twice is told apart', () => {
+  it('has a different name for each UTC offset', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2020, max: 2036 }), zones, (year, zone) => {
         const days = Array.from({ length: 365 }, (_, day) => Date.UTC(year, 0, day));
@@ -59,18 +59,18 @@ describe('a zone', () => {
   });
 });
 
-describe('words', () => {
+describe('time formatting', () => {
   const summer = Date.UTC(2026, 9, 25, 0, 30);
   const winter = Date.UTC(2026, 9, 25, 1, 30);
 
-  it('tell the two hours of an autumn night apart', () => {
+  it('distinguishes the repeated hour at the end of DST', () => {
     expect([summer, winter].map((atMs) => formatInstant(atMs, 'Europe/Berlin', winter))).toEqual([
       '02:30:00 CEST',
       '02:30:00 CET',
     ]);
   });
 
-  it('tell of a time within which something was', () => {
+  it('formats a range between two times', () => {
     const at = Date.UTC(2026, 10, 20, 3, 12, 1);
     expect(formatBetween(at - 117_000, at, 'utc')).toBe('between 03:10:04 and 03:12:01 UTC');
     expect(formatBetween(at - 6 * 3_600_000, at, 'utc')).toBe(
@@ -79,7 +79,7 @@ describe('words', () => {
     expect(formatBetween(summer, winter, 'Europe/Berlin')).toBe('between 02:30:00 CEST and 02:30:00 CET');
   });
 
-  it('name the day where it is another one, in the zone', () => {
+  it('includes the date if it is not today in the time zone', () => {
     const [evening, night] = [Date.UTC(2026, 10, 20, 22, 59, 59), Date.UTC(2026, 10, 20, 23, 0, 0)];
     expect(formatInstant(evening, 'Europe/Berlin', night)).toBe('20 Nov 2026, 23:59:59 CET');
     expect(formatInstant(evening, 'utc', night)).toBe('22:59:59 UTC');
@@ -87,7 +87,7 @@ describe('words', () => {
   });
 });
 
-describe('the name of a zone', () => {
+describe('toZone', () => {
   it.each([
     ['Europe/Berlin', 'Europe/Berlin'],
     ['europe/berlin', 'Europe/Berlin'],
@@ -98,11 +98,11 @@ describe('the name of a zone', () => {
     ['', null],
     ['+02:00', null],
     ['__proto__', null],
-  ])('%s', (name, zone) => {
+  ])('normalizes or rejects %s', (name, zone) => {
     expect(toZone(name)).toBe(zone);
   });
 
-  it('may be any that the browser knows', () => {
+  it('accepts every time zone that Intl supports', () => {
     for (const name of Intl.supportedValuesOf('timeZone'))
       expect(toZone(name)).toBe(name === 'UTC' ? 'utc' : name);
   });

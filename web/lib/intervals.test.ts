@@ -33,8 +33,8 @@ const allOf = (items: { fromMs: number; word: Word }[]): ValueInterval<Word>[] =
     NOW_MS,
   );
 
-describe('stretches', () => {
-  it('join what did not change', () => {
+describe('intervals', () => {
+  it('merge consecutive equal values', () => {
     expect(
       toIntervals(
         [
@@ -50,7 +50,7 @@ describe('stretches', () => {
     ]);
   });
 
-  it('cover all the time from the first to now, each moment once', () => {
+  it('run from the first item to now without gaps or overlaps', () => {
     fc.assert(
       fc.property(begun, (items) => {
         const stretches = allOf(items);
@@ -63,7 +63,7 @@ describe('stretches', () => {
     );
   });
 
-  it('are unknown from when they were last confirmed', () => {
+  it('are unknown after their last confirmation', () => {
     const up = [{ fromMs: 0, toMs: Infinity, value: 'up' as Word }];
     expect(endedAt(up, 'dark', 50, 80)).toEqual([
       { fromMs: 0, toMs: 50, value: 'up' },
@@ -79,7 +79,7 @@ describe('stretches', () => {
     ]);
   });
 
-  it('are found by a moment', () => {
+  it('can be looked up by time', () => {
     fc.assert(
       fc.property(begun, fc.integer({ min: -10, max: NOW_MS + 10 }), (items, atMs) => {
         const stretches = allOf(items);
@@ -90,12 +90,12 @@ describe('stretches', () => {
   });
 });
 
-describe('pieces', () => {
+describe('segments', () => {
   const bounds = { fromMs: 20_000, toMs: 90_000 };
   const leastPx = (word: Word): number => (word === 'up' ? 0 : 3);
   const lines = fc.tuple(begun, fc.integer({ min: 3, max: 400 }));
 
-  it('of one kind lie apart, in order, on the line', () => {
+  it('of one kind are disjoint, ordered and within the width', () => {
     fc.assert(
       fc.property(lines, ([items, widthPx]) => {
         for (const pieces of toSegments(allOf(items), (word) => word, leastPx, bounds, widthPx).values()) {
@@ -111,7 +111,7 @@ describe('pieces', () => {
     );
   });
 
-  it('show every trouble, however short, where it was', () => {
+  it('show every outage at its position, however short', () => {
     fc.assert(
       fc.property(lines, ([items, widthPx]) => {
         const stretches = allOf(items);
@@ -126,7 +126,7 @@ describe('pieces', () => {
     );
   });
 
-  it('cover what they stand for', () => {
+  it('cover the pixels of their intervals', () => {
     const stretches: ValueInterval<Word>[] = [
       { fromMs: 0, toMs: 40, value: 'up' },
       { fromMs: 40, toMs: 41, value: 'down' },
@@ -141,14 +141,14 @@ describe('pieces', () => {
   });
 });
 
-describe('moments', () => {
+describe('timestamps', () => {
   const bounds = { fromMs: 1000, toMs: 2000 };
 
-  it('have their place, and places their moment', () => {
+  it('convert to and from pixels', () => {
     expect([toPx(1250, bounds, 400), toMs(100, bounds, 400)]).toEqual([100, 1250]);
   });
 
-  it('too close to each other are one cluster; none is lost', () => {
+  it('are grouped if they are only a few pixels apart', () => {
     const moments = [900, 1000, 1001, 1010, 1500, 2000, 2001].map((atMs) => ({ atMs }));
     expect(groupByPixel(moments, bounds, 1000, 4)).toEqual([
       { x: 0, items: [{ atMs: 1000 }, { atMs: 1001 }] },

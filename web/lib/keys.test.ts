@@ -37,14 +37,14 @@ const strokesOf = (keys: string): Keystroke[] =>
     .split(' ')
     .map((key) => (key.startsWith('Mod+') ? stroke(key.slice(4), { command: true }) : stroke(key)));
 
-describe('the table', () => {
-  it('does what it says with every shortcut', () => {
+describe('the shortcut table', () => {
+  it('maps every shortcut to its action', () => {
     for (const { keys, action } of ALL) {
       expect(play(...strokesOf(keys)), keys).toEqual(action === undefined ? [] : [action]);
     }
   });
 
-  it('has no shortcut twice, and none that is the beginning of another', () => {
+  it('has no duplicates, and no shortcut is a prefix of another', () => {
     const active = ALL.filter(({ action }) => action !== undefined).map(({ keys }) => keys);
     expect(new Set(active).size).toBe(active.length);
     for (const keys of active)
@@ -55,26 +55,26 @@ describe('the table', () => {
   });
 });
 
-describe('a sequence', () => {
-  it('may take its time, but no longer', () => {
+describe('a key sequence', () => {
+  it('must be completed within the timeout', () => {
     expect(play(stroke('g'), stroke('o', { atMs: SEQUENCE_TIMEOUT_MS }))).toEqual(['overview']);
     expect(play(stroke('g'), stroke('o', { atMs: SEQUENCE_TIMEOUT_MS + 1 }))).toEqual([]);
   });
 
-  it('that does not go on counts its last key by itself', () => {
+  it('handles a non-matching key as a new keystroke', () => {
     expect(play(stroke('g'), stroke('j'))).toEqual(['row-down']);
     expect(play(stroke('g'), stroke('x'), stroke('o'))).toEqual([]);
     expect(play(stroke('g'), stroke('g'), stroke('o'))).toEqual(['overview']);
     expect(play(stroke('g'), stroke('Escape'), stroke('o'))).toEqual([]);
   });
 
-  it('is over once it has led somewhere', () => {
+  it('resets after a match', () => {
     expect(play(stroke('g'), stroke('o'), stroke('o'))).toEqual(['overview']);
   });
 });
 
-describe('a field', () => {
-  it('keeps its letters, also those that end a sequence', () => {
+describe('a focused text field', () => {
+  it('suppresses shortcuts, including the end of a sequence', () => {
     fc.assert(
       fc.property(fc.constantFrom(...ALL), ({ keys }) => {
         if (keys.startsWith('Mod+')) return;
@@ -84,22 +84,22 @@ describe('a field', () => {
     expect(play(stroke('g'), stroke('o', { typing: true }))).toEqual([]);
   });
 
-  it('lets the palette open', () => {
+  it('still allows the palette shortcut', () => {
     expect(play(stroke('k', { command: true, typing: true }))).toEqual(['palette']);
   });
 });
 
-it('leaves what goes with Ctrl or Cmd to the browser', () => {
+it('leaves other Ctrl and Cmd combinations to the browser', () => {
   for (const key of ['j', 'g', '/', 'Home', ']', 'w']) {
     expect(play(stroke(key, { command: true })), key).toEqual([]);
   }
 });
 
-it('takes letters whatever Caps Lock makes of them', () => {
+it('matches letters regardless of Caps Lock', () => {
   expect(play(stroke('G'), stroke('T'))).toEqual(['timeline']);
 });
 
-it('never remembers more than a beginning', () => {
+it('keeps only a sequence prefix as pending state', () => {
   const strokes = fc.record({
     key: fc.oneof(fc.constantFrom(...ALL.flatMap(({ keys }) => keys.split(' '))), fc.string()),
     command: fc.boolean(),

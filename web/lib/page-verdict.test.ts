@@ -3,12 +3,12 @@ import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, snapshotOf } from '~domain/testing/
 import { pageSummary, pageVerdict } from './page-verdict.ts';
 
 describe('pageVerdict', () => {
-  it("is the cluster's own while its data are live, even if the proxy was just lost", () => {
+  it('keeps the verdict while the data is fresh, even if the proxy is unreachable', () => {
     const verdict = pageVerdict(snapshotOf(), NOW_MS + STILL_FRESH_MS, 'proxy');
     expect(verdict.level).toBe('ok');
   });
 
-  it('blames nobody in the cluster once the proxy is out of reach', () => {
+  it('attributes stale data to an unreachable proxy, not to the cluster', () => {
     const verdict = pageVerdict(snapshotOf(), NOW_MS + 12_000, 'proxy');
     expect(verdict).toMatchObject({
       level: 'unknown',
@@ -17,18 +17,18 @@ describe('pageVerdict', () => {
     });
   });
 
-  it('blames nobody in the cluster of a time in which nobody looked', () => {
+  it('reports a data gap without blaming the cluster', () => {
     const verdict = pageVerdict(snapshotOf(), NOW_MS + 12_000, 'witness');
     expect(verdict.sentence).toBe('No data for 12 s.');
   });
 
-  it('speaks of the cluster where the proxy is there', () => {
+  it('does not blame a reachable proxy for stale data', () => {
     const verdict = pageVerdict(snapshotOf(), NOW_MS + 12_000, null);
     expect(verdict.level).toBe('unknown');
     expect(verdict.sentence).not.toContain('proxy');
   });
 
-  it('is judged anew when the time or the connection is another', () => {
+  it('is recomputed when the time changes', () => {
     const snapshot = snapshotOf();
     const levels = [0, TOO_OLD_MS, 0].map((ageMs) => pageVerdict(snapshot, NOW_MS + ageMs, null).level);
     expect(levels).toEqual(['ok', 'unknown', 'ok']);
@@ -51,11 +51,11 @@ describe('pageSummary', () => {
     rollCallIntervalMs: 2000,
   } as const;
 
-  it('stands as long as the list is fresh, however old the member list is', () => {
+  it('is unchanged while the cluster list is fresh, even with a stale member list', () => {
     expect(pageSummary(summary, NOW_MS, NOW_MS + STILL_FRESH_MS, false)).toBe(summary);
   });
 
-  it('is unknown once the list is old', () => {
+  it('is unknown once the cluster list is stale', () => {
     expect(pageSummary(summary, NOW_MS, NOW_MS + TOO_OLD_MS, true)).toMatchObject({
       level: 'unknown',
       sentence: 'No data for 1 min: this page cannot reach Rollcall.',

@@ -65,29 +65,29 @@ describe('poll status messages', () => {
     ['warnings', untrusted, lxd5, undefined, "No access to warnings: Rollcall's certificate is not trusted."],
     ['pools', pendingPart, lxd5, undefined, 'Storage pools: not loaded yet.'],
     ['pools', failed('timeout', 1000), lxd5, undefined, 'Storage pools could not be read: no response.'],
-  ])('%s, %j', (topic, part, identity, what, words) => {
+  ])('describe the %s poll in state %j', (topic, part, identity, what, words) => {
     expect(pollStatusMessage(topic, part, identity, what)).toBe(words);
   });
 
-  it.each(['6', '6.1', 'strange'])('names a server of version %s', (serverVersion) => {
+  it.each(['6', '6.1', 'strange'])('name a server of version %s', (serverVersion) => {
     const words = pollStatusMessage('state', lacking, { ...cluster, serverVersion }, 'load');
     expect(words).toMatch(/^LXD( 6(\.1)?)? does not report load: /);
   });
 
-  it('is what the server says itself of its error', () => {
+  it("include the server's error message", () => {
     const message = 'GET /1.0/x: 500 Failed getting storage pool "remote"';
     const part: PartState = { ...failed('lxd-error', null), failure: { kind: 'lxd-error', message } };
     expect(pollStatusMessage('pools', part, cluster)).toContain(message);
   });
 
-  it('is also of what is well, where something of it was left out', () => {
+  it('report data omitted from a successful poll', () => {
     const part: PartState = { ...ok(), failure: { kind: 'garbage', message: 'metadata.3.name: odd' } };
     expect(pollStatusMessage('instances', part, cluster)).toBe(
       'Not all instances could be read (metadata.3.name: odd).',
     );
   });
 
-  it('is nothing where all is well', () => {
+  it('are null for a fully successful poll', () => {
     expect(pollStatusMessage('state', ok(), cluster)).toBeNull();
   });
 });

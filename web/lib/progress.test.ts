@@ -10,7 +10,7 @@ it.each([
   ['400%', null],
   ['', null],
   [null, null],
-])('reads %j', (words, share) => {
+])('progressShare parses %j', (words, share) => {
   expect(progressShare(words)).toBe(share);
 });
 
@@ -20,6 +20,6 @@ it.each([
   ['/1.0/instances/50%', '50%'],
   ['/', '/'],
   ['', ''],
-])('names %j', (path, name) => {
+])('subjectName extracts the name from %j', (path, name) => {
   expect(subjectName(path)).toBe(name);
 });

@@ -4,7 +4,7 @@ import { readOnlyCertificateSteps } from './read-only-certificate.ts';
 const commands = (...given: Parameters<typeof readOnlyCertificateSteps>) =>
   readOnlyCertificateSteps(...given).map(({ command }) => command);
 
-it('renews a cluster of the file with a restricted token, by the client of its product', () => {
+it('renews a file-configured cluster with a restricted token from lxc or incus', () => {
   expect(commands({ name: 'prod', product: 'lxd', from: 'file' }, ' --config /etc/r.yaml')).toEqual([
     'lxc config trust add --name rollcall --restricted',
     'rollcall enroll --renew prod TOKEN --config /etc/r.yaml',
@@ -15,7 +15,7 @@ it('renews a cluster of the file with a restricted token, by the client of its p
   ]);
 });
 
-it('makes an identity that may only view, where the server has them', () => {
+it('creates a view-only identity if the server supports identities', () => {
   expect(commands({ name: 'prod', product: 'lxd', hasIdentities: true, from: 'file' }, '')).toEqual([
     'lxc auth group create viewers && lxc auth group permission add viewers server viewer',
     'lxc auth identity create tls/rollcall --group viewers',
@@ -29,7 +29,7 @@ it('enrolls a cluster again if it is configured through environment variables', 
   expect(second?.description).toContain('unset the LXD_* variables');
 });
 
-it('gives no command that cannot be typed', () => {
+it('omits a command whose arguments cannot be quoted', () => {
   expect(commands({ name: 'a\nb', product: 'lxd', from: 'file' }, '')[1]).toBeNull();
   expect(commands({ name: 'prod', product: 'lxd', from: 'file' }, null)[1]).toBeNull();
 });

@@ -11,11 +11,11 @@ it.each([
   [-999, 'just now'],
   [-1000, 'in 1 s'],
   [-(41 * 24 + 3) * 3_600_000, 'in 41 d 3 h'],
-])('%d ms is %s', (agoMs, words) => {
+])('formats an age of %d ms as %s', (agoMs, words) => {
   expect(formatRelative(5000, 5000 + agoMs)).toBe(words);
 });
 
-it('says the same of as long before and after', () => {
+it('formats past and future durations symmetrically', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1000, max: 1e12 }), fc.nat(1e12), (farMs, nowMs) => {
       const far = formatDuration(farMs);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findRtlTokens } from './rtl-tokens.ts';
 
-it('names are found in a sentence where they would turn it round', () => {
+it('finds the right-to-left names in a sentence', () => {
   expect(findRtlTokens('שרת-2, שרת-7 and خادم.example.net: offline for 4 min.')).toEqual([
     'שרת-2',
     'שרת-7',

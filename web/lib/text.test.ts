@@ -31,7 +31,7 @@ describe('splitAtNames', () => {
     expect(namesIn('my-node-1 left.', ['node-1'])).toEqual([]);
   });
 
-  it('loses nothing of a sentence', () => {
+  it('preserves all text of the sentence', () => {
     const text = fc.string({ unit: 'grapheme' });
     fc.assert(
       fc.property(fc.array(text), fc.array(text), (words, names) => {
@@ -43,9 +43,9 @@ describe('splitAtNames', () => {
   });
 });
 
-describe('moments', () => {
+describe('formatInstant', () => {
   const at = Date.UTC(2026, 10, 23, 3, 12, 7);
-  it('name their zone, and their day where it is another', () => {
+  it('includes the time zone, and the date if it is not today', () => {
     expect(formatInstant(at, 'utc', at + 60_000)).toBe('03:12:07 UTC');
     expect(formatInstant(at, 'utc', at + 86_400_000)).toBe('23 Nov 2026, 03:12:07 UTC');
     expect(formatDay(at, 'utc', at)).toBeNull();
@@ -53,7 +53,7 @@ describe('moments', () => {
 });
 
 describe('compareNatural', () => {
-  it('counts as people do', () => {
+  it('sorts embedded numbers by value', () => {
     expect(['node-10', 'node-9', 'node-1'].toSorted(compareNatural)).toEqual(['node-1', 'node-9', 'node-10']);
   });
 });

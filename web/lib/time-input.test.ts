@@ -13,8 +13,8 @@ const HOUR = 3_600_000;
 
 const iso = (atMs: number): string => new Date(atMs).toISOString();
 
-describe('the moments at which clocks show a time', () => {
-  it('are the moment that shows it, and at most another one', () => {
+describe('instantsOf', () => {
+  it('returns the instant of a local time, and at most one other', () => {
     fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
         const clockMs = atMs + zoneOffsetMs(atMs, zone);
@@ -27,7 +27,7 @@ describe('the moments at which clocks show a time', () => {
     );
   });
 
-  it('are two in the hour that comes twice, and none in the one that is left out', () => {
+  it('returns two instants in a repeated DST hour, and none in a skipped one', () => {
     expect(instantsOf(Date.UTC(2026, 9, 25, 2, 30), 'Europe/Berlin').map(iso)).toEqual([
       '2026-10-25T00:30:00.000Z',
       '2026-10-25T01:30:00.000Z',
@@ -37,8 +37,8 @@ describe('the moments at which clocks show a time', () => {
   });
 });
 
-describe('what is typed', () => {
-  it('is read as what was written out', () => {
+describe('parseTimeInput', () => {
+  it('round-trips with formatTimeInput', () => {
     fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
         const read = parseTimeInput(formatTimeInput(atMs, zone), zone, NOW_MS);
@@ -60,12 +60,12 @@ describe('what is typed', () => {
     ['2026-11-20T03:12:07.250+05:30', '2026-11-19T21:42:07.250Z'],
     ['03:12:07', '2026-11-25T02:12:07.000Z'],
     ['23:30', '2026-11-24T22:30:00.000Z'],
-  ])('in Berlin: %s', (typed, expected) => {
+  ])('parses %s in Europe/Berlin', (typed, expected) => {
     const read = parseTimeInput(typed, 'Europe/Berlin', Date.UTC(2026, 10, 25, 18));
     expect(read.kind === 'at' && iso(read.atMs)).toBe(expected);
   });
 
-  it('may have been twice, or never', () => {
+  it('detects ambiguous and nonexistent DST times', () => {
     expect(parseTimeInput('2026-10-25 02:30', 'Europe/Berlin', NOW_MS)).toEqual({
       kind: 'twice',
       atMs: [Date.UTC(2026, 9, 25, 0, 30), Date.UTC(2026, 9, 25, 1, 30)],
@@ -78,7 +78,7 @@ describe('what is typed', () => {
     });
   });
 
-  it('may not have come yet', () => {
+  it('detects a future time', () => {
     expect(parseTimeInput('2026-11-25 19:01', 'Europe/Berlin', Date.UTC(2026, 10, 25, 18))).toEqual({
       kind: 'future',
     });
@@ -94,11 +94,11 @@ describe('what is typed', () => {
     '3',
     '2026-11-20 x',
     '1:2:3:4',
-  ])('may make no sense: %s', (typed) => {
+  ])('rejects the invalid input %s', (typed) => {
     expect(parseTimeInput(typed, 'utc', NOW_MS)).toEqual({ kind: 'senseless' });
   });
 
-  it('never fails, whatever it is', () => {
+  it('never throws', () => {
     fc.assert(
       fc.property(fc.string(), zones, (typed, zone) => {
         expect(['at', 'twice', 'never', 'future', 'senseless']).toContain(

@@ -17,7 +17,7 @@ const bounds = fc
   .map(([fromMs, lengthMs]) => ({ fromMs, toMs: fromMs + lengthMs }));
 
 describe('ticks', () => {
-  it('stand at round times', () => {
+  it('fall on round times', () => {
     const fromMs = Date.UTC(2026, 10, 25, 13, 52, 11);
     const { stepMs, ticks } = timeTicks({ fromMs, toMs: fromMs + HOUR }, 8, 'utc');
     expect(stepMs).toBe(10 * MINUTE);
@@ -31,7 +31,7 @@ describe('ticks', () => {
     ]);
   });
 
-  it('are at most as many as there is room for, within the bounds, in order', () => {
+  it('are ordered, within the bounds and limited to the maximum count', () => {
     fc.assert(
       fc.property(bounds, fc.integer({ min: 2, max: 30 }), (within, most) => {
         const { ticks } = timeTicks(within, most, 'utc');
@@ -45,7 +45,7 @@ describe('ticks', () => {
     );
   });
 
-  it('are few only where the bounds are short', () => {
+  it('are never empty', () => {
     fc.assert(
       fc.property(bounds, (within) => {
         expect(timeTicks(within, 10, 'utc').ticks.length).toBeGreaterThanOrEqual(1);
@@ -53,7 +53,7 @@ describe('ticks', () => {
     );
   });
 
-  it('say where a day of the zone begins', () => {
+  it('mark midnight in the time zone', () => {
     const fromMs = Date.UTC(2026, 10, 24, 20);
     const { ticks } = timeTicks({ fromMs, toMs: fromMs + 6 * HOUR }, 7, 'Europe/Berlin');
     expect(ticks.filter(({ midnight }) => midnight).map(({ atMs }) => iso(atMs))).toEqual([
@@ -64,7 +64,7 @@ describe('ticks', () => {
   it.each([
     ['an hour is skipped', Date.UTC(2027, 2, 28, 1)],
     ['an hour comes twice', Date.UTC(2027, 9, 31, 1)],
-  ])('stay at round times of the zone where %s', (_when, changeMs) => {
+  ])('stay on round local times when %s', (_when, changeMs) => {
     const within = { fromMs: changeMs - 12 * HOUR, toMs: changeMs + 24 * HOUR };
     const { stepMs, ticks } = timeTicks(within, 8, 'Europe/Berlin');
     expect(stepMs).toBe(6 * HOUR);

@@ -35,13 +35,13 @@ describe('formatBytes', () => {
     [2 ** 63, '8.00 EiB'],
     [2 ** 80, '1.00 YiB'],
     [2 ** 100, '1,048,576 YiB'],
-  ])('%d is %s', (bytes, words) => {
+  ])('formats %d as %s', (bytes, words) => {
     expect(spaced(formatBytes(bytes))).toBe(words);
   });
 
   const amounts = fc.oneof(fc.nat(), fc.maxSafeNat(), fc.double({ min: 0, max: 1e24, noNaN: true }));
 
-  it('says what is there, to half a percent', () => {
+  it('is accurate to half a percent', () => {
     fc.assert(
       fc.property(amounts, (bytes) => {
         const read = readBytes(formatBytes(bytes));
@@ -50,7 +50,7 @@ describe('formatBytes', () => {
     );
   });
 
-  it('keeps the order of amounts', () => {
+  it('is monotonic', () => {
     fc.assert(
       fc.property(amounts, amounts, (a, b) => {
         const [less, more] = a < b ? [a, b] : [b, a];
@@ -79,11 +79,11 @@ describe('formatShare', () => {
     [0.9999, '>99%'],
     [1, '100%'],
     [1.2, '120%'],
-  ])('%d is %s', (share, words) => {
+  ])('formats %d as %s', (share, words) => {
     expect(formatShare(share)).toBe(words);
   });
 
-  it('calls nothing full or empty that is not', () => {
+  it('never rounds a partial share to empty or full', () => {
     fc.assert(
       fc.property(
         fc.double({ min: 0, max: 1, minExcluded: true, maxExcluded: true, noNaN: true }),
@@ -95,11 +95,11 @@ describe('formatShare', () => {
   });
 });
 
-it('counts by thousands', () => {
+it('formatCount adds thousands separators', () => {
   expect([0, 999, 5000, 1_234_567].map(formatCount)).toEqual(['0', '999', '5,000', '1,234,567']);
 });
 
-it('names frequencies', () => {
+it('formatMegahertz uses MHz or GHz', () => {
   expect([0, 800, 999, 1000, 2394, 3400, 5600].map(formatMegahertz).map(spaced)).toEqual([
     '0 MHz',
     '800 MHz',
@@ -111,7 +111,7 @@ it('names frequencies', () => {
   ]);
 });
 
-it('names the speeds of links exactly', () => {
+it('formatMegabits formats link speeds exactly', () => {
   expect([10, 100, 1000, 2500, 10_000, 400_000].map(formatMegabits).map(spaced)).toEqual([
     '10 Mbit/s',
     '100 Mbit/s',
@@ -122,10 +122,10 @@ it('names the speeds of links exactly', () => {
   ]);
 });
 
-it('says for how long a host has been up', () => {
+it('formatUptime formats seconds as a duration', () => {
   expect([3, 3535, 41 * 86_400 + 3 * 3600].map(formatUptime)).toEqual(['3 s', '58 min', '41 d 3 h']);
 });
 
-it('writes loads as usual', () => {
+it('formatLoad uses two decimals', () => {
   expect([0, 0.01, 12.345].map(formatLoad)).toEqual(['0.00', '0.01', '12.35']);
 });

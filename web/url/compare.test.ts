@@ -5,7 +5,7 @@ import { withParam } from './param.ts';
 
 const moments = fc.integer({ min: 0, max: Date.UTC(2100, 0) });
 
-test('what is put into the address is read from it, in the order of time', () => {
+test('round-trips the compared times through the URL, in chronological order', () => {
   fc.assert(
     fc.property(moments, fc.oneof(moments, fc.constant('live' as const)), (before, after) => {
       const params = withParam(new URLSearchParams('zone=local'), COMPARED, { before, after });
@@ -22,4 +22,4 @@ test.each([
   ['from=2026-11-20T03:10:00Z', { before: Date.UTC(2026, 10, 20, 3, 10), after: 'live' }],
   ['to=2026-11-20T03:10:00Z', { before: Date.UTC(2026, 10, 20, 3, 10), after: 'live' }],
   ['from=2026-11-20T04:10:00 01:00&to=now', { before: Date.UTC(2026, 10, 20, 3, 10), after: 'live' }],
-])('%j', (query, compared) => expect(COMPARED.read(new URLSearchParams(query))).toEqual(compared));
+])('parses %j', (query, compared) => expect(COMPARED.read(new URLSearchParams(query))).toEqual(compared));

@@ -3,13 +3,13 @@ import { logInPath, nextOf } from './log-in.ts';
 
 const nextIn = (path: string): string => nextOf(new URL(path, 'http://localhost').searchParams);
 
-describe('where a log-in leads', () => {
+describe('the redirect after login', () => {
   it.each([
     '/',
     '/clusters/prod?at=2026-11-20T03:12:07Z&theme=dark',
     '/wall/lab?rotate=10s#x',
     '/clusters/a%2Fb',
-  ])('is where one was: %s', (path) => {
+  ])('returns to %s', (path) => {
     expect(nextIn(logInPath(path))).toBe(path);
   });
 
@@ -29,16 +29,16 @@ describe('where a log-in leads', () => {
     '/login',
     '/login?next=%2Flogin',
     '/./login',
-  ])('is never elsewhere, nor the log-in itself: %j', (next) => {
+  ])('rejects external, relative and login URLs: %j', (next) => {
     expect(nextIn(logInPath(next))).toBe('/');
   });
 
-  it('is ours whatever dots there are', () => {
+  it('cannot leave the origin through dot segments', () => {
     expect(nextIn(logInPath('/..//evil.example'))).toBe('/');
     expect(nextIn(logInPath('/a/..//evil.example'))).toBe('/');
   });
 
-  it('is the start where nothing is said', () => {
+  it('defaults to /', () => {
     expect(nextIn('/login')).toBe('/');
   });
 });

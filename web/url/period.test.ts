@@ -20,8 +20,8 @@ const periods: fc.Arbitrary<Period> = fc.oneof(
 const DEFAULT: Period = { kind: 'last', range: '1h' };
 const period = (query: string): Period => PERIOD.read(throughAddressBar(new URLSearchParams(query)));
 
-describe('a period in the address', () => {
-  it('is what it was, and leaves what belongs to others', () => {
+describe('a period in the URL', () => {
+  it('round-trips and preserves other parameters', () => {
     fc.assert(
       fc.property(someParams, periods, (params, wanted) => {
         const through = throughAddressBar(withParam(params, PERIOD, wanted));
@@ -32,7 +32,7 @@ describe('a period in the address', () => {
     );
   });
 
-  it('leaves no trace where it is the usual one', () => {
+  it('is omitted if it is the default', () => {
     const dirty = new URLSearchParams('range=6h&from=2026-11-25T14:00:00Z&to=2026-11-25T15:00:00Z');
     expect(withParam(dirty, PERIOD, DEFAULT).toString()).toBe('');
   });
@@ -43,7 +43,7 @@ describe('a period in the address', () => {
     ['from=2026-11-25T14:00:00Z&to=2026-11-25T16:00:00+01:00', 3600],
     ['from=2026-11-25T14:00:00Z&to=2026-11-25T16:00:00%2B01:00', 3600],
     ['from=2026-11-25T14:00:00Z&to=2026-11-25T10:00:00-05:00', 3600],
-  ])('may be written as people do: %s', (query, lengthS) => {
+  ])('accepts time format variants: %s', (query, lengthS) => {
     const fromMs = Date.parse('2026-11-25T14:00:00Z') + (query.includes('.250Z') ? 250 : 0);
     expect(period(query)).toEqual({ kind: 'between', fromMs, toMs: fromMs + lengthS * 1000 });
   });
@@ -59,12 +59,12 @@ describe('a period in the address', () => {
     'from=2026-13-45T14:00:00Z&to=2027-11-25T15:00:00Z',
     'from=yesterday&to=today',
     'from=1&to=2',
-  ])('is the usual one where it makes no sense: %s', (query) => {
+  ])('falls back to the default if invalid: %s', (query) => {
     expect(period(query)).toEqual(DEFAULT);
   });
 });
 
-it('keeps the form and the choice of lanes, of which the usual ones leave no trace', () => {
+it('round-trips the form and lanes parameters, and omits their defaults', () => {
   expect(FORM.read(withParam(new URLSearchParams(), FORM, 'table'))).toBe('table');
   expect(withParam(new URLSearchParams('as=table'), FORM, 'lanes').toString()).toBe('');
   expect(FORM.read(new URLSearchParams('as=moon'))).toBe('lanes');
@@ -73,8 +73,8 @@ it('keeps the form and the choice of lanes, of which the usual ones leave no tra
   expect(LANES.read(new URLSearchParams('lanes=some'))).toBe('all');
 });
 
-describe('a selection in the address', () => {
-  it('is what it was', () => {
+describe('a selection in the URL', () => {
+  it('round-trips unchanged', () => {
     const selection = { fromMs: Date.UTC(2026, 10, 20, 3, 10), toMs: Date.UTC(2026, 10, 20, 3, 20, 0, 250) };
     const written = withParam(new URLSearchParams('range=6h'), SELECTION, selection);
     expect(written.get('sel')).toBe('2026-11-20T03:10:00Z..2026-11-20T03:20:00.250Z');
@@ -83,7 +83,7 @@ describe('a selection in the address', () => {
   });
 
   it.each(['', 'a..b', '2026-11-20T03:10:00Z', '2026-11-20T03:10:00Z..2026-11-20T03:10:00Z'])(
-    'is none where it makes no sense: %s',
+    'is null if invalid: %s',
     (sel) => {
       expect(SELECTION.read(new URLSearchParams({ sel }))).toBeNull();
     },

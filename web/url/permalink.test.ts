@@ -4,7 +4,7 @@ import { permalinkAt } from './permalink.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-it('links to the very millisecond, with all else that the address has', () => {
+it('links to the exact millisecond and preserves other parameters', () => {
   vi.stubGlobal('location', { href: 'https://rollcall.example/clusters/prod?sort=name' });
   const atMs = Date.parse('2026-11-20T03:12:07.940Z');
   const { pathname, searchParams } = new URL(permalinkAt(atMs));

@@ -9,7 +9,7 @@ const orders = fc.oneof(
   fc.record({ column: columns, descending: fc.boolean() }),
 );
 
-test('what is put into the address is read from it', () => {
+test('round-trips the availability form and sort through the URL', () => {
   fc.assert(
     fc.property(fc.constantFrom(...AVAILABILITY_FORMS), orders, (form, order) => {
       const formed = withParam(new URLSearchParams('zone=local'), AVAILABILITY_FORM, form);
@@ -21,13 +21,13 @@ test('what is put into the address is read from it', () => {
   );
 });
 
-test('anything else is the default', () => {
+test('falls back to the defaults for invalid values', () => {
   const params = new URLSearchParams('availability=pie&by=-mood');
   expect(AVAILABILITY_FORM.read(params)).toBe('table');
   expect(AVAILABILITY_SORT.read(params)).toEqual({ column: null, descending: false });
 });
 
-test('three presses on a head lead back', () => {
+test('three clicks on a column header restore the default sort', () => {
   fc.assert(
     fc.property(columns, (column) => {
       const start = { column: null, descending: false };

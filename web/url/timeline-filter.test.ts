@@ -15,7 +15,7 @@ const filters: fc.Arbitrary<TimelineFilter> = fc.record({
   kinds: fc.subarray([...TIMELINE_KINDS]),
 });
 
-it('is what it was after its way through an address', () => {
+it('round-trips a filter through the URL', () => {
   fc.assert(
     fc.property(filters, (filter) => {
       const written = withParam(new URLSearchParams('range=6h'), TIMELINE_FILTER, filter).toString();
@@ -26,13 +26,13 @@ it('is what it was after its way through an address', () => {
   );
 });
 
-it('leaves no trace where everything is wanted, and takes no kind that there is not', () => {
+it('omits an empty filter and ignores unknown kinds', () => {
   const params = new URLSearchParams('member=a&kind=roles&q=b');
   expect(withParam(params, TIMELINE_FILTER, { member: '', text: '', kinds: [] }).toString()).toBe('');
   expect(TIMELINE_FILTER.read(new URLSearchParams('kind=roles,moon')).kinds).toEqual(['roles']);
 });
 
-it('takes kinds out one by one, and puts them back', () => {
+it('toggleKind removes and restores a kind', () => {
   const all: TimelineFilter = { member: '', text: '', kinds: [] };
   const less = toggleKind(all, 'events');
   expect(less.kinds).toHaveLength(TIMELINE_KINDS.length - 1);

@@ -38,7 +38,7 @@ const someParams = fc
   )
   .map((entries) => new URLSearchParams(entries));
 
-describe('round trips through the URL', () => {
+describe('a URL round trip', () => {
   it('keeps any list of words', () => {
     fc.assert(
       fc.property(words, (list) => {
@@ -64,7 +64,7 @@ describe('round trips through the URL', () => {
     );
   });
 
-  it('keeps any choice of columns, in their own order and with the name', () => {
+  it('keeps any column selection, in canonical order and with the name column', () => {
     fc.assert(
       fc.property(someParams, fc.shuffledSubarray([...COLUMNS]), (params, columns) => {
         const expected = COLUMNS.filter((column) => column === 'name' || columns.includes(column));
@@ -84,7 +84,7 @@ describe('round trips through the URL', () => {
     );
   });
 
-  it('keeps any display', () => {
+  it('keeps any theme and time zone', () => {
     const zones = Intl.supportedValuesOf('timeZone').filter((name) => name !== 'UTC');
     const displays = fc.record({
       zone: fc.oneof(fc.constantFrom(...ZONES), fc.constantFrom(...zones)),
@@ -97,7 +97,7 @@ describe('round trips through the URL', () => {
     );
   });
 
-  it('keeps any moment', () => {
+  it('keeps any timestamp', () => {
     const moments = fc.oneof(fc.constant('live' as const), fc.integer({ min: 0, max: 4e12 }));
     fc.assert(
       fc.property(someParams, moments, (params, at) => {
@@ -119,7 +119,7 @@ describe('round trips through the URL', () => {
     );
   });
 
-  it('leaves what belongs to others', () => {
+  it('keeps unrelated parameters', () => {
     fc.assert(
       fc.property(fc.string(), (value) => {
         const params = new URLSearchParams({ else: value, sort: 'name' });
@@ -133,7 +133,7 @@ describe('round trips through the URL', () => {
 });
 
 describe('defaults', () => {
-  it('leave no trace', () => {
+  it('are omitted from the URL', () => {
     const dirty = new URLSearchParams('sort=-name&q=a&status=Offline&columns=url&zone=local&theme=dark&at=1');
     const all = withParam(withParam(dirty, SORT, WORST_FIRST), FILTER, { text: '', statuses: [] });
     const live = withAt(withParam(all, VISIBLE_COLUMNS, null), 'live');
@@ -141,7 +141,7 @@ describe('defaults', () => {
   });
 
   it.each(['sort=speed', 'sort=', 'sort=--name', 'zone=mars&theme=pink', 'sort=-'])(
-    'stand in for wrong values: %s',
+    'replace invalid values: %s',
     (query) => {
       const params = new URLSearchParams(query);
       expect(SORT.read(params)).toEqual(WORST_FIRST);
@@ -152,7 +152,7 @@ describe('defaults', () => {
   );
 
   it.each(['at=yesterday', 'at=', 'at=1795000000000', 'at=2026-11-20T03:12:07', 'at=2026-13-20T03:12:07Z'])(
-    'stand in for what is no moment, which is told: %s',
+    'replace an invalid time, which is reported: %s',
     (query) => {
       const params = new URLSearchParams(query);
       expect(parseAt(params)).toBe('live');
@@ -160,13 +160,13 @@ describe('defaults', () => {
     },
   );
 
-  it('ignore columns that there are not', () => {
+  it('ignore unknown columns', () => {
     expect(VISIBLE_COLUMNS.read(new URLSearchParams('columns=moon,url,url'))).toEqual(['name', 'url']);
   });
 });
 
-describe('steps', () => {
-  it('sorts up, down, and worst first again', () => {
+describe('toggling', () => {
+  it('cycles the member sort through ascending, descending and worst first', () => {
     const up = SORT.next(WORST_FIRST, 'seen');
     const down = SORT.next(up, 'seen');
     expect([up, down, SORT.next(down, 'seen'), SORT.next(down, 'name')]).toEqual([
@@ -177,7 +177,7 @@ describe('steps', () => {
     ]);
   });
 
-  it('sorts instances up, down, and worst first again', () => {
+  it('cycles the instance sort through ascending, descending and worst first', () => {
     expect(INSTANCE_SORT.next(WORST_FIRST, 'name')).toEqual(BY_NAME);
     const down = INSTANCE_SORT.next(BY_NAME, 'name');
     expect([down, INSTANCE_SORT.next(down, 'name'), INSTANCE_SORT.next(down, 'status')]).toEqual([
@@ -187,7 +187,7 @@ describe('steps', () => {
     ]);
   });
 
-  it('sorts numbers with the most first', () => {
+  it('sorts numeric columns descending first', () => {
     const most = SORT.first('memory');
     const least = SORT.next(most, 'memory');
     expect([most, least, SORT.next(least, 'memory')]).toEqual([
@@ -197,7 +197,7 @@ describe('steps', () => {
     ]);
   });
 
-  it('adds a status and takes it out again', () => {
+  it('adds and removes a status filter', () => {
     const none = { text: 'a', statuses: [] };
     const one = toggleStatus(none, 'Offline');
     expect(one).toEqual({ text: 'a', statuses: ['Offline'] });
@@ -206,7 +206,7 @@ describe('steps', () => {
 });
 
 describe('paths', () => {
-  it('leave the display to each viewer, and escape names', () => {
+  it('omit the theme and time zone, and escape names', () => {
     const paths = pagePaths({ zone: 'local', theme: 'dark' });
     expect([paths.home, paths.cluster('a/b'), paths.member('prod', 'ä?#%'), paths.settings]).toEqual([
       '/',
@@ -216,7 +216,7 @@ describe('paths', () => {
     ]);
   });
 
-  it('keep the moment, but for the wall, which is of the present', () => {
+  it('keep the at parameter, except for the wall', () => {
     const paths = pagePaths({ zone: 'Europe/Berlin', theme: 'system' }, Date.UTC(2026, 10, 20, 3, 12, 7));
     const query = 'at=2026-11-20T03%3A12%3A07Z';
     expect([paths.home, paths.member('prod', 'a', 'raw'), paths.timeline('prod'), paths.wall()]).toEqual([
@@ -227,7 +227,7 @@ describe('paths', () => {
     ]);
   });
 
-  it('ask the proxy for a moment', () => {
+  it('pass the at parameter to the API', () => {
     const atMs = Date.UTC(2026, 10, 20, 3, 12, 7, 250);
     expect([apiPaths.cluster('a/b', atMs), memberApiPaths.series('prod', 'a', 'day', atMs)]).toEqual([
       '/api/clusters/a%2Fb?at=2026-11-20T03%3A12%3A07.250Z',
@@ -236,7 +236,7 @@ describe('paths', () => {
     expect(apiPaths.clusters()).toBe('/api/clusters');
   });
 
-  it('lead to the parts of a member, to the past and to the wall', () => {
+  it('link to member tabs, the timeline and the wall', () => {
     const paths = pagePaths({ zone: 'utc', theme: 'dark' });
     expect(MEMBER_TABS.map((tab) => paths.member('prod', 'a', tab))).toEqual([
       '/clusters/prod/members/a',

@@ -23,7 +23,7 @@ const rows = readTable();
 const read = (name: string, value: string) => parseWallSettings(new URLSearchParams({ [name]: value }));
 
 describe('docs/wall.md', () => {
-  it('has every setting that there is, and no other', () => {
+  it('lists exactly the supported settings', () => {
     const unusual = wallParams({
       theme: 'light',
       contrast: 'high',
@@ -38,11 +38,11 @@ describe('docs/wall.md', () => {
     expect(rows.map(({ name }) => name)).toEqual([...unusual.keys()]);
   });
 
-  it.each(rows)('names values of $name that are understood', ({ name, values }) => {
+  it.each(rows)('lists only valid values for $name', ({ name, values }) => {
     for (const value of values) expect(read(name, value).problems, value).toEqual([]);
   });
 
-  it.each(rows)('says what $name is unless told', ({ name, usual }) => {
+  it.each(rows)('states the default of $name', ({ name, usual }) => {
     if (usual === null) {
       expect(['rotate', 'night']).toContain(name);
       expect([WALL_DEFAULTS.rotateMs, WALL_DEFAULTS.night]).toEqual([null, null]);
@@ -57,7 +57,7 @@ describe('docs/wall.md', () => {
     ['show', [...WALL_PARTS, 'none']],
     ['sound', ['on', 'off']],
     ['shift', ['on', 'off']],
-  ])('names all that %s may be', (setting, known) => {
+  ])('lists every value of %s', (setting, known) => {
     const { values } = rows.find(({ name }) => name === setting) ?? { values: [] };
     expect(new Set(values)).toEqual(new Set(known));
   });

@@ -28,7 +28,7 @@ const settings: fc.Arbitrary<WallSettings> = fc.record({
 });
 
 describe('the link to a wall', () => {
-  it('comes back from the address of the page that makes it', () => {
+  it('round-trips through the URL of the setup page', () => {
     const clusters = fc.option(
       fc.string({ unit: 'grapheme', minLength: 1 }).filter((name) => !/^\.{1,2}$/.test(name)),
     );
@@ -43,7 +43,7 @@ describe('the link to a wall', () => {
     );
   });
 
-  it('is that of all clusters where it is none of a wall', () => {
+  it('falls back to all clusters if it is not a wall URL', () => {
     for (const link of [
       '',
       '/clusters/prod',
@@ -61,8 +61,8 @@ describe('the link to a wall', () => {
 
 const read = (query: string) => parseWallSettings(new URLSearchParams(query));
 
-describe('the settings of a wall', () => {
-  it('come back from an address as they were', () => {
+describe('wall settings', () => {
+  it('round-trip through the URL', () => {
     fc.assert(
       fc.property(settings, (chosen) => {
         const { searchParams } = new URL(`https://rollcall.example/wall?${wallParams(chosen).toString()}`);
@@ -71,12 +71,12 @@ describe('the settings of a wall', () => {
     );
   });
 
-  it('leave no trace where they are the usual ones', () => {
+  it('are omitted from the URL if they are the defaults', () => {
     expect(wallParams(WALL_DEFAULTS).size).toBe(0);
     expect(read('')).toEqual({ settings: WALL_DEFAULTS, problems: [] });
   });
 
-  it('are read as people write them', () => {
+  it('are parsed from human-readable values', () => {
     expect(
       read('theme=light&zone=UTC&rotate=30s&scale=1.2&show=activity,clock&night=22:00-07:00').settings,
     ).toEqual({
@@ -112,7 +112,7 @@ describe('the settings of a wall', () => {
     ['night', '24:00-07:00'],
     ['sound', 'loud'],
     ['shift', '1'],
-  ])('name what cannot be read: %s=%s', (name, value) => {
+  ])('report an invalid value: %s=%s', (name, value) => {
     const { settings: got, problems } = read(new URLSearchParams({ [name]: value }).toString());
     expect(got).toEqual(WALL_DEFAULTS);
     expect(problems).toEqual([{ name, value, remedy: expect.stringMatching(/^use /) }]);
@@ -122,7 +122,7 @@ describe('the settings of a wall', () => {
     ['scal', '2', 'unknown setting, try scale'],
     ['Zone', 'local', 'unknown setting, try zone'],
     ['foo', 'bar', 'unknown setting'],
-  ])('name what there is none of: %s=%s', (name, value, remedy) => {
+  ])('report an unknown setting: %s=%s', (name, value, remedy) => {
     const query = new URLSearchParams([
       [name, value],
       [name, 'again'],
@@ -133,11 +133,11 @@ describe('the settings of a wall', () => {
     });
   });
 
-  it('leave alone what links of other pages bring along', () => {
+  it('ignore the at parameter of other pages', () => {
     expect(read('at=2026-11-20T03:12:07Z&scale=2').problems).toEqual([]);
   });
 
-  it('are never anything but settings, whatever is written', () => {
+  it('are valid for any input', () => {
     fc.assert(
       fc.property(
         fc.constantFrom('theme', 'zone', 'rotate', 'scale', 'show', 'night'),

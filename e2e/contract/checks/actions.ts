@@ -11,7 +11,7 @@ import { Warning } from '../shapes/warning.ts';
 const Placed = z.object({ location: z.string(), status: z.string() });
 
 export function actionChecks(subject: () => Subject): void {
-  describe('by an action of Rollcall', () => {
+  describe('Rollcall actions', () => {
     const { restart, ask, previewOf, ended, runAction, done, getText } = useActingRollcall(subject);
     const instanceNow = async (name: string): Promise<z.infer<typeof Placed>> => {
       const response = await subject().as('admin').ask(`/1.0/instances/${name}`);
@@ -28,7 +28,7 @@ export function actionChecks(subject: () => Subject): void {
       force: false,
     });
 
-    it('a member is evacuated and restored, and its instances fare as was said before', async () => {
+    it('evacuating and restoring a member affects instances as previewed', async () => {
       const { cluster, list } = subject();
       const member = firstOf(await followers(subject()));
       await cluster.createInstance({ name: 'acted-on', member });
@@ -59,7 +59,7 @@ export function actionChecks(subject: () => Subject): void {
       await cluster.deleteInstance({ name: 'acted-on' });
     });
 
-    it('a member is evacuated in each mode that there is, and restored with or without what was moved', async () => {
+    it('a member is evacuated in every mode and restored with or without its instances', async () => {
       const { cluster, list } = subject();
       const member = firstOf(await followers(subject()));
       await cluster.createInstance({ name: 'moded', member });
@@ -104,7 +104,7 @@ export function actionChecks(subject: () => Subject): void {
       await cluster.deleteInstance({ name: 'changed' });
     });
 
-    it('an instance that runs goes on elsewhere or stops, as was said before, and is back after the restore', async () => {
+    it('a running instance moves or stops as previewed, and returns on restore', async () => {
       const { cluster, list } = subject();
       const member = firstOf(await followers(subject()));
       await cluster.createInstance({ name: 'busy', member });
@@ -196,7 +196,7 @@ export function actionChecks(subject: () => Subject): void {
       await done({ kind: 'remove-group', group: 'rack' });
     });
 
-    it('an instance moves, and a token for a member is made and taken back', async () => {
+    it('an instance is moved, and a join token is created and revoked', async () => {
       const { cluster } = subject();
       const [from, to] = await followers(subject());
       await cluster.createInstance({ name: 'moved', member: from ?? '' });
@@ -227,7 +227,7 @@ export function actionChecks(subject: () => Subject): void {
       expect(await statusNow()).toBeUndefined();
     });
 
-    it('two who ask for the same at once get it once', async () => {
+    it('two identical concurrent requests run one action', async () => {
       const { list } = subject();
       const member = firstOf(await followers(subject()));
       const evacuate: Action = { kind: 'evacuate', member, mode: 'auto' };
@@ -238,7 +238,7 @@ export function actionChecks(subject: () => Subject): void {
       await eventually(async () => expect(rowOf(await list(), member).status).toBe('Online'));
     });
 
-    it('a certificate that may not is refused before and after, in the words of the server', async () => {
+    it("an unauthorized certificate is rejected with the server's message", async () => {
       const { cluster, list } = subject();
       const member = firstOf(await followers(subject()));
       await restart(cluster.restrictedWithProjects);

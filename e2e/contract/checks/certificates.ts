@@ -53,7 +53,7 @@ export function certificateChecks(subject: () => Subject): void {
       [[], { restricted: true, projects: [] }],
       [['default'], { restricted: true, projects: ['default'] }],
       [null, { restricted: false, projects: [] }],
-    ])('for %j has a certificate trusted as it says, at every member', async (projects, grant) => {
+    ])('for %j trusts a certificate with that access on every member', async (projects, grant) => {
       const identity = await enrolled(projects);
       for (const endpoint of subject().cluster.endpoints) {
         const metadata = await once(endpoint, identity, (client) => read(client, ownPath(identity)));
@@ -66,7 +66,7 @@ export function certificateChecks(subject: () => Subject): void {
       }
     });
 
-    it('is good once', async () => {
+    it('can be used only once', async () => {
       const token = await subject().cluster.printTrustToken(name, []);
       expect((await redeem(originIn(token), await makeIdentity('first'), token)).status).toBe(201);
       const second = await redeem(originIn(token), await makeIdentity('second'), token);
@@ -84,7 +84,7 @@ export function certificateChecks(subject: () => Subject): void {
       expect(status).toBe(has('certificate-names-unique') ? 409 : 201);
     });
 
-    it('is worth nothing at another member of LXD 5.0, and then nowhere', async () => {
+    it('fails on another LXD 5.0 member and is then invalid everywhere', async () => {
       const { cluster } = subject();
       const token = await cluster.printTrustToken(name, []);
       const elsewhere = cluster.endpoints.find((endpoint) => endpoint !== originIn(token)) ?? '';
@@ -98,7 +98,7 @@ export function certificateChecks(subject: () => Subject): void {
 
   describe('a certificate', () => {
     it.each([[[]], [['default']], [null]])(
-      'restricted to %j puts another in its own place, at every member at once',
+      'restricted to %j can replace itself on all members at once',
       async (projects) => {
         const { cluster } = subject();
         const old = await enrolled(projects);
@@ -120,7 +120,7 @@ export function certificateChecks(subject: () => Subject): void {
       },
     );
 
-    it('that is restricted puts none in the place of others', async () => {
+    it('cannot replace other certificates if restricted', async () => {
       const { cluster } = subject();
       const identity = await enrolled([]);
       const next = await makeIdentity('next');

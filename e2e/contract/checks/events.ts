@@ -26,10 +26,10 @@ export function eventChecks(subject: () => Subject): void {
     return cluster.setDescription(firstOf(cluster.memberNames), description);
   };
 
-  describe('the events', () => {
+  describe('events', () => {
     afterEach(() => describeFirst(''));
 
-    it('of a change arrive at every member', async () => {
+    it('reach every member after a change', async () => {
       const { cluster } = subject();
       const listeners = await Promise.all(cluster.memberNames.map((name) => listenAs('admin', name)));
       await describeFirst('changed');
@@ -60,13 +60,13 @@ export function eventChecks(subject: () => Subject): void {
       else await expect(opened).rejects.toThrow('refused');
     });
 
-    it('of kinds that are for administrators are refused to it', async () => {
+    it('of admin-only types are denied to a restricted certificate', async () => {
       await expect(listenAs('restricted', undefined, 'type=logging&all-projects=true')).rejects.toThrow(
         'refused',
       );
     });
 
-    it('are refused to an unknown certificate', async () => {
+    it('are denied to an unknown certificate', async () => {
       await expect(listenAs('stranger')).rejects.toThrow('refused');
     });
   });

@@ -68,12 +68,12 @@ function failing(subject: () => Subject): void {
       await allBack();
     });
 
-    it.concurrent('takes connections and never finishes TLS', async () => {
+    it.concurrent('accepts connections but never completes the TLS handshake', async () => {
       const endpoint = subject().cluster.endpointOf(JOINED);
       expect(await shakeHands(endpoint, { silentAfterMs: SILENT_AFTER_MS })).toEqual({ outcome: 'silent' });
     });
 
-    it.concurrent('is waited for by the list of instances, but not by that of their paths or of members', async () => {
+    it.concurrent('blocks the instance list, but not the instance path list or member list', async () => {
       const full = expect(admin().ask(INSTANCES, { deadlineMs: SILENT_AFTER_MS })).rejects.toThrow('timeout');
       const paths = z.array(z.string()).parse(await read(admin(), '/1.0/instances?all-projects=true'));
       expect(paths).toContain(`/1.0/instances/${NAME}`);
@@ -91,7 +91,7 @@ function failing(subject: () => Subject): void {
       await cluster.stop(JOINED);
     });
 
-    it('leaves errors in the place of its instances at once', async () => {
+    it('has its instances listed as Error immediately', async () => {
       expect(await instance()).toEqual({
         name: NAME,
         project: 'default',
@@ -125,7 +125,7 @@ function failing(subject: () => Subject): void {
       });
     });
 
-    it.concurrent('is not evacuated, for it would have to do that itself', async () => {
+    it.concurrent('cannot be evacuated', async () => {
       const evacuation = { method: 'POST', json: { action: 'evacuate' } } as const;
       await eventually(async () => {
         const outcome = await outcomeOf(admin(), `/1.0/cluster/members/${JOINED}/state`, evacuation);
@@ -155,7 +155,7 @@ function failing(subject: () => Subject): void {
       expect(wordsOf(again)).toEqual(wordsOf(message));
     });
 
-    it.concurrent('is warned of by the leader, which names its address', async () => {
+    it.concurrent('causes a warning on the leader that names its address', async () => {
       const { host } = new URL(subject().cluster.endpointOf(JOINED));
       await eventually(async () => {
         const by = await leaderOf();
@@ -170,7 +170,7 @@ function failing(subject: () => Subject): void {
       });
     });
 
-    it.concurrent('and then a killed leader: the list is blocked, but not /1.0, until the others have elected one of them', async () => {
+    it.concurrent('plus a killed leader blocks the member list, but not /1.0, until an election', async () => {
       const { cluster, as, offlineThresholdMs } = subject();
       await cluster.kill(leader);
       const killedAtMs = Date.now();
@@ -198,8 +198,8 @@ function failing(subject: () => Subject): void {
     });
   });
 
-  describe('two of three voters killed', () => {
-    it('leave /1.0 at 200 while the list fails, and it all comes back by itself', async () => {
+  describe('killing two of three voters', () => {
+    it('fails the member list while /1.0 returns 200, and the cluster later recovers', async () => {
       const { cluster, as, has, list } = subject();
       const next = await leaderOf();
       survivors = survivors.filter((each) => each !== next);

@@ -19,7 +19,7 @@ export function groupChecks(subject: () => Subject): void {
     return has('later-fields') ? withoutLaterFields(metadata, 'group') : metadata;
   };
 
-  describe('the groups', () => {
+  describe('cluster groups', () => {
     it('are listed as paths, or in full', async () => {
       const { cluster } = subject();
       expect(await read(GROUPS)).toEqual([`${GROUPS}/default`]);
@@ -30,7 +30,7 @@ export function groupChecks(subject: () => Subject): void {
       expect(Group.parse(await read(`${GROUPS}/default`))).toEqual(groups[0]);
     });
 
-    it('are not found when there is none', async () => {
+    it('return not found for an unknown name', async () => {
       const { status, body } = await subject().as('restricted').ask(`${GROUPS}/nothing`);
       expect(status).toBe(404);
       // LXD: "Cluster group not found", Incus: "Cluster_group not found".

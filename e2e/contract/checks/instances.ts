@@ -25,7 +25,7 @@ export function instanceChecks(subject: () => Subject): void {
       for (const instance of placed()) await subject().cluster.deleteInstance(instance);
     });
 
-    it('are listed by every member, with the member and the project that they are in', async () => {
+    it('are listed by every member, with location and project', async () => {
       for (const asked of subject().cluster.memberNames) {
         const instances = await listed(ALL, asked);
         const found = instances.map(({ name, location, project }) => ({ name, member: location, project }));
@@ -34,7 +34,7 @@ export function instanceChecks(subject: () => Subject): void {
       }
     });
 
-    it('have a status, a type, and times, of which that of a start that never was is 1970', async () => {
+    it('have a status, a type and timestamps, with 1970 for never started', async () => {
       for (const instance of await listed()) {
         expect(instance).toMatchObject({
           status: 'Stopped',
@@ -49,7 +49,7 @@ export function instanceChecks(subject: () => Subject): void {
       }
     });
 
-    it('come with all of their configuration, passwords too', async () => {
+    it('include their full configuration, even passwords', async () => {
       const { config, expanded_config } = await named('on-1');
       const password = config?.['user.password'];
       expect(password).toMatch(/./);
@@ -69,7 +69,7 @@ export function instanceChecks(subject: () => Subject): void {
       );
     });
 
-    it('are those of one project, the default one unless it is named', async () => {
+    it('are scoped to the requested project, or else the default one', async () => {
       const projectsIn = async (query: string) =>
         (await listed(`/1.0/instances?recursion=1${query}`)).map(({ project }) => project);
       expect(await projectsIn('&project=web')).toEqual(['web']);
@@ -84,7 +84,7 @@ export function instanceChecks(subject: () => Subject): void {
       );
     });
 
-    it('read alone as in the list, at every member', async () => {
+    it('match their list entry when fetched singly from any member', async () => {
       const { cluster, as } = subject();
       const inList = await named('on-1');
       for (const asked of cluster.memberNames) {

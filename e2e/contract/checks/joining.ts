@@ -13,7 +13,7 @@ const FINAL = 200;
 /** Runs the slow checks concurrently. The fourth member remains for later checks. */
 export function joiningChecks(subject: () => Subject): void {
   describe('after a while', () => {
-    it.concurrent('a fourth member is the last in the list, and answers for the cluster, in LXD only once a heartbeat has told it whom to trust', async () => {
+    it.concurrent('a fourth member is listed last and serves requests, in LXD only after a heartbeat', async () => {
       const { cluster, list } = subject();
       await cluster.add(JOINED);
       expect(cluster.memberNames.at(-1)).toBe(JOINED);
@@ -31,7 +31,7 @@ export function joiningChecks(subject: () => Subject): void {
       expect(members.map((each) => each.server_name)).toEqual(cluster.memberNames);
     });
 
-    it.concurrent('an operation that has ended is no longer listed, but for longer than one roll call takes', async () => {
+    it.concurrent('a finished operation is unlisted, but only after more than one poll interval', async () => {
       const { cluster, as, offlineThresholdMs } = subject();
       const instance = { name: 'soon-made', member: firstOf(cluster.memberNames) };
       const ended = async () =>
@@ -56,7 +56,7 @@ export function joiningChecks(subject: () => Subject): void {
 
 export function leavingChecks(subject: () => Subject): void {
   describe('a removed member', () => {
-    it('goes on answering, but with a certificate of its own, and trusts nobody', async () => {
+    it('still responds, but with its own certificate, and trusts no client', async () => {
       const { cluster, as, list } = subject();
       // Removal fails while voter roles are being reassigned, and each attempt restarts that process.
       await eventually(() => cluster.remove(JOINED), { pauseMs: 5000 });

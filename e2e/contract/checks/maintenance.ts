@@ -5,7 +5,7 @@ import { firstOf, followers, rowOf, type Subject } from '../subject.ts';
 
 export function maintenanceChecks(subject: () => Subject): void {
   describe('an evacuated member', () => {
-    it('reads so at every member, until it is restored', async () => {
+    it('is reported as Evacuated by every member until restored', async () => {
       const { cluster, list } = subject();
       const name = firstOf(await followers(subject()));
       await cluster.evacuate(name);

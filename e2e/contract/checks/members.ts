@@ -17,7 +17,7 @@ export function memberChecks(subject: () => Subject): void {
   };
 
   describe('the cluster', () => {
-    it('is enabled, and named after the member that answers', async () => {
+    it('is enabled and names the responding member', async () => {
       for (const name of subject().cluster.memberNames) {
         const cluster = Cluster.parse(await read('/1.0/cluster', name));
         expect(cluster).toMatchObject({ server_name: name, enabled: true });
@@ -25,8 +25,8 @@ export function memberChecks(subject: () => Subject): void {
     });
   });
 
-  describe('the list of members', () => {
-    it('has their paths in the order of joining', async () => {
+  describe('the member list', () => {
+    it('returns member paths in join order', async () => {
       expect(await read(LIST)).toEqual(subject().cluster.memberNames.map(memberPath));
     });
 
@@ -60,18 +60,18 @@ export function memberChecks(subject: () => Subject): void {
       expect(await subject().cluster.leader()).toBe(leader.server_name);
     });
 
-    it('ignores a filter, unless it can be filtered', async () => {
+    it('ignores a filter unless filtering is supported', async () => {
       const { cluster, has } = subject();
       const filtered = Members.parse(await read(`${LIST}?recursion=1&filter=server_name%20eq%20nobody`));
       expect(filtered).toHaveLength(has('members-filtered') ? 0 : cluster.memberNames.length);
     });
 
-    it('takes a recursion beyond 1 for 1, and nonsense for 0', async () => {
+    it('treats recursion above 1 as 1, and an invalid value as 0', async () => {
       expect(Members.parse(await read(`${LIST}?recursion=2`))).toHaveLength(3);
       expect(z.array(z.string()).parse(await read(`${LIST}?recursion=x`))).toHaveLength(3);
     });
 
-    it('has no entity tag, and a request with one gets the whole answer', async () => {
+    it('has no ETag and returns a full response to a conditional request', async () => {
       const client = subject().as('restricted');
       const list = await client.ask(`${LIST}?recursion=1`);
       expect(list.headers).not.toHaveProperty('etag');
@@ -84,7 +84,7 @@ export function memberChecks(subject: () => Subject): void {
   });
 
   describe('one member', () => {
-    it('reads as in the list', async () => {
+    it('matches its list entry', async () => {
       const { cluster, list } = subject();
       const members = await list();
       for (const name of cluster.memberNames) {
@@ -92,7 +92,7 @@ export function memberChecks(subject: () => Subject): void {
       }
     });
 
-    it('is not found when there is none', async () => {
+    it('returns not found for an unknown name', async () => {
       const { status, body } = await subject().as('restricted').ask(memberPath('nobody'));
       expect(status).toBe(404);
       const error = subject().has('member-in-error')

@@ -62,7 +62,7 @@ export function operationChecks(subject: () => Subject): void {
       }
     });
 
-    it('tell how far they have come, and end when they are cancelled', async () => {
+    it('report progress and end when canceled', async () => {
       const { cluster, as, has } = subject();
       const listener = await listen(as('admin'), 'type=operation');
       onTestFinished(() => listener.close());
@@ -90,7 +90,7 @@ export function operationChecks(subject: () => Subject): void {
       expect((await current()).status_code).toBeGreaterThanOrEqual(FINAL);
     });
 
-    it('give the secrets of tokens away, to restricted certificates too, unless they are hidden', async () => {
+    it('expose token secrets, even to restricted certificates, unless hidden', async () => {
       const { cluster, has } = subject();
       const join = await cluster.makeJoinToken('never-joins');
       const tokens = [join, await cluster.makeTrustToken('nobody')];
@@ -104,7 +104,7 @@ export function operationChecks(subject: () => Subject): void {
       }
     });
 
-    it('of one project are no secret in LXD 5.0, and cannot be listed together there', async () => {
+    it('are visible across projects in LXD 5.0, but cannot be listed together', async () => {
       const { cluster } = subject();
       const instance = { name: 'made-in-web', project: 'web', member: firstOf(cluster.memberNames) };
       const isIt = ({ resources, metadata }: Operation) =>

@@ -23,7 +23,7 @@ const UntrustedServer = z.object({
 /** Checks the permissions of clients with no certificate, an untrusted one or a restricted one. */
 export function permissionChecks(subject: () => Subject): void {
   describe.each(['nobody', 'stranger'] as const)('%s', (caller) => {
-    it('gets 200 at /1.0, with the word untrusted and nothing about the machine', async () => {
+    it('gets 200 at /1.0, marked untrusted and without host details', async () => {
       const { cluster, as, has } = subject();
       for (const name of cluster.memberNames) {
         const { status, body } = await as(caller, name).ask('/1.0');
@@ -41,7 +41,7 @@ export function permissionChecks(subject: () => Subject): void {
       expect(Failure.parse(body)).toMatchObject({ error_code: 403, error: untrustedErrorOf(subject()) });
     });
 
-    it('gets 404 for an unknown path all the same', async () => {
+    it('still gets 404 for an unknown path', async () => {
       const { status } = await subject().as(caller).ask('/1.0/nothing-here');
       expect(status).toBe(404);
     });
@@ -70,7 +70,7 @@ export function permissionChecks(subject: () => Subject): void {
       expect(await configSeenBy('admin')).toHaveProperty(['core.https_address']);
     });
 
-    it('evacuates nobody', async () => {
+    it('cannot evacuate a member', async () => {
       const { cluster, as } = subject();
       const path = `/1.0/cluster/members/${firstOf(cluster.memberNames)}/state`;
       const { status, body } = await as('restricted').ask(path, {

@@ -14,7 +14,7 @@ export function resourceChecks(subject: () => Subject): void {
   };
   const machineOf = (member: string, caller: Caller = 'restricted') => readMachine(member, caller, PATH);
 
-  describe('the machine of a member', () => {
+  describe("a member's host", () => {
     it.each(TRUSTED)('is described by the member itself, to %s', async (caller) => {
       for (const name of subject().cluster.memberNames) {
         const { cpu, memory } = await machineOf(name, caller);
@@ -35,7 +35,7 @@ export function resourceChecks(subject: () => Subject): void {
       expect(pci.total).toBe(pci.devices.length);
     });
 
-    it('tells its load and what its processors can do in Incus alone', async () => {
+    it('reports load and CPU capabilities only in Incus', async () => {
       const { load, cpu } = await machineOf(firstOf(subject().cluster.memberNames));
       const [core] = cpu.sockets.flatMap((socket) => socket.cores);
       const isIncus = subject().cluster.product === 'incus';
@@ -43,7 +43,7 @@ export function resourceChecks(subject: () => Subject): void {
       expect(core?.flags !== undefined).toBe(isIncus);
     });
 
-    it('is the same when another member is asked for it', async () => {
+    it('is the same when requested through another member', async () => {
       const { cluster, as } = subject();
       const asked = firstOf(cluster.memberNames);
       for (const target of cluster.memberNames) {

@@ -7,7 +7,7 @@ import { shakeHands } from '../tls.ts';
 /** Checks `/1.0` and general response behavior. */
 export function serverChecks(subject: () => Subject): void {
   describe('a member as a server', () => {
-    it('says at /1.0 which member it is and of which product', async () => {
+    it('reports its member name and product at /1.0', async () => {
       const { cluster, as } = subject();
       for (const name of cluster.memberNames) {
         const { status, body } = await as('restricted', name).ask('/1.0');
@@ -25,7 +25,7 @@ export function serverChecks(subject: () => Subject): void {
       }
     });
 
-    it('tells by its extensions whether it has the state of members', async () => {
+    it('announces member state support in its API extensions', async () => {
       const { cluster, as } = subject();
       const { body } = await as('restricted').ask('/1.0');
       const { api_extensions: extensions } = Server.parse(Success.parse(body).metadata);
@@ -54,7 +54,7 @@ export function serverChecks(subject: () => Subject): void {
     });
 
     it.each(['/1.0/nothing-here', '/1.0/', '/1.0/cluster/members/', '/1.0/cluster/nothing-here'])(
-      'does not know %s',
+      'returns 404 for %s',
       async (path) => {
         const { status, body } = await subject().as('restricted').ask(path);
         expect(status).toBe(404);
@@ -78,13 +78,13 @@ export function serverChecks(subject: () => Subject): void {
       });
     });
 
-    it('does not do HEAD, so that a proxy must ask with GET', async () => {
+    it('does not support HEAD requests', async () => {
       const { status, body } = await subject().as('restricted').ask('/1.0/cluster', { method: 'HEAD' });
       expect(status).toBe(501);
       expect(body).toBe('');
     });
 
-    it('sends long answers in chunks and short ones with their length', async () => {
+    it('chunks long responses and sets Content-Length on short ones', async () => {
       const client = subject().as('restricted');
       const long = await client.ask('/1.0');
       expect(long.headers).toMatchObject({ 'transfer-encoding': 'chunked' });
@@ -94,7 +94,7 @@ export function serverChecks(subject: () => Subject): void {
       for (const { headers } of [long, short]) expect(headers['content-type']).toBe('application/json');
     });
 
-    it('answers a plain read of the events with text', async () => {
+    it('returns text for a non-WebSocket events request', async () => {
       const { status, body } = await subject().as('admin').ask('/1.0/events');
       expect(status).toBe(400);
       expect(body).toBe('Bad Request\n');

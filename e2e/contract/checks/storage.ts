@@ -40,12 +40,12 @@ export function storageChecks(subject: () => Subject): void {
       },
     );
 
-    it.each(RESTRICTED)('can be read one by one by %s all the same', async (caller) => {
+    it.each(RESTRICTED)('can still be read individually by %s', async (caller) => {
       expect(await local(caller)).toMatchObject({ name: 'local', status: 'Created', config: null });
       expect(await outcomeOf(subject().as(caller), `${POOLS}/nothing`)).toBe('404 Storage pool not found');
     });
 
-    it('name of what uses them what the client may see', async () => {
+    it('list in used_by only resources visible to the client', async () => {
       const { cluster } = subject();
       const theirs = { name: 'uses-local', project: 'web', member: firstOf(cluster.memberNames) };
       const path = '/1.0/instances/uses-local?project=web';
@@ -58,7 +58,7 @@ export function storageChecks(subject: () => Subject): void {
       }
     });
 
-    it.each(TRUSTED)('tell %s at each member how full they are', async (caller) => {
+    it.each(TRUSTED)('report their usage to %s on each member', async (caller) => {
       const { cluster, as } = subject();
       for (const name of cluster.memberNames) {
         const { space, inodes } = PoolResources.parse(await read(as(caller, name), `${LOCAL}/resources`));
@@ -68,7 +68,7 @@ export function storageChecks(subject: () => Subject): void {
       }
     });
 
-    it('are as full as the state of the member says, where there is one', async () => {
+    it('match the usage in the member state, where available', async () => {
       const { cluster, as } = subject();
       if (subject().has('no-member-state')) return;
       for (const name of cluster.memberNames) {

@@ -22,7 +22,7 @@ export function warningChecks(subject: () => Subject): void {
       }
     });
 
-    it.each(RESTRICTED)('are refused to %s', async (caller) => {
+    it.each(RESTRICTED)('are denied to %s', async (caller) => {
       const { as } = subject();
       for (const path of [WARNINGS, `${WARNINGS}?recursion=1`]) {
         expect(await outcomeOf(as(caller), path)).toBe(`403 ${refusalOf(subject())}`);

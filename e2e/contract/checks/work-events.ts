@@ -37,8 +37,8 @@ export function workEventChecks(subject: () => Subject): void {
       return ofIt;
     });
 
-  describe('the events of work', () => {
-    it('tell of an instance that is made and deleted what, where, and by whom', async () => {
+  describe('lifecycle and operation events', () => {
+    it('report the action, location and requestor of instance creation and deletion', async () => {
       const admin = await listenAs('admin');
       const instance = made('short-lived', 'web');
       await makeAndDelete(instance);
@@ -60,7 +60,7 @@ export function workEventChecks(subject: () => Subject): void {
       expect(lifecycle[0]?.metadata.context).toMatchObject({ 'storage-pool': 'local', type: 'container' });
     });
 
-    it('tell of each operation on it, to its end', async () => {
+    it('report each instance operation until it ends', async () => {
       const admin = await listenAs('admin');
       const instance = made('operated-on', 'web');
       await makeAndDelete(instance);
@@ -103,7 +103,7 @@ export function workEventChecks(subject: () => Subject): void {
       } else expect(restricted.events).toEqual([]);
     });
 
-    it('give the secrets of tokens away, to restricted certificates too, unless they are hidden', async () => {
+    it('expose token secrets, even to restricted certificates, unless hidden', async () => {
       const { cluster, has } = subject();
       const listeners = await Promise.all(TRUSTED.map((caller) => listenAs(caller)));
       const tokens = [await cluster.makeJoinToken('never-joins'), await cluster.makeTrustToken('nobody')];

@@ -8,7 +8,7 @@ import { firstOf, refusalOf, type Subject } from '../subject.ts';
  */
 export function writeAccessChecks(subject: () => Subject): void {
   describe('a restricted certificate without projects, at a real cluster', () => {
-    it('changes no member', async () => {
+    it('cannot modify a member', async () => {
       const { cluster, as } = subject();
       const member = `/1.0/cluster/members/${firstOf(cluster.memberNames)}`;
       const calls = [
@@ -30,7 +30,7 @@ export function writeAccessChecks(subject: () => Subject): void {
       }
     });
 
-    it('can make groups in LXD 5.0, the one thing that is not refused', async () => {
+    it('can create groups in LXD 5.0, its only permitted write', async () => {
       const { as, has } = subject();
       const path = '/1.0/cluster/groups';
       const { status } = await as('restricted').ask(path, {

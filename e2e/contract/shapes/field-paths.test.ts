@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { fieldPathsOf } from './field-paths.ts';
 
-it('names every field that has none of its own, through lists, maps, and what may be missing', () => {
+it('lists every leaf field through arrays, maps and optionals', () => {
   const shape = z.strictObject({
     name: z.string(),
     tags: z.array(z.string()),
@@ -22,7 +22,7 @@ it('names every field that has none of its own, through lists, maps, and what ma
   ]);
 });
 
-it('has the fields of all kinds that something may be of, each once', () => {
+it('lists the fields of all union variants once each', () => {
   const shape = z.strictObject({
     source: z.union([
       z.strictObject({ type: z.literal('disk'), path: z.string() }),

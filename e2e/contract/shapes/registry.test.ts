@@ -28,12 +28,12 @@ const isOfNestedFunction = (path: string) => path.includes('.vfs[].sriov.');
 
 const found = await documentedDefinitions();
 
-describe('the shapes', () => {
+describe('response schemas', () => {
   if ('missing' in found) {
     it.skip(`can't be compared: ${found.missing}`);
     return;
   }
-  it.each(DOCUMENTED)('has of %s every field that LXD documents of a %s', (endpoint, definition) => {
+  it.each(DOCUMENTED)('%s has every field that LXD documents for a %s', (endpoint, definition) => {
     const documented = bare(documentedPathsOf(found.definitions, definition));
     const ours = bare(fieldPathsOf(SHAPES[endpoint])).filter((path) => !ADDED.includes(path));
     expect(documented.length).toBeGreaterThan(1);

@@ -25,7 +25,7 @@ export function healthyScenario(fixture: () => ClusterFixture): void {
   };
 
   describe('a healthy cluster', () => {
-    it('is shown with its members as LXD has them, each answering us with its version', async () => {
+    it("shows LXD's members, each reachable and with its version", async () => {
       const { proxy, settled, cluster } = fixture();
       await settled();
       const response = ClusterResponse.parse((await getJson(`${proxy.url}/api/clusters/${KEY}`)).body);
@@ -58,7 +58,7 @@ export function healthyScenario(fixture: () => ClusterFixture): void {
       expect(clusters).toMatchObject([{ key: KEY, level: 'ok', memberCount: 3, statuses: { Online: 3 } }]);
     });
 
-    it('answers forwarded reads as LXD does, errors too', async () => {
+    it("returns LXD's responses to forwarded reads, including errors", async () => {
       const { proxy, cluster } = fixture();
       const [name] = cluster.memberNames;
       for (const path of [
@@ -87,7 +87,7 @@ export function healthyScenario(fixture: () => ClusterFixture): void {
       expect(body).toMatchObject({ type: 'sync', metadata: { enabled: true } });
     });
 
-    it('forwards the hardware of each member, as it says itself', async () => {
+    it('forwards the hardware that each member reports', async () => {
       const { proxy, cluster } = fixture();
       for (const name of cluster.memberNames) {
         const path = `/1.0/resources?target=${name}`;
@@ -102,7 +102,7 @@ export function healthyScenario(fixture: () => ClusterFixture): void {
       }
     });
 
-    it('forwards /1.0 without what is no business of a viewer', async () => {
+    it('forwards /1.0 without sensitive fields', async () => {
       const { proxy } = fixture();
       const forwarded = Server.parse((await getJson(`${proxy.url}/1.0`)).body).metadata;
       const { config, environment, ...rest } = Server.parse((await queryLxd('/1.0')).body).metadata;
@@ -111,7 +111,7 @@ export function healthyScenario(fixture: () => ClusterFixture): void {
       expect(forwarded['config'], `instead of ${JSON.stringify(config)}`).toEqual({});
     });
 
-    it('lets no key material out, neither by the API nor into the log', async () => {
+    it('leaks no key material through the API or log', async () => {
       const { proxy, cluster } = fixture();
       const key = await readFile(cluster.files.clientKey, 'utf8');
       const secrets = key.split('\n').filter((line) => line !== '' && !line.startsWith('-----'));

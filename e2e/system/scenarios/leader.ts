@@ -14,7 +14,7 @@ import {
 /** incident.system.ts covers the timing, and the failures of a crashed leader and a follower. */
 export function leaderScenario(fixture: () => ClusterFixture): void {
   describe('a frozen leader', () => {
-    it('is told as silent and as an election, then as Offline, while the others stay live, and is back by itself', async () => {
+    it('shows as unreachable with an election, then Offline, then recovers; others stay live', async () => {
       const { cluster, live, truth, settled } = fixture();
       await settled();
       const gone = await cluster.leader();

@@ -8,7 +8,7 @@ const JOINED = 'newcomer';
 const RENAMED = 'renamed';
 
 export function membershipScenario(fixture: () => ClusterFixture): void {
-  describe('a member that comes and goes', () => {
+  describe('a member that joins and leaves', () => {
     it('is shown as it joins, is renamed and leaves, with the changes', async () => {
       const { cluster, live, settled } = fixture();
       await settled();
@@ -36,7 +36,7 @@ export function membershipScenario(fixture: () => ClusterFixture): void {
       ]);
     });
 
-    it('never speaks for the cluster again, although its daemon still answers', async () => {
+    it('is never used as a source again, although its daemon responds', async () => {
       const { cluster, settings, newDir } = fixture();
       const removed = cluster.endpointOf(RENAMED);
       const proxy = await startProxy({ cwd: await newDir(), env: settings([removed, ...cluster.endpoints]) });
@@ -63,7 +63,7 @@ export function membershipScenario(fixture: () => ClusterFixture): void {
       }
     });
 
-    it('is not taken for a cluster when it is all that is left to ask', async () => {
+    it('is not mistaken for the cluster when it is the only endpoint left', async () => {
       const { cluster, settings, newDir } = fixture();
       const proxy = await startProxy({ cwd: await newDir(), env: settings([cluster.endpointOf(RENAMED)]) });
       const view = await followCluster(proxy.url, KEY);

@@ -67,7 +67,7 @@ export function pylxdScenario(fixture: () => ClusterFixture, missing: string | u
       }
     });
 
-    it('hears events, as LXD sends them', async () => {
+    it('receives events as LXD sends them', async () => {
       const { cluster, proxy, settled } = fixture();
       await settled();
       const [name = ''] = cluster.memberNames;

@@ -9,7 +9,7 @@ import { expectNoMassOutage, expectSurvivorsLive, isSilent, memberIn, reasonIn }
 
 export function quorumScenario(fixture: () => ClusterFixture): void {
   describe('a lost quorum', () => {
-    it('is told with each member by our own word, and is over by itself', async () => {
+    it("is reported with each member's probe result and clears automatically", async () => {
       const { cluster, live, proxy, settled, settings, newDir } = fixture();
       await settled();
       const leader = await cluster.leader();

@@ -83,14 +83,14 @@ export function secretsScenario(fixture: () => ClusterFixture): void {
       await expect.poll(heard, POLL_OPTIONS).toContain(tokens[1]?.secret);
     });
 
-    it('are in nothing that the proxy tells as it happens', async () => {
+    it("are absent from the proxy's streams", async () => {
       for (const { text } of recordings) {
         await expect.poll(() => mentionsAllTokens(text()), POLL_OPTIONS).toBe(true);
         expectNoSecret('a stream', text());
       }
     });
 
-    it('are in nothing that the proxy answers', async () => {
+    it("are absent from the proxy's responses", async () => {
       const { proxy, cluster } = fixture();
       const operations = ['/1.0/operations?recursion=1', '/1.0/operations?recursion=1&all-projects=true'];
       for (const path of operations) {
@@ -130,7 +130,7 @@ export function secretsScenario(fixture: () => ClusterFixture): void {
       expectNoSecret('the log', proxy.output());
     });
 
-    it('stay so when the tokens are cancelled, which LXD tells with the secret once more', async () => {
+    it('stay hidden when LXD resends them on token cancellation', async () => {
       const before = upstream.events.length;
       await cancelAll();
       const cancelled = (text: string): boolean =>

@@ -8,7 +8,7 @@ import { reasonIn } from '../view-assertions.ts';
 
 export function wrongPinScenario(fixture: () => ClusterFixture): void {
   describe('a pin that is not the cluster certificate', () => {
-    it('is told as a certificate mismatch, and keeps everything unknown', async () => {
+    it('is reported as a certificate mismatch, with all state unknown', async () => {
       const { cluster, settings, newDir } = fixture();
       const { LXD_SERVER_CERT: _pinned, ...others } = settings();
       const env = { ...others, LXD_SERVER_FINGERPRINT: 'ab'.repeat(32) };

@@ -36,7 +36,7 @@ describe('a claim', () => {
     'constructor',
     'realm_access.constructor.name',
     '__proto__.toString',
-  ])('%j is none', (name) => {
+  ])('%j is not found', (name) => {
     expect(getClaim(CLAIMS, name)).toBeUndefined();
   });
 });

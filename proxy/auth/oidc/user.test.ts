@@ -20,7 +20,7 @@ it.each([
   ['there are only said to be some', { hasgroups: true }, /omitted groups/],
   ['none of them has a role', { groups: ['staff'] }, /^no value of groups/],
   ['they have another name', { roles: ['ops'] }, /sent no groups claim, only sub, roles$/],
-])('says why somebody has no role where %s', (_what, claims, reason) => {
+])('explains a missing role when %s', (_what, claims, reason) => {
   expect(reasonOf(claims)).toMatch(reason);
 });
 
@@ -65,6 +65,6 @@ it('accepts the verification from UserInfo only for the address in UserInfo', ()
   expect(withUserInfo('ben@example.org')).toMatchObject({ error: { problem: 'no-role' } });
 });
 
-it('has nothing to say of somebody with a role', () => {
+it('gives no explanation for a user with a role', () => {
   expect(reasonOf({ groups: ['ops'], _claim_names: { other: 'src1' } })).toBeNull();
 });

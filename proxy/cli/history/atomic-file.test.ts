@@ -20,7 +20,7 @@ const writing =
     return output;
   };
 
-test('what is written appears under its name, for its owner alone', async () => {
+test('writes the file with owner-only permissions', async () => {
   expect(await writeFileAtomically(file, false, writing('whole', successOutput('said\n')))).toEqual(
     successOutput('said\n'),
   );
@@ -29,7 +29,7 @@ test('what is written appears under its name, for its owner alone', async () => 
   expect(await readdir(dir)).toEqual(['backup.db']);
 });
 
-test('a file that is there is replaced by force alone', async () => {
+test('replaces an existing file only when forced', async () => {
   await writeFile(file, 'old');
   expect(await writeFileAtomically(file, false, writing('new', successOutput('')))).toMatchObject({
     exitCode: EXIT.wrongSettings,
@@ -40,7 +40,7 @@ test('a file that is there is replaced by force alone', async () => {
   expect(await readFile(file, 'utf8')).toBe('new');
 });
 
-test('what was cut short leaves no trace, and what was there before stays', async () => {
+test('an interrupted write cleans up and keeps the previous file', async () => {
   await writeFile(file, 'old');
   const output = failureOutput('backup', { message: 'the disk is full' });
   expect(await writeFileAtomically(file, true, writing('ha', output))).toEqual(output);

@@ -14,12 +14,12 @@ test.each([
   expect(formatBytes(bytes)).toBe(text);
 });
 
-test('counts and moments', () => {
+test('formats counts and timestamps', () => {
   expect(formatCount(1_234_567)).toBe('1,234,567');
   expect(formatUtcTimestamp(Date.UTC(2026, 10, 25, 18, 4, 9, 999))).toBe('2026-11-25 18:04:09 UTC');
 });
 
-test('figures stand below each other', () => {
+test('aligns numbers in columns', () => {
   expect(
     toColumns([
       ['table', 'rows'],

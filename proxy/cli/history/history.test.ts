@@ -113,7 +113,7 @@ async function record(): Promise<void> {
 }
 
 test.each([[['--size']], [['export']], [['backup', 'b.db']], [['check']]])(
-  '%j without a history: said in one line, and none is made',
+  '%j reports a missing history in one line and creates none',
   async (args) => {
     expect(await run(args)).toEqual({
       exitCode: EXIT.wrongSettings,
@@ -126,16 +126,16 @@ test.each([[['--size']], [['export']], [['backup', 'b.db']], [['check']]])(
   },
 );
 
-test('without --size it says what there is to ask for', async () => {
+test('lists the available options without --size', async () => {
   const { exitCode, stderr } = await run([]);
   expect(exitCode).toBe(EXIT.wrongSettings);
   expect(stderr).toMatch(/^Usage: rollcall history /);
 });
 
-describe('of a history', () => {
+describe('with a history', () => {
   beforeEach(record);
 
-  test('the size is told by cluster', async () => {
+  test('reports the size per cluster', async () => {
     const { exitCode, stdout } = await run(['--size']);
     expect(exitCode).toBe(EXIT.ok);
     expect(stdout).toMatch(/^prod +1 +0 +2026-11-25 18:00:01 UTC +2026-11-25 18:00:03 UTC$/m);
@@ -157,7 +157,7 @@ describe('of a history', () => {
     expect((await run(['export', '--with-tokens', '--cluster', 'lab'])).exitCode).toBe(EXIT.wrongSettings);
   });
 
-  test('one cluster of it is exported, if it is there', async () => {
+  test('exports a single cluster if it exists', async () => {
     const { exitCode, stdout } = await run(['export', '--cluster', 'lab']);
     expect(exitCode).toBe(EXIT.ok);
     expect(stdout).toContain('"lab"');
@@ -171,7 +171,7 @@ describe('of a history', () => {
     expect(existsSync(inside('x'))).toBe(false);
   });
 
-  test('a reader that goes away ends the export in one line', async () => {
+  test('a closed reader ends the export with a one-line error', async () => {
     const out = new PassThrough();
     out.destroy();
     const line = parseCommandLine(['history', 'export'], '1.2.3');
@@ -201,7 +201,7 @@ describe('of a history', () => {
     },
   );
 
-  test('it is imported neither over another nor beside a Rollcall that runs', async () => {
+  test('rejects an import over an existing history or while Rollcall runs', async () => {
     await run(['export', inside('all.ndjson')]);
     const refused = await run(['import', inside('all.ndjson')]);
     expect(refused).toMatchObject({ exitCode: EXIT.failed });
@@ -216,7 +216,7 @@ describe('of a history', () => {
     expect(await run(['import', inside('all.ndjson')], 'other')).toMatchObject({ exitCode: EXIT.ok });
   });
 
-  test('what is wrong with an import is told with its line', async () => {
+  test('reports an import error with its line number', async () => {
     const { stdout } = await run(['export']);
     await writeFile(inside('short.ndjson'), stdout.split('\n').slice(0, 4).join('\n'));
     const { exitCode, stderr } = await run(['import', inside('short.ndjson')], 'other');
@@ -225,7 +225,7 @@ describe('of a history', () => {
     expect((await run(['import', inside('missing.ndjson')], 'other')).stderr).toMatch(/: ENOENT: .*\n$/);
   });
 
-  test('a sound one is called so, and what is none is not', async () => {
+  test('a valid history passes the check and an invalid one fails', async () => {
     expect(await run(['check'])).toEqual({
       exitCode: EXIT.ok,
       stdout: `${historyFile(inside('data'))}: no errors found\n`,

@@ -17,7 +17,7 @@ const SIZE: StoreSize = {
   ],
 };
 
-test('as a table: what there is, what there will be, and whether it fits', () => {
+test('the table shows current and projected size, and whether it fits', () => {
   const lines = sizeAsText(reportSize('/srv/rollcall.db', SIZE, DEFAULT_RETENTION)).split('\n');
   expect(lines.slice(0, 4)).toEqual([
     '/srv/rollcall.db: 12.3 MB',
@@ -31,12 +31,12 @@ test('as a table: what there is, what there will be, and whether it fits', () =>
   expect(lines.slice(-2)).toEqual(['The projected size is within history.maxSize (4GiB).', '']);
 });
 
-test('what will not fit is said, with what goes first', () => {
+test('reports a history that will not fit and what is deleted first', () => {
   const text = sizeAsText(reportSize('/srv/rollcall.db', SIZE, { ...DEFAULT_RETENTION, maxBytes: 64e6 }));
   expect(text).toMatch(/exceeds history\.maxSize \(64MB\): the oldest metrics will be deleted early\.\n$/);
 });
 
-test('as JSON: the same in whole numbers', () => {
+test('the JSON reports sizes as integers', () => {
   const report = reportSize('/srv/rollcall.db', SIZE, DEFAULT_RETENTION);
   expect(JSON.parse(sizeAsJson(report))).toEqual(report);
   expect(report.forecast.total).toBeGreaterThan(SIZE.bytes);

@@ -7,18 +7,18 @@ const intervalMs = fc.integer({ min: 100, max: 120_000 });
 const silentCalls = fc.nat({ max: 100_000 });
 const random = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 
-describe('the pause', () => {
+describe('the backoff delay', () => {
   it.each([
     [0, 2000],
     [1, 4000],
     [2, 8000],
     [3, 10_000],
     [1000, 10_000],
-  ])('after %i silent roll calls at 2 s is %i ms', (silent, pauseMs) => {
+  ])('after %i failed polls at 2 s is %i ms', (silent, pauseMs) => {
     expect(pollDelayMs(2000, silent, MIDDLE)).toBe(pauseMs);
   });
 
-  it('is the interval, up to the jitter, as long as somebody answers', () => {
+  it('equals the interval, within jitter, while any member responds', () => {
     fc.assert(
       fc.property(intervalMs, random, (interval, chance) => {
         expect(Math.abs(pollDelayMs(interval, 0, chance) - interval)).toBeLessThanOrEqual(0.0501 * interval);
@@ -26,7 +26,7 @@ describe('the pause', () => {
     );
   });
 
-  it('never falls while the silence lasts, and has a ceiling', () => {
+  it('never decreases during an outage, and is capped', () => {
     fc.assert(
       fc.property(intervalMs, silentCalls, (interval, silent) => {
         const [pause, next] = [silent, silent + 1].map((calls) => pollDelayMs(interval, calls, MIDDLE));
@@ -36,7 +36,7 @@ describe('the pause', () => {
     );
   });
 
-  it('is never the same for two that started together', () => {
+  it('differs between pollers that started together', () => {
     expect(pollDelayMs(2000, 0, 0.1)).not.toBe(pollDelayMs(2000, 0, 0.9));
   });
 });
@@ -46,7 +46,7 @@ it('pauses that would end at nearly the same time end together', () => {
   expect(ends).toEqual([12_000, 12_000, 12_100]);
 });
 
-it('probes never go by themselves before a poll of the same pace', () => {
+it('standalone probes never precede a poll with the same interval', () => {
   fc.assert(
     fc.property(intervalMs, random, fc.nat(), (interval, chance, nowMs) => {
       expect(alignDelay(pollDelayMs(interval, 0, chance), interval, nowMs)).toBeLessThan(

@@ -17,8 +17,8 @@ async function begin(options: Partial<WatchOptions> = {}) {
 const codesOf = ({ snapshots }: Watching): Set<string> =>
   new Set(snapshots.flatMap((each) => assess(each, each.observedAtMs).reasons.map(({ code }) => code)));
 
-describe('another certificate of the cluster', () => {
-  it('is taken over when a member announced it over a connection that still matched', async () => {
+describe('a changed cluster certificate', () => {
+  it('is accepted if announced over a connection that matched the pin', async () => {
     const { sim, watching, until } = await begin();
     const was = watching.latest();
     await sim.control.updateCertificate();
@@ -41,7 +41,7 @@ describe('another certificate of the cluster', () => {
     );
   });
 
-  it('is not taken over when all connections from before have ended, unless an authority vouches', async () => {
+  it('is rejected once all earlier connections have closed, unless CA-signed', async () => {
     const { sim, watch, until, before } = await begin();
     await sim.control.updateCertificate();
     const late = watch();
@@ -54,7 +54,7 @@ describe('another certificate of the cluster', () => {
     expect(vouched.latest().trust).toMatchObject({ pin: sim.serverFingerprint, pinBy: 'authority' });
   });
 
-  it('is not that of a member that was removed', async () => {
+  it('is not adopted from a removed member', async () => {
     const { sim, watching, until, during, before } = await begin();
     await during(sim.control.remove('node-3'));
     await until(() => expect(watching.latest().members).toHaveLength(2));

@@ -14,7 +14,7 @@ async function begin() {
   return { ...cluster, watching, list: (): PartState => watching.latest().parts.members };
 }
 
-it('a leader that is killed is followed by another, and by our own probes all the while', async () => {
+it('a killed leader is replaced while probes continue', async () => {
   const { clock, sim, until, watching, list } = await begin();
   await sim.control.kill('node-1');
   const killedAtMs = clock.nowMs();
@@ -39,7 +39,7 @@ it('a leader that is killed is followed by another, and by our own probes all th
   expect(watching.latest().cluster.answeringMember).not.toBe('node-1');
 });
 
-it('a view in which everybody is Offline is not shown while it lasts no longer than such views do', async () => {
+it('a transient all-Offline member list is not shown', async () => {
   const { sim, until, watching, list } = await begin();
   const { members } = watching.latest();
   await sim.control.staleView();
@@ -51,7 +51,7 @@ it('a view in which everybody is Offline is not shown while it lasts no longer t
   expect(watching.snapshots.filter((snapshot) => allReportedOffline(snapshot.members))).toEqual([]);
 });
 
-it('a quorum that is lost leaves the server answering and the list failing, until it is back', async () => {
+it('during quorum loss the server responds but the member list fails', async () => {
   const { sim, until, during, watching, list } = await begin();
   const before = list().observedAtMs ?? 0;
   const lost = await sim.control.loseQuorum();

@@ -83,7 +83,7 @@ async function begin() {
 }
 
 describe('events', () => {
-  it('of the cluster are heard, whichever member is listened to', async () => {
+  it('are received through any member', async () => {
     const { listen, eventRequests, listenedTo, expectHearing } = await begin();
     listen();
     await expectHearing();
@@ -92,7 +92,7 @@ describe('events', () => {
     expect(paths).toEqual(['/1.0/events?type=lifecycle,operation&all-projects=true']);
   });
 
-  it('are heard again, by another, after the member died', async () => {
+  it('resume through another member after one dies', async () => {
     const { sim, target, listen, lost, listenedTo, expectHearing } = await begin();
     listen();
     await expectHearing();
@@ -103,7 +103,7 @@ describe('events', () => {
     expect(await listenedTo()).toEqual(['node-1', 'node-2']);
   });
 
-  it('are heard of another when a frozen one is distrusted', async () => {
+  it('resume through another member when a frozen one is distrusted', async () => {
     const { sim, target, pass, listen, lost, listenedTo, expectHearing } = await begin();
     const events = listen();
     await expectHearing();
@@ -118,7 +118,7 @@ describe('events', () => {
     expect(await listenedTo()).toEqual(['node-1', 'node-2']);
   });
 
-  it('are heard of another when the line is silent, and of the same for as long as it pings', async () => {
+  it('switch members on a silent socket, but not while it pings', async () => {
     const { sim, target, pass, listen, lost, listenedTo, expectHearing, nextPing } = await begin();
     listen();
     await expectHearing();
@@ -133,7 +133,7 @@ describe('events', () => {
     expect(await listenedTo()).toEqual(['node-1', 'node-2']);
   });
 
-  it('are looked for as soon as somebody can be listened to', async () => {
+  it('are subscribed to as soon as a member is available', async () => {
     const { sim, target, pass, listen, expectHearing } = await begin();
     target.origin = null;
     listen();
@@ -143,7 +143,7 @@ describe('events', () => {
     await expectHearing();
   });
 
-  it('are heard after a server that refused to upgrade', async () => {
+  it('are received after a server rejects the upgrade', async () => {
     const { sim, pass, listen, eventRequests, expectHearing } = await begin();
     await sim.control.refuseCertificate(true);
     listen();
@@ -157,7 +157,7 @@ describe('events', () => {
     await expectHearing();
   });
 
-  it('are heard after a server that never finished TLS', async () => {
+  it('are received after a server stalls the TLS handshake', async () => {
     const { sim, target, include, listen, expectHearing } = await begin();
     const deaf = await startSilentServer();
     include({ unanswered: (origin) => (origin === deaf ? 1 : 0) });
@@ -168,7 +168,7 @@ describe('events', () => {
   });
 });
 
-describe('a server of our own', () => {
+describe('with a mock server', () => {
   let certificate: CertifiedKey;
   beforeAll(async () => {
     certificate = await selfSigned({
@@ -217,7 +217,7 @@ describe('a server of our own', () => {
     },
   );
 
-  it('that never answers the upgrade is left after a while', async () => {
+  it('times out if the upgrade gets no response', async () => {
     const { target, include, until, tries, listen } = await begin();
     const mute = await startTlsServer(certificate, () => {});
     include({ unanswered: () => (mute.received.length === tries() ? 1 : 0) });
@@ -227,7 +227,7 @@ describe('a server of our own', () => {
     await until(() => expect(mute.received).toHaveLength(2), 8000);
   });
 
-  it('that sends nonsense is listened to all the same', async () => {
+  it('keeps listening after invalid messages', async () => {
     const { target, until, heard, listen } = await begin();
     const nonsense = [
       'not json',
@@ -250,7 +250,7 @@ describe('a server of our own', () => {
     expect(server.connections()).toBe(1);
   });
 
-  it('that sends more than any event is left, and asked again', async () => {
+  it('reconnects after an oversized message', async () => {
     const { target, include, until, listen } = await begin();
     const server = await startTlsServer(certificate, (socket, number) => {
       // The second chunk is the end of the first connection.
@@ -269,7 +269,7 @@ describe('a server of our own', () => {
   });
 });
 
-it('ends with everything when it is stopped, and hears nothing more', async () => {
+it('closes everything and receives no events once stopped', async () => {
   const { sim, pass, stop, heard, listen, listenedTo, expectHearing } = await begin();
   listen();
   await expectHearing();

@@ -13,7 +13,7 @@ const presenting = (...fingerprints: string[]) =>
   new Map(fingerprints.map((fingerprint, index) => [`https://127.0.0.1:${index + 1}`, fingerprint]));
 const found = { client, seen: presenting(NEXT, NEXT), announced: NEXT, authority: null };
 
-it('takes what was announced before the last connection ended', async () => {
+it('accepts a certificate announced before the last connection closed', async () => {
   expect(await findRotatedCertificate(found)).toEqual({ fingerprint: NEXT, by: 'cluster' });
 });
 
@@ -22,6 +22,6 @@ it.each([
   ['is not the one that was announced', { announced: 'c'.repeat(64) }],
   ['not all present', { seen: presenting(NEXT, PINNED) }],
   ['nobody presents', { seen: presenting() }],
-])('takes none that %s', async (_which, differs) => {
+])('rejects a certificate that %s', async (_which, differs) => {
   expect(await findRotatedCertificate({ ...found, ...differs })).toBeNull();
 });

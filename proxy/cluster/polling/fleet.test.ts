@@ -15,7 +15,7 @@ it('clusters that start together connect to one server at a time', async () => {
   expect(new Set(all.flatMap(firstContacts)).size).toBe(4 * 3);
 });
 
-it('members that fall silent together are asked as strangers one at a time', async () => {
+it('staggers probes of members that stop responding together', async () => {
   const { sim, watch, pass, urlOf } = await startCluster({ members: 5 });
   const watching = watch();
   await watching.settled();
@@ -33,7 +33,7 @@ it('members that fall silent together are asked as strangers one at a time', asy
   expect(fifth?.slice(0, 2)).toEqual([probedAtMs, probedAtMs + 1004]);
 });
 
-it('members are asked for their numbers as seldom as all clusters together call for, and that is told', async () => {
+it('scales the metrics interval to the fleet size and reports it', async () => {
   const { watch, pass, urlOf } = await startCluster();
   const watching = watch({ fleet: { countMembers: () => 1500 } });
   await pass(45_000);
@@ -45,14 +45,14 @@ it('members are asked for their numbers as seldom as all clusters together call 
   });
 });
 
-it('the certificate of one cluster is looked at each minute, and that of one among forty every two', async () => {
+it('checks certificates every minute for one cluster, and every two for forty', async () => {
   const { watch, pass } = await startCluster({ instances: 0 });
   const [alone, ofForty] = [watch(), watch({ fleet: { countClusters: () => 40 } })];
   await pass(130_000);
   expect([alone.lookedAtMs.length, ofForty.lookedAtMs.length]).toEqual([2, 1]);
 });
 
-it('a quiet cluster is published once for each poll, whatever else is read by routine', async () => {
+it('publishes a quiet cluster once per poll despite other routine reads', async () => {
   const { watch, pass } = await startCluster({ instances: 0 });
   const watching = watch();
   await watching.settled();
@@ -66,7 +66,7 @@ it('a quiet cluster is published once for each poll, whatever else is read by ro
   expect(watching.snapshots.length - published).toBeLessThanOrEqual(count('/1.0/cluster/members?') + 1);
 });
 
-it('the member that gives the list is asked for itself no more often than the others', async () => {
+it('probes the member that serves the list no more often than others', async () => {
   const { watch, pass, urlOf } = await startCluster();
   const watching = watch();
   await watching.settled();

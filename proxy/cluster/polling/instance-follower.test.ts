@@ -38,7 +38,7 @@ function begin(upstream: Record<string, Instance | FailureKind>, now: () => numb
 }
 
 describe('the list of instances', () => {
-  it('follows one that changes, one that is new, and one that goes', async () => {
+  it('tracks changed, created and deleted instances', async () => {
     const { follower, onFollowed, statuses } = begin({
       web: instance('web', 'node-1', { status: 'Stopped' }),
       db: instance('db', 'node-1'),
@@ -76,7 +76,7 @@ describe('the list of instances', () => {
     expect(statuses()).toEqual({ web: 'Stopped' });
   });
 
-  it('is asked for as a whole where more has changed than is worth asking one by one', async () => {
+  it('is reloaded when too many instances changed to fetch singly', async () => {
     const { follower, asked, onTooMuch } = begin({});
     for (let index = 0; index < 100; index += 1) follower.onEvent(started(`web-${index}`));
     expect(onTooMuch).toHaveBeenCalled();
@@ -93,14 +93,14 @@ describe('the list of instances', () => {
     expect(Object.keys(statuses())).toHaveLength(31);
   });
 
-  it('is asked for as a whole after a renaming, by which one would be there twice', () => {
+  it('is reloaded after a rename to avoid a duplicate', () => {
     const { follower, asked, onTooMuch, statuses } = begin({ shop: instance('shop', 'node-1') });
     follower.onEvent(started('shop', 'instance-renamed'));
     expect(onTooMuch).toHaveBeenCalledOnce();
     expect([asked, statuses()]).toEqual([[], { web: 'Running' }]);
   });
 
-  it('asks once for one that is told of again and again while another is asked for', async () => {
+  it('coalesces repeated events for an instance during another fetch', async () => {
     const { follower, asked, onFollowed } = begin({
       web: instance('web', 'node-1'),
       db: instance('db', 'node-1'),
@@ -111,7 +111,7 @@ describe('the list of instances', () => {
     expect(asked).toEqual(['db', 'web']);
   });
 
-  it('is asked for as a whole where one of them could not be read, which then stays as it was', async () => {
+  it('is reloaded after a failed fetch, leaving that instance unchanged', async () => {
     const { follower, onTooMuch, onFollowed, statuses } = begin({ web: 'timeout' });
     follower.onEvent(started('web'));
     await waitFor(() => expect(onFollowed).toHaveBeenCalled());
@@ -119,14 +119,14 @@ describe('the list of instances', () => {
     expect(statuses()).toEqual({ web: 'Running' });
   });
 
-  it('is none the worse for an instance of a project that is not ours to see', async () => {
+  it('is unaffected by an instance in an inaccessible project', async () => {
     const { follower, onTooMuch, onFollowed } = begin({ theirs: 'forbidden' });
     follower.onEvent(started('theirs'));
     await waitFor(() => expect(onFollowed).toHaveBeenCalled());
     expect(onTooMuch).not.toHaveBeenCalled();
   });
 
-  it('is left alone once everything has ended', async () => {
+  it('is not updated after shutdown', async () => {
     const { follower, stop, onFollowed, statuses } = begin({
       web: instance('web', 'node-1', { status: 'Stopped' }),
     });

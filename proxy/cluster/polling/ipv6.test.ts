@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { startCluster } from '../../testing/watch.ts';
 
-it('watches a cluster with IPv6 addresses: its members, their numbers and its events', async () => {
+it('monitors the members, metrics and events of an IPv6 cluster', async () => {
   const { urlOf, watch, until } = await startCluster({ host: '::1' });
   const watching = watch({ endpoints: [urlOf(1)] });
   await watching.settled();

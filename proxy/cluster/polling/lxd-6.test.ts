@@ -80,7 +80,7 @@ const offline = (name: string): string => `${name} has been offline.`;
 const back = (name: string): string => `${name} is back, waiting for its next heartbeat.`;
 
 describe('a leader of LXD 6', () => {
-  it('that is killed is told with the election, within 4 s, and so is its return', async () => {
+  it('is reported with the election within 4 s when killed, as is its return', async () => {
     const { sentences, secondOf, leaders } = await watchWhile(async ({ control, pass, during }) => {
       await control.kill('node-1');
       await pass(35);
@@ -92,7 +92,7 @@ describe('a leader of LXD 6', () => {
     expect(leaders).toEqual(['node-2 took over as leader from node-1']);
   });
 
-  it('that is frozen is told with the election, too', { tags: 'slow' }, async () => {
+  it('is reported with the election when frozen', { tags: 'slow' }, async () => {
     const { sentences, secondOf, leaders } = await watchWhile(async ({ control, pass }) => {
       await control.freeze('node-1');
       await pass(45);
@@ -104,7 +104,7 @@ describe('a leader of LXD 6', () => {
     expect(leaders).toEqual(['node-2 took over as leader from node-1']);
   });
 
-  it('that is stopped hands over before', async () => {
+  it('hands over leadership before it stops', async () => {
     const { sentences, leaders } = await watchWhile(async ({ control, pass, during }) => {
       await control.stop('node-1');
       await pass(31);
@@ -130,29 +130,24 @@ it.each(['stop', 'kill', 'freeze'] as const)('a follower of LXD 6: %s', { tags: 
 it.each([
   ['the leader and a follower', ['node-1', 'node-2']],
   ['both followers', ['node-2', 'node-3']],
-])(
-  'quorum of LXD 6 is lost with %s, which is told within 5 s and for as long as it lasts',
-  async (_who, names) => {
-    const { sentences, secondOf, summary } = await watchWhile(async ({ control, pass, during }) => {
-      await Promise.all(names.map((name) => control.kill(name)));
-      await pass(60);
-      await during(Promise.all(names.map((name) => control.start(name))));
-      await pass(15);
-    });
-    const recovering = 'The cluster database is recovering: 3 of 3 voters reachable again, 2 needed.';
-    const away = names.join(' and ');
-    const firstWord = `${LOST} ${away} unreachable; LXD reports Online.`;
-    expect(sentences).toEqual([WELL, firstWord, `${LOST} ${away} unreachable.`, recovering, WELL]);
-    expect(secondOf(firstWord)).toBeLessThanOrEqual(5);
-    // The review lists the quorum loss first, with the missing members, and not as a data gap.
-    expect(summary[0]).toMatch(
-      new RegExp(`^Quorum was lost for (5\\d s|1 min).*; ${away} unreachable$`),
-    );
-    expect(summary.join('\n')).not.toContain('no data');
-  },
-);
+])('LXD 6 quorum loss with %s is reported within 5 s and until it ends', async (_who, names) => {
+  const { sentences, secondOf, summary } = await watchWhile(async ({ control, pass, during }) => {
+    await Promise.all(names.map((name) => control.kill(name)));
+    await pass(60);
+    await during(Promise.all(names.map((name) => control.start(name))));
+    await pass(15);
+  });
+  const recovering = 'The cluster database is recovering: 3 of 3 voters reachable again, 2 needed.';
+  const away = names.join(' and ');
+  const firstWord = `${LOST} ${away} unreachable; LXD reports Online.`;
+  expect(sentences).toEqual([WELL, firstWord, `${LOST} ${away} unreachable.`, recovering, WELL]);
+  expect(secondOf(firstWord)).toBeLessThanOrEqual(5);
+  // The review lists the quorum loss first, with the missing members, and not as a data gap.
+  expect(summary[0]).toMatch(new RegExp(`^Quorum was lost for (5\\d s|1 min).*; ${away} unreachable$`));
+  expect(summary.join('\n')).not.toContain('no data');
+});
 
-it('members of LXD 6 that are evacuated do not vote, and what that means is told', async () => {
+it('evacuated LXD 6 members do not vote, and the impact is reported', async () => {
   const { sentences } = await watchWhile(async ({ control, pass, during }) => {
     for (const name of ['node-2', 'node-3']) {
       await during(control.evacuate(name));
@@ -181,7 +176,7 @@ it('members of LXD 6 that are evacuated do not vote, and what that means is told
   ]);
 });
 
-it('a dead member that the cluster evacuates by itself is told apart from one that an operator did', async () => {
+it('distinguishes healing of a dead member from a manual evacuation', async () => {
   const { sentences } = await watchWhile(async ({ control, pass, during }) => {
     await control.kill('node-3');
     await pass(35);
@@ -198,7 +193,7 @@ it('a dead member that the cluster evacuates by itself is told apart from one th
   expect(sentences.at(-1)).toBe(WELL);
 });
 
-it('so it is told also once that member answers again', { tags: 'slow' }, async () => {
+it('still reports healing after the member responds again', { tags: 'slow' }, async () => {
   const { sim, watch, pass, during, until, clock } = await startCluster({ version: 'lxd-6' });
   const watching = watch();
   await watching.settled();
@@ -224,7 +219,7 @@ describe('a rolling upgrade of LXD 6', () => {
     'Upgrade in progress: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.';
   const LAST_AWAY = 'Upgrade in progress: no member responds until node-1, the last one, has been restarted.';
 
-  it('is told as one thing, with what is left to do', async () => {
+  it('is reported as one item, with the remaining work', async () => {
     const { sentences, notices } = await watchWhile(async ({ control, pass, during }) => {
       for (const name of ['node-2', 'node-3', 'node-1']) {
         await during(control.upgrade(name));
@@ -245,7 +240,7 @@ describe('a rolling upgrade of LXD 6', () => {
     ]);
   });
 
-  it('is told so from the first second on also where the leader is the first', { tags: 'slow' }, async () => {
+  it('is reported from the start when the leader upgrades first', { tags: 'slow' }, async () => {
     const { sentences, leaders } = await watchWhile(async ({ control, pass, during }) => {
       await during(control.upgrade('node-1'));
       await pass(35);
@@ -256,7 +251,7 @@ describe('a rolling upgrade of LXD 6', () => {
     expect(leaders).toEqual(['node-2 took over as leader from node-1']);
   });
 
-  it('is told also when each member is away for long', { tags: 'slow' }, async () => {
+  it('is reported even when each member is down for long', { tags: 'slow' }, async () => {
     const { sentences } = await watchWhile(async ({ control, pass, during }) => {
       for (const name of ['node-2', 'node-3', 'node-1']) {
         await control.stop(name);

@@ -51,7 +51,7 @@ const ALL = ['answering', 'answering', 'answering'];
 const TWO = ['answering', 'answering', 'pending'];
 
 describe('members with a network of their own', () => {
-  it('are found at the addresses that they tell of, with their numbers, and were never called silent', async () => {
+  it('are found at their advertised addresses, with metrics, and never marked unreachable', async () => {
     const { sim, watch, until } = await begin();
     const watching = watch();
     await watching.settled();
@@ -65,7 +65,7 @@ describe('members with a network of their own', () => {
     expect(seen).not.toContain('silent');
   });
 
-  it('are silent when they stop answering there, and found again', async () => {
+  it('become unreachable when they stop responding, and recover', async () => {
     const { sim, watch, until, during } = await begin();
     const watching = watch();
     await watching.settled();
@@ -86,7 +86,7 @@ describe('members with a network of their own', () => {
     expect(states(watching)).toEqual(ALL);
   });
 
-  it('are found by the endpoint that goes by their name, where they tell of no address that leads there', async () => {
+  it('are found by an endpoint with their name if no advertised address works', async () => {
     const { sim, watch } = await begin();
     const watching = watch({
       endpoints: sim.endpoints,
@@ -95,7 +95,7 @@ describe('members with a network of their own', () => {
     await watching.settled();
   });
 
-  it('are asked where the settings say', async () => {
+  it('are contacted at the configured address', async () => {
     const { urlOf, watch } = await begin();
     const watching = watch({ members: new Map([['node-2', urlOf(2)]]) });
     await watching.settled();
@@ -103,8 +103,8 @@ describe('members with a network of their own', () => {
   });
 });
 
-describe('a member that is there and out of reach', () => {
-  it('is no fault, and that it can not be judged from here is said', async () => {
+describe('a running member with no route from Rollcall', () => {
+  it('is reported as impossible to probe, not as a fault', async () => {
     const { watch, until } = await begin({ unreachable: ['node-3'] });
     const watching = watch();
     await until(() => {
@@ -123,7 +123,7 @@ describe('a member that is there and out of reach', () => {
     });
   });
 
-  it('is none the worse where one address leads to another member each time', async () => {
+  it('is unaffected by an address that rotates between members', async () => {
     const { sim, watch, until, pass } = await begin();
     const watching = watch({ endpoints: [await sharedAddress(sim.endpoints)], alter: withoutAddresses });
     await until(() => expect(watching.latest().parts.members.status).toBe('ok'));

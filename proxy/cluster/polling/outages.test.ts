@@ -25,7 +25,7 @@ async function begin() {
 }
 
 describe('a follower', () => {
-  it('that is frozen falls silent for us within 5 s, and the list goes on', async () => {
+  it('is unreachable within 5 s when frozen, while list polling continues', async () => {
     const { sim, until, watching, probeOf } = await begin();
     await sim.control.freeze('node-3');
     await until(() => expect(probeOf('node-3').state).toBe('silent'), 5000);
@@ -35,7 +35,7 @@ describe('a follower', () => {
     await until(() => expect(probeOf('node-3').state).toBe('answering'), 5000);
   });
 
-  it('that is stopped is refused at once, while LXD still calls it Online', async () => {
+  it('refuses connections at once when stopped, while LXD still reports Online', async () => {
     const { sim, until, watching, list, probeOf } = await begin();
     await sim.control.stop('node-2');
     await until(() => expect(probeOf('node-2').state).toBe('silent'), 1.5 * INTERVAL_MS);
@@ -49,7 +49,7 @@ describe('a follower', () => {
   });
 });
 
-it('may lose the only address of the configuration, once the others have been learned', async () => {
+it('survives losing the only configured address after discovering others', async () => {
   const { clock, sim, urlOf, watch, until } = await startCluster();
   // One dead endpoint is harmless if another one responds.
   const watching = watch({ endpoints: [CLOSED_ORIGIN, urlOf(2)] });
@@ -64,9 +64,9 @@ it('may lose the only address of the configuration, once the others have been le
   expect(watching.latest().cluster.answeringMember).not.toBe('node-2');
 });
 
-describe('nonsense', () => {
+describe('an invalid response', () => {
   it.each(['not-json', 'wrong-shape', 'html-502', 'wrong-length', 'reset'] as const)(
-    'of one member (%s) is passed over for the word of another',
+    'from one member (%s) falls back to another member',
     async (kind) => {
       const { sim, until, watching, probeOf } = await begin();
       const { answeringMember } = watching.latest().cluster;
@@ -79,7 +79,7 @@ describe('nonsense', () => {
     },
   );
 
-  it('of all makes a failed part with a reason, and the last good data keep their time', async () => {
+  it("from all members fails with a reason and keeps the last good data's timestamp", async () => {
     const { sim, until, pass, during, watching, list, everyone } = await begin();
     await everyone((name) => sim.control.garbage(name, 'wrong-shape'));
     await until(() => expect(list().failure?.kind).toBe('garbage'), 5000);
@@ -129,7 +129,7 @@ it('a cluster that hangs altogether delays neither its own views nor those of an
   await watching.settled();
 });
 
-it('a cluster that is gone is asked ever more seldom, and is back at full pace by itself', async () => {
+it('backs off from an unreachable cluster and resumes the normal interval', async () => {
   const { sim, urlOf, until, pass, during, clock, watching, list, everyone } = await begin();
   await everyone((name) => sim.control.kill(name));
   await until(() => expect(list().failure?.kind).toBe('refused'), 5000);

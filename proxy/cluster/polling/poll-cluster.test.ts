@@ -7,8 +7,8 @@ import { startCluster } from '../../testing/watch.ts';
 const certificateOf = (commonName: string) =>
   selfSigned({ commonName, usage: 'server', fromMs: Date.now(), years: 1 });
 
-describe('a cluster that is well', () => {
-  it('is seen whole, from one address', async () => {
+describe('a healthy cluster', () => {
+  it('is fully discovered from one address', async () => {
     const { urlOf, watch } = await startCluster();
     const watching = watch({ endpoints: [urlOf(2)] });
     expect(watching.latest().parts.members.status).toBe('pending');
@@ -28,7 +28,7 @@ describe('a cluster that is well', () => {
     expect(watching.learned().toSorted()).toEqual([urlOf(1), urlOf(3)].toSorted());
   });
 
-  it('is asked for its list once a beat, and published once for that and the round of probes', async () => {
+  it('gets one list request and one publish per poll, including probes', async () => {
     const { sim, watch, pass } = await startCluster();
     const watching = watch();
     await watching.settled();
@@ -51,7 +51,7 @@ describe('a cluster that is well', () => {
   });
 });
 
-it('tells of an address at which another certificate is presented, and asks others in its place', async () => {
+it('reports an address with a different certificate and uses others', async () => {
   const { urlOf, watch } = await startCluster();
   const stranger = await startStandaloneServer(await certificateOf('root@test'));
   const watching = watch({ endpoints: [stranger.origin, urlOf(1)] });
@@ -59,7 +59,7 @@ it('tells of an address at which another certificate is presented, and asks othe
   expect(new Set(watching.mismatches)).toEqual(new Set([stranger.origin]));
 });
 
-it('does not ask a server without cluster groups for them, and says so', async () => {
+it('skips cluster groups on a server without them, and reports it', async () => {
   const { watch, until } = await startCluster();
   const watching = watch({
     alter: (path, body) => (path === '/1.0' ? body.replace('"clustering_groups"', '"other_groups"') : body),
@@ -77,7 +77,7 @@ it('does not ask a server without cluster groups for them, and says so', async (
 describe('an event', () => {
   const SELDOM = { intervalMs: 60_000 };
 
-  it('hastens a roll call that is far away; a burst of them makes no burst of roll calls', async () => {
+  it('triggers an early poll, and a burst of events is coalesced', async () => {
     const { sim, watch, until } = await startCluster();
     const watching = watch(SELDOM);
     await watching.settled();
@@ -92,7 +92,7 @@ describe('an event', () => {
     expect(lists.length).toBeLessThanOrEqual(3);
   });
 
-  it('hastens it, too, after the time of the machine was set back by an hour', async () => {
+  it('triggers an early poll after the clock is set back an hour', async () => {
     const time = startTime();
     let setBackMs = 0;
     const clock = { ...time.clock, nowMs: () => time.clock.nowMs() - setBackMs };
@@ -105,7 +105,7 @@ describe('an event', () => {
     await until(() => expect(watching.member('node-3').description).toBe('spare parts'), 2000);
   });
 
-  it('that comes during a roll call leads to another one', async () => {
+  it('during a poll triggers another poll', async () => {
     const { sim, watch, until } = await startCluster();
     for (const name of ['node-1', 'node-2', 'node-3']) await sim.control.slow(name, 900);
     const watching = watch(SELDOM);
@@ -120,7 +120,7 @@ describe('an event', () => {
 });
 
 describe('members', () => {
-  it('that come are probed at once, and those that go are gone', async () => {
+  it('are probed on joining and dropped on leaving', async () => {
     const { sim, watch, until, during } = await startCluster();
     const watching = watch();
     await watching.settled();
@@ -137,7 +137,7 @@ describe('members', () => {
     );
   });
 
-  it('that are renamed stay the same', async () => {
+  it('keep their identity when renamed', async () => {
     const { sim, watch, until } = await startCluster();
     const watching = watch();
     await watching.settled();
@@ -149,7 +149,7 @@ describe('members', () => {
     await watching.settled();
   });
 
-  it('that left speak for the cluster no more, though they were asked first and answer on', async () => {
+  it('are not used as a source after leaving, even if they still respond', async () => {
     const { sim, urlOf, watch, until, during } = await startCluster();
     const watching = watch({ endpoints: [urlOf(3)] });
     await watching.settled();

@@ -43,14 +43,14 @@ function begin(
 const slowly = () => sleep(systemClock, 100).then(() => true);
 
 describe('rounds', () => {
-  it('ask everybody who offers it at once, and then each at the pace, however long an answer takes', async () => {
+  it('poll all eligible members at once, then at the interval regardless of latency', async () => {
     const { of, asked } = begin(['a', 'b', 'too old'], slowly);
     await vi.advanceTimersByTimeAsync(23_000);
     expect(asked.map(({ atMs }) => atMs)).toEqual([0, 0, 10_000, 10_000, 20_000, 20_000]);
     expect([of('a'), of('b'), of('too old')]).toEqual([3, 3, 0]);
   });
 
-  it('never ask a thousand at the same time', async () => {
+  it('never poll 1,000 members concurrently', async () => {
     const { asked } = begin(
       Array.from({ length: 1000 }, (_, index) => `node-${index}`),
       slowly,
@@ -61,19 +61,19 @@ describe('rounds', () => {
     expect(Math.max(...[...together.values()].map(({ length }) => length))).toBe(64);
   });
 
-  it('ask a member one thing after the other', async () => {
+  it('send requests to a member sequentially', async () => {
     const { asked } = begin(['a'], slowly, { questions: 3 });
     await vi.advanceTimersByTimeAsync(1000);
     expect(asked.map(({ atMs }) => atMs)).toEqual([0, 100, 200]);
   });
 
-  it('keep their pace where probes are minutes apart', async () => {
+  it('keep their interval when probes are minutes apart', async () => {
     const { asked } = begin(['a'], slowly, { probeIntervalMs: 300_000 });
     await vi.advanceTimersByTimeAsync(23_000);
     expect(asked.map(({ atMs }) => atMs)).toEqual([0, 10_000, 20_000]);
   });
 
-  it('do not ask one again that has not answered yet', async () => {
+  it('skip a member with a pending request', async () => {
     const { of } = begin(['hangs', 'well'], (name) =>
       name === 'hangs' ? new Promise(() => {}) : Promise.resolve(true),
     );
@@ -82,13 +82,13 @@ describe('rounds', () => {
     expect(of('well')).toBeGreaterThan(4);
   });
 
-  it('ask one soon again that did not tell', async () => {
+  it('retry a failed member early', async () => {
     const { of } = begin(['silent', 'well'], async (name) => name === 'well');
     await vi.advanceTimersByTimeAsync(22_000);
     expect([of('silent'), of('well')]).toEqual([6, 3]);
   });
 
-  it('ask one that comes, or comes back, at once', async () => {
+  it('poll a new or returning member immediately', async () => {
     const { of, rounds } = begin(['a']);
     await vi.advanceTimersByTimeAsync(3000);
     rounds.onProbeResponse({ url: 'b' });
@@ -100,7 +100,7 @@ describe('rounds', () => {
     expect(of('b')).toBe(2);
   });
 
-  it('go on at their pace when the time of the machine is set back by an hour', async () => {
+  it('keep their interval when the clock is set back an hour', async () => {
     const { of } = begin(['a']);
     await vi.advanceTimersByTimeAsync(3000);
     vi.setSystemTime(Date.now() - 3_600_000);
@@ -108,7 +108,7 @@ describe('rounds', () => {
     expect(of('a')).toBeGreaterThan(2);
   });
 
-  it('are hastened, and end with their signal', async () => {
+  it('can be triggered early, and stop on abort', async () => {
     const { of, rounds, stop } = begin(['a']);
     await vi.advanceTimersByTimeAsync(500);
     rounds.refreshSoon();

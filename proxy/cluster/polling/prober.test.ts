@@ -54,7 +54,7 @@ const failureOf = (name: string): string | undefined =>
   found.flatMap((one) => (one.name === name && 'failure' in one.finding ? one.finding.failure.kind : []))[0];
 
 describe('a probe', () => {
-  it('of a member that is well tells how fast, in what version, and who answered', async () => {
+  it('of a healthy member returns latency, version and identity', async () => {
     await probing(client).probe(targets());
     expect(found.map(({ name, by }) => `${name} is ${by}`).toSorted()).toEqual([
       'node-1 is node-1',
@@ -65,7 +65,7 @@ describe('a probe', () => {
       expect(finding).toEqual({ latencyMs: expect.any(Number), version: '5.21.7' });
   });
 
-  it('tells one that left the cluster, one that is another, and one that is away', async () => {
+  it('distinguishes removed, mismatched and unreachable members', async () => {
     await time.during(sim.control.remove('node-2'));
     const swapped = { server_name: 'node-3', url: sim.endpoints[0] ?? '' };
     await probing(client).probe([
@@ -80,13 +80,13 @@ describe('a probe', () => {
     expect(failureOf('away')).toBe('refused');
   });
 
-  it('knows a renamed member whose server goes by its old name still', async () => {
+  it('recognizes a renamed member that still reports its old name', async () => {
     listed = ['node-1', 'node-2', 'renamed'];
     await probing(client).probe([{ server_name: 'renamed', url: sim.endpoints[2] ?? '' }]);
     expect(found).toMatchObject([{ name: 'renamed', finding: { version: '5.21.7' }, by: 'node-3' }]);
   });
 
-  it('tells a server that is in no cluster', async () => {
+  it('detects an unclustered server', async () => {
     const certificate = await selfSigned({
       commonName: 'root@test',
       usage: 'server',
@@ -99,7 +99,7 @@ describe('a probe', () => {
     expect(failureOf('lonely')).toBe('not-clustered');
   });
 
-  it('of an address that is none is a finding, too', async () => {
+  it('of an invalid address still returns a result', async () => {
     await probing(client).probe([{ server_name: 'odd', url: 'unix:///socket' }]);
     expect(found).toEqual([
       { name: 'odd', finding: { failure: expect.objectContaining({ kind: 'unreachable' }) }, by: null },
@@ -114,7 +114,7 @@ describe('a probe', () => {
 });
 
 describe('a member', () => {
-  it('is not probed while it is being probed, and is again afterwards', async () => {
+  it('has only one probe in flight at a time', async () => {
     const prober = probing(client);
     await Promise.all([prober.probe(targets()), prober.probe(targets()), prober.probe(targets())]);
     expect(found).toHaveLength(3);
@@ -133,40 +133,36 @@ describe('a member', () => {
   });
 });
 
-it(
-  'probes a great many members a bounded number at a time, over several beats too',
-  { tags: 'slow' },
-  async () => {
-    const [url = ''] = sim.endpoints;
-    let inFlight = 0;
-    let most = 0;
-    const gate = Promise.withResolvers<void>();
-    const counting: LxdClient = {
-      ...client,
-      async get(_origin, path, options) {
-        inFlight += 1;
-        most = Math.max(most, inFlight);
-        await gate.promise;
-        const answer = await client.get(url, path, options);
-        inFlight -= 1;
-        return answer;
-      },
-    };
-    const prober = probing(counting);
-    const many = Array.from({ length: 600 }, (_, index) => ({
-      server_name: `member-${index}`,
-      url: `https://member-${index}.example:8443`,
-    }));
-    const probed = Promise.all([prober.probe(many.slice(0, 300)), prober.probe(many), prober.probe(many)]);
-    await expect.poll(() => inFlight, { timeout: 60_000 }).toBe(400);
-    gate.resolve();
-    await probed;
-    expect(found).toHaveLength(600);
-    expect(most).toBe(400);
-  },
-);
+it('limits probe concurrency, even across poll intervals', { tags: 'slow' }, async () => {
+  const [url = ''] = sim.endpoints;
+  let inFlight = 0;
+  let most = 0;
+  const gate = Promise.withResolvers<void>();
+  const counting: LxdClient = {
+    ...client,
+    async get(_origin, path, options) {
+      inFlight += 1;
+      most = Math.max(most, inFlight);
+      await gate.promise;
+      const answer = await client.get(url, path, options);
+      inFlight -= 1;
+      return answer;
+    },
+  };
+  const prober = probing(counting);
+  const many = Array.from({ length: 600 }, (_, index) => ({
+    server_name: `member-${index}`,
+    url: `https://member-${index}.example:8443`,
+  }));
+  const probed = Promise.all([prober.probe(many.slice(0, 300)), prober.probe(many), prober.probe(many)]);
+  await expect.poll(() => inFlight, { timeout: 60_000 }).toBe(400);
+  gate.resolve();
+  await probed;
+  expect(found).toHaveLength(600);
+  expect(most).toBe(400);
+});
 
-it('finds nothing any more once it is stopped', async () => {
+it('reports no results once stopped', async () => {
   const prober = probing(client);
   const pending = prober.probe(targets());
   stop.abort();

@@ -34,14 +34,14 @@ function begin(differs: Partial<SlowPollDeps> & { tookMs?: () => number | null }
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-describe('a ring', () => {
-  it('asks at once, and then at its pace', async () => {
+describe('a slow poll', () => {
+  it('runs immediately, then at its interval', async () => {
     const { askedMs } = begin();
     await vi.advanceTimersByTimeAsync(25_000);
     expect(askedMs).toEqual([0, 10_000, 20_000]);
   });
 
-  it('calls a question routine unless it is the first, follows a failure or was hastened', async () => {
+  it('marks a request routine unless it is the first, a retry or triggered early', async () => {
     const answers = [5, 5, null, 5, 5, 5];
     const routine: boolean[] = [];
     const { ring } = begin({
@@ -56,7 +56,7 @@ describe('a ring', () => {
     expect(routine).toEqual([false, true, true, false, false, true]);
   });
 
-  it('asks more seldom where an answer takes the cluster long', async () => {
+  it('runs less often when responses are slow', async () => {
     const { askedMs, pausesMs } = begin({ tookMs: () => 500 });
     await vi.advanceTimersByTimeAsync(110_000);
     // 500 ms at 1% of a core gives 50 s. The duration of the first request is ignored.
@@ -64,7 +64,7 @@ describe('a ring', () => {
     expect(pausesMs).toEqual([10_000, 50_000, 50_000, 50_000]);
   });
 
-  it('is not rested by one answer that was kept waiting, first or later', async () => {
+  it('is not slowed by a single delayed response', async () => {
     const answers = [10_000, 20, 10_000, 20];
     const { askedMs, pausesMs } = begin({ tookMs: () => answers.shift() ?? 20 });
     await vi.advanceTimersByTimeAsync(40_000);
@@ -72,7 +72,7 @@ describe('a ring', () => {
     expect(new Set(pausesMs)).toEqual(new Set([EVERY_MS]));
   });
 
-  it('is hastened at once, however much an answer costs', async () => {
+  it('runs immediately when triggered, regardless of cost', async () => {
     const { askedMs, ring } = begin({ tookMs: () => 10_000 });
     await vi.advanceTimersByTimeAsync(20_000);
     for (let told = 0; told < 3; told += 1) {
@@ -82,7 +82,7 @@ describe('a ring', () => {
     expect(askedMs).toEqual([0, 10_000, 20_000, 22_000, 24_000]);
   });
 
-  it('costs no more in the long run, however often it is hastened', async () => {
+  it('keeps its long-term cost however often it is triggered', async () => {
     const { askedMs, ring } = begin({ tookMs: () => 30 });
     for (let second = 0; second < 300; second += 1) {
       ring.refreshSoon();
@@ -93,7 +93,7 @@ describe('a ring', () => {
     expect(askedMs.length).toBeLessThan(107);
   });
 
-  it('that is hastened while it asks asks again', async () => {
+  it('runs again if triggered during a request', async () => {
     const answers = [Promise.withResolvers<number>(), Promise.withResolvers<number>()];
     let asked = 0;
     const { ring } = begin({ run: () => answers[asked++]?.promise ?? Promise.resolve(1) });
@@ -141,7 +141,7 @@ describe('a ring', () => {
     expect(Number(askedMs.at(-1)) - Number(askedMs.at(-2))).toBe(gapMs);
   });
 
-  it('waits until there is somebody to ask', async () => {
+  it('waits until a member is available', async () => {
     let somebody = false;
     const { askedMs } = begin({ ready: () => somebody });
     await vi.advanceTimersByTimeAsync(3000);
@@ -151,7 +151,7 @@ describe('a ring', () => {
     expect(askedMs).toHaveLength(1);
   });
 
-  it('ends with its signal, hastened or not', async () => {
+  it('stops on abort, triggered or not', async () => {
     const { askedMs, ring, stop } = begin();
     await vi.advanceTimersByTimeAsync(100);
     stop.abort();

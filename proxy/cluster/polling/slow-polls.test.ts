@@ -44,8 +44,8 @@ const all =
 const vitalsOf = (name: string) => (snapshot: ClusterSnapshot) =>
   snapshot.members.find(({ server_name }) => server_name === name)?.vitals;
 
-describe('beside the roll call', () => {
-  it('every member is asked for its numbers, at its own address', async () => {
+describe('slow polls', () => {
+  it("fetch each member's metrics at its own address", async () => {
     const { sim, watching, until } = await begin({ who: 'admin' });
     await until(statusesOf, allAre('ok'));
     await until(
@@ -71,7 +71,7 @@ describe('beside the roll call', () => {
       expect(origin).toBe(watching.member(new URL(path, origin).searchParams.get('target') ?? '').url);
   });
 
-  it('a cluster without member states has its memory and its pools asked for in another way', async () => {
+  it('use a fallback for memory and pools without member state', async () => {
     const { watching, until } = await begin({ version: 'lxd-5.0' });
     await until(statusesOf, allAre('ok', { state: 'unsupported', warnings: 'refused' }));
     await until(
@@ -85,7 +85,7 @@ describe('beside the roll call', () => {
     expect(watching.asked.some(({ path }) => path.endsWith('/state'))).toBe(false);
   });
 
-  it('what a restricted certificate may not see is refused, and an empty list is not taken for none', async () => {
+  it('report data hidden from a restricted certificate as denied, not empty', async () => {
     const { watching, until, holds } = await begin({ version: 'incus-6', who: 'restricted' });
     await until(statusesOf, {
       ...allAre('refused'),
@@ -103,7 +103,7 @@ describe('beside the roll call', () => {
   });
 
   it.each(['lxd-5.21', 'lxd-6'] as const)(
-    'a certificate without projects is refused the operations and events of %s, which tells it of none',
+    'report operations and events on %s as denied to a certificate without projects',
     async (version) => {
       const { until } = await begin({ version, who: 'restricted' });
       await until(
@@ -181,41 +181,35 @@ describe('beside the roll call', () => {
     },
   );
 
-  it(
-    'an evacuation of LXD 6 is told with each instance that moves, and where it moves to',
-    { tags: 'slow' },
-    async () => {
-      const { sim, watching, during, until } = await begin({ who: 'admin', version: 'lxd-6', instances: 40 });
-      await until(({ rings }) => rings.events.status, 'ok');
-      await sim.control.startOperation({
-        member: 'node-3',
-        description: 'Downloading image',
-        seconds: 1,
-        stage: 'download',
-      });
-      const before = await sim.control.instances();
-      await during(sim.control.evacuate('node-2'));
-      const after = await sim.control.instances();
-      const countOn = (list: typeof before, name: string): number =>
-        list.filter(({ member }) => member === name).length;
-      const targets = ['node-1', 'node-3'].filter((name) => countOn(after, name) > countOn(before, name));
-      const moved = new Set(
-        watching.snapshots.flatMap(({ operations }) =>
-          operations
-            .filter(({ description }) => description === 'Evacuating cluster member')
-            .map((operation) => moveTarget(operation, operations)),
-        ),
-      );
-      expect(targets).not.toEqual([]);
-      expect(moved).toEqual(new Set([null, ...targets]));
-      const classes = watching.snapshots.flatMap(({ operations }) =>
-        operations.map(({ class: kind }) => kind),
-      );
-      expect(new Set(classes)).toEqual(new Set(['task', 'websocket']));
-    },
-  );
+  it('report each instance move and its target in an LXD 6 evacuation', { tags: 'slow' }, async () => {
+    const { sim, watching, during, until } = await begin({ who: 'admin', version: 'lxd-6', instances: 40 });
+    await until(({ rings }) => rings.events.status, 'ok');
+    await sim.control.startOperation({
+      member: 'node-3',
+      description: 'Downloading image',
+      seconds: 1,
+      stage: 'download',
+    });
+    const before = await sim.control.instances();
+    await during(sim.control.evacuate('node-2'));
+    const after = await sim.control.instances();
+    const countOn = (list: typeof before, name: string): number =>
+      list.filter(({ member }) => member === name).length;
+    const targets = ['node-1', 'node-3'].filter((name) => countOn(after, name) > countOn(before, name));
+    const moved = new Set(
+      watching.snapshots.flatMap(({ operations }) =>
+        operations
+          .filter(({ description }) => description === 'Evacuating cluster member')
+          .map((operation) => moveTarget(operation, operations)),
+      ),
+    );
+    expect(targets).not.toEqual([]);
+    expect(moved).toEqual(new Set([null, ...targets]));
+    const classes = watching.snapshots.flatMap(({ operations }) => operations.map(({ class: kind }) => kind));
+    expect(new Set(classes)).toEqual(new Set(['task', 'websocket']));
+  });
 
-  it('operations are told as they go on, and stay for a while when they have ended', async () => {
+  it('report operation progress and briefly retain finished operations', async () => {
     const { sim, until } = await begin();
     await until(({ rings }) => rings.events.status, 'ok');
     await sim.control.startOperation({
@@ -239,7 +233,7 @@ describe('beside the roll call', () => {
     await until((snapshot) => seen(snapshot).map(([, status]) => status), ['Success']);
   });
 
-  it('no secret of a token is in anything that is kept', async () => {
+  it('retain no token secrets', async () => {
     const { sim, watching, until } = await begin({ version: 'lxd-5.0', who: 'restricted' });
     await until(({ rings }) => [rings.events.status, rings.operations.status], ['ok', 'ok']);
     const secret = await makeToken(sim);
@@ -251,7 +245,7 @@ describe('beside the roll call', () => {
     expect(listed).toContain(secret);
   });
 
-  it('warnings are told to those who may read them, the worst first, and not those that are resolved', async () => {
+  it('report unresolved warnings, worst first, when permitted', async () => {
     const warnings = [
       {
         uuid: 'a',
@@ -278,7 +272,7 @@ describe('beside the roll call', () => {
     await until((snapshot) => snapshot.warnings.map(({ type }) => type), ['Great', 'Known', 'Small']);
   });
 
-  it('one pool that fails costs a member neither the other pools nor the reason', async () => {
+  it("keep a member's other pools and the error when one pool fails", async () => {
     const failure = { type: 'error', error_code: 500, error: 'ceph df: timed out', metadata: null };
     const alter = (path: string, body: string): string =>
       path.endsWith('/state') || path.includes('/remote/resources') ? JSON.stringify(failure) : body;
@@ -291,7 +285,7 @@ describe('beside the roll call', () => {
   });
 
   it.each(['not-json', 'wrong-shape', 'html-502', 'reset'] as const)(
-    'a member that answers %s keeps its last numbers, and the others theirs',
+    'keep the last metrics of a member that returns %s, and those of the others',
     { tags: 'slow' },
     async (kind) => {
       const { sim, watching, until, holds } = await begin();
@@ -311,7 +305,7 @@ describe('beside the roll call', () => {
     },
   );
 
-  it('a frozen member is not asked, and is asked at once when it is back', async () => {
+  it('skip a frozen member and poll it immediately on recovery', async () => {
     const { sim, urlOf, watching, pass, until, holds } = await begin();
     await until(
       all((vitals) => vitals.stateAtMs !== null),

@@ -18,7 +18,7 @@ const backSince = (atMs: number): Member['probe'] => ({
 
 const down = (name: string, roles = ['database']): Member => offline(name, 0, { roles });
 
-describe('a view is believed', () => {
+describe('a view is accepted', () => {
   it.each([
     ['all are online', before, calm],
     [
@@ -71,7 +71,7 @@ describe('a view is believed', () => {
   });
 });
 
-describe('a view is from before', () => {
+describe('a view is stale', () => {
   it.each([
     [
       'all are Offline',

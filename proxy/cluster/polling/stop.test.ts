@@ -11,7 +11,7 @@ import { startSim } from '../../sim/sim.ts';
 const AT_ONCE_MS = 1000;
 const LONG = { timeout: 60_000 };
 
-it('leaves nothing behind when it is stopped, whatever hangs just then', async () => {
+it('releases all resources on stop, even with hung requests', async () => {
   const sim = await startSim({ members: 3 });
   onTestFinished(() => sim.close());
   const watched = { identity: identityFor(sim), endpoints: [...sim.endpoints, await startSilentServer()] };

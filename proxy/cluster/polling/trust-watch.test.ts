@@ -18,20 +18,20 @@ const reasonOf = (watching: Watching) => {
   return assess(snapshot, snapshot.observedAtMs).reasons.find(({ code }) => code === 'certificate-mismatch');
 };
 
-describe('what our certificate may', () => {
+describe('client certificate access', () => {
   it.each([
     ['lxd-5.0', 'restricted', { kind: 'restricted', projects: [], groups: [] }],
     ['lxd-6', 'restrictedWithProjects', { kind: 'restricted', projects: ['default'], groups: [] }],
     ['incus-6', 'admin', { kind: 'unrestricted', projects: [], groups: [] }],
-  ] as const)('is asked of %s for one that is %s', async (version, who, grant) => {
+  ] as const)('is queried on %s for a certificate that is %s', async (version, who, grant) => {
     const { watching, until } = await begin({ version, who });
     await until(() => expect(watching.latest().trust.grant).toEqual(grant), 5000);
   });
 });
 
-describe('another certificate of the cluster', () => {
+describe('a changed cluster certificate', () => {
   it.each(['lxd-5.21', 'incus-6'] as const)(
-    'at %s is seen at all members, although connections from before go on',
+    'on %s is detected at all members despite open connections',
     async (version) => {
       // Events reveal the change immediately, and Incus sends them only to a certificate that has a project.
       const { sim, watching, until } = await begin({ version, who: 'restrictedWithProjects' });
@@ -51,7 +51,7 @@ describe('another certificate of the cluster', () => {
     },
   );
 
-  it('is sent nothing; once it is accepted, all is well again at once', async () => {
+  it('blocks requests until accepted, then recovers immediately', async () => {
     const { sim, watching, until, pass, identity } = await begin();
     await sim.control.updateCertificate();
     // Simulates the loss of all existing connections.
@@ -68,7 +68,7 @@ describe('another certificate of the cluster', () => {
     expect(watching.latest().trust).toMatchObject({ pin: sim.serverFingerprint, others: [] });
   });
 
-  it('is not what a member has that was removed', async () => {
+  it('is not inferred from a removed member', async () => {
     const { sim, watching, until, during } = await begin();
     await during(sim.control.remove('node-3'));
     await until(() => expect(watching.latest().members).toHaveLength(2));
@@ -77,7 +77,7 @@ describe('another certificate of the cluster', () => {
   });
 });
 
-it('looks with a connection of its own, whatever goes on over those from before', async () => {
+it('checks over a new connection, regardless of existing ones', async () => {
   const sim = await startSim({ members: 1, instances: 0 });
   onTestFinished(() => sim.close());
   const [origin = ''] = sim.endpoints;

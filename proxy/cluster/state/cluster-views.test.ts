@@ -34,12 +34,12 @@ beforeEach(() => {
 const viewOf = (key: string): ClusterView => views.view(key);
 
 describe('the view of a cluster', () => {
-  it('is there for those that were added, and no others', () => {
+  it('exists only for added clusters', () => {
     expect(() => views.view('other')).toThrow('other');
     expect(() => views.publish(well('other'))).toThrow('other');
   });
 
-  it('shows the newest snapshot, numbered from one to the next', () => {
+  it('shows the latest snapshot with a sequence number', () => {
     expect(viewOf('prod').seq).toBe(0);
     const snapshot = described('a');
     views.publish(snapshot);
@@ -61,8 +61,8 @@ it('counts the clusters and members that were published last, until they are rem
   expect(counts()).toEqual([1, 1]);
 });
 
-describe('a cluster that comes while others are there', () => {
-  it('goes again, which is told', () => {
+describe('a cluster added at runtime', () => {
+  it('is announced when removed', () => {
     const removed: string[] = [];
     views.listen(
       () => {},
@@ -73,14 +73,14 @@ describe('a cluster that comes while others are there', () => {
     expect(removed).toEqual(['lab']);
   });
 
-  it('numbers its views after those of another that had its name', () => {
+  it('continues the sequence of an earlier cluster with its name', () => {
     views.publish(described('a'));
     views.remove('prod');
     views.add(described('b'));
     expect(viewOf('prod')).toMatchObject({ seq: 2, changes: [] });
   });
 
-  it('brings what is remembered of it, and events go on from there', () => {
+  it('restores its stored state and continues events from it', () => {
     const event = {
       atMs: NOW_MS,
       action: 'instance-started',
@@ -108,12 +108,12 @@ describe('changes', () => {
     expect(viewOf('test').changes.map(({ id }) => id)).toEqual([2]);
   });
 
-  it('are none where nothing changed', () => {
+  it('are empty when nothing changed', () => {
     views.publish(described(''));
     expect(viewOf('prod').changes).toEqual([]);
   });
 
-  it('are kept up to a number', () => {
+  it('are kept up to a limit', () => {
     for (let index = 1; index <= MAX_CHANGES + 50; index++) views.publish(described(`${index}`));
     const { changes } = viewOf('prod');
     expect(changes).toHaveLength(MAX_CHANGES);
@@ -121,7 +121,7 @@ describe('changes', () => {
   });
 });
 
-describe('who flaps', () => {
+describe('flapping detection', () => {
   const names = Array.from({ length: 60 }, (_, index) => `node-${index}`);
   const at = (beat: number, away: boolean): ClusterSnapshot =>
     shiftTimestamps(
@@ -135,7 +135,7 @@ describe('who flaps', () => {
     for (let beat = 1; beat <= 2 * times; beat++) on.publish(at(from + beat, beat % 2 === 1));
   };
 
-  it('is named, however many they are and whatever is no longer among the last changes', () => {
+  it('names all flapping members, even beyond the recent changes', () => {
     const one = viewsFrom(at(0, false));
     flap(one, 2);
     expect(one.view('prod').flapping).toEqual([]);
@@ -161,7 +161,7 @@ describe('who flaps', () => {
 });
 
 describe('listeners', () => {
-  it('hear of each view with the step that leads to it, until they stop', () => {
+  it('receive each view and its delta until they unsubscribe', () => {
     const heard: { key: string; view: ClusterView; delta: Delta }[] = [];
     const stop = views.listen((key, view, delta) => heard.push({ key, view, delta }));
     let held = viewOf('test');
@@ -179,7 +179,7 @@ describe('listeners', () => {
     }
   });
 
-  it('may stop while they are told', () => {
+  it('can unsubscribe during a notification', () => {
     const heard: string[] = [];
     const stop = views.listen(() => {
       heard.push('first');
@@ -192,8 +192,8 @@ describe('listeners', () => {
   });
 });
 
-describe('a cluster that is remembered', () => {
-  it('goes on from what it is given, and judges by the last judgement', () => {
+describe('a restored cluster', () => {
+  it('resumes from the given state and last verdict', () => {
     const waiting = snapshotOf({
       cluster: cluster('prod'),
       parts: { members: { ...pendingPart, observedAtMs: NOW_MS - TOO_OLD_MS } },
@@ -224,7 +224,7 @@ describe('a cluster that is remembered', () => {
   });
 });
 
-it('says since when something has been wrong, by the clock as it was set since', () => {
+it("adjusts a problem's start time after a clock change", () => {
   const isWrong = {
     cluster: cluster('prod'),
     members: [online('node-1', ['database']), ...threeHealthy().slice(1)],
@@ -238,7 +238,7 @@ it('says since when something has been wrong, by the clock as it was set since',
   expect(viewOf('prod').snapshot.began).toMatchObject({ 'no-leader/': { atMs: wentMs - setByMs } });
 });
 
-describe('a cluster that others tell of', () => {
+describe('a cluster polled by another proxy', () => {
   const heard: { delta: Delta; leads: boolean }[] = [];
   beforeEach(() => {
     heard.length = 0;
@@ -251,7 +251,7 @@ describe('a cluster that others tell of', () => {
     return others.view('prod');
   };
 
-  it('is shown as they do, by steps where these lead there', () => {
+  it("mirrors that proxy's view, using deltas where they apply", () => {
     views.show(told('a'));
     const before = viewOf('prod');
     views.show(told('a', 'b'));
@@ -260,13 +260,13 @@ describe('a cluster that others tell of', () => {
     expect(viewOf('prod')).toEqual({ ...told('a', 'b'), seq: 2 });
   });
 
-  it('is shown as a whole where what was told before is not so', () => {
+  it('is published in full when the previous view does not match', () => {
     views.show(told('a'));
     views.show({ ...told('b'), changes: [] });
     expect(heard.map(({ leads }) => leads)).toEqual([true, false]);
   });
 
-  it('goes on from what is recorded, and shows what was told until there is a list', () => {
+  it('resumes from history and shows the shared view until it has a member list', () => {
     views.show(told('a', 'b'));
     const shown = viewOf('prod');
     const recorded = { changes: told('a').changes, events: [], judged: null };

@@ -7,7 +7,7 @@ const begin = (members = [one, two]) => createCurrentSnapshot(snapshotOf({ membe
 const answered = (latencyMs: number) => ({ latencyMs, version: '6.1' });
 const latencies = ({ get }: ReturnType<typeof begin>) => get().members.map(({ probe }) => probe.latencyMs);
 
-it('has all that probes found, each with its own time, whenever it is looked at', () => {
+it('always includes every probe result with its timestamp', () => {
   const current = begin();
   current.probed(one.url, answered(5), NOW_MS + 1);
   current.probed(two.url, answered(6), NOW_MS + 2);
@@ -18,7 +18,7 @@ it('has all that probes found, each with its own time, whenever it is looked at'
   expect(current.get()).toBe(current.get());
 });
 
-it('leaves no finding out that another one follows', () => {
+it('does not drop a probe result that another follows', () => {
   const current = begin();
   const silent = { failure: { kind: 'timeout', message: 'no answer' } } as const;
   current.probed(one.url, silent, NOW_MS + SECOND);
@@ -38,7 +38,7 @@ it('finds a member by its name and its URL, also after another list and where se
   expect([two, renamed, one, beside].map(current.member)).toEqual([undefined, renamed, one, beside]);
 });
 
-it('passes over what was found of one that has left', () => {
+it('ignores probe results for a removed member', () => {
   const current = begin();
   current.set({ ...current.get(), members: [one] });
   current.probed(two.url, answered(5), NOW_MS);

@@ -20,7 +20,7 @@ describe('instances', () => {
     ]);
   });
 
-  it('are unknown until there is a list, which is not the same as none', () => {
+  it('are unknown, not empty, before the first list', () => {
     const instances = createInstances();
     instances.put(instance('web', 'node-1'));
     expect(instances.counts('node-1')).toBeNull();
@@ -62,7 +62,7 @@ describe('instances', () => {
     expect(instances.list()).toEqual(list);
   });
 
-  it('of the same name in two projects are two', () => {
+  it('with the same name in two projects are distinct', () => {
     const instances = createInstances();
     instances.replace([instance('web', 'node-1'), instance('web', 'node-1', { project: 'shop' })]);
     expect(instances.on('node-1').map(({ project }) => project)).toEqual(['default', 'shop']);
@@ -70,7 +70,7 @@ describe('instances', () => {
     expect(instances.on('node-1').map(({ project }) => project)).toEqual(['default']);
   });
 
-  it('move, change and go as events tell', () => {
+  it('are moved, updated and removed by events', () => {
     const instances = createInstances();
     instances.replace([instance('web', 'node-1')]);
     instances.put(instance('web', 'node-2', { status: 'Stopped' }));
@@ -78,7 +78,7 @@ describe('instances', () => {
     expect(instances.counts('node-2')).toMatchObject({ stopped: 1, running: 0 });
   });
 
-  it('have the same count for as long as none of them is new', () => {
+  it('reuse the counts object while unchanged', () => {
     const instances = createInstances();
     instances.replace([instance('web', 'node-1')]);
     const count = instances.counts('node-1');

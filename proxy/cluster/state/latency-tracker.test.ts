@@ -13,7 +13,7 @@ function slowAfter(latencies: readonly (number | null)[]): boolean[] {
   });
 }
 
-test('a member is slow against its own usual time, once that is no chance', () => {
+test('marks a member slow when consistently above its baseline', () => {
   expect(slowAfter([3, 3, 1500, 3, 1500, 1500, 1500, 1500, 3])).toEqual([
     ...Array.from({ length: 6 }, () => false),
     true,
@@ -22,31 +22,31 @@ test('a member is slow against its own usual time, once that is no chance', () =
   ]);
 });
 
-test('a slow first answer is not what is usual', () => {
+test('does not use a slow first response as the baseline', () => {
   expect(slowAfter([200, 3, 3, 3, 3, 3, 3, 3, 3, 900, 900, 900]).at(-1)).toBe(true);
 });
 
-test('one that is always slow is not', () => {
+test('does not flag a member that is always slow', () => {
   expect(slowAfter([1400, 1500, 1600, 1500]).includes(true)).toBe(false);
 });
 
-test('one that does not answer is something else', () => {
+test('does not mark an unresponsive member slow', () => {
   expect(slowAfter([3, 1500, 1500, 1500, null])).toEqual([false, false, false, true, false]);
 });
 
-test('what was slow for a day is usual', () => {
+test('adopts a day of slowness as the baseline', () => {
   const day = Array.from({ length: 43_200 }, () => 1500);
   expect(slowAfter([3, ...day]).at(-1)).toBe(false);
 });
 
-test('it says since when, and what was usual', () => {
+test('reports the start time and the baseline', () => {
   const pace = createLatencyTracker();
   for (const [index, latencyMs] of [3, 900, 900, 900, 950].entries())
     pace.add({ ...answering(), latencyMs, observedAtMs: NOW_MS + index });
   expect(pace.slow()).toEqual({ usualMs: 3, sinceMs: NOW_MS + 3 });
 });
 
-test('one that was slow when Rollcall was restarted is slow still', () => {
+test('keeps a member marked slow across a restart', () => {
   const pace = createLatencyTracker(3);
   for (const index of [0, 1, 2]) pace.add({ ...answering(), latencyMs: 1500, observedAtMs: NOW_MS + index });
   expect(pace.slow()).toEqual({ usualMs: expect.closeTo(3, 0), sinceMs: NOW_MS + 2 });

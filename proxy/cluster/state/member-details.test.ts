@@ -48,7 +48,7 @@ describe('the pools of a member whose state fails', () => {
   const usage = new Map([['local', { space: { used: 20, total: 100 }, inodes: null }]]);
   const told = ({ register }: ReturnType<typeof begin>) => register.detail('node-1')?.pools;
 
-  it('are as they tell one by one, with what is wrong with the others', () => {
+  it('come from per-pool requests, with errors for those that fail', () => {
     const scene = begin();
     scene.register.updateState(URL_OF('node-1'), ok(state()), NOW_MS);
     scene.register.updateState(URL_OF('node-1'), err(failure), NOW_MS + SECOND);
@@ -63,14 +63,14 @@ describe('the pools of a member whose state fails', () => {
     expect(told(scene)).toMatchObject({ part: { failure: null }, value: [{ space: { used: 10 } }] });
   });
 
-  it('say why they are not known while none has been asked', () => {
+  it('report why they are unknown before any request', () => {
     const scene = begin();
     scene.register.updateState(URL_OF('node-1'), err(failure), NOW_MS);
     expect(told(scene)).toMatchObject({ part: { status: 'failed', failure } });
   });
 });
 
-describe('the numbers of a member', () => {
+describe('member metrics', () => {
   it('come from its state and its resources, each with its own time', () => {
     const { register, fill } = begin();
     register.updateState(URL_OF('node-1'), ok(state()), NOW_MS);
@@ -94,7 +94,7 @@ describe('the numbers of a member', () => {
     ['no memory at all', { memory: { used: 16 * GIB, total: 0 } }, { memory: { usedBytes: 16 * GIB } }],
     ['no CPU', { cpu: { total: 0 } }, { cpuThreads: 16 }],
     ['fewer CPUs than none', { cpu: { total: -4 } }, { cpuThreads: 16 }],
-  ])('are those of its state where its resources tell of %s', (_what, told, expected) => {
+  ])('come from its state when its resources report %s', (_what, told, expected) => {
     const { register, fill } = begin();
     register.updateState(URL_OF('node-1'), ok(state()), NOW_MS);
     register.updateHardware(URL_OF('node-1'), ok(Hardware.parse(told)), NOW_MS);
@@ -103,7 +103,7 @@ describe('the numbers of a member', () => {
     expect(vitals?.memory).toMatchObject({ totalBytes: 64 * GIB, freeBytes: 32 * GIB });
   });
 
-  it('stay with their time when it is not heard any more', () => {
+  it('keep their values and timestamp when it is unreachable', () => {
     const { register, fill } = begin();
     register.updateState(URL_OF('node-1'), ok(state()), NOW_MS);
     register.updateState(URL_OF('node-1'), err({ kind: 'timeout', message: 'no answer' }), NOW_MS + SECOND);
@@ -121,7 +121,7 @@ describe('the numbers of a member', () => {
     expect(of(fill(), 'node-1')).toBe(of(fill(), 'node-1'));
   });
 
-  it('come from its pools one by one where it has no state, which is said', () => {
+  it('fall back to per-pool data without member state, and report it', () => {
     const { register, fill } = begin();
     register.updateServer(URL_OF('node-1'), facts([]), NOW_MS);
     const usage = { space: { used: 90, total: 100 }, inodes: null };
@@ -167,7 +167,7 @@ describe('pools', () => {
     }
   };
 
-  it('are added up over the members, but for one that all of them share', () => {
+  it('are summed across members, except shared pools', () => {
     const { register, fill } = begin();
     register.setPools(list);
     everywhere(register);
@@ -177,7 +177,7 @@ describe('pools', () => {
     ]);
   });
 
-  it('that are not listed are told without a driver, and nobody claims to know whether they are shared', () => {
+  it('have no driver and unknown sharing when unlisted', () => {
     const { register } = begin();
     everywhere(register);
     expect(register.poolNames()).toEqual(['local', 'shared']);
@@ -187,7 +187,7 @@ describe('pools', () => {
     ]);
   });
 
-  it('that are listed and not told have no space', () => {
+  it('have no space data when listed but not reported', () => {
     const { register } = begin();
     register.setPools(list);
     expect(register.detail('node-1')?.pools.value).toMatchObject([
@@ -197,7 +197,7 @@ describe('pools', () => {
   });
 });
 
-it('knows nothing of the instances of anybody before there was a list', () => {
+it('reports instances as unknown before the first list', () => {
   const { register } = begin();
   expect(register.instancesOn('node-1')?.value).toBeNull();
   register.instances.replace([]);

@@ -11,7 +11,7 @@ const ended = (id: string, status_code = 200): Operation =>
 const ids = (list: readonly Operation[]): string[] => list.map(({ id }) => id);
 
 describe('operations', () => {
-  it('are those of the list, the latest first, then tokens, which are no work, and those that have ended last', () => {
+  it('are sorted newest first, followed by tokens, then finished ones', () => {
     const operations = createOperations();
     const token = running('token', { class: 'token', createdAtMs: 3 });
     const list = [
@@ -34,7 +34,7 @@ describe('operations', () => {
     expect(operations.list(NOW_MS)).toMatchObject([{ location }]);
   });
 
-  it('are what the last event of each says', () => {
+  it('reflect their latest event', () => {
     const operations = createOperations();
     operations.update(running('a'), NOW_MS);
     operations.update(running('a', { progress: '50%', updatedAtMs: NOW_MS }), NOW_MS);
@@ -52,7 +52,7 @@ describe('operations', () => {
     );
   });
 
-  it('that are no longer listed have ended unseen, but for those that began since the list was asked for', () => {
+  it('end unobserved when unlisted, unless they began after the list request', () => {
     const operations = createOperations();
     operations.update(running('gone'), NOW_MS);
     operations.update(running('begun'), NOW_MS + 2 * SECOND);
@@ -97,7 +97,7 @@ describe('operations', () => {
     ]);
   });
 
-  it('do not have the tokens by which images may be downloaded', () => {
+  it('exclude image download tokens', () => {
     const operations = createOperations();
     const subjects = ['/1.0/images/0123abcd'];
     operations.replace([running('token', { class: 'token', subjects })], NOW_MS, NOW_MS);

@@ -13,8 +13,8 @@ const probe = (offsetMs: number, latencyMs: number | null): Probe => ({
 });
 const last = <T>(column: readonly T[]): T | undefined => column.at(-1);
 
-describe('samples', () => {
-  it('have the mean and the longest latency of a step, and the part that was answered', () => {
+describe('createSamples', () => {
+  it('records the mean latency, maximum latency and response rate of a step', () => {
     const samples = createSamples();
     for (const each of [probe(0, 2), probe(2000, 4), probe(4000, null), probe(6000, 9)]) samples.probed(each);
     const series = samples.series('hour', step + 9000);
@@ -23,7 +23,7 @@ describe('samples', () => {
     expect(last(series.answered)).toBe(0.75);
   });
 
-  it('have a gap, not a latency of nothing, where no probe was answered', () => {
+  it('records null latency, not 0, if no probe succeeded', () => {
     const samples = createSamples();
     samples.probed(probe(0, 3));
     samples.probed(probe(STEP_MS, null));
@@ -32,7 +32,7 @@ describe('samples', () => {
     expect(series.answered.slice(-2)).toEqual([1, 0]);
   });
 
-  it('have a gap where we did not look', () => {
+  it('leaves a gap for steps without probes', () => {
     const samples = createSamples();
     samples.probed(probe(0, 3));
     samples.probed(probe(3 * STEP_MS, 5));
@@ -41,7 +41,7 @@ describe('samples', () => {
     expect(series.fromMs + (series.latencyMs.length - 1) * series.stepMs).toBe(step + 3 * STEP_MS);
   });
 
-  it('put each number where it was read', () => {
+  it('stores each reading at its own timestamp', () => {
     const samples = createSamples();
     const numbers = vitals({ stateAtMs: step, resourcesAtMs: step - STEP_MS, poolsAtMs: step });
     samples.measured(numbers, new Map([['local', 0.2]]));
@@ -52,7 +52,7 @@ describe('samples', () => {
     expect(series.pools['local']?.slice(-2)).toEqual([null, 0.2]);
   });
 
-  it('are all gaps of what the server does not tell', () => {
+  it('returns only gaps for metrics that the server omits', () => {
     const samples = createSamples();
     samples.measured(vitals({ stateAtMs: null, load: null, memory: null }), new Map());
     const series = samples.series('day', NOW_MS);
@@ -62,13 +62,13 @@ describe('samples', () => {
     expect(series.pools).toEqual({});
   });
 
-  it('keep a bounded number of pools, whatever comes and goes', () => {
+  it('tracks at most 12 pools', () => {
     const samples = createSamples();
     for (let index = 0; index < 50; index += 1) samples.measured(vitals(), new Map([[`pool-${index}`, 0.5]]));
     expect(Object.keys(samples.series('hour', NOW_MS).pools)).toHaveLength(12);
   });
 
-  it('of a day are of three minutes each', () => {
+  it('covers 24 hours in the day series', () => {
     const samples = createSamples();
     samples.probed(probe(0, 3));
     const { stepMs, latencyMs } = samples.series('day', NOW_MS);

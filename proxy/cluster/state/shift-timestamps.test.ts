@@ -7,7 +7,7 @@ const DAY_MS = 24 * 60 * MINUTE;
 it.each([
   ['was a day ahead', -DAY_MS],
   ['was 30 days behind', 30 * DAY_MS],
-])('moves what this run timed by a clock that %s, and nothing else', (_what, byMs) => {
+])("shifts only this run's timestamps if the clock %s", (_what, byMs) => {
   const wrongNowMs = NOW_MS - byMs;
   const [begun, earlier] = [wrongNowMs - 4 * SECOND, wrongNowMs - 400 * DAY_MS];
   const scene = snapshotOf({ observedAtMs: wrongNowMs, watchedSinceMs: begun });

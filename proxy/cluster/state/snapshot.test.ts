@@ -52,7 +52,7 @@ const failed = (kind: FailureKind): { failure: Failure } => ({
   failure: { kind, message: `${kind} happened` },
 });
 
-it('begins with nothing known', () => {
+it('starts with no members and all parts pending', () => {
   expect(first).toMatchObject({
     cluster: { key: 'prod', name: 'Production', demo: false, product: null, clustered: null },
     observedAtMs: START_MS,
@@ -63,10 +63,10 @@ it('begins with nothing known', () => {
   expect(Object.values(first.parts).map(({ status }) => status)).toEqual(Array(4).fill('pending'));
 });
 
-describe('a part', () => {
+describe('a snapshot part', () => {
   const refused: Failure = { kind: 'refused', message: 'connection refused' };
 
-  it('that is heard is well, by its own time', () => {
+  it('is ok after a success, with its own timestamp', () => {
     expect(withSuccess(first, 'cluster', 5).parts.cluster).toEqual({
       status: 'ok',
       failure: null,
@@ -75,7 +75,7 @@ describe('a part', () => {
     });
   });
 
-  it('that fails keeps its last value and the time of that, and since when it fails', () => {
+  it('keeps its last value and the time of the first failure while failing', () => {
     const groups = [{ name: 'default', description: '', members: [] }];
     const good = withGroups(first, groups, 10);
     const once = withFailure(good, 'groups', refused, 20);
@@ -90,7 +90,7 @@ describe('a part', () => {
     expect(withGroups(twice, [], 40).parts.groups).toMatchObject({ status: 'ok', failingSinceMs: null });
   });
 
-  it('leaves the others as they were, and the former snapshot too', () => {
+  it('fails without changing other parts or the previous snapshot', () => {
     const before = structuredClone(first);
     const after = withFailure(first, 'members', refused, 20);
     expect(after.parts.server).toBe(first.parts.server);
@@ -103,7 +103,7 @@ describe('a part', () => {
     ['not-implemented', 'unsupported'],
     ['lxd-error', 'failed'],
     ['not-found', 'failed'],
-  ] as const)('that fails as %s is %s', (kind, status) => {
+  ] as const)('maps the failure %s to the status %s', (kind, status) => {
     expect(withFailure(first, 'groups', { kind, message: '' }, 1).parts.groups.status).toBe(status);
   });
 });
@@ -131,14 +131,14 @@ it('takes product, version and clustering from the server', () => {
   ]);
 });
 
-describe('a status', () => {
+describe('member status', () => {
   const start = seen(first, [leading('a'), listed('b')], 10);
 
-  it('that was so at first sight was not seen to begin', () => {
+  it('has an unobserved start on the first poll', () => {
     expect(memberOf(start, 'b')?.statusSince).toEqual({ atMs: 10, witnessed: false });
   });
 
-  it('keeps its time for as long as it lasts', () => {
+  it('keeps its start time while unchanged', () => {
     const later = seen(start, [leading('a'), listed('b', { message: 'other words' })], 20);
     expect(memberOf(later, 'b')).toMatchObject({
       message: 'other words',
@@ -146,19 +146,19 @@ describe('a status', () => {
     });
   });
 
-  it('that changes was seen to begin', () => {
+  it('has an observed start after a change', () => {
     const later = seen(start, [leading('a'), listed('b', { status: 'Offline' })], 20);
     expect(memberOf(later, 'b')?.statusSince).toEqual({ atMs: 20, witnessed: true });
   });
 
-  it('of one that joined was seen to begin', () => {
+  it('has an observed start for a member that joins', () => {
     expect(memberOf(seen(start, [leading('a'), listed('b'), listed('c')], 20), 'c')?.statusSince).toEqual({
       atMs: 20,
       witnessed: true,
     });
   });
 
-  it('and the probe stay with a member that is renamed', () => {
+  it('survives a rename, along with the probe', () => {
     const probed = withProbe(start, 'https://b:8443', answered, 15);
     const later = seen(probed, [leading('a'), listed('x', { url: 'https://b:8443' })], 20);
     expect(memberOf(later, 'x')).toMatchObject({
@@ -169,15 +169,15 @@ describe('a status', () => {
   });
 });
 
-describe('the list', () => {
-  it('is by the word of whoever gave it, in the order of joining', () => {
+describe('the member list', () => {
+  it("keeps the server's order and records the responding member", () => {
     const snapshot = withMembers(first, [listed('z'), listed('a')], 'a', 10);
     expect(snapshot.members.map(({ server_name }) => server_name)).toEqual(['z', 'a']);
     expect(snapshot.cluster.answeringMember).toBe('a');
     expect(withMembers(snapshot, [listed('z')], null, 20).cluster.answeringMember).toBeNull();
   });
 
-  it('forgets the probe of a member that moved to another address', () => {
+  it('resets the probe of a member whose address changed', () => {
     const probed = withProbe(seen(first, [listed('a')], 10), 'https://a:8443', answered, 15);
     const moved = seen(probed, [listed('a', { url: 'https://elsewhere:8443' })], 20);
     expect(memberOf(moved, 'a')?.probe).toMatchObject({ state: 'pending', observedAtMs: null });
@@ -187,15 +187,15 @@ describe('the list', () => {
 describe('leadership', () => {
   const start = seen(first, [leading('a'), listed('b')], 10);
 
-  it('at first sight was not seen to begin', () => {
+  it('has an unobserved start on the first poll', () => {
     expect(start.leadership).toEqual({ member: 'a', since: { atMs: 10, witnessed: false }, previous: null });
   });
 
-  it('lasts while the same one leads', () => {
+  it('is unchanged while the leader stays the same', () => {
     expect(seen(start, [leading('a'), listed('b')], 20).leadership).toBe(start.leadership);
   });
 
-  it('stays with the last one while nobody is named, and goes over from it', () => {
+  it('keeps the last leader until a new one is reported', () => {
     const nobody = seen(start, [listed('a'), listed('b')], 20);
     expect(nobody.leadership).toBe(start.leadership);
     expect(seen(nobody, [listed('a'), leading('b')], 30).leadership).toEqual({
@@ -205,7 +205,7 @@ describe('leadership', () => {
     });
   });
 
-  it('lasts under another name', () => {
+  it('survives a rename of the leader', () => {
     expect(seen(start, [leading('x', { url: 'https://a:8443' }), listed('b')], 20).leadership).toEqual({
       member: 'x',
       since: { atMs: 10, witnessed: false },
@@ -213,7 +213,7 @@ describe('leadership', () => {
     });
   });
 
-  it('is nobody’s until somebody is named', () => {
+  it('is unset until a leader is reported', () => {
     const nobody = seen(first, [listed('a')], 10);
     expect(nobody.leadership).toBeNull();
     expect(seen(nobody, [leading('a')], 20).leadership?.since).toEqual({ atMs: 20, witnessed: true });
@@ -226,7 +226,7 @@ describe('a probe', () => {
   const probed = (snapshot: ClusterSnapshot, finding: ProbeFinding, atMs: number): ClusterSnapshot =>
     withProbe(snapshot, 'https://a:8443', finding, atMs);
 
-  it('is pending before the first', () => {
+  it('is pending until the first result', () => {
     expect(probe(start)).toEqual({
       state: 'pending',
       latencyMs: null,
@@ -237,7 +237,7 @@ describe('a probe', () => {
     });
   });
 
-  it('that is answered shows how fast, and in what version', () => {
+  it('records latency and version on success', () => {
     expect(probe(probed(start, answered, 20))).toEqual({
       state: 'answering',
       latencyMs: 2.3,
@@ -248,7 +248,7 @@ describe('a probe', () => {
     });
   });
 
-  it('keeps since when it is so, and was seen to begin once it changed', () => {
+  it('keeps its start time until its state changes, then marks it observed', () => {
     const [begin, again, end] = [START_MS + 20, START_MS + 30, START_MS + 40];
     const twice = probed(probed(start, answered, begin), answered, again);
     expect(probe(twice)).toMatchObject({ observedAtMs: again, since: { atMs: begin, witnessed: false } });
@@ -278,11 +278,11 @@ describe('a probe', () => {
     ['other-member', 'wrong'],
     ['lxd-error', 'wrong'],
     ['garbage', 'wrong'],
-  ] as const)('that ends in %s is %s', (kind, state) => {
+  ] as const)('maps the failure %s to the state %s', (kind, state) => {
     expect(probe(probed(start, failed(kind), 20))?.state).toBe(state);
   });
 
-  it('touches no other member, and nobody when its member has left', () => {
+  it('updates only its own member, and none if that member has left', () => {
     expect(memberOf(probed(start, answered, 20), 'b')?.probe.state).toBe('pending');
     expect(withProbe(start, 'https://gone:8443', answered, 20)).toEqual(start);
   });

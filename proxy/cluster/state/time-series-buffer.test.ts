@@ -6,15 +6,15 @@ const STEP_MS = 1000;
 const LENGTH = 5;
 const at = (step: number): number => step * STEP_MS + 400;
 
-describe('a track', () => {
-  it('is all gaps before anything was put', () => {
+describe('createTimeSeriesBuffer', () => {
+  it('returns only gaps when empty', () => {
     const track = createTimeSeriesBuffer(STEP_MS, LENGTH);
     expect(track.read('load', at(10))).toEqual([null, null, null, null, null]);
     expect(track.fromMs(at(10))).toBe(6000);
     expect(track.columns()).toEqual([]);
   });
 
-  it('leaves steps in which nothing was put as gaps, also those since', () => {
+  it('returns gaps for steps without a value, including trailing ones', () => {
     const track = createTimeSeriesBuffer(STEP_MS, LENGTH);
     track.put('load', at(7), 1.5);
     track.put('load', at(9), 2);
@@ -25,7 +25,7 @@ describe('a track', () => {
     ['forward', 1000],
     ['back', -6],
     ['by nothing', 0],
-  ])('is moved %s with the clock, and goes on', (_way, steps) => {
+  ])('shifts %s with the clock and accepts new values', (_way, steps) => {
     const track = createTimeSeriesBuffer(STEP_MS, LENGTH);
     track.put('load', at(7), 1.5);
     track.put('load', at(9), 2);
@@ -41,7 +41,7 @@ describe('a track', () => {
     expect(track.at('load', at(7))).toBe(2);
   });
 
-  it('takes what comes late as long as the step is on it', () => {
+  it('accepts a late value if its step is still in the buffer', () => {
     const track = createTimeSeriesBuffer(STEP_MS, LENGTH);
     track.put('load', at(10), 1);
     track.put('free', at(6), 2);
@@ -49,7 +49,7 @@ describe('a track', () => {
     expect(track.read('free', at(10))).toEqual([2, null, null, null, null]);
   });
 
-  it('never shows a value of a round ago, in no column', () => {
+  it('clears old values in every column when it wraps around', () => {
     const track = createTimeSeriesBuffer(STEP_MS, LENGTH);
     track.put('load', at(1), 1);
     track.put('free', at(1), 9);
@@ -58,7 +58,7 @@ describe('a track', () => {
     expect(track.read('free', at(6))).toEqual([null, null, null, null, null]);
   });
 
-  it('reads as a map from steps to their last values would', () => {
+  it('behaves like a map from each step to its last value', () => {
     const puts = fc.array(fc.record({ step: fc.nat(30), value: fc.integer({ min: 0, max: 1000 }) }));
     fc.assert(
       fc.property(puts, fc.nat(40), (list, nowStep) => {

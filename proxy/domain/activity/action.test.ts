@@ -21,6 +21,6 @@ it.each([
     'ana tried to evacuate node-3, which failed after 5 instances moved, 2 stopped',
   ],
   ['evacuate', 'unknown', null, 'ana tried to evacuate node-3, but the result is unknown'],
-] as const)('%s, %s with %j: %s', (verb, state, instances, sentence) => {
+] as const)('describes %s (%s, instances %j) as: %s', (verb, state, instances, sentence) => {
   expect(describeAction({ verb, what: 'node-3', by: 'ana', state, instances })).toBe(sentence);
 });

@@ -5,7 +5,7 @@ import { OTHER_PIN, PIN } from '../testing/snapshots.ts';
 
 type Row = [kind: ChangeKind, before: string | null, after: string | null, phrase: string];
 
-describe('a change is told as a phrase after the name of the member', () => {
+describe('the description of a change', () => {
   it.each<Row>([
     ['member-added', null, 'https://node-4:8443', 'joined the cluster'],
     ['member-removed', 'https://node-4:8443', null, 'left the cluster'],
@@ -32,7 +32,7 @@ describe('a change is told as a phrase after the name of the member', () => {
     ['part', 'member list', 'failed', 'member list: failed'],
     ['verdict', 'ok', 'degraded', 'cluster ok → degraded'],
     ['version', '6.1', '6.2', 'version 6.1 → 6.2'],
-  ])('%s from %s to %s', (kind, before, after, phrase) => {
+  ])('covers %s from %s to %s', (kind, before, after, phrase) => {
     expect(describeChange({ kind, before, after })).toBe(phrase);
   });
 });

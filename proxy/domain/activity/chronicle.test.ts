@@ -12,7 +12,7 @@ const told = (...[happenings, fromMs, toMs]: Parameters<typeof chronicle>) =>
     text,
   ]);
 
-it('has everything of a range in order of time, and what reaches into it', () => {
+it('lists all entries that overlap a range in chronological order', () => {
   expect(
     told(
       {
@@ -44,7 +44,7 @@ it('has everything of a range in order of time, and what reaches into it', () =>
   ]);
 });
 
-it('has a blind spot that has not ended in every later range', () => {
+it('includes an ongoing data gap in every later range', () => {
   const trails = statusHistoryOf({ blind: [{ fromMs: 10, toMs: null, cause: 'unanswered' }] });
   expect(told({ trails, changes: [], occurrences: [], notes: [] }, 500, 600)).toHaveLength(1);
 });

@@ -51,7 +51,7 @@ const change = (
   sinceMs: null,
 });
 
-describe('a member', () => {
+describe('member changes', () => {
   it.each<[ChangeKind, Partial<Member>, string, string]>([
     ['status', { status: 'Evacuated', message: '' }, 'Online', 'Evacuated'],
     ['roles', { roles: ['database', 'ovn-chassis'] }, 'database', 'database, ovn-chassis'],
@@ -62,18 +62,18 @@ describe('a member', () => {
     ['config', { config: { b: '2', a: '1' } }, '', 'a=1, b=2'],
     ['architecture', { architecture: 'aarch64' }, 'x86_64', 'aarch64'],
     ['url', { url: 'https://10.0.0.3:8443' }, three.url, 'https://10.0.0.3:8443'],
-  ])('changes its %s', (kind, differs, before, after) => {
+  ])('reports a change of %s', (kind, differs, before, after) => {
     expect(turning(differs)).toMatchObject([{ kind, member: 'node-3', before, after }]);
   });
 
-  it('changes its status with its message as evidence', () => {
+  it('reports a status change with the message as evidence', () => {
     const { message } = offline('node-3');
     expect(turning({ status: 'Offline', message })).toEqual([
       change('status', 'node-3', 'Online', 'Offline', NO_HEARTBEAT),
     ]);
   });
 
-  it('changes its message where it reads otherwise, and not by the figures in it', () => {
+  it('reports a message change unless only its numbers differ', () => {
     const from = { status: 'Offline', message: 'No heartbeat for 20.4s (2026-11-23 03:12:07)' };
     expect(turning({ ...from, message: 'No heartbeat for 21s (2026-11-23 03:12:07)' }, from)).toEqual([]);
     expect(turning({ ...from, message: 'Waiting for other members' }, from)).toEqual([
@@ -81,7 +81,7 @@ describe('a member', () => {
     ]);
   });
 
-  it('does not change by its latency, its times, nor the order of its roles and groups', () => {
+  it('ignores latency, timestamps and the order of roles and groups', () => {
     expect(turning({ statusSince: { atMs: NOW_MS, witnessed: true } })).toEqual([]);
     expect(turning({ probe: { ...answering({ forMs: 0, ageMs: SECOND }), latencyMs: 900 } })).toEqual([]);
     const lists = { roles: ['event-hub', 'database'], groups: ['b', 'a'], config: { a: '1', b: '2' } };
@@ -89,15 +89,15 @@ describe('a member', () => {
     expect(turning(reversed, lists)).toEqual([]);
   });
 
-  it('changes its config also where both read the same', () => {
+  it('reports a config change even if both values format identically', () => {
     expect(turning({ config: { a: '1', b: '2' } }, { config: { a: '1, b=2' } })).toHaveLength(1);
   });
 
-  it('does not change its roles by leading', () => {
+  it('does not report leadership as a role change', () => {
     expect(turning({ roles: ['database-leader', 'database'] })).toEqual([]);
   });
 
-  it('stops and starts answering us', () => {
+  it('reports when a member stops or starts responding', () => {
     expect(turning({ probe: silent() })).toEqual([
       change('answering', 'node-3', 'answering', 'silent', 'timeout happened'),
     ]);
@@ -106,20 +106,20 @@ describe('a member', () => {
     ]);
   });
 
-  it('changes its version, once both are known', () => {
+  it('reports a version change only if both versions are known', () => {
     expect(turning({ probe: { ...answering(), version: '6.2' } })).toEqual([
       change('version', 'node-3', '6.1', '6.2'),
     ]);
     expect(turning({ probe: { ...answering(), version: null } })).toEqual([]);
   });
 
-  it('does not change by being probed for the first time', () => {
+  it('ignores the first probe result', () => {
     expect(turning({ probe: silent() }, { probe: notProbed() })).toEqual([]);
   });
 });
 
-describe('the member list', () => {
-  it('gains and loses members', () => {
+describe('member list changes', () => {
+  it('reports added and removed members', () => {
     const four = member('node-4', { roles: [] });
     expect(changesOf({}, { members: [one, two, three, four] })).toEqual([
       change('member-added', 'node-4', null, four.url),
@@ -129,7 +129,7 @@ describe('the member list', () => {
     ]);
   });
 
-  it('renames a member that keeps its URL, and tells what else became of it', () => {
+  it("detects a rename by URL and reports the member's other changes", () => {
     const renamed = { ...three, server_name: 'node-c', status: 'Blocked', message: 'old' };
     expect(changesOf({}, { members: [renamed, one, two] })).toEqual([
       change('member-renamed', 'node-c', 'node-3', 'node-c'),
@@ -137,7 +137,7 @@ describe('the member list', () => {
     ]);
   });
 
-  it('tells members apart by their URLs where they take over names, or exchange them', () => {
+  it('matches members by URL when names are reused or swapped', () => {
     const as = (of: Member, server_name: string): Member => ({ ...of, server_name });
     expect(changesOf({}, { members: [as(one, 'node-x'), as(two, 'node-1'), three] })).toEqual([
       change('member-renamed', 'node-x', 'node-1', 'node-x'),
@@ -149,28 +149,28 @@ describe('the member list', () => {
     ]);
   });
 
-  it('takes a member that was given the URL of one that stayed for a new one', () => {
+  it("reports a member that shares an existing member's URL as added", () => {
     const twin = member('node-4', { url: three.url });
     expect(changesOf({}, { members: [one, two, three, twin] })).toEqual([
       change('member-added', 'node-4', null, three.url),
     ]);
   });
 
-  it('means nothing by its order', () => {
+  it('ignores the order', () => {
     expect(changesOf({}, { members: [three, one, two] })).toEqual([]);
   });
 
-  it('is no news when it is read for the first time', () => {
+  it('reports nothing for the first member list', () => {
     expect(changesOf({ members: [], parts: { members: pendingPart } }, {})).toEqual([]);
   });
 });
 
-describe('the cluster', () => {
+describe('cluster changes', () => {
   const leads = (name: string) => ({
     leadership: { member: name, previous: null, since: { atMs: NOW_MS, witnessed: true } },
   });
 
-  it('changes its leader, unless the same one has another name now', () => {
+  it('reports a new leader, but not a renamed one', () => {
     expect(changesOf(leads('node-1'), leads('node-2'))).toEqual([
       change('leader', 'node-2', 'node-1', 'node-2'),
     ]);
@@ -182,14 +182,14 @@ describe('the cluster', () => {
     ]);
   });
 
-  it('changes its groups, once they are known', () => {
+  it('reports group changes once the groups are known', () => {
     const gpu = { groups: ['gpu', 'default'].map((name) => ({ name, description: '', members: [] })) };
     expect(changesOf({}, gpu)).toEqual([change('cluster-groups', null, 'default', 'default, gpu')]);
     expect(changesOf({ groups: [], parts: { groups: pendingPart } }, gpu)).toEqual([]);
     expect(changesOf({ groups: gpu.groups.toReversed() }, gpu)).toEqual([]);
   });
 
-  it('presents another certificate, and is known by it when that was accepted', () => {
+  it('reports a new certificate, and a new pin once it is accepted', () => {
     const trust = (pin: string | null) => ({ trust: { pin, grant: null, others: [] } });
     const changed = { trust: presentedBy('node-1', 'node-2') };
     const kinds = (before: SnapshotOverrides, after: SnapshotOverrides) =>
@@ -210,14 +210,14 @@ describe('the cluster', () => {
     ['cluster', 'cluster'],
     ['members', 'member list'],
     ['groups', 'cluster groups'],
-  ] as const)('stops and starts letting us read its %s', (part, name) => {
+  ] as const)('reports when reading %s fails and recovers', (part, name) => {
     const failing = { parts: { [part]: failed('lxd-error', SECOND) } };
     expect(changesOf({}, failing)).toEqual([change('part', null, name, 'failed', 'lxd-error happened')]);
     expect(changesOf(failing, {})).toEqual([change('part', null, name, 'answered again')]);
     expect(changesOf({ parts: { [part]: pendingPart } }, failing)).toEqual([]);
   });
 
-  it('changes its verdict, with the new sentence, unless there was none before', () => {
+  it('reports a verdict change with its sentence, except for the first verdict', () => {
     const after = snapshotOf({ members: [one, two, offline('node-3')] });
     const verdicts = (before: SnapshotOverrides) =>
       diff(snapshotOf(before), after).filter(({ kind }) => kind === 'verdict');
@@ -248,7 +248,7 @@ describe('for any two snapshots', () => {
       return { ...snapshot, members: [...taken.values()] };
     });
 
-  it('nothing changes from one to itself', () => {
+  it('a snapshot compared with itself has no changes', () => {
     fc.assert(
       fc.property(snapshots, (snapshot) => {
         expect(diff(snapshot, structuredClone(snapshot))).toEqual([]);
@@ -256,7 +256,7 @@ describe('for any two snapshots', () => {
     );
   });
 
-  it('who came, went and was renamed leads from the names before to the names after', () => {
+  it('additions, removals and renames turn the old names into the new ones', () => {
     fc.assert(
       fc.property(snapshots, shuffled, (before, after) => {
         fc.pre(before.parts.members.observedAtMs !== null);
@@ -275,7 +275,7 @@ describe('for any two snapshots', () => {
     );
   });
 
-  it('who came one way went the other', () => {
+  it('reversing the order swaps additions and removals', () => {
     const count = (changes: Change[], wanted: ChangeKind) =>
       changes.filter(({ kind }) => kind === wanted).length;
     fc.assert(
@@ -289,7 +289,7 @@ describe('for any two snapshots', () => {
     );
   });
 
-  it('all changes have the later time, and none says that what is the same differs', () => {
+  it('changes have the later timestamp and, except for config, differing values', () => {
     fc.assert(
       fc.property(snapshots, shuffled, (before, after) => {
         for (const each of diff(before, after)) {
@@ -301,7 +301,7 @@ describe('for any two snapshots', () => {
   });
 });
 
-describe('what happened while nobody looked', () => {
+describe('a change during a data gap', () => {
   const HOUR = 3600 * SECOND;
   const seen = snapshotOf({ members: [one, two, three], leadership: null });
   const later = (differs: SnapshotOverrides = {}): ClusterSnapshot => {
@@ -315,7 +315,7 @@ describe('what happened while nobody looked', () => {
     };
   };
 
-  it('is told with when it was last seen not to have happened', () => {
+  it('includes the time of the last observation before it', () => {
     const moved = { ...three, description: 'moved', probe: { ...silent(), observedAtMs: NOW_MS } };
     expect(
       diff(seen, later({ members: [one, moved] })).filter(({ kind }) => kind !== 'verdict'),
@@ -326,7 +326,7 @@ describe('what happened while nobody looked', () => {
     ]);
   });
 
-  it('is compared with the last judgement, however long ago that was', () => {
+  it('is compared with the last verdict, however old', () => {
     const was = { atMs: NOW_MS, level: 'critical', sentence: 'Quorum is lost.' } as const;
     const is = { atMs: NOW_MS + HOUR, level: 'ok', sentence: 'All is well.' } as const;
     expect(diff(later(), later(), was, is)).toMatchObject([

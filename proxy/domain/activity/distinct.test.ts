@@ -9,7 +9,7 @@ const exit = lifecycle(1, { ...DB, atMs: 0, action: 'instance-shutdown', request
 const degraded = change(2000, { kind: 'verdict', member: null, before: 'ok', after: 'degraded' });
 const silent = change(2000, { kind: 'answering', before: 'answering', after: 'silent', note: null });
 
-it('lists an unexpected stop once, and keeps that of a namesake in another project', () => {
+it('lists an unexpected stop once, distinguishing instances by project', () => {
   const stop = change(2000, {
     kind: 'instance-problem',
     before: 'db',

@@ -16,11 +16,11 @@ const sending = at(1, 'Migrating instance', 'node-1', { class: 'websocket' });
 const making = at(1.1, 'Creating instance', 'node-3');
 const all = [evacuation, sending, making];
 
-it('an instance moves to the member that makes it while another sends it', () => {
+it('infers the move target from concurrent migrate and create operations', () => {
   expect(all.map((each) => moveTarget(each, all))).toEqual(['node-3', 'node-3', null]);
 });
 
-it('an instance that moves on later did not move by what had ended before', () => {
+it('does not attribute a later move to a finished operation', () => {
   const made = { ...making, status_code: 200, updatedAtMs: NOW_MS + 2 * SECOND };
   const further = at(18, 'Migrating instance', 'node-3', { class: 'websocket' });
   const again = at(18.1, 'Creating instance', 'node-2');
@@ -32,7 +32,7 @@ it.each([
   ['nobody sends it', [evacuation, making]],
   ['another one is made', [evacuation, sending, { ...making, subjects: ['/1.0/instances/c5'] }]],
   ['it is made later', [evacuation, { ...sending, status_code: 200, updatedAtMs: NOW_MS + SECOND }, making]],
-])('nothing is known of a move while %s', (_what, known) => {
+])('finds no move target if %s', (_what, known) => {
   expect(moveTarget(evacuation, known)).toBeNull();
 });
 
@@ -54,7 +54,7 @@ it.each([
     { subjects: [], progress: 'Stopping "c5" in project "web"' },
     null,
   ],
-])('what moves now is told by %s', (_who, differs, told) => {
+])('currentMove returns the move reported by %s', (_who, differs, told) => {
   expect(currentMove({ ...evacuation, ...differs }, all)).toEqual(told);
 });
 

@@ -11,7 +11,7 @@ const found = (typed: string, ...names: string[]): string[] =>
     .map(({ name }) => name);
 
 describe('rankOf', () => {
-  it('prefers the beginning of a name to that of a word, and that to its inside, and that to scattered letters', () => {
+  it('ranks name prefix, word prefix, substring and fuzzy matches in that order', () => {
     expect(found('db', 'dolby', 'feedback', 'my-db', 'db-1', 'db', 'web')).toEqual([
       'db',
       'db-1',
@@ -21,11 +21,11 @@ describe('rankOf', () => {
     ]);
   });
 
-  it('sees words begin at digits and after signs', () => {
+  it('starts a word at a digit or after punctuation', () => {
     expect(found('12', 'x112', 'node12', 'a.12')).toEqual(['node12', 'a.12', 'x112']);
   });
 
-  it('finds every word, in the name or around it, in any order', () => {
+  it('matches all words in the name or context, in any order', () => {
     expect(found('prod 12', 'node-12', 'node-21')).toEqual(['node-12']);
     expect(found('12 node', 'node-12')).toEqual(['node-12']);
     expect(found('node lab', 'node-1')).toEqual([]);
@@ -35,14 +35,14 @@ describe('rankOf', () => {
     expect(rankOf('dark col', toRankTarget('Dark colours', ''))).toBe(1);
   });
 
-  it('puts what is only around the name last, if it begins a word there', () => {
+  it('ranks context matches last and requires a word prefix for them', () => {
     expect(found('uste', 'node-1')).toEqual([]);
     expect(found('prod', 'node-1', 'web-prod', 'p-r-o-d')).toEqual(['web-prod', 'p-r-o-d', 'node-1']);
   });
 
   const text = fc.string({ unit: 'grapheme' });
 
-  it('fits everything when nothing is typed, and every name when that is typed', () => {
+  it('gives the top rank for a blank query or an exact name', () => {
     fc.assert(
       fc.property(text, text, (name, around) => {
         expect(rankOf(' ', toRankTarget(name, around))).toBe(0);
@@ -51,7 +51,7 @@ describe('rankOf', () => {
     );
   });
 
-  it('fits any beginning of a name, and no name that lacks a letter of it', () => {
+  it('matches any prefix, but not a query with characters that the name lacks', () => {
     fc.assert(
       fc.property(
         fc.stringMatching(/^[a-z]{1,12}$/),

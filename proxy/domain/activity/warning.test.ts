@@ -16,7 +16,7 @@ it.each([
   ['nothing but who noticed', { last_message: 'no space left' }, 'node-1'],
   ['the address of somebody else', { last_message: heartbeat('10.0.0.9') }, 'node-1'],
   ['nobody', { location: '' }, null],
-])('a warning that names %s', (_by, differs, member) => {
+])('memberOfWarning handles a warning that names %s', (_by, differs, member) => {
   expect(memberOfWarning(warning('w', { location: 'node-1', last_message: '', ...differs }), members)).toBe(
     member,
   );

@@ -31,7 +31,7 @@ const quorumOf = (scene: Parameters<typeof snapshotOf>[0]) => assessQuorum(snaps
 const row = (present: number, voters: number): Member[] =>
   memberRow(voters, (name, number) => (number > present ? offline(name) : online(name)));
 
-describe('an answered list', () => {
+describe('quorum with a fresh member list', () => {
   it.each([
     [1, 1, 'Quorum holds, 1 of 1 voter up: losing it stops the cluster database.'],
     [2, 2, 'Quorum holds, 2 of 2 voters up: losing one stops the cluster database.'],
@@ -43,7 +43,7 @@ describe('an answered list', () => {
     [6, 7, 'Quorum holds, 6 of 7 voters up: can lose 2 more.'],
     [1, 3, 'Quorum holds, since the member list is available, but only 1 of 3 voters is certain to be up.'],
     [2, 5, 'Quorum holds, since the member list is available, but only 2 of 5 voters are certain to be up.'],
-  ])('with %i of %i voters present', (present, voters, sentence) => {
+  ])('holds with %i of %i voters present', (present, voters, sentence) => {
     const headroom = Math.max(0, present - Math.floor(voters / 2) - 1);
     expect(quorumOf({ members: row(present, voters) })).toMatchObject({
       state: 'holds',
@@ -54,7 +54,7 @@ describe('an answered list', () => {
     });
   });
 
-  it('counts a voter that only we do not hear as doubtful, and an evacuated one as present', () => {
+  it('counts an evacuated voter as present unless its probe fails', () => {
     const [one, two] = threeHealthy();
     const away = evacuated('node-3');
     const members = [one, two, away].flatMap((each) => each ?? []);
@@ -65,13 +65,13 @@ describe('an answered list', () => {
     ).toBe(2);
   });
 
-  it('takes no vote of stand-bys, spares and what may come', () => {
+  it('does not count stand-bys, spares or other roles as voters', () => {
     const others = [['database-standby'], [], ['event-hub'], ['database-client'], ['control-plane']];
     const members = [...threeHealthy(), ...others.map((roles, index) => online(`other-${index}`, roles))];
     expect(quorumOf({ members })).toMatchObject({ voters: 3, present: 3 });
   });
 
-  it('knows no quorum where LXD names no voter', () => {
+  it('is unknown if LXD lists no voter', () => {
     expect(quorumOf({ members: [online('node-1', [])] })).toMatchObject({
       state: 'unknown',
       voters: 0,
@@ -79,7 +79,7 @@ describe('an answered list', () => {
     });
   });
 
-  it('in which everyone is Offline leaves our own probes to count', () => {
+  it('counts voters by probe if every member is reported Offline', () => {
     const members = [
       offline('node-1', MINUTE, { probe: answering() }),
       offline('node-2', MINUTE, { probe: answering() }),
@@ -89,7 +89,7 @@ describe('an answered list', () => {
   });
 });
 
-describe('a list that fails while servers answer', () => {
+describe('quorum when the member list fails but servers respond', () => {
   const failing = (kind: FailureKind, probes: Member['probe'][], ageMs = SECOND) =>
     quorumOf({
       members: probes.map((probe, index) => online(`node-${index + 1}`, undefined, { probe })),
@@ -97,7 +97,7 @@ describe('a list that fails while servers answer', () => {
     });
 
   it.each<FailureKind>(['blocked', 'timeout', 'lxd-error', 'stale-view'])(
-    'by %s is an election as long as enough voters answer us',
+    'is electing after %s if enough voters respond',
     (kind) => {
       expect(failing(kind, [answering(), answering(), silent()])).toMatchObject({
         state: 'electing',
@@ -108,7 +108,7 @@ describe('a list that fails while servers answer', () => {
   );
 
   it.each<FailureKind>(['blocked', 'timeout', 'lxd-error'])(
-    'by %s is a lost quorum when too few answer',
+    'is lost after %s if too few voters respond',
     (kind) => {
       expect(failing(kind, [answering(), silent(), wrong('not-clustered')])).toMatchObject({
         state: 'lost',
@@ -120,16 +120,16 @@ describe('a list that fails while servers answer', () => {
     },
   );
 
-  it('is no lost quorum when it is only outdated: somebody made it', () => {
+  it('is not lost if the list is only stale', () => {
     expect(failing('stale-view', [answering(), silent(), silent()]).state).toBe('electing');
   });
 
-  it('is no lost quorum while voters have not been probed lately', () => {
+  it('is not lost while voters have no fresh probe', () => {
     expect(failing('blocked', [answering(), silent(), notProbed()]).state).toBe('electing');
     expect(failing('blocked', [answering(), silent(), silent({ ageMs: TOO_OLD_MS })]).state).toBe('electing');
   });
 
-  it('is no election after a minute', () => {
+  it('is no longer electing after a minute', () => {
     const probes = [answering(), answering(), answering()];
     expect(failing('blocked', probes, MINUTE).state).toBe('electing');
     expect(failing('blocked', probes, MINUTE + 1)).toMatchObject({
@@ -139,17 +139,17 @@ describe('a list that fails while servers answer', () => {
     expect(failing('blocked', [answering(), silent(), silent()], MINUTE + 1).state).toBe('lost');
   });
 
-  it('says nothing while no voter is known', () => {
+  it('is unknown if no voter is known', () => {
     expect(quorumOf({ members: [], parts: { members: failed('blocked', null) } }).state).toBe('unknown');
   });
 
-  it('says nothing of quorum when it fails for another reason', () => {
+  it('is unknown if the failure is unrelated to the database', () => {
     for (const kind of ['refused', 'reset', 'garbage', 'forbidden'] as const) {
       expect(failing(kind, [answering(), silent(), silent()], TOO_OLD_MS).state).toBe('unknown');
     }
   });
 
-  it('speaks of none and of the only voter', () => {
+  it('is described correctly for zero reachable voters and a single voter', () => {
     const none = failing('blocked', [silent(), silent(), silent()]);
     expect(none.sentence).toContain('0 of 3 voters reachable, 2 needed');
     expect(failing('blocked', [silent()]).sentence).toContain('0 of 1 voter reachable, 1 needed');
@@ -157,20 +157,20 @@ describe('a list that fails while servers answer', () => {
   });
 });
 
-describe('with nobody to be heard', () => {
-  it('nothing is known, though the last list and the last answer are seconds old', () => {
+describe('quorum when no server responds', () => {
+  it('is unknown even if the last list and response are seconds old', () => {
     const members = threeHealthy().map((each) => ({ ...each, probe: silent({ forMs: SECOND }) }));
     const parts = { members: failed('timeout', 2 * SECOND), server: failed('timeout', 2 * SECOND) };
     expect(quorumOf({ members, parts })).toMatchObject({ state: 'unknown', present: 0, headroom: 0 });
   });
 
-  it('nothing is known before the first list', () => {
+  it('is unknown before the first member list', () => {
     expect(quorumOf({ members: [], parts: { members: pendingPart, server: pendingPart } }).state).toBe(
       'unknown',
     );
   });
 
-  it('a list counts for three beats and no longer', () => {
+  it('becomes unknown when the list is older than three poll intervals', () => {
     const stale = { probe: answering({ ageMs: TOO_OLD_MS }) };
     const members = threeHealthy().map((each) => ({ ...each, ...stale }));
     const at = (ageMs: number) => quorumOf({ members, parts: { members: ok(ageMs), server: ok(ageMs) } });
@@ -179,8 +179,8 @@ describe('with nobody to be heard', () => {
   });
 });
 
-describe('everyoneOffline', () => {
-  it('is not said of nobody, nor of all but one', () => {
+describe('allReportedOffline', () => {
+  it('is true only for a non-empty list of Offline members', () => {
     expect(allReportedOffline([])).toBe(false);
     expect(allReportedOffline(row(0, 3))).toBe(true);
     expect(allReportedOffline(row(1, 3))).toBe(false);
@@ -203,7 +203,7 @@ const undoubted = fc
   );
 
 describe('for every mix of voters, statuses, probes and lists', () => {
-  it('the numbers are those of a majority', () => {
+  it('the needed votes and headroom follow the majority rule', () => {
     fc.assert(
       fc.property(snapshots, (snapshot) => {
         const quorum = at(snapshot);
@@ -218,7 +218,7 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('present are only voters that one witness vouches for now and none denies', () => {
+  it('a voter with a fresh failed probe is never counted as present', () => {
     fc.assert(
       fc.property(snapshots, (snapshot) => {
         const fresh = snapshot.members.filter(({ probe }) => isFresh(probe, snapshot, NOW_MS));
@@ -232,7 +232,7 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('never holds on a list older than three beats, and holds on any that was just read', () => {
+  it('quorum holds on a fresh, successful list and never on a stale one', () => {
     fc.assert(
       fc.property(snapshots, (snapshot) => {
         const { state, voters } = at(snapshot);
@@ -243,7 +243,7 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('is lost only when the list fails, somebody answers, and too few voters can be there', () => {
+  it('quorum is lost only if the list fails and too few voters can be up', () => {
     fc.assert(
       fc.property(snapshots, (snapshot) => {
         const quorum = at(snapshot);
@@ -261,7 +261,7 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('says the numbers that it has counted', () => {
+  it('the sentence matches the counts', () => {
     fc.assert(
       fc.property(snapshots, (snapshot) => {
         const { state, voters, present, needed, headroom, sentence } = at(snapshot);

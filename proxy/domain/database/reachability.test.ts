@@ -28,7 +28,7 @@ const ofAge = (ageMs: number): SnapshotOverrides => ({
   parts: { server: ok(ageMs), members: ok(ageMs) },
 });
 
-describe('who answers', () => {
+describe('cluster reachability', () => {
   it.each<[string, SnapshotOverrides, { answers: boolean; lists: boolean }]>([
     ['a cluster that is well', {}, { answers: true, lists: true }],
     ['one of three beats ago', ofAge(STILL_FRESH_MS), { answers: true, lists: true }],
@@ -49,12 +49,12 @@ describe('who answers', () => {
       { members: cutOff.members, parts: { members: failed('garbage', TOO_OLD_MS) } },
       { answers: true, lists: false },
     ],
-  ])('in %s', (_what, scene, expected) => {
+  ])('is assessed for %s', (_what, scene, expected) => {
     expect(standing(scene)).toMatchObject({ ...expected, databaseFails: false });
   });
 });
 
-describe('the database fails', () => {
+describe('databaseFails', () => {
   it.each<[FailureKind, boolean]>([
     ['blocked', true],
     ['timeout', true],
@@ -65,11 +65,11 @@ describe('the database fails', () => {
     ['forbidden', false],
     ['garbage', false],
     ['pin-mismatch', false],
-  ])('by a list that fails as %s: %s', (kind, fails) => {
+  ])('for the member list error %s is %s', (kind, fails) => {
     expect(standing(listFailing(kind, 3, SECOND)).databaseFails).toBe(fails);
   });
 
-  it('only while somebody answers what needs no database', () => {
+  it('is true only while a request that needs no database succeeds', () => {
     expect(standing(cutOff).databaseFails).toBe(false);
     expect(standing({ ...cutOff, parts: { ...cutOff.parts, server: ok() } }).databaseFails).toBe(true);
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { databaseRole, isLeader, isStandby, isVoter, quorumOf, rolesWithoutLeader } from './roles.ts';
 
-describe('what a member is to the cluster database', () => {
+describe('databaseRole', () => {
   it.each([
     [['database-leader', 'database'], 'leader'],
     [['database', 'database-leader'], 'leader'],
@@ -15,7 +15,7 @@ describe('what a member is to the cluster database', () => {
     [['event-hub', 'ovn-chassis', 'control-plane'], 'spare'],
     [['Database', 'database '], 'spare'],
     [[], 'spare'],
-  ] as const)('with %j is %s', (roles, role) => {
+  ] as const)('maps %j to %s', (roles, role) => {
     expect(databaseRole(roles)).toBe(role);
     expect(isLeader(roles)).toBe(role === 'leader');
     expect(isVoter(roles)).toBe(role === 'leader' || role === 'voter');
@@ -32,7 +32,7 @@ it.each([
   ],
   [['database-voter'], ['database-voter']],
   [[], []],
-])('%j are, whoever leads, %j', (roles, others) => {
+])('rolesWithoutLeader maps %j to %j', (roles, others) => {
   expect(rolesWithoutLeader(roles)).toEqual(others);
 });
 

@@ -33,7 +33,7 @@ const placed = (plan: string): Member[] => {
 const spread = (plan: string, differs: SnapshotOverrides = {}) =>
   spreadOf(snapshotOf({ members: placed(plan), ...differs }));
 
-describe('where the voters are', () => {
+describe('voter spread', () => {
   it.each<[string, string, DomainLossEffect[], boolean]>([
     [
       'a1 b1 c1',
@@ -85,7 +85,7 @@ describe('where the voters are', () => {
     expect(found.domains.map(({ loss }) => loss)).toEqual(losses);
   });
 
-  it('names each place once, with its members and voters in the order of the list', () => {
+  it('lists each failure domain once, with members and voters in list order', () => {
     const { domains } = spread('b1 a1 b0 a1 b1');
     expect(domains.map(({ name, members, voters }) => [name, members.length, voters.length])).toEqual([
       ['rack-b', 3, 2],
@@ -93,7 +93,7 @@ describe('where the voters are', () => {
     ]);
   });
 
-  it('is of no use to know once quorum is lost, or while it is not known', () => {
+  it('makes no prediction while quorum is lost or unknown', () => {
     const members = placed('a1 b1 c1');
     const { parts } = listFailing('lxd-error', 1, MINUTE / 6);
     const lost = members.map((each, index) => (index === 0 ? each : { ...each, probe: offline('x').probe }));
@@ -107,8 +107,8 @@ describe('where the voters are', () => {
   });
 });
 
-describe('of any cluster', () => {
-  it('every member is in one place, and the verdict warns of the same places', () => {
+describe('for any cluster', () => {
+  it("each member is in one failure domain, and the verdict's warnings match", () => {
     fc.assert(
       fc.property(snapshots, (snapshot) => {
         const { reasons, quorum } = assess(snapshot, NOW_MS);
@@ -127,7 +127,7 @@ describe('of any cluster', () => {
     );
   });
 
-  it('what is called sound outlives the loss of any one place', () => {
+  it('a sound spread survives the loss of any one failure domain', () => {
     fc.assert(
       fc.property(snapshots, (snapshot) => {
         const { domains, sound } = spreadOf(snapshot);

@@ -49,8 +49,8 @@ describe('the shape of a status', () => {
   });
 });
 
-describe("LXD's word", () => {
-  it('is its own, whatever it may be', () => {
+describe('reportedStatusOf', () => {
+  it('passes an unrecognized status through', () => {
     expect(reportedStatusOf(member('a', { status: 'Hibernating' }), live, NOW_MS)).toEqual({
       word: 'Hibernating',
       shape: 'attention',
@@ -58,14 +58,14 @@ describe("LXD's word", () => {
     });
   });
 
-  it('is Unknown once the list is older than three beats, be it Online or Offline', () => {
+  it('returns Unknown for Online and Offline members once the list is stale', () => {
     for (const each of [online('a'), offline('a')]) {
       expect(reportedStatusOf(each, old, NOW_MS)).toEqual({ word: 'Unknown', shape: 'unknown', stale: true });
     }
   });
 });
 
-describe('our word', () => {
+describe('probe status', () => {
   it.each<[string, Probe, string, string]>([
     ['a latency', answering(), 'answering', '2.4 ms'],
     ['none yet', notProbed(), 'pending', 'not probed yet'],
@@ -80,7 +80,7 @@ describe('our word', () => {
     expect(probeStatusOf(probe, live, NOW_MS)).toEqual({ state, word });
   });
 
-  it('has one for each kind of failure, and never the same', () => {
+  it('has a distinct label for each failure kind', () => {
     const words = FailureKind.options.map(failureLabel);
     expect(new Set(words).size).toBe(words.length);
     for (const word of words) expect(word).toMatch(/^(?:[a-z]|Rollcall)[^.]+$/);
@@ -97,7 +97,7 @@ it.each([
   [999.4, '999 ms'],
   [999.5, '1.0 s'],
   [1449, '1.4 s'],
-])('a latency of %s ms is %s', (ms, words) => {
+])('formats a latency of %s ms as %s', (ms, words) => {
   expect(formatLatency(ms)).toBe(words);
 });
 
@@ -109,7 +109,7 @@ it.each([
   expect(productName({ product })).toBe(name);
 });
 
-describe('what the two witnesses mean together', () => {
+describe('describeStatusConflict', () => {
   const quiet = silent({ forMs: 12 * SECOND }, 'refused');
   it.each<[string, Member, string | null]>([
     ['online and answering', online('a'), null],
@@ -162,7 +162,7 @@ describe('what the two witnesses mean together', () => {
     expect(describeStatusConflict(each, live, NOW_MS)).toBe(words);
   });
 
-  it('is nothing while the list is old', () => {
+  it('returns null while the member list is stale', () => {
     expect(describeStatusConflict(online('a', [], { probe: quiet }), old, NOW_MS)).toBeNull();
   });
 
@@ -174,7 +174,7 @@ describe('what the two witnesses mean together', () => {
   });
 });
 
-describe('trouble', () => {
+describe('memberSeverity', () => {
   const of = (each: Member, scene: SnapshotOverrides = {}) => memberSeverity(each, snapshotOf(scene), NOW_MS);
 
   it('sorts members worst first', () => {
@@ -196,19 +196,19 @@ describe('trouble', () => {
     );
   });
 
-  it('puts a dead evacuated member beside one that LXD calls Offline, for LXD would hide it', () => {
+  it('ranks an unreachable evacuated member like a reachable Offline one', () => {
     const dead = of(evacuated('a', MINUTE, { probe: silent() }));
     expect(dead).toBe(of(offline('a', MINUTE, { probe: answering() })));
     expect(dead).toBeGreaterThan(of(evacuated('a')));
   });
 
-  it('puts what is unknown above what is well', () => {
+  it('ranks unknown as worse than healthy', () => {
     const stale = { parts: { members: ok(MINUTE) } };
     expect(of(online('a'), stale)).toBeGreaterThan(of(online('a')));
     expect(of(online('a', [], { probe: silent() }), stale)).toBeGreaterThan(of(online('a'), stale));
   });
 
-  it('does not grow by waiting for a first probe', () => {
+  it('does not increase while the first probe is pending', () => {
     expect(of(online('a', [], { probe: notProbed(POLL_INTERVAL_MS) }))).toBe(of(online('a')));
   });
 });

@@ -81,10 +81,13 @@ describe.each(ALL)('on %s', (server) => {
     });
   });
 
-  it.each(['true', '1', 'yes', 'on'])('a stopped instance with boot.autostart=%s', (value) => {
-    const parked = instance('parked', { status: 'Stopped', config: { 'boot.autostart': value } });
-    expect(planOf(server, parked)?.outcome).toBe(server === 'LXD 5.0' ? 'moves-stopped' : 'starts');
-  });
+  it.each(['true', '1', 'yes', 'on'])(
+    'a stopped instance with boot.autostart=%s starts, except on LXD 5.0',
+    (value) => {
+      const parked = instance('parked', { status: 'Stopped', config: { 'boot.autostart': value } });
+      expect(planOf(server, parked)?.outcome).toBe(server === 'LXD 5.0' ? 'moves-stopped' : 'starts');
+    },
+  );
 
   it('an instance without a member of its architecture stays stopped', () => {
     const plan = evacuate(server, [instance('arm', { architecture: 'aarch64' })]);
@@ -101,7 +104,7 @@ describe.each(ALL)('on %s', (server) => {
     { status: 'Evacuated' },
     { config: { 'scheduler.instance': 'manual' } },
     { config: { 'scheduler.instance': 'group' } },
-  ])('a member with %j is no target', (settings) => {
+  ])('a member with %j is not a target', (settings) => {
     expect(planOf(server, instance('web'), { members: members(settings) })?.eligible).toEqual(['node-2']);
   });
 

@@ -81,7 +81,7 @@ it('reports three leader changes in 10 minutes', () => {
   ]);
 });
 
-describe('how often', () => {
+describe('flapCount', () => {
   const flapping = (times: number, atLeast = false): Flapping => ({
     member: 'a',
     times,
@@ -89,7 +89,7 @@ describe('how often', () => {
     lastAtMs: NOW_MS,
   });
 
-  it('is one number, or from where to where', () => {
+  it('formats a count, a range or a lower bound', () => {
     expect(flapCount(flapping(4))).toBe('4x in 10 min');
     expect(flapCount(flapping(6), flapping(3), flapping(4))).toBe('3 to 6x in 10 min');
     expect(flapCount(flapping(6), flapping(3, true))).toBe('at least 3x in 10 min');

@@ -19,7 +19,7 @@ describe('nameList', () => {
     [['a', 'b', 'c'], 'a, b and c'],
     [['a', 'b', 'c', 'd'], 'a, b and 2 others'],
     [['a', 'b', 'c', 'd', 'e'], 'a, b and 3 others'],
-  ])('%j', (names, words) => {
+  ])('formats %j', (names, words) => {
     expect(nameList(names)).toBe(words);
   });
 });
@@ -33,7 +33,7 @@ type Dated = { server_name: string; statusSince: Since };
 const since = (member: Dated): Since => member.statusSince;
 const unseen = (member: Dated): Since => ({ ...member.statusSince, witnessed: false });
 
-describe('lasting', () => {
+describe('durationSuffix', () => {
   it.each([
     [[4 * MINUTE], ' for 4 min'],
     [[4 * MINUTE, 4 * MINUTE + 20 * SECOND], ' for 4 min'],
@@ -41,18 +41,18 @@ describe('lasting', () => {
     [[], ''],
     [[999], ''],
     [[SECOND, 0], ', the longest for 1 s'],
-  ])('of members so for %j ms', (ages, words) => {
+  ])('formats the ages %j ms', (ages, words) => {
     expect(durationSuffix(lastingFor(...ages), since, NOW_MS)).toBe(words);
   });
 
-  it('is at least as long where it began unseen', () => {
+  it('adds "at least" if the start was not observed', () => {
     expect(durationSuffix(lastingFor(MINUTE), unseen, NOW_MS)).toBe(' for at least 1 min');
     expect(durationSuffix(lastingFor(MINUTE, SECOND), unseen, NOW_MS)).toBe(
       ', the longest for at least 1 min',
     );
   });
 
-  it('asks of equal times whether all were seen to begin, of others only the longest', () => {
+  it('adds "at least" only if a longest duration has an unobserved start', () => {
     const firstUnseen = (member: Dated): Since =>
       member.server_name === 'node-1' ? unseen(member) : since(member);
     expect(durationSuffix(lastingFor(MINUTE, MINUTE), firstUnseen, NOW_MS)).toBe(' for at least 1 min');
@@ -60,12 +60,12 @@ describe('lasting', () => {
   });
 });
 
-it('the first of members is the one that has been so for longest', () => {
+it('earliestSince returns the earliest start among members', () => {
   expect(earliestSince(lastingFor(SECOND, MINUTE), since)?.atMs).toBe(NOW_MS - MINUTE);
   expect(earliestSince([], since)).toBeUndefined();
 });
 
-it('words agree with the number of members', () => {
+it('uses singular or plural to match the number of members', () => {
   const [one, both] = [lastingFor(1), lastingFor(1, 1)];
   expect([namesWithBe(one), namesWithHave(one), singularOrPlural(one, 'it', 'they')]).toEqual([
     'node-1 is',

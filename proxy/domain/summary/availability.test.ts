@@ -12,7 +12,7 @@ const ofNode = (differs: Partial<StatusHistory>) =>
   availability(statusHistoryOf(differs), 0, 1000).members[0];
 
 describe('availability of a member', () => {
-  it('is by both witnesses, apart', () => {
+  it('is computed separately from probes and LXD statuses', () => {
     expect(
       ofNode({
         members: {
@@ -30,7 +30,7 @@ describe('availability of a member', () => {
     });
   });
 
-  it('puts every word of LXD into a class', () => {
+  it('classifies every LXD status', () => {
     const words = ['Evacuating', 'Evacuated', 'Restoring', 'Blocked', 'Sleeping', null];
     const spans = words.map((word, index) => span(index * 100, word, 'wrong'));
     expect(ofNode({ members: { a: spans } })).toMatchObject({
@@ -40,7 +40,7 @@ describe('availability of a member', () => {
     });
   });
 
-  it('counts what was not recorded neither as up nor as down', () => {
+  it('counts unrecorded time as neither up nor down', () => {
     const blind: StatusHistory['blind'] = [
       { fromMs: 100, toMs: 300, cause: 'not-running' },
       { fromMs: 200, toMs: 400, cause: 'not-recorded' },
@@ -60,7 +60,7 @@ describe('availability of a member', () => {
     expect(ofNode({ members: { a: [span(0)] }, firstMs: null })).toMatchObject({ ours: { unknown: 1000 } });
   });
 
-  it('is of the time in which it was a member', () => {
+  it('covers only the time of its membership', () => {
     const spans = [span(0, null, 'absent'), span(500), span(750, null, 'absent')];
     expect(ofNode({ members: { a: spans } })).toMatchObject({
       presentMs: 250,
@@ -76,7 +76,7 @@ describe('availability of a member', () => {
     });
   });
 
-  it('says nothing of the future', () => {
+  it('excludes future time', () => {
     const found = availability(statusHistoryOf({ nowMs: 400, members: { a: [span(0)] } }), 0, 1000);
     expect([found.allMs, found.members[0]?.ours.answering, found.members[0]?.upShare]).toEqual([400, 400, 1]);
     expect(availability(statusHistoryOf({ members: { a: [span(0)] } }), 2000, 3000)).toMatchObject({
@@ -87,7 +87,7 @@ describe('availability of a member', () => {
   });
 });
 
-it('is of the cluster by its verdict', () => {
+it('computes cluster availability from the verdict', () => {
   const levels: StatusHistory['levels'] = [
     { fromMs: 0, level: 'ok' },
     { fromMs: 500, level: 'critical' },
@@ -107,7 +107,7 @@ it('is of the cluster by its verdict', () => {
 });
 
 describe('availability by day', () => {
-  it('has days of 23 and 25 hours where clocks are changed', () => {
+  it('has 23-hour and 25-hour days at DST changes', () => {
     const midnights = [0, DAY, DAY + 23 * HOUR, 2 * DAY + 23 * HOUR, 3 * DAY + 24 * HOUR];
     const end = 4 * DAY;
     const trails = statusHistoryOf({ nowMs: end, toMs: end, members: { a: [span(0)] } });
@@ -126,7 +126,7 @@ describe('availability by day', () => {
     ]);
   });
 
-  it('adds up to what the whole range is, and is each day as that day alone', () => {
+  it('sums to the whole range and matches each day computed alone', () => {
     fc.assert(
       fc.property(
         statusHistories,
@@ -160,7 +160,7 @@ const isRecorded = ({ blind, firstMs }: StatusHistory, atMs: number): boolean =>
     ({ fromMs, toMs, cause }) => cause !== 'unanswered' && fromMs <= atMs && atMs < (toMs ?? Infinity),
   );
 
-it('is what a walk over every millisecond counts', () => {
+it('matches a brute-force count of every millisecond', () => {
   fc.assert(
     fc.property(
       statusHistories,
@@ -202,6 +202,6 @@ it.each([
   [0.999999, '99.99%'],
   [0.9999999999, '99.99%'],
   [1, '100%'],
-])('a share of %d reads %s', (part, words) => {
+])('formats the ratio %d as %s', (part, words) => {
   expect(formatShare(part)).toBe(words);
 });

@@ -32,7 +32,7 @@ const summary = (
 const texts = (...of: Parameters<typeof summary>): string[] => summary(...of).map(({ text }) => text);
 const changed = (...changes: RecordedChange[]): string[] => texts({}, { changes });
 
-it('is empty of an hour in which all was well', () => {
+it('returns an empty summary for a healthy hour', () => {
   const well: Partial<StatusHistory> = {
     members: { a: [span(0)], b: [span(-5), span(20, null, 'absent')] },
     levels: [{ fromMs: 0, level: 'ok' }],
@@ -104,8 +104,8 @@ describe('problems', () => {
   });
 });
 
-describe('blind spots', () => {
-  it('are told with their causes, overlapping ones once', () => {
+describe('data gaps', () => {
+  it('are reported with their causes, counting overlaps once', () => {
     const blind: StatusHistory['blind'] = [
       { fromMs: 0, toMs: 2 * MINUTE, cause: 'not-recorded' },
       { fromMs: MINUTE, toMs: 3 * MINUTE, cause: 'asleep' },
@@ -122,13 +122,13 @@ describe('blind spots', () => {
     ]);
   });
 
-  it('are not what came before the first record', () => {
+  it('exclude the time before the first record', () => {
     expect(texts({ firstMs: 30 * MINUTE })).toEqual(['no data for 30 min: recording had not started']);
     expect(texts({ firstMs: null })).toEqual(['no data for 1 h: recording had not started']);
   });
 });
 
-describe('the leader', () => {
+describe('leader changes', () => {
   const leaders = (...members: (string | null)[]): StatusHistory['leaders'] =>
     members.map((member, index) => ({ fromMs: index * MINUTE, member }));
 
@@ -136,22 +136,25 @@ describe('the leader', () => {
     [leaders('a', 'b'), 'leader changed once, from a to b'],
     [leaders('a', null, 'b', 'c'), 'leader changed 2x, from a to c'],
     [leaders('a', 'b', 'a'), 'leader changed 2x, back to a'],
-  ])('%j', (list, text) => {
+  ])('are summarized for %j', (list, text) => {
     expect(texts({ leaders: list })).toEqual([text]);
   });
 
-  it.each([[leaders('a', null, 'a')], [leaders(null, 'a')], [leaders('a')]])('did not move: %j', (list) => {
-    expect(summary({ leaders: list })).toEqual([]);
-  });
+  it.each([[leaders('a', null, 'a')], [leaders(null, 'a')], [leaders('a')]])(
+    'are not reported for %j',
+    (list) => {
+      expect(summary({ leaders: list })).toEqual([]);
+    },
+  );
 
-  it('did not move by being renamed', () => {
+  it('exclude a rename of the leader', () => {
     const renamed = change(MINUTE, { kind: 'member-renamed', member: 'b', before: 'a', after: 'b' });
     expect(texts({ leaders: leaders('a', 'b') }, { changes: [renamed] })).toEqual(['a renamed to b']);
   });
 });
 
 describe('changes', () => {
-  it('tell of evacuations and restores', () => {
+  it('include evacuations and restores', () => {
     expect(
       changed(
         turned(1, 'Online', 'Evacuating', 'a'),
@@ -173,7 +176,7 @@ describe('changes', () => {
     ).toEqual(['1 evacuation: a']);
   });
 
-  it('tell who came and went', () => {
+  it('include added and removed members', () => {
     expect(
       changed(
         change(1, { kind: 'member-added', member: 'd', before: null, after: 'https://d:8443' }),
@@ -184,7 +187,7 @@ describe('changes', () => {
     ).toEqual(['d and e joined the cluster', 'a left the cluster', 'e renamed to f']);
   });
 
-  it('of other kinds are told one by one where there is one, and else counted', () => {
+  it('of other kinds are described if single and counted if repeated', () => {
     expect(
       changed(
         change(1, { kind: 'config', before: '', after: 'a=1' }),
@@ -212,7 +215,7 @@ describe('changes', () => {
   });
 });
 
-it('tells of operations, warnings, events and notes', () => {
+it('summarizes operations, warnings, events and notes', () => {
   const occurrences = [
     operationEnded(1),
     operationEnded(2),

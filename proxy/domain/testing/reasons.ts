@@ -40,7 +40,7 @@ export function testReasons(
       expect(found).toMatchObject([{ level, text, members }]);
     });
   });
-  it.each(unsaid)('%s is not said %s', (code, _when, scenario) => {
+  it.each(unsaid)('%s is not reported %s', (code, _when, scenario) => {
     expect(codesOf(scenario)).not.toContain(code);
   });
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { csvOf } from './csv.ts';
 
-it('is a table that no spreadsheet takes for formulas', () => {
+it('writes CSV with spreadsheet formulas escaped', () => {
   const rows = [
     ['=1+1', '@SUM(A1)'],
     ["'quoted'", 'a "word", and\nanother line'],

@@ -4,7 +4,7 @@ import { formatDuration, formatPreciseDuration } from './duration.ts';
 
 const [S, MIN, H, D] = [1000, 60_000, 3_600_000, 86_400_000];
 
-describe('a duration', () => {
+describe('formatDuration', () => {
   it.each([
     [-5 * S, '0 s'],
     [0, '0 s'],
@@ -21,7 +21,7 @@ describe('a duration', () => {
     [D + 59 * MIN, '1 d'],
     [41 * D + 2 * H, '41 d 2 h'],
     [400 * D, '400 d'],
-  ])('of %i ms is %s', (ms, words) => {
+  ])('formats %i ms as %s', (ms, words) => {
     expect(formatDuration(ms)).toBe(words);
   });
 
@@ -33,7 +33,7 @@ describe('a duration', () => {
       0,
     );
 
-  it('is never said to be longer than it is, nor shorter by more than the smaller of its units', () => {
+  it('rounds down by less than its smallest displayed unit', () => {
     fc.assert(
       fc.property(fc.nat(1000 * D), (ms) => {
         const said = read(formatDuration(ms));
@@ -54,6 +54,6 @@ it.each([
   [H - 1, '59 min 59 s'],
   [H + 59 * S, '1 h'],
   [2 * D, '2 d'],
-])('what was measured as %i ms took %s', (ms, words) => {
+])('formatPreciseDuration formats %i ms as %s', (ms, words) => {
   expect(formatPreciseDuration(ms)).toBe(words);
 });

@@ -73,7 +73,7 @@ const nearlyHealthy = fc
 const scenes = fc.oneof(snapshots, nearlyHealthy);
 
 describe('for any cluster in any state', () => {
-  it('nothing is ever made better by making a datum older', () => {
+  it('older data never improves the verdict', () => {
     fc.assert(
       fc.property(scenes, agings, (snapshot, ageing) => {
         const [now, later] = [verdictOf(snapshot), verdictOf(aged(snapshot, ageing))];
@@ -83,7 +83,7 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('nothing is made better by waiting, and after a minute without news nothing is known', () => {
+  it('waiting never improves the verdict, which is unknown after a minute without data', () => {
     fc.assert(
       fc.property(scenes, fc.nat(2 * MINUTE), (snapshot, ms) => {
         expect(EASE[assess(snapshot, NOW_MS + ms).level]).toBeLessThanOrEqual(
@@ -94,7 +94,7 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('nothing is well on a list that is old or was never read, nor on a probe that is', () => {
+  it('the verdict is never ok with a stale or missing list or a stale probe', () => {
     fc.assert(
       fc.property(scenes, (snapshot) => {
         if (verdictOf(snapshot).level !== 'ok') return;
@@ -108,7 +108,7 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('a well cluster stops being well when one thing goes wrong', () => {
+  it('a healthy cluster becomes unknown if its list or any probe is stale', () => {
     const well = snapshotOf();
     expect(verdictOf(well).level).toBe('ok');
     for (const what of ['members', 0, 1, 2] as const) {
@@ -116,7 +116,7 @@ describe('for any cluster in any state', () => {
     }
   });
 
-  it('the level is that of the worst reason, which is first', () => {
+  it('reasons are sorted worst first, and the first sets the level', () => {
     const rank = ['notice', 'degraded', 'unknown', 'critical'];
     fc.assert(
       fc.property(scenes, (snapshot) => {
@@ -129,7 +129,7 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('every sentence is one, and says it of members of the list', () => {
+  it('every reason is a well-formed sentence about listed members', () => {
     fc.assert(
       fc.property(scenes, (snapshot) => {
         const { sentence, reasons } = verdictOf(snapshot);
@@ -147,7 +147,7 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('no member that is fine by both witnesses is complained of, but for want of room', () => {
+  it('an Online, responding member has no problem other than capacity', () => {
     const ofRoom: readonly string[] = ['pool-full', 'memory-full'];
     fc.assert(
       fc.property(scenes, (snapshot) => {
@@ -164,7 +164,7 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('quorum is lost in the verdict when it is in the count, and the verdict then is critical', () => {
+  it('the verdict is critical and reports lost quorum when the voter count does', () => {
     fc.assert(
       fc.property(scenes, (snapshot) => {
         const { level, quorum, reasons } = verdictOf(snapshot);
@@ -175,7 +175,7 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('outdated lists alone never make it critical', () => {
+  it('stale lists alone never make the verdict critical', () => {
     fc.assert(
       fc.property(memberLists, fc.nat(10 * MINUTE), (members, forMs) => {
         const everyone = members.map((member) => ({ ...member, status: 'Offline' }));

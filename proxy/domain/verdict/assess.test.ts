@@ -23,7 +23,7 @@ import {
 import type { ReasonCode } from '../../wire/verdict.ts';
 import type { SensedCode } from '../problems/sensed.ts';
 
-describe('the level and the sentence', () => {
+describe('the verdict', () => {
   it.each<[string, SnapshotOverrides, string]>([
     ['one member', { members: [one] }, 'The only member is online and reachable.'],
     ['two', { members: [one, spare('node-2')] }, 'Both members are online and reachable.'],
@@ -59,11 +59,11 @@ describe('the level and the sentence', () => {
       { members: [one, two, evacuated('node-3', MINUTE, { probe: notProbed() })] },
       '2 of 3 members are online; node-3 is in maintenance; node-3 has not been probed yet.',
     ],
-  ])('all well with %s', (_what, scenario, sentence) => {
+  ])('is ok with %s', (_what, scenario, sentence) => {
     expect(verdictOf(scenario)).toMatchObject({ level: 'ok', sentence });
   });
 
-  it('are those of the worst reason, with the only other problem, or how many others there are, and where', () => {
+  it('leads with the worst reason, then names or counts the other problems', () => {
     const members = [one, two, offline('node-3')];
     expect(verdictOf({ members })).toMatchObject({
       level: 'degraded',
@@ -84,7 +84,7 @@ describe('the level and the sentence', () => {
     );
   });
 
-  it('do not count notices', () => {
+  it('does not count notices as problems', () => {
     const verdict = verdictOf({ members: [one, two, evacuated('node-3'), offline('node-4')] });
     expect(verdict.reasons.map(({ code, level }) => `${level} ${code}`)).toEqual([
       'degraded offline',
@@ -93,7 +93,7 @@ describe('the level and the sentence', () => {
     expect(verdict.sentence).toBe('node-4 has been offline for 4 min.');
   });
 
-  it('put critical before unknown before degraded before notices', () => {
+  it('orders reasons as critical, unknown, degraded, notice', () => {
     const members = [
       { ...one, probe: answering() },
       { ...two, probe: silent() },
@@ -106,7 +106,7 @@ describe('the level and the sentence', () => {
     expect(verdict.level).toBe('critical');
   });
 
-  it('of a lost quorum leave every member its own probe', () => {
+  it('still reports unreachable members when quorum is lost', () => {
     const verdict = verdictOf(listFailing('lxd-error', 1, 10 * SECOND));
     expect(verdict.level).toBe('critical');
     expect(verdict.reasons).toContainEqual({
@@ -118,14 +118,14 @@ describe('the level and the sentence', () => {
     });
   });
 
-  it('never make an outage of outdated lists', () => {
+  it('does not report stale lists as an outage', () => {
     const everyone = threeHealthy().map((each) => ({ ...each, status: 'Offline' }));
     expect(codesOf({ members: everyone })).toEqual(['all-offline']);
     expect(codesOf(listFailing('stale-view', 3, SECOND))).toEqual(['electing']);
     expect(verdictOf({ members: everyone }).level).toBe('degraded');
   });
 
-  it('name the product that the cluster runs', () => {
+  it('names the product that the cluster runs', () => {
     const silentOne = [one, two, { ...three, probe: silent({ forMs: SECOND }) }];
     const snapshot = snapshotOf({ members: silentOne });
     const incus = { ...snapshot, cluster: { ...snapshot.cluster, product: 'incus' as const } };
@@ -271,18 +271,18 @@ function sinceOf(...scenarios: readonly AgedSnapshot[]): ReasonStart {
   };
 }
 
-describe('since when it has been at its level', () => {
-  it.each(Object.entries(SCENES))('is told where the reason is %s', (code, scenario) => {
+describe('levelSince', () => {
+  it.each(Object.entries(SCENES))('returns the start time for the reason %s', (code, scenario) => {
     expect(codesOf(scenario)[0]).toBe(code);
     const forMs = code === 'electing' ? 30 * SECOND : FOR_MS;
     expect(sinceOf([forMs, scenario], [0, scenario])).toEqual({ sinceMs: forMs });
   });
 
-  it('is nothing that is well', () => {
+  it('has no start time for a healthy cluster', () => {
     expect(sinceOf([0, {}])).toEqual({ sinceMs: null });
   });
 
-  it('is since a member went away, also once it is Offline, and once it is back without a heartbeat', () => {
+  it('keeps the start of an outage while the member is Offline, even if it responds', () => {
     const silentAt = (forMs: number) => ({ probe: silent({ forMs }) });
     const gone: AgedSnapshot = [10 * MINUTE, { members: [one, two, { ...three, ...silentAt(10 * MINUTE) }] }];
     const isOffline = offline('node-3', 595 * SECOND, silentAt(10 * MINUTE));
@@ -293,7 +293,7 @@ describe('since when it has been at its level', () => {
     expect(sinceOf(gone, lost, [0, back])).toEqual({ sinceMs: 10 * MINUTE });
   });
 
-  it('is since the first that still holds, and of none that is over', () => {
+  it('uses the earliest ongoing problem and ignores ended ones', () => {
     const full = SCENES['pool-full'].members ?? [];
     const away = offline('node-2', 5 * MINUTE);
     const [, , fullThree = three] = full;
@@ -305,13 +305,13 @@ describe('since when it has been at its level', () => {
     expect(sinceOf([0, bothAway], [0, { members: [one, away, three] }])).toEqual({ sinceMs: 5 * MINUTE });
   });
 
-  it('is no later where nothing could be read meanwhile', () => {
+  it('keeps the start time across missing readings', () => {
     const full = SCENES['pool-full'];
     const unread = { members: threeHealthy() };
     expect(sinceOf([DAY, full], [MINUTE, unread], [0, full])).toEqual({ sinceMs: DAY });
   });
 
-  it('is only before then where nobody saw it begin', () => {
+  it('marks a start that was not observed', () => {
     const unread = { members: threeHealthy() };
     const full = SCENES['pool-full'];
     expect(sinceOf([2 * MINUTE, unread], [MINUTE, full], [0, full])).toEqual({

@@ -12,8 +12,8 @@ import {
   threeHealthy,
 } from '../testing/snapshots.ts';
 
-describe('a summary', () => {
-  it('counts members by status, and says how the cluster is', () => {
+describe('a cluster summary', () => {
+  it('has the verdict and member counts by status', () => {
     const members = [...threeHealthy(), offline('node-4'), offline('node-5')];
     const one = snapshotOf({ members });
     expect(summaryOf(one, NOW_MS)).toEqual(
@@ -45,7 +45,7 @@ describe('a summary', () => {
     ]);
   });
 
-  it('turns to unknown when the data grow old', () => {
+  it('becomes unknown when the data is stale', () => {
     const one = snapshotOf();
     expect(summaryOf(one, NOW_MS)).toMatchObject({ level: 'ok', statuses: { Online: 3 } });
     expect(summaryOf(one, NOW_MS + TOO_OLD_MS)).toMatchObject({
@@ -55,7 +55,7 @@ describe('a summary', () => {
     });
   });
 
-  it('of a cluster that was never read has no time', () => {
+  it('has no timestamp if the cluster was never read', () => {
     const parts = { server: pendingPart, cluster: pendingPart, members: pendingPart, groups: pendingPart };
     const one = snapshotOf({ members: [], parts, leadership: null });
     expect(summaryOf(one, NOW_MS)).toMatchObject({

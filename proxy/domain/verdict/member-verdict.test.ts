@@ -35,7 +35,7 @@ const memory = (usedGib: number) => ({
   memory: { totalBytes: 64 * GIB, usedBytes: usedGib * GIB, freeBytes: null },
 });
 
-describe('a member that is well', () => {
+describe('a healthy member', () => {
   it.each([
     ['with no numbers', online('node-3'), 'node-3 is online and responds in 2.4 ms.'],
     ['that idles', used({}), 'node-3 is online and responds in 2.4 ms. Load 6%, memory 25%.'],
@@ -65,7 +65,7 @@ describe('a member that is well', () => {
     expect(judge(member)).toMatchObject({ level: 'ok', sentence });
   });
 
-  it('is judged by fresh numbers alone', () => {
+  it('is assessed from fresh readings only', () => {
     const old = { stateAtMs: NOW_MS - 31 * SECOND, resourcesAtMs: NOW_MS - 31 * SECOND };
     expect(judge(used({ ...old, load: [9, 9, 9] })).sentence).toBe(
       'node-3 is online and responds in 2.4 ms.',
@@ -75,7 +75,7 @@ describe('a member that is well', () => {
   });
 });
 
-describe('a member that is not well', () => {
+describe('an unhealthy member', () => {
   it.each([
     ['offline', offline('node-3'), 'node-3 has been offline for 4 min. It is unreachable (no response).'],
     [
@@ -108,7 +108,7 @@ describe('a member that is not well', () => {
     expect(judge(member)).toMatchObject({ level: 'degraded', sentence });
   });
 
-  it('is not blamed for its neighbours', () => {
+  it('is not blamed for the problems of other members', () => {
     const snapshot = snapshotOf({ members: [one, offline('node-2'), offline('node-3')] });
     expect(assessMember(one, snapshot, NOW_MS)).toMatchObject({ level: 'ok', reasons: [] });
     const [, second] = snapshot.members;
@@ -119,17 +119,17 @@ describe('a member that is not well', () => {
   });
 });
 
-describe('a member of which one witness says nothing', () => {
+describe('the verdict of a member without a reliable status', () => {
   const listOld = { parts: { members: failed('lxd-error', 20 * SECOND) } };
 
-  it('says what we see while the list is old', () => {
+  it('reports the probe result while the member list is stale', () => {
     expect(judge(online('node-3'), listOld)).toMatchObject({
       level: 'unknown',
       sentence: 'node-3 responds in 2.4 ms; its status in LXD is 20 s old.',
     });
   });
 
-  it('says that LXD calls everybody Offline', () => {
+  it('reports that LXD shows every member as Offline', () => {
     const members = [one, two, online('node-3')].map((each) => ({ ...each, status: 'Offline' }));
     const snapshot = snapshotOf({ members });
     const [first] = members;
@@ -140,7 +140,7 @@ describe('a member of which one witness says nothing', () => {
     });
   });
 
-  it('is unknown when nobody answers', () => {
+  it('is unknown if no member responds', () => {
     const cutOff = [one, two, online('node-3')].map((each) => ({
       ...each,
       probe: silent({ forMs: 20 * SECOND }),

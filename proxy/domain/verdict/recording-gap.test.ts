@@ -12,7 +12,7 @@ const momentIn = (cause: DataGapCause | null, atMs = LATER_MS): HistoryPoint => 
   unreadable: 0,
 });
 
-it('blames nobody for a silence in which nobody asked', () => {
+it('reports no data and no problems while Rollcall was not running', () => {
   // The snapshot has the requested time, but contains earlier data.
   const known = { ...snapshotOf({ members: threeHealthy() }), observedAtMs: LATER_MS };
   const { level, sentence, reasons } = assessAtTime(known, momentIn('not-running'));
@@ -23,7 +23,7 @@ it('blames nobody for a silence in which nobody asked', () => {
   });
 });
 
-it('says what was so where somebody had asked, or where it was still fresh', () => {
+it('assesses normally if polls failed or the data is still fresh', () => {
   const unanswered = snapshotOf({ members: threeHealthy(), parts: { members: failed('timeout', 30_000) } });
   expect(assessAtTime(unanswered, momentIn('unanswered')).reasons).not.toEqual([]);
   const known = snapshotOf({ members: threeHealthy() });

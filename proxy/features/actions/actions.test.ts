@@ -56,9 +56,9 @@ const as = (name: string) => ({ ...HEADERS, 'x-user': name });
 useHarness();
 
 describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
-  'at the simulated %s',
+  'on the simulated %s',
   (version) => {
-    it('evacuates a member and restores it, which everybody sees and the record has', async () => {
+    it('evacuates and restores a member, and publishes and records both actions', async () => {
       await start({ version, speed: 10, instances: 36 });
       const answer = await begin(EVACUATE);
       expect(answer.statusCode).toBe(202);
@@ -103,7 +103,7 @@ describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
   },
 );
 
-it('begins an action once, however often it is asked for', async () => {
+it('starts an action once for repeated requests', async () => {
   await start();
   const id = randomUUID();
   const answers = await Promise.all([begin(EVACUATE, id), begin(EVACUATE, id), begin(EVACUATE, id)]);
@@ -118,7 +118,7 @@ it('begins an action once, however often it is asked for', async () => {
   expect(await writes()).toHaveLength(1);
 });
 
-it('tells a failure in the words of the server, and leaves it at that', async () => {
+it("reports the server's error message and does not retry", async () => {
   await start();
   expect(await carryOut(RESTORE)).toMatchObject({
     state: 'failed',
@@ -127,7 +127,7 @@ it('tells a failure in the words of the server, and leaves it at that', async ()
   expect(await writes()).toHaveLength(1);
 });
 
-describe('what happens meanwhile', { tags: 'slow' }, () => {
+describe('while an action runs', { tags: 'slow' }, () => {
   /** The duration of an evacuation at this speed. Tests pause the clock to act in the middle of one. */
   const EVACUATION_MS = 300;
   let clock: HoldableClock;
@@ -152,7 +152,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     });
 
   it.each(['lxd-5.21', 'lxd-6', 'incus-7'] as const)(
-    '%s tells which instance moves where',
+    '%s reports the moving instance and its target',
     async (version) => {
       await startCluster({ ...held, version });
       await serve(undefined, null, sim.admin);
@@ -175,7 +175,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     },
   );
 
-  it('a member that dies has not been evacuated, and it is told what was left on it', async () => {
+  it('a member crash fails the evacuation, with partial progress reported', async () => {
     await start(held);
     await createRunning(NAMES);
     clock.hold();
@@ -196,7 +196,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     expect(await writes()).toHaveLength(1);
   });
 
-  it('what had stopped on a member before it died has been done all the same', async () => {
+  it('instances that stopped before a member crash still count as done', async () => {
     await start({ ...held, instances: 36 });
     clock.hold();
     const { id } = (await begin({ ...MOVE_ALL, mode: 'auto' })).json();
@@ -214,7 +214,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     expect(run.instances?.stopped).toBeGreaterThan(0);
   });
 
-  it('it is counted soon, by asking for a few of those instances at a time', async () => {
+  it('progress is polled in small batches of affected instances', async () => {
     await startCluster(held);
     // This certificate can read all instances, but they are polled infrequently.
     await serve(undefined, null, sim.restrictedWithProjects);
@@ -243,7 +243,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     expect(paths.filter((path) => path.startsWith('/1.0/instances?'))).toHaveLength(2);
   });
 
-  it('a restart of Rollcall does not end the counting', async () => {
+  it('progress tracking survives a restart of Rollcall', async () => {
     await start(held);
     await createRunning(NAMES);
     clock.hold();
@@ -257,7 +257,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     expect(await writes()).toHaveLength(1);
   });
 
-  it('what ended unseen is known by how things are now, as far as they tell', async () => {
+  it('an unobserved result is inferred from the current state if possible', async () => {
     await start({ speed: 5, instances: 0 });
     await createRunning(['a', 'b']);
     const unseen = async (action: Action, isOver: () => Promise<boolean>): Promise<ActionRun> => {
@@ -291,7 +291,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     });
   });
 
-  it('another leader changes nothing', async () => {
+  it('a leader change does not interrupt it', async () => {
     await start({ ...held, instances: 18 });
     clock.hold();
     const { id } = (await begin(EVACUATE)).json();
@@ -301,7 +301,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     await waitFor(async () => expect(await sim.control.leader()).toMatch(/node-[23]/));
   });
 
-  it('two operators who ask for the same get it once, and see each other', async () => {
+  it("a second operator's duplicate is rejected, and each run names its operator", async () => {
     await startCluster({ ...held, members: 4 });
     await serve({}, NAMED);
     clock.hold();
@@ -323,7 +323,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
     expect(await writes()).toHaveLength(2);
   });
 
-  it('what another operator cancels is told as that, and what was to follow is not begun', async () => {
+  it('cancellation by another operator is reported and skips the remaining steps', async () => {
     await startCluster(held);
     await serve({}, NAMED);
     await createRunning(['a', 'b']);
@@ -350,7 +350,7 @@ describe('what happens meanwhile', { tags: 'slow' }, () => {
   });
 });
 
-it('acts for nobody unless the settings say as whom, and without log-in only if they say that, too', async () => {
+it('requires an actions identity, and a login unless withoutLogIn is set', async () => {
   await start({}, null);
   expect((await listActions()).refusal).toMatch(/^Actions are disabled for this cluster/);
   expect((await begin(EVACUATE)).statusCode).toBe(403);
@@ -371,7 +371,7 @@ it('acts for nobody unless the settings say as whom, and without log-in only if 
   expect(await writes()).toEqual([]);
 });
 
-it('is for operators, whose names everybody sees', async () => {
+it('requires the operator role and shows viewers who acted', async () => {
   await startCluster({ members: 3, speed: 20, instances: 0 });
   await serve({}, NAMED);
   const request = { id: randomUUID(), action: EVACUATE };
@@ -390,7 +390,7 @@ it('is for operators, whose names everybody sees', async () => {
   });
 });
 
-it('is in the clusters that an operator may see, and in no other', async () => {
+it('allows actions only on clusters that the operator can access', async () => {
   await startCluster({ members: 3, instances: 0 });
   await serve(
     {},
@@ -432,7 +432,7 @@ it.each([
     'LXD: 404 Not Found',
   ],
 ] as const)(
-  'says before and after what %s does not allow a certificate',
+  'reports a permission error from %s in the preview and the result',
   { tags: 'slow' },
   async (version, who, before, after) => {
     await startCluster({ members: 3, version, instances: 0 });
@@ -465,7 +465,7 @@ it('reads with one certificate and acts with the other', async () => {
   expect(byAdmin.filter(({ path }) => path === '/1.0/cluster/members?recursion=1')).toHaveLength(1);
 });
 
-it('makes a token for a new member, tells it once and takes it back', async () => {
+it('creates a join token, returns it once and revokes it', async () => {
   await start();
   const begun = ActionStarted.parse((await begin({ kind: 'add-member', member: 'node-9' })).json());
   const token = JSON.parse(Buffer.from(begun.joinToken ?? '', 'base64').toString());
@@ -482,7 +482,7 @@ it('makes a token for a new member, tells it once and takes it back', async () =
   expect(await open()).toEqual({ tokens: [] });
 });
 
-it('edits, renames and removes members, and deals them to groups', async () => {
+it('edits, renames and removes members, and assigns them to groups', async () => {
   await start({ instances: 0 });
   const done = async (action: Action): Promise<void> => {
     expect(await carryOut(action)).toMatchObject({ state: 'done', message: null });
@@ -503,7 +503,7 @@ it('edits, renames and removes members, and deals them to groups', async () => {
   await waitFor(async () => expect((await snapshot()).members).toHaveLength(2));
 });
 
-it('removes a dead member by force alone', async () => {
+it('requires force to remove a dead member', async () => {
   await start({ speed: 20 });
   await sim.control.kill('node-3');
   await waitFor(async () => expect(await statusOf('node-3')).toBe('Offline'));
@@ -563,8 +563,8 @@ it('stops and moves instances one after the other', { tags: 'slow' }, async () =
   expect(places).toEqual(['Stopped on node-2', 'Stopped on node-2']);
 });
 
-describe('what it says before', () => {
-  it('which instances move and which stop, and how quorum stands then', async () => {
+describe('the preview', () => {
+  it('lists the instances that move or stop, and the effect on quorum', async () => {
     await start({ instances: 0 });
     await sim.control.createInstance({
       name: 'db-1',
@@ -585,7 +585,7 @@ describe('what it says before', () => {
     expect((await previewOf(RESTORE)).instances).toMatchObject([{ name: 'db-1', outcome: 'starts' }]);
   });
 
-  it('that a dead member can not evacuate itself', { tags: 'slow' }, async () => {
+  it('reports that a dead member cannot be evacuated', { tags: 'slow' }, async () => {
     await start({ speed: 20 });
     await sim.control.kill('node-3');
     await waitFor(async () =>

@@ -34,7 +34,7 @@ it.each([
   ['not evacuated', EVACUATE, 'Online', at('node-3'), false],
   ['evacuated still', RESTORE, 'Evacuated', at('node-1'), false],
   ['gone', EVACUATE, null, at('node-1'), null],
-])('a member that is %s', (_how, action, status, instance, done) => {
+])('isDoneByNow handles a member that is %s', (_how, action, status, instance, done) => {
   const plan: TrackedInstance[] = [{ ...at('node-3'), outcome: 'restarts', moves: true }];
   const members = status === null ? [] : [{ server_name: 'node-3', status }];
   expect(isDoneByNow(action, { step: 0, plan, members, states: indexStates([instance]) })).toBe(done);
@@ -48,7 +48,7 @@ it.each([
   ['on a member that is down', change('start'), at('node-3', 'Error'), null],
   ['where it was to be', MOVE, at('node-1', 'Stopped'), true],
   ['where it was', MOVE, at('node-3', 'Stopped'), false],
-])('an instance that is %s', (_how, action, instance, done) => {
+])('isDoneByNow handles an instance that is %s', (_how, action, instance, done) => {
   const step = action.kind === 'change-instances' ? 1 : 0;
   const states = indexStates(instance === undefined ? [] : [instance]);
   expect(isDoneByNow(action, { step, plan: [], members: [], states })).toBe(done);

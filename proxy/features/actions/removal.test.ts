@@ -38,7 +38,7 @@ it.each([
   ['done', 'gone shortly afterwards', [TIMEOUT, LISTED, GONE]],
   ['failed', 'still listed', [LISTED]],
   ['unknown', 'in a list that is unavailable', [TIMEOUT]],
-])('is %s after a restart if the member is %s', async (state, _situation, lists) => {
+])('a removal is %s after a restart if the member is %s', async (state, _situation, lists) => {
   expect(await awaitRemoval(randomUUID(), 'node-3', depsWith(...lists))).toMatchObject({ state });
 });
 

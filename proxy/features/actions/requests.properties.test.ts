@@ -141,7 +141,7 @@ const rowsOf = ({ method, path, json }: WriteRequest): string[] =>
     row.method === method && row.path.test(path) && row.body.safeParse(json).success ? [row.title] : [],
   );
 
-it('sends a cluster nothing but what the table has, whatever is asked for', () => {
+it('sends only allowlisted requests for any input', () => {
   const sent = new Set<string>();
   const used = new Set<string>();
   for (let asked = 0; asked < 100_000; asked += 1) {
@@ -174,7 +174,7 @@ it('sends a cluster nothing but what the table has, whatever is asked for', () =
   expect([...used].toSorted()).toEqual(Object.keys(ALLOWED).toSorted());
 });
 
-it('keeps what is not to change of a member, and the roles that the cluster deals', () => {
+it('preserves unedited member fields and cluster-assigned roles', () => {
   const action = Action.parse({
     kind: 'edit-member',
     member: 'node-1',
@@ -197,7 +197,7 @@ it('keeps what is not to change of a member, and the roles that the cluster deal
   ]);
 });
 
-it('offers what the server has, and says what it has not', () => {
+it('offers supported actions and explains unsupported ones', () => {
   const old = {
     product: 'lxd',
     version: '5.0.2',

@@ -62,7 +62,7 @@ it.each([
   expect(visibleAt(32_000, runs)).toEqual([]);
 });
 
-it('hides a failure for good once the status of the member has changed', () => {
+it('hides a failure permanently once the member status changes', () => {
   const runs = [runOf('a')];
   expect(visibleAt(MINUTE_MS, runs, 'Online')).toEqual([]);
   expect(visibleAt(2 * MINUTE_MS, runs, 'Evacuated')).toEqual([]);

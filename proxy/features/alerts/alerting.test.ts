@@ -170,7 +170,7 @@ describe('while the store is unavailable', () => {
     expect(test.kinds()).toEqual(['began']);
   });
 
-  it('a repeated incident is merged into the stored one, and every receiver gets its ends', async () => {
+  it('a duplicate incident merges into the stored one and ends for every receiver', async () => {
     const test = new AlertingHarness();
     const channels = [channel('webhook'), channel('pagerduty'), channel('slack')];
     const first = await test.start(channels);

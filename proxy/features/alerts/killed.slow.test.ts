@@ -16,7 +16,7 @@ const HANGS_MS = KILLS * 30_000;
 const PROCESS = fileURLToPath(new URL('../../testing/alerting-process.ts', import.meta.url));
 
 test(
-  'of all alerts that were made, a receiver gets the beginning and then the end, however often Rollcall is killed',
+  'delivers the start and then the end of every alert despite repeated kills',
   { timeout: HANGS_MS },
   async () => {
     const scratch = await makeScratch();

@@ -7,7 +7,7 @@ import { createOutbox } from './outbox.ts';
 
 const CHANNEL = testChannel('webhook', 'http://127.0.0.1:1/');
 
-it('gives up no alert on the word of a clock that has just leapt', async ({ onTestFinished }) => {
+it('keeps retrying a message after the clock jumps forward', async ({ onTestFinished }) => {
   let nowMs = 100 * DAY_MS;
   let tries = 0;
   let isAway = true;

@@ -111,8 +111,8 @@ const until = (condition: () => boolean) => expect.poll(condition).toBe(true);
 const listed = async () =>
   DisplaysResponse.parse((await get('/api/displays', await loggedIn())).json()).displays;
 
-describe('making a link', () => {
-  it('gives a token once, which is kept nowhere', async () => {
+describe('creating a display link', () => {
+  it('returns the token once and never stores or logs it', async () => {
     const answer = await send(
       'POST',
       '/api/displays',
@@ -138,7 +138,7 @@ describe('making a link', () => {
     expect(logged).not.toContain(token);
   });
 
-  it('is for operators', async () => {
+  it('requires the operator role', async () => {
     for (const [who, expected] of [['ben', 403]] as const) {
       const cookie = await loggedIn(who);
       const answers = [
@@ -152,7 +152,7 @@ describe('making a link', () => {
     expect((await send('GET', '/api/displays')).statusCode).toBe(401);
   });
 
-  it('is not for other sites', async () => {
+  it('rejects cross-origin requests', async () => {
     const { display, token } = await make();
     const cookie = await loggedIn();
     const evil = { headers: { 'x-rollcall': '', origin: 'http://evil.example' }, cookie };
@@ -175,13 +175,13 @@ describe('making a link', () => {
     [{ name: 'x', clusters: 'lab' }, 'bad-request'],
     [{ name: 'x' }, 'bad-request'],
     [{ clusters: 'all' }, 'bad-request'],
-  ])('of %j is refused', async (draft, code) => {
+  ])('rejects %j', async (draft, code) => {
     const answer = await send('POST', '/api/displays', draft, { cookie: await loggedIn() });
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, code]);
     expect(await listed()).toEqual([]);
   });
 
-  it('that can not be kept gives none', async () => {
+  it('returns 503 and no token if the store fails', async () => {
     history.store.putToken = async () => ({ ok: false, error: { kind: 'disk-full', message: 'full' } });
     const answer = await send(
       'POST',
@@ -194,7 +194,7 @@ describe('making a link', () => {
     expect(await listed()).toEqual([]);
   });
 
-  it('has an end', { tags: 'slow' }, async () => {
+  it('returns 409 at the link limit', { tags: 'slow' }, async () => {
     const cookie = await loggedIn();
     const draft = { name: 'x', clusters: 'all' };
     for (let time = 0; time < MAX_TOKENS; time += 1) await send('POST', '/api/displays', draft, { cookie });
@@ -206,8 +206,8 @@ describe('making a link', () => {
   });
 });
 
-describe('a link', () => {
-  it('makes a session of a wall, that lasts as long as a browser keeps it', async () => {
+describe('a display link', () => {
+  it('creates a viewer session with a 400-day cookie', async () => {
     const { token } = await make();
     const answer = await enter(token);
     expect([answer.statusCode, answer.headers['cache-control']]).toEqual([200, 'no-store']);
@@ -222,13 +222,13 @@ describe('a link', () => {
     expect((await get('/api/clusters/lab', cookieOf(answer))).statusCode).toBe(200);
   });
 
-  it('opens as many screens as there are', async () => {
+  it('works on several screens', async () => {
     const { token } = await make();
     const cookies = [cookieOf(await enter(token)), cookieOf(await enter(token))];
     for (const cookie of cookies) expect((await get('/api/clusters', cookie)).statusCode).toBe(200);
   });
 
-  it('takes the place of a person who was logged in, and of nothing that a kiosk forgets', async () => {
+  it('ends an existing user session, but not a display session', async () => {
     const { token } = await make();
     const cookie = await loggedIn();
     const wall = cookieOf(await enter(token, { cookie }));
@@ -239,13 +239,13 @@ describe('a link', () => {
     expect(kept).toHaveLength(before);
   });
 
-  it('of all clusters is also of those that come later', async () => {
+  it('grants access to every cluster if its scope is all', async () => {
     const { cookie } = await entered('all');
     const { clusters } = ClustersResponse.parse((await get('/api/clusters', cookie)).json());
     expect(clusters.map((each) => each.key)).toEqual(['prod', 'lab', 'edge']);
   });
 
-  it('of a Rollcall where nobody logs in is none', async () => {
+  it('returns 404 if login is disabled', async () => {
     const open = await makeApp({ history });
     const draft = { name: 'x', clusters: 'all' };
     const answers = [
@@ -261,8 +261,8 @@ describe('a link', () => {
   });
 });
 
-describe('a wall', () => {
-  it('reads what a wall shows of its clusters', async () => {
+describe('a display session', () => {
+  it('can read the wall data of its clusters', async () => {
     const { cookie } = await entered(['lab', 'edge']);
     const { clusters } = ClustersResponse.parse((await get('/api/clusters', cookie)).json());
     expect(clusters.map((each) => each.key)).toEqual(['lab', 'edge']);
@@ -313,14 +313,14 @@ describe('a wall', () => {
     '/1.0/events',
     '/lxd/lab/1.0',
     '/lxd/lab/1.0/cluster/members/node-1',
-  ])('reads nothing of %s', async (url) => {
+  ])('cannot read %s', async (url) => {
     const { cookie } = await entered();
     for (const method of ['GET', 'HEAD'] as const) {
       expect((await send(method, url, undefined, { cookie })).statusCode).toBe(403);
     }
   });
 
-  it.each(['prod', 'nope'])('does not even learn whether there is a cluster %s', async (other) => {
+  it.each(['prod', 'nope'])('cannot detect whether the cluster %s exists', async (other) => {
     const { cookie } = await entered();
     const answer = await get(`/api/clusters/${other}`, cookie);
     expect([answer.statusCode, ApiError.parse(answer.json()).remedy]).toEqual([404, 'Configured: lab.']);
@@ -328,7 +328,7 @@ describe('a wall', () => {
     expect([stream.statusCode, ApiError.parse(stream.json()).remedy]).toEqual([404, 'Configured: lab.']);
   });
 
-  it('writes nothing', async () => {
+  it('cannot write', async () => {
     const { cookie, display } = await entered();
     const note = { fromMs: 1, toMs: null, text: 'x' };
     const answers = [
@@ -340,7 +340,7 @@ describe('a wall', () => {
     for (const { statusCode } of await Promise.all(answers)) expect(statusCode).toBe(403);
   });
 
-  it('hears no events of LXD', async () => {
+  it('cannot subscribe to LXD events', async () => {
     const { cookie } = await entered('all');
     const port = await listen(app);
     const socket = new WebSocket(`ws://127.0.0.1:${port}/1.0/events`, { headers: { cookie } });
@@ -351,7 +351,7 @@ describe('a wall', () => {
     expect(status).toBe(403);
   });
 
-  it('never logs out while it is used: over years, restarts and new keys', { tags: 'slow' }, async () => {
+  it('stays valid for years of use, across restarts and key rotations', { tags: 'slow' }, async () => {
     const keys = openSessionKeys({ path: null, longestMs: 400 * DAY, nowMs, onError: () => {} });
     const { token } = await make();
     let at = await start({ keys });
@@ -372,7 +372,7 @@ describe('a wall', () => {
     expect(renewals).toBe(37);
   });
 
-  it('that nobody looked at for longer than a browser keeps its cookie is a stranger', async () => {
+  it('expires after 400 days without use', async () => {
     const { cookie, token } = await entered();
     nowMs += 400 * DAY;
     const answer = await get('/api/clusters', cookie);
@@ -380,7 +380,7 @@ describe('a wall', () => {
     expect((await enter(token)).statusCode).toBe(200);
   });
 
-  it('is seen to be there, to the hour, by its requests and by its stream', async () => {
+  it('updates its last-seen time hourly from requests and streams', async () => {
     const { cookie } = await entered();
     const seen = async () => (await listed())[0]?.lastSeenAtMs ?? 0;
     expect(await listed()).toMatchObject([{ firstUsedAtMs: NOW_MS, lastSeenAtMs: NOW_MS }]);
@@ -400,8 +400,8 @@ describe('a wall', () => {
   });
 });
 
-describe('a link that was revoked', () => {
-  it('ends what goes on by it at once, and nothing else', async () => {
+describe('revoking a display link', () => {
+  it('closes its streams immediately and leaves other links working', async () => {
     const [one, other] = [await entered(), await entered()];
     const port = await listen(app);
     const streams = [one, other].map(({ cookie }) => openStream(port, '?cluster=lab', [`Cookie: ${cookie}`]));
@@ -419,7 +419,7 @@ describe('a link that was revoked', () => {
     ofOther?.socket.destroy();
   });
 
-  it('says so to its wall, whatever that asks and however often it is started', async () => {
+  it('rejects its requests with display-revoked, even after a restart', async () => {
     const { cookie, token, display } = await entered();
     await revoke(display.id);
     for (const at of [app, await start()]) {
@@ -444,7 +444,7 @@ describe('a link that was revoked', () => {
     }
   });
 
-  it('stays so at a second time, and is told once', async () => {
+  it('keeps the original revocation time if repeated', async () => {
     const { display } = await make();
     await revoke(display.id);
     nowMs += HOUR;
@@ -453,7 +453,7 @@ describe('a link that was revoked', () => {
     expect((await listed())[0]?.revokedAtMs).toBe(NOW_MS);
   });
 
-  it('is so at once also where that can not be kept, and that is said', async () => {
+  it('takes effect and returns 503 if the store fails', async () => {
     const { cookie, display } = await entered();
     const put = history.store.putToken;
     history.store.putToken = async () => ({ ok: false, error: { kind: 'disk-full', message: 'full' } });
@@ -469,8 +469,8 @@ describe('a link that was revoked', () => {
   });
 });
 
-describe('guessing', () => {
-  it('is slowed by address, and keeps no wall of that address waiting', async () => {
+describe('display token validation', () => {
+  it('throttles guesses by address without blocking valid tokens', async () => {
     const { token, display } = await make();
     const guess = (from: string) => enter(randomBytes(32).toString('base64url'), { from });
     for (let time = 0; time < 5; time += 1) {
@@ -493,19 +493,19 @@ describe('guessing', () => {
   });
 
   it.each([{}, { token: 1 }, { token: ['x'] }, { token: 'x'.repeat(201) }, null, 'x'])(
-    'with %j is no guess',
+    'returns 400 for the body %j',
     async (body) => {
       const answer = await send('POST', '/api/displays/session', body);
       expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, 'bad-request']);
     },
   );
 
-  it.each(['', '__proto__', 'é'])('with %j opens nothing', async (token) => {
+  it.each(['', '__proto__', 'é'])('returns 401 for the token %j', async (token) => {
     await make();
     expect((await enter(token)).statusCode).toBe(401);
   });
 
-  it('with what is kept of a token opens nothing', async () => {
+  it('rejects the stored digest, the link ID and altered tokens', async () => {
     const { token, display } = await make();
     const stored = await history.store.tokens();
     const digest = stored.ok ? (stored.value[0]?.tokenSha256 ?? '') : '';
@@ -515,7 +515,7 @@ describe('guessing', () => {
     }
   });
 
-  it('leaves no token in the log, not even of what goes wrong', async () => {
+  it('never logs a token, even on errors', async () => {
     const { token } = await make();
     await enter(token);
     await enter(`${token}x`);
@@ -528,7 +528,7 @@ describe('guessing', () => {
 });
 
 describe('the audit log', () => {
-  it('says which links were made, revoked, used at first and tried in vain', async () => {
+  it('records link creation, first use, revocation and failed attempts', async () => {
     const { token, display } = await make(['lab', 'edge']);
     for (let time = 0; time < 3; time += 1) await enter(token, { from: '192.0.2.7' });
     await enter('guess', { from: '192.0.2.8' });

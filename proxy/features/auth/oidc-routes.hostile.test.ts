@@ -72,7 +72,7 @@ async function outcome(bend: (answer: URLSearchParams) => void = () => {}): Prom
 const ANA = { name: 'ana', role: 'operator', by: 'oidc' };
 const SECONDS = () => Math.floor(Date.now() / 1000);
 
-it('takes what is straight, and asks with the verifier and the secret', async () => {
+it('accepts a valid login and exchanges the code with a PKCE verifier', async () => {
   expect(await outcome()).toEqual(ANA);
   const asked = provider.asked.find(({ path }) => path === '/token');
   expect(Object.fromEntries(new URLSearchParams(asked?.body))).toEqual({
@@ -83,7 +83,7 @@ it('takes what is straight, and asks with the verifier and the secret', async ()
   });
 });
 
-describe('an answer that is not to this log-in', () => {
+describe('an invalid callback', () => {
   it.each<[string, (answer: URLSearchParams) => void, string]>([
     ['has another state', (answer) => answer.set('state', 'x'.repeat(43)), 'expired'],
     ['has no state', (answer) => answer.delete('state'), 'expired'],
@@ -93,12 +93,12 @@ describe('an answer that is not to this log-in', () => {
     ['has two codes', (answer) => answer.append('code', 'other'), 'wrong-answer'],
     ['has no code', (answer) => answer.delete('code'), 'wrong-answer'],
     ['brings a token of its own', (answer) => answer.set('id_token', 'a.b.c'), 'not-set-up'],
-  ])('%s', async (_what, bend, problem) => {
+  ])('is rejected if it %s', async (_what, bend, problem) => {
     expect(await outcome(bend)).toBe(problem);
     expect(provider.asked.map(({ path }) => path)).not.toContain('/token');
   });
 
-  it('takes nothing from the log-in that is under way', async () => {
+  it('does not cancel the pending login', async () => {
     const browser = createBrowser(app.app);
     const answer = await leave(browser);
     await browser.go(`${OIDC_CALLBACK_PATH}?code=x&state=x`);
@@ -106,7 +106,7 @@ describe('an answer that is not to this log-in', () => {
     expect(await known(browser)).toEqual(ANA);
   });
 
-  it('comes too late', async () => {
+  it('is rejected if the login has expired', async () => {
     const browser = createBrowser(app.app);
     const answer = await leave(browser);
     behindMs = 10 * 60_000;
@@ -114,7 +114,7 @@ describe('an answer that is not to this log-in', () => {
     expect(await known(browser)).toBeNull();
   });
 
-  it('comes with what only looks like our cookie', async () => {
+  it('is rejected if the login cookie is forged', async () => {
     const pending = {
       kind: 'log-in',
       state: 's',
@@ -141,7 +141,7 @@ describe('an answer that is not to this log-in', () => {
   });
 });
 
-describe('a token', () => {
+describe('an ID token', () => {
   it.each<[string, Record<string, unknown>, string]>([
     ['of another log-in', { nonce: 'x'.repeat(43) }, 'wrong-answer'],
     ['of no log-in', { nonce: undefined }, 'wrong-answer'],
@@ -152,13 +152,13 @@ describe('a token', () => {
     ['that has expired', { exp: SECONDS() - 600 }, 'clock'],
     ['that is not valid yet', { nbf: SECONDS() + 600 }, 'clock'],
     ['that ends never', { exp: undefined }, 'wrong-answer'],
-  ])('%s is refused', async (_what, claims, problem) => {
+  ])('%s is rejected', async (_what, claims, problem) => {
     provider.bent.claims = claims;
     expect(await outcome()).toBe(problem);
   });
 
   it.each(['the key of another', 'unsigned', 'the secret'] as const)(
-    'signed by %s is refused',
+    'signed by %s is rejected',
     async (signedBy) => {
       provider.bent.signedBy = signedBy;
       expect(await outcome()).toMatch(/^(?:wrong-answer|not-set-up)$/);
@@ -168,12 +168,12 @@ describe('a token', () => {
   it.each([
     ['a clock that is a little behind', { exp: SECONDS() - 30, iat: SECONDS() - 330 }],
     ['a clock that is a little ahead', { nbf: SECONDS() + 30, iat: SECONDS() + 30 }],
-  ])('is taken from %s', async (_what, claims) => {
+  ])('is accepted from %s', async (_what, claims) => {
     provider.bent.claims = claims;
     expect(await outcome()).toEqual(ANA);
   });
 
-  it('is taken by the keys that the provider has now', async () => {
+  it("is verified with the provider's current keys after a rotation", async () => {
     expect(await outcome()).toEqual(ANA);
     await provider.rotate();
     expect(await outcome()).toEqual(ANA);
@@ -182,7 +182,7 @@ describe('a token', () => {
   });
 });
 
-describe('what it says of somebody', () => {
+describe('user claims', () => {
   it.each<[Record<string, unknown>, unknown]>([
     [{ groups: 'operators' }, ANA],
     [{ groups: 'staff operators' }, 'no-role'],
@@ -210,12 +210,12 @@ describe('what it says of somebody', () => {
     ],
     [{ preferred_username: '<b>ana</b>' }, { ...ANA, name: '<b>ana</b>' }],
     [{ preferred_username: 'x'.repeat(65), sub: 'y'.repeat(65) }, 'no-name'],
-  ])('%j makes it %j', async (claims, expected) => {
+  ])('maps %j to %j', async (claims, expected) => {
     provider.bent.claims = claims;
     expect(await outcome()).toEqual(expected);
   });
 
-  it('may leave the groups out, which the log says', async () => {
+  it('logs that the provider omitted groups', async () => {
     provider.bent.claims = {
       groups: undefined,
       _claim_names: { groups: 'src1' },
@@ -225,7 +225,7 @@ describe('what it says of somebody', () => {
     expect(app.logged()).toContain('the provider omitted groups');
   });
 
-  it('may come only when it is asked, and only of the same person', async () => {
+  it('falls back to userinfo, but only for the same subject', async () => {
     provider.bent.claims = { groups: undefined };
     expect(await outcome()).toBe('no-role');
     provider.bent.userinfo = { groups: ['staff'], preferred_username: 'not this one' };
@@ -234,7 +234,7 @@ describe('what it says of somebody', () => {
     expect(await outcome()).toBe('wrong-answer');
   });
 
-  it('may come in part when it is asked, and what the token says holds', async () => {
+  it('merges userinfo with the ID token, which takes precedence', async () => {
     await app.close();
     app = await start({ nameClaim: 'names.short', rolesClaim: 'access.roles' });
     provider.bent.claims = { access: { since: 7 } };
@@ -246,7 +246,7 @@ describe('what it says of somebody', () => {
   });
 });
 
-describe('a provider that', () => {
+describe('provider requests', () => {
   const DISCOVERY = '/.well-known/openid-configuration';
   const begin = async () => problemOf((await createBrowser(app.app).go(OIDC_PATH)).headers.location);
 
@@ -256,7 +256,7 @@ describe('a provider that', () => {
     ['shows a page', { status: 200, body: '<h1>Wi-Fi</h1>', type: 'text/html' }],
     ['never ends', { status: 200, body: `"${'x'.repeat(2 ** 21)}"` }],
     ['leads elsewhere', { status: 302, body: '' }],
-  ])('%s is away, wherever it does so, until it no longer does', async (_what, instead) => {
+  ])('reports provider-away while an endpoint %s, then recovers', async (_what, instead) => {
     provider.bent.answers = { [DISCOVERY]: instead };
     expect(await begin()).toBe('provider-away');
     for (const path of ['/token', '/keys']) {
@@ -267,7 +267,7 @@ describe('a provider that', () => {
     expect(await outcome()).toEqual(ANA);
   });
 
-  it('says nothing is away, wherever it does so, until it no longer does', async () => {
+  it('reports provider-away while an endpoint times out, then recovers', async () => {
     await app.close();
     app = await start({}, 200);
     provider.bent.answers = { [DISCOVERY]: 'nothing' };
@@ -281,7 +281,7 @@ describe('a provider that', () => {
     await expect.poll(() => outcome()).toEqual(ANA);
   });
 
-  it('is away is asked once for all who come meanwhile', async () => {
+  it('shares one discovery request among concurrent logins', async () => {
     await app.close();
     app = await start({}, 1000);
     provider.bent.answers = { [DISCOVERY]: 'nothing' };
@@ -291,7 +291,7 @@ describe('a provider that', () => {
     expect(provider.asked).toHaveLength(1);
   });
 
-  it('is well is asked once for what it says of itself', async () => {
+  it('caches the discovery document until it expires', async () => {
     for (let each = 0; each < 3; each += 1) await outcome();
     expect(provider.asked.filter(({ path }) => path === DISCOVERY)).toHaveLength(1);
     behindMs = 2 * 3_600_000;
@@ -303,7 +303,7 @@ describe('a provider that', () => {
     ['names itself otherwise', { issuer: 'https://evil.example' }],
     ['lacks where to send people', { authorization_endpoint: undefined }],
     ['sends people nowhere', { authorization_endpoint: 'javascript:alert(1)' }],
-  ])('%s does not fit the settings', async (_what, metadata) => {
+  ])('reports not-set-up if the provider %s', async (_what, metadata) => {
     provider.bent.metadata = metadata;
     expect(await begin()).toBe('not-set-up');
     expect(app.logged()).toContain('not-set-up');
@@ -314,7 +314,7 @@ describe('a provider that', () => {
     ['invalid_client', 400, 'not-set-up'],
     ['unauthorized_client', 400, 'not-set-up'],
     ['server_error', 503, 'provider-away'],
-  ])('answers %s (%d): %s', async (error, status, problem) => {
+  ])('maps the token error %s (%d) to %s', async (error, status, problem) => {
     const body = JSON.stringify({ error, error_description: '<img src=x onerror=alert(1)>' });
     provider.bent.answers = { '/token': { status, body } };
     expect(await outcome()).toBe(problem);
@@ -327,7 +327,7 @@ describe('a provider that', () => {
     ['temporarily_unavailable', 'provider-away'],
     ['invalid_scope', 'not-set-up'],
     ['<script>alert(1)</script>', 'not-set-up'],
-  ])('sends people back with the error %s: %s', async (error, problem) => {
+  ])('maps the callback error %s to %s', async (error, problem) => {
     const said = await outcome((answer) => {
       answer.delete('code');
       answer.set('error', error);
@@ -337,7 +337,7 @@ describe('a provider that', () => {
     expect(app.logged()).not.toMatch(/script|555 0100/);
   });
 
-  it('is slow to many keeps no more than sixteen of them waiting', async () => {
+  it('allows at most 16 logins to wait for a slow provider', async () => {
     await app.close();
     app = await start({}, 1000);
     await expect.poll(() => outcome()).toEqual(ANA);
@@ -348,7 +348,7 @@ describe('a provider that', () => {
   });
 });
 
-it('tells no log what a log-in is made of', async () => {
+it('never logs login secrets', async () => {
   provider.bent.claims = { nonce: 'wrong-nonce' };
   expect(await outcome()).toBe('wrong-answer');
   const { verifier } = {
@@ -365,7 +365,7 @@ it('tells no log what a log-in is made of', async () => {
     expect(app.logged()).not.toContain(secret);
 });
 
-it('is nobody’s way in where the settings name no provider', async () => {
+it('disables OIDC login if no provider is configured', async () => {
   await app.close();
   app = await makeLogInApp({
     settings: settingsFor(provider.issuer),

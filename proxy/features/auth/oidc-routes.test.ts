@@ -72,7 +72,7 @@ const viewerOf = async ({ go }: ReturnType<typeof createBrowser>) =>
   SessionResponse.parse((await go('/api/session')).json()).viewer;
 const until = (condition: () => Promise<boolean>) => expect.poll(condition).toBe(true);
 
-it('leads back below the path that it is found at', async () => {
+it('redirects under the base path after login', async () => {
   const home = `${HOME}/rollcall`;
   const redirectUri = home + OIDC_CALLBACK_PATH;
   const own = await startRealProvider({ people: PEOPLE, redirectUri, ...CLIENT });
@@ -94,7 +94,7 @@ it('leads back below the path that it is found at', async () => {
   await own.close();
 });
 
-it('leads to the provider with all that binds its answer to this browser', async () => {
+it('redirects to the provider with parameters that bind the login to the browser', async () => {
   const answer = await createBrowser(app.app).go(`${OIDC_PATH}?next=/wall`);
   expect([answer.statusCode, answer.headers['cache-control']]).toEqual([303, 'no-store']);
   const url = new URL(answer.headers.location ?? '');
@@ -115,26 +115,26 @@ it('leads to the provider with all that binds its answer to this browser', async
     expect(cookie).not.toContain(text);
 });
 
-it('finds what somebody is within another claim, as Keycloak says it', async () => {
+it('reads roles from a nested claim, as Keycloak sends them', async () => {
   const at = await start({ rolesClaim: 'realm_access.roles' });
   const { browser } = await logIn('kim', { at });
   expect(await viewerOf(browser)).toMatchObject({ name: 'Kim', role: 'operator' });
 });
 
-it('finds a name within another claim, and what somebody is in a claim that has dots in its own name', async () => {
+it('reads a nested name claim and a roles claim whose name contains dots', async () => {
   const at = await start({ nameClaim: 'names.short', rolesClaim: 'https://example.org/roles' });
   const { browser } = await logIn('lee', { at });
   expect(await viewerOf(browser)).toMatchObject({ name: 'Lee', role: 'viewer' });
 });
 
-it('has the provider ask who somebody is, also one who is logged in there', async () => {
+it('sends prompt=login only if reauthentication is requested', async () => {
   const ask = async (query: string) =>
     new URL(String((await createBrowser(app.app).go(OIDC_PATH + query)).headers.location)).searchParams;
   expect((await ask('?anew=1')).get('prompt')).toBe('login');
   expect((await ask('?next=/wall')).has('prompt')).toBe(false);
 });
 
-it('begins where it ends, and not by another name of ours', async () => {
+it('redirects to the public URL before starting a login', async () => {
   const elsewhere = createBrowser(app.app, 'localhost:8484');
   const answer = await elsewhere.go(`${OIDC_PATH}?next=/wall`);
   expect([answer.statusCode, answer.headers.location, answer.headers['set-cookie']]).toEqual([
@@ -147,7 +147,7 @@ it('begins where it ends, and not by another name of ours', async () => {
   expect(again.headers.location).toContain(provider.issuer);
 });
 
-it('keeps what is for https from http', async () => {
+it('sets a Secure __Host- login cookie for HTTPS', async () => {
   const at = await makeLogInApp({
     settings: settingsFor(provider.issuer, { redirectUri: CALLBACK.replace('http:', 'https:') }),
     store: history.store,
@@ -162,11 +162,11 @@ it('keeps what is for https from http', async () => {
   );
 });
 
-describe('whoever comes back from it', () => {
+describe('the OIDC callback', () => {
   it.each([
     ['ana', { name: 'Ana', role: 'operator', by: 'oidc' }],
     ['ben', { name: 'Ben', role: 'viewer', by: 'oidc' }],
-  ])('is logged in, and where they wanted to be: %s', async (name, viewer) => {
+  ])('logs the user in and redirects to the requested page: %s', async (name, viewer) => {
     const { browser, answer } = await logIn(name, { next: '/clusters/prod?at=2026-11-20T03:12:07Z#x' });
     expect([answer.statusCode, answer.headers.location]).toEqual([
       303,
@@ -181,7 +181,7 @@ describe('whoever comes back from it', () => {
     expect((await browser.go('/api/audit')).statusCode).toBe(viewer.role === 'operator' ? 200 : 403);
   });
 
-  it.each(['eve', 'nil'])('and has no role gets in nowhere: %s', async (name) => {
+  it.each(['eve', 'nil'])('denies access to a user without a role: %s', async (name) => {
     const { browser, answer } = await logIn(name, { next: '/wall' });
     expect([answer.statusCode, answer.headers.location]).toEqual([
       303,
@@ -191,7 +191,7 @@ describe('whoever comes back from it', () => {
     expect((await browser.go('/api/clusters')).statusCode).toBe(401);
   });
 
-  it('is written down, and so is whoever has no role', async () => {
+  it('audits successful and rejected logins', async () => {
     await logIn('eve');
     const { browser } = await logIn('ana');
     const entries = async () => AuditResponse.parse((await browser.go('/api/audit')).json()).entries;
@@ -202,7 +202,7 @@ describe('whoever comes back from it', () => {
     ]);
   });
 
-  it('gave up there, and is told so', async () => {
+  it('reports a login that was canceled at the provider', async () => {
     const browser = createBrowser(app.app);
     const begun = await browser.go(OIDC_PATH);
     const back = await createVisitor(HOME).abort(begun.headers.location ?? '');
@@ -210,7 +210,7 @@ describe('whoever comes back from it', () => {
     expect(answer.headers.location).toBe('/login?problem=cancelled&next=%2F');
   });
 
-  it('can do so once', async () => {
+  it('rejects a replay', async () => {
     const browser = createBrowser(app.app);
     const back = await comeBack(browser, 'ana');
     const pending = new Map(browser.cookies);
@@ -225,7 +225,7 @@ describe('whoever comes back from it', () => {
     }
   });
 
-  it('has to be the browser that left', async () => {
+  it('rejects a browser that did not start the login', async () => {
     const back = await comeBack(createBrowser(app.app), 'ana');
     const other = createBrowser(app.app);
     expect((await other.go(back)).headers.location).toBe('/login?problem=expired&next=%2F');
@@ -234,7 +234,7 @@ describe('whoever comes back from it', () => {
     expect(await viewerOf(other)).toBeNull();
   });
 
-  it('with a code of somebody else gets nothing, since it is bound to what only the other browser has', async () => {
+  it("rejects an authorization code from another browser's login", async () => {
     const [victim, thief] = [createBrowser(app.app), createBrowser(app.app)];
     const stolen = new URL(await comeBack(victim, 'ana'), HOME).searchParams.get('code') ?? '';
     const own = new URL(await comeBack(thief, 'eve'), HOME);
@@ -245,7 +245,7 @@ describe('whoever comes back from it', () => {
     expect(await viewerOf(thief)).toBeNull();
   });
 
-  it('is not taken for another provider, which says who it is', async () => {
+  it('rejects a mismatched iss parameter', async () => {
     const browser = createBrowser(app.app);
     const back = new URL(await comeBack(browser, 'ana'), HOME);
     expect(back.searchParams.get('iss')).toBe(provider.issuer);
@@ -256,8 +256,8 @@ describe('whoever comes back from it', () => {
   });
 });
 
-describe('a session that began so', () => {
-  it('ends with a log-out, and that everywhere all of the same person', async () => {
+describe('an OIDC session', () => {
+  it('ends on logout, or when the same user logs out everywhere', async () => {
     const [{ browser: one }, { browser: other }, { browser: bens }] = [
       await logIn('ana'),
       await logIn('ana'),
@@ -279,7 +279,7 @@ describe('a session that began so', () => {
     expect(await viewerOf(bens)).toMatchObject({ name: 'Ben' });
   });
 
-  it('holds over a restart, unless what made somebody so has changed', async () => {
+  it('survives a restart unless its provider or role mapping changes', async () => {
     const { browser } = await logIn('ben');
     const at = async (differs: Parameters<typeof settingsFor>[1]) => {
       const after = createBrowser((await start(differs)).app);
@@ -297,7 +297,7 @@ describe('a session that began so', () => {
     expect(await at({ rolesClaim: 'roles' })).toBeNull();
   });
 
-  it('is not begun by what a log-in leaves in the browser meanwhile', async () => {
+  it('has a cookie that is not interchangeable with the login cookie', async () => {
     const browser = createBrowser(app.app);
     await browser.go(OIDC_PATH);
     browser.cookies.set('rollcall', browser.cookies.get('rollcall-log-in') ?? '');
@@ -320,12 +320,12 @@ it.each([
   '/api/session',
   `/${'x'.repeat(2000)}`,
   '',
-])('leads nowhere else afterwards (%#)', async (next) => {
+])('redirects to / if next is unsafe (%#)', async (next) => {
   const { answer } = await logIn('ana', { next });
   expect(answer.headers.location).toBe('/');
 });
 
-it('is of a public client where there is no secret', async () => {
+it('logs in as a public client if no secret is set', async () => {
   await provider.close();
   provider = await startRealProvider({
     people: PEOPLE,
@@ -337,7 +337,7 @@ it('is of a public client where there is no secret', async () => {
   expect(await viewerOf(browser)).toMatchObject({ name: 'Ana' });
 });
 
-it('says that the settings do not fit where the secret is another, and tells no log what was sent', async () => {
+it('reports a wrong client secret as a configuration error without logging it', async () => {
   const at = await start({ clientSecret: 'another secret' });
   const browser = createBrowser(at.app);
   const back = await comeBack(browser, 'ana');
@@ -347,7 +347,7 @@ it('says that the settings do not fit where the secret is another, and tells no 
   for (const secret of ['another secret', code]) expect(at.logged()).not.toContain(secret);
 });
 
-it('is tried again with the provider that was away at first', async () => {
+it('retries a provider that was initially unavailable', async () => {
   const { port } = new URL(provider.issuer);
   await provider.close();
   const browser = createBrowser(app.app);

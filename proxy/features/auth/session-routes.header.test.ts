@@ -68,7 +68,7 @@ const ask = (url: string, headers: Record<string, string | string[]> = {}, from 
 const as = (name: string) => ({ [HEADER]: name });
 const codeOf = (answer: { json(): unknown }) => ApiError.parse(answer.json()).code;
 
-it('lets in whom the proxy names, without a cookie, as what they are', async () => {
+it('authenticates the user in the header with their role, without a cookie', async () => {
   for (const [name, role] of [
     ['ana', 'operator'],
     ['ben', 'viewer'],
@@ -88,12 +88,12 @@ it('lets in whom the proxy names, without a cookie, as what they are', async () 
   }
 });
 
-it('has each request prove itself', async () => {
+it('requires the header on every request', async () => {
   expect((await ask('/api/clusters', as('ana'))).statusCode).toBe(200);
   expect((await ask('/api/clusters')).statusCode).toBe(401);
 });
 
-describe('is not let in', () => {
+describe('header authentication', () => {
   it.each([
     ['from another address', {}, BROWSER],
     ['from another address that says to be the proxy', { 'x-forwarded-for': PROXY }, BROWSER],
@@ -102,12 +102,12 @@ describe('is not let in', () => {
       { 'x-forwarded-for': PROXY },
       '10.0.0.2',
     ],
-  ])('whoever comes with the header %s', async (_what, headers, from) => {
+  ])('rejects the header %s', async (_what, headers, from) => {
     const answer = await ask('/api/clusters', { ...as('ana'), ...headers }, from);
     expect([answer.statusCode, codeOf(answer)]).toEqual([401, 'not-logged-in']);
   });
 
-  it('whoever has no role, who is told so', async () => {
+  it('rejects a user without a role with no-role', async () => {
     for (const name of ['eve', 'Ana', 'lea']) {
       const answer = await ask('/api/clusters', as(name));
       expect([answer.statusCode, codeOf(answer)]).toEqual([403, 'no-role']);
@@ -119,7 +119,7 @@ describe('is not let in', () => {
     }
   });
 
-  it('whom two headers name, also with a session', async () => {
+  it('rejects duplicate user headers, even with a session', async () => {
     const cookie = await logIn();
     for (const headers of [{ [HEADER]: ['ben', 'ana'] }, { [HEADER]: 'ben, ana' }]) {
       const answer = await ask('/api/clusters', { ...headers, cookie });
@@ -140,7 +140,7 @@ const logIn = async (): Promise<string> => {
   return String(answer.headers['set-cookie']).split(';')[0] ?? '';
 };
 
-it('stands beside accounts: for whom the proxy has no role, and for those who do not come through it', async () => {
+it('falls back to the account session if the header is absent, untrusted or roleless', async () => {
   const cookie = await logIn();
   const nameBy = async (headers: Record<string, string>, from = PROXY) =>
     SessionResponse.parse((await ask('/api/session', { cookie, ...headers }, from)).json()).viewer?.name;
@@ -150,7 +150,7 @@ it('stands beside accounts: for whom the proxy has no role, and for those who do
   expect(await nameBy(as('ben'))).toBe('ben');
 });
 
-it('writes down what somebody did by that name', async () => {
+it('records activity under the user name from the header', async () => {
   const note = await app.inject({
     method: 'POST',
     url: '/api/clusters/prod/notes',
@@ -163,7 +163,7 @@ it('writes down what somebody did by that name', async () => {
   await expect.poll(entries).toMatchObject([{ kind: 'note-written', name: 'ana', by: 'header' }]);
 });
 
-it('opens streams and sockets to the same, and to nobody else', async () => {
+it('applies header authentication to streams and WebSockets', async () => {
   const port = await listen(app);
   const stream = openStream(port, '', [`${HEADER}: ben`]);
   await expect.poll(stream.body).toContain('"name":"ben"');

@@ -87,7 +87,7 @@ const helloTo = async (port: number, cookie: string) => {
   return client;
 };
 
-it('an account that is for some clusters reaches no other', async () => {
+it('an account limited to some clusters cannot access others', async () => {
   const lea = { name: 'lea', password: cheapHash(PASSWORD), role: 'operator' as const, clusters: ['lab'] };
   const at = await start({ accounts: [lea] });
   const cookie = await loggedIn('lea', PASSWORD, { at });
@@ -97,7 +97,7 @@ it('an account that is for some clusters reaches no other', async () => {
 });
 
 describe('logging in', () => {
-  it('with the right password makes a session in a cookie that scripts and other sites get nothing of', async () => {
+  it('sets an HttpOnly, SameSite session cookie for the correct password', async () => {
     const answer = await logIn('ana', PASSWORD);
     expect(answer.statusCode).toBe(200);
     expect(SessionResponse.parse(answer.json())).toEqual({
@@ -125,7 +125,7 @@ describe('logging in', () => {
     ['root', PASSWORD],
     ['__proto__', PASSWORD],
     ['ana', ACCOUNTS[0].password],
-  ])('as %j with %j is refused in the same words, and sets nothing', async (name, password) => {
+  ])('as %j with %j fails with a generic error and no cookie', async (name, password) => {
     const answer = await logIn(name, password);
     expect([answer.statusCode, ApiError.parse(answer.json())]).toEqual([
       401,
@@ -148,12 +148,12 @@ describe('logging in', () => {
     null,
     [],
     'ana',
-  ])('with %j is no log-in', async (body) => {
+  ])('returns 400 for the body %j', async (body) => {
     const answer = await send('POST', '/api/session', body);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, 'bad-request']);
   });
 
-  it('is not for other sites, whatever they send', async () => {
+  it('rejects cross-site requests', async () => {
     const evil = [
       { 'x-rollcall': '', 'content-type': 'text/plain' },
       { 'x-rollcall': '', origin: 'http://evil.example' },
@@ -176,7 +176,7 @@ describe('logging in', () => {
     expect(form.statusCode).toBe(415);
   });
 
-  it('over https has a name that no other host can set, which http can not use', async () => {
+  it('over HTTPS sets a __Host- cookie that is invalid over HTTP', async () => {
     const secure = await start({ trustedProxies: ['127.0.0.1'] });
     const https = { headers: { 'x-forwarded-proto': 'https' }, at: secure };
     const answer = await logIn('ana', PASSWORD, https);
@@ -193,20 +193,20 @@ describe('logging in', () => {
     expect((await ask({ ...https, cookie: `rollcall=x; ${cookie}` })).statusCode).toBe(200);
   });
 
-  it('again ends the session of before, so that none is forgotten somewhere', async () => {
+  it('ends the previous session', async () => {
     const first = await loggedIn();
     const second = cookieOf(await logIn('ben', 'battery staple', { cookie: first }));
     expect([await status(first), await status(second)]).toEqual([401, 200]);
   });
 });
 
-describe('who is logged in', () => {
+describe('the current user', () => {
   const who = async (cookie?: string) =>
     SessionResponse.parse(
       (await send('GET', '/api/session', undefined, cookie === undefined ? {} : { cookie })).json(),
     );
 
-  it('is told to anybody who asks, of themselves', async () => {
+  it('is returned by GET /api/session, or null without a session', async () => {
     expect(await who()).toMatchObject({ viewer: null, ways: ['password'], canLogOut: false });
     expect(await who('rollcall=nonsense')).toMatchObject({ viewer: null });
     expect(await who(await loggedIn('ben', 'battery staple'))).toMatchObject({
@@ -215,7 +215,7 @@ describe('who is logged in', () => {
     });
   });
 
-  it('is nobody in particular where nobody has to log in', async () => {
+  it('is an anonymous operator if login is disabled', async () => {
     const open = await makeApp({ history });
     apps.push(open);
     expect((await send('GET', '/api/session', undefined, { at: open })).json()).toEqual({
@@ -233,7 +233,7 @@ describe('who is logged in', () => {
     expect([everywhere.statusCode, ApiError.parse(everywhere.json()).code]).toEqual([409, 'no-session']);
   });
 
-  it('is told at the beginning of a stream', async () => {
+  it('is sent in the hello event of a stream', async () => {
     const cookie = await loggedIn();
     const client = openStream(await listen(app), '', [`Cookie: ${cookie}`]);
     await until(() => client.events().length > 0);
@@ -245,7 +245,7 @@ describe('who is logged in', () => {
 });
 
 describe('a session', () => {
-  it('outlives a restart, and not a changed password, nor the account', async () => {
+  it('survives a restart, but not a password change or account removal', async () => {
     const cookie = await loggedIn();
     const [{ name, role }, ben] = ACCOUNTS;
     const changed = { name, role, password: cheapHash('another one') };
@@ -257,14 +257,14 @@ describe('a session', () => {
     expect(await status(cookie, await start({ accounts: [salted] }))).toBe(401);
   });
 
-  it('has the role of the settings of now', async () => {
+  it('uses the currently configured role', async () => {
     const cookie = await loggedIn();
     const demoted = await start({ accounts: [{ ...ACCOUNTS[0], role: 'viewer' }] });
     expect(await status(cookie, demoted)).toBe(200);
     expect((await send('GET', '/api/audit', undefined, { cookie, at: demoted })).statusCode).toBe(403);
   });
 
-  it('of before a start that could not read which were ended holds no longer', async () => {
+  it('is invalidated by a restart that cannot read the revoked sessions', async () => {
     const cookie = await loggedIn();
     nowMs += 1;
     const unsure = await start({ endings: null });
@@ -272,7 +272,7 @@ describe('a session', () => {
     expect(await status(await loggedIn('ana', PASSWORD, { at: unsure }), unsure)).toBe(200);
   });
 
-  it('is renewed while it is used, and ends when it is not', async () => {
+  it('is renewed by use and expires when idle', async () => {
     let cookie = await loggedIn();
     expect((await send('GET', '/api/clusters', undefined, { cookie })).headers).not.toHaveProperty(
       'set-cookie',
@@ -290,7 +290,7 @@ describe('a session', () => {
     expect(await status(cookie)).toBe(401);
   });
 
-  it('is renewed by a stream that is opened, too', async () => {
+  it('is renewed by opening a stream', async () => {
     const cookie = await loggedIn();
     const port = await listen(app);
     nowMs += 2 * HOUR;
@@ -307,12 +307,12 @@ describe('a session', () => {
     `rollcall=${'x'.repeat(8000)}`,
     ';;;=;',
     'rollcall="x"',
-  ])('is none in %j', async (cookie) => {
+  ])('is rejected for the malformed cookie %j', async (cookie) => {
     expect(await status(cookie)).toBe(401);
   });
 });
 
-it('what a browser keeps of a session is for that session', async () => {
+it('sets Vary: cookie only if login is enabled', async () => {
   const cookie = await loggedIn();
   const vary = async (url: string, at = app) =>
     (await send('GET', url, undefined, { cookie, at })).headers.vary;
@@ -327,7 +327,7 @@ it('what a browser keeps of a session is for that session', async () => {
 });
 
 describe('logging out', () => {
-  it('ends the session and its cookie, for good', async () => {
+  it('clears the cookie and ends the session, even across a restart', async () => {
     const [one, other] = [await loggedIn(), await loggedIn()];
     const answer = await send('DELETE', '/api/session', undefined, { cookie: one });
     expect([answer.statusCode, answer.headers['set-cookie']]).toEqual([
@@ -340,7 +340,7 @@ describe('logging out', () => {
     expect([await status(one, again), await status(other, again)]).toEqual([401, 200]);
   });
 
-  it('sets no cookie anew where it was due to be renewed', async () => {
+  it('does not renew a cookie that was due for renewal', async () => {
     const cookie = await loggedIn();
     nowMs += 2 * HOUR;
     const answer = await send('DELETE', '/api/session', undefined, { cookie });
@@ -365,7 +365,7 @@ describe('logging out', () => {
   });
 });
 
-describe('what goes on', () => {
+describe('open streams and WebSockets', () => {
   const openSocket = async (port: number, cookie: string) => {
     const socket = new WebSocket(`ws://127.0.0.1:${port}/1.0/events`, { headers: { cookie } });
     const heard = { code: 0 };
@@ -379,7 +379,7 @@ describe('what goes on', () => {
     return heard;
   };
 
-  it.each(['/api/session', '/api/sessions'])('ends when somebody logs out: DELETE %s', async (url) => {
+  it.each(['/api/session', '/api/sessions'])('close on logout with DELETE %s', async (url) => {
     const [cookie, bens] = [await loggedIn(), await loggedIn('ben', 'battery staple')];
     const port = await listen(app);
     const [stream, socket] = [await helloTo(port, cookie), await openSocket(port, cookie)];
@@ -392,7 +392,7 @@ describe('what goes on', () => {
     others.socket.destroy();
   });
 
-  it('ends everywhere with a log-out everywhere, and with one elsewhere goes on', async () => {
+  it("survive another session's logout, but close on logout everywhere", async () => {
     const [here, there] = [await loggedIn(), await loggedIn()];
     const port = await listen(app);
     const [stream, socket] = [await helloTo(port, there), await openSocket(port, there)];
@@ -404,7 +404,7 @@ describe('what goes on', () => {
     await until(() => stream.complete() && socket.code === 1008);
   });
 
-  it('ends with the time without use', async () => {
+  it('close after the idle timeout', async () => {
     const cookie = await loggedIn();
     const port = await listen(app);
     const [stream, socket] = [await helloTo(port, cookie), await openSocket(port, cookie)];
@@ -413,8 +413,8 @@ describe('what goes on', () => {
   });
 });
 
-describe('guessing', () => {
-  it('is slowed by address, also for the right password, and says how long', async () => {
+describe('login throttling', () => {
+  it('returns 429 with Retry-After per address, even for the correct password', async () => {
     for (let time = 0; time < 5; time += 1)
       expect((await logIn('ana', `guess ${time}`)).statusCode).toBe(401);
     const answer = await logIn('ana', PASSWORD);
@@ -429,14 +429,14 @@ describe('guessing', () => {
     expect((await logIn('ana', PASSWORD)).statusCode).toBe(200);
   });
 
-  it('from many addresses slows the account, and that a little', async () => {
+  it('briefly blocks an account after failures from many addresses', async () => {
     for (let time = 0; time < 5; time += 1) await logIn('ana', 'guess', { from: `192.0.2.${time}` });
     expect((await logIn('ana', PASSWORD, { from: '192.0.2.99' })).statusCode).toBe(429);
     nowMs += 30_000;
     expect((await logIn('ana', PASSWORD, { from: '192.0.2.99' })).statusCode).toBe(200);
   });
 
-  it('is told apart behind a proxy that is believed, and by nothing that the client adds', async () => {
+  it('uses the address from a trusted proxy and ignores spoofed ones', async () => {
     const behind = await start({ trustedProxies: ['127.0.0.1'] });
     const from = (address: string) => ({ at: behind, headers: { 'x-forwarded-for': `6.6.6.6, ${address}` } });
     for (let time = 0; time < 5; time += 1) await logIn(`n${time}`, 'guess', from('192.0.2.1'));
@@ -450,31 +450,27 @@ describe('guessing', () => {
     );
   });
 
-  it(
-    'by a flood from everywhere is turned away, and leaves the board and its streams to the others',
-    { tags: 'slow' },
-    async () => {
-      // One attempt takes longer than the heartbeat interval.
-      const costly = { ...ACCOUNTS[0], password: cheapHash(PASSWORD, { r: 8 }) };
-      app = await start({ accounts: [costly] });
-      const cookie = await loggedIn();
-      const stream = await helloTo(await listen(app), cookie);
-      const heard = stream.events().length;
-      const flood = Array.from({ length: 300 }, (_each, index) =>
-        logIn(`name-${index}`, 'guess', { from: `10.${index % 256}.0.${index >> 8}` }),
-      );
-      expect(await status(cookie)).toBe(200);
-      const statuses = (await Promise.all(flood)).map(({ statusCode, headers }) =>
-        [statusCode, headers['retry-after']].join(),
-      );
-      // A few attempts ran sequentially without blocking the stream.
-      expect(new Set(statuses)).toEqual(new Set(['401,', '503,5']));
-      expect(statuses.filter((each) => each === '401,').length).toBeLessThan(20);
-      expect(stream.events().length - heard).toBeGreaterThan(3);
-      expect((await logIn('ana', PASSWORD, { from: '203.0.113.1' })).statusCode).toBe(200);
-      stream.socket.destroy();
-    },
-  );
+  it('rejects a distributed flood while streams keep working', { tags: 'slow' }, async () => {
+    // One attempt takes longer than the heartbeat interval.
+    const costly = { ...ACCOUNTS[0], password: cheapHash(PASSWORD, { r: 8 }) };
+    app = await start({ accounts: [costly] });
+    const cookie = await loggedIn();
+    const stream = await helloTo(await listen(app), cookie);
+    const heard = stream.events().length;
+    const flood = Array.from({ length: 300 }, (_each, index) =>
+      logIn(`name-${index}`, 'guess', { from: `10.${index % 256}.0.${index >> 8}` }),
+    );
+    expect(await status(cookie)).toBe(200);
+    const statuses = (await Promise.all(flood)).map(({ statusCode, headers }) =>
+      [statusCode, headers['retry-after']].join(),
+    );
+    // A few attempts ran sequentially without blocking the stream.
+    expect(new Set(statuses)).toEqual(new Set(['401,', '503,5']));
+    expect(statuses.filter((each) => each === '401,').length).toBeLessThan(20);
+    expect(stream.events().length - heard).toBeGreaterThan(3);
+    expect((await logIn('ana', PASSWORD, { from: '203.0.113.1' })).statusCode).toBe(200);
+    stream.socket.destroy();
+  });
 });
 
 describe('the audit log', () => {
@@ -482,7 +478,7 @@ describe('the audit log', () => {
     send('GET', `/api/audit${query}`, undefined, { cookie });
   const NOTE = { fromMs: NOW_MS - 1000, toMs: null, text: 'cable' };
 
-  it('says who logged in and out from where, and who wrote what', async () => {
+  it('records logins, logouts and note edits with user and address', async () => {
     await logIn('ana', 'wrong', { from: '192.0.2.1' });
     await logIn('m\u202eallory'.padEnd(60, 'x'), 'wrong', { from: '192.0.2.1' });
     nowMs += 1;
@@ -520,13 +516,13 @@ describe('the audit log', () => {
     expect(JSON.stringify(entries)).not.toContain(PASSWORD);
   });
 
-  it('is for operators', async () => {
+  it('requires the operator role', async () => {
     const answer = await audit(await loggedIn('ben', 'battery staple'));
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([403, 'not-allowed']);
     expect((await send('GET', '/api/audit')).statusCode).toBe(401);
   });
 
-  it('comes in pages, of a range of time', async () => {
+  it('is paginated and rejects invalid parameters', async () => {
     const cookies: string[] = [];
     for (let time = 0; time < 5; time += 1) {
       cookies.push(await loggedIn());
@@ -541,7 +537,7 @@ describe('the audit log', () => {
       expect([query, (await audit(cookie, query)).statusCode]).toEqual([query, 400]);
   });
 
-  it('that can not be written keeps nobody out', async () => {
+  it('does not block login if it cannot be written', async () => {
     history.store.addAudit = async () => ({
       ok: false,
       error: { kind: 'disk-full', message: 'the disk is full' },
@@ -552,13 +548,13 @@ describe('the audit log', () => {
 
 describe('a note', () => {
   const NOTE = { fromMs: NOW_MS - 1000, toMs: null, text: 'cable' };
-  it('bears the name of who wrote it, whatever the body says', async () => {
+  it('takes its author from the session, not the request body', async () => {
     const cookie = await loggedIn();
     const added = await send('POST', '/api/clusters/prod/notes', { ...NOTE, author: 'ben' }, { cookie });
     expect(Note.parse(added.json())).toMatchObject({ author: 'ana', revision: 1 });
   });
 
-  it('is not written by a viewer', async () => {
+  it('cannot be written by a viewer', async () => {
     const cookie = await loggedIn('ben', 'battery staple');
     const answer = await send('POST', '/api/clusters/prod/notes', NOTE, { cookie });
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([403, 'not-allowed']);

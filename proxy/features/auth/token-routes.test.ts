@@ -94,8 +94,8 @@ const get = (url: string, secret: string) => send('GET', url, undefined, bearer(
 const list = async () =>
   TokensResponse.parse((await send('GET', '/api/tokens', undefined, { cookie: ana })).json()).tokens;
 
-describe('the token of a program', () => {
-  it('is told once, and only its digest is kept', async () => {
+describe('an API token', () => {
+  it('is returned once, and only its digest is stored', async () => {
     const { secret, token } = await make();
     expect(secret).toMatch(/^rollcall_[\w-]{43}$/);
     expect(token).toMatchObject({
@@ -109,7 +109,7 @@ describe('the token of a program', () => {
     expect((await send('GET', '/api/displays', undefined, { cookie: ana })).json()).toEqual({ displays: [] });
   });
 
-  it('opens what it is for, is seen by that, and gives no session', async () => {
+  it('grants access, records its last use and creates no session', async () => {
     const { secret } = await make();
     const answer = await get('/api/clusters/lab', secret);
     expect([answer.statusCode, answer.headers['set-cookie']]).toEqual([200, undefined]);
@@ -124,7 +124,7 @@ describe('the token of a program', () => {
     expect((await get('/api/clusters/lab', secret)).statusCode).toBe(200);
   });
 
-  it('tells nothing of another cluster, whatever is asked', async () => {
+  it('exposes no data about other clusters', async () => {
     const { secret } = await make({ role: 'operator' });
     const { paths } = (await get('/api/openapi.json', secret)).json<{ paths: Record<string, object> }>();
     const urls = Object.entries(paths)
@@ -140,7 +140,7 @@ describe('the token of a program', () => {
       expect([url, (await get(url, secret)).statusCode]).toEqual([url, 404]);
   });
 
-  it('writes as its role allows, and makes no other token', async () => {
+  it('can write as its role allows, but cannot manage tokens', async () => {
     const note = { fromMs: 1, toMs: null, text: 'x' };
     const [viewer, operator] = [await make(), await make({ name: 'deploy', role: 'operator' })];
     const write = (secret: string) => send('POST', '/api/clusters/lab/notes', note, bearer(secret));
@@ -151,7 +151,7 @@ describe('the token of a program', () => {
     expect((await send('DELETE', own, undefined, bearer(operator.secret))).statusCode).toBe(403);
   });
 
-  it('ends at once when it is revoked, with what it has open', async () => {
+  it('is rejected immediately on revocation, and its streams close', async () => {
     const { secret, token } = await make();
     const stream = openStream(await listen(app), '?cluster=lab', [`Authorization: Bearer ${secret}`]);
     await expect.poll(() => stream.events().some(({ event }) => event === 'view')).toBe(true);
@@ -164,7 +164,7 @@ describe('the token of a program', () => {
     expect(await list()).toEqual([]);
   });
 
-  it('ends by itself when its time is over, and then its name is free', async () => {
+  it('reserves its name and expires after its lifetime', async () => {
     expect((await ask({ forMs: 1e15 })).json()).toMatchObject({ code: 'bad-time' });
     const { secret } = await make({ forMs: DAY });
     expect((await ask()).json()).toMatchObject({ code: 'name-taken' });
@@ -174,7 +174,7 @@ describe('the token of a program', () => {
     expect((await get('/metrics', secret)).statusCode).toBe(401);
   });
 
-  it('that was revoked by a command ends within a look, and is not brought back by its use', async () => {
+  it('stays revoked after an external revocation, despite a concurrent use', async () => {
     const { secret, token } = await make();
     const [kept] = await tokensKept();
     if (kept === undefined) throw new Error('none is kept');
@@ -186,7 +186,7 @@ describe('the token of a program', () => {
   });
 });
 
-it('another Bearer token counts for nothing: a reverse proxy may pass it on beside a session', async () => {
+it('ignores an unrelated bearer token that is sent with a session', async () => {
   const { headers } = bearer('eyJhbGciOi');
   expect((await send('GET', '/api/clusters', undefined, { headers, cookie: ana })).statusCode).toBe(200);
   expect((await get('/api/clusters', 'eyJhbGciOi')).json()).toMatchObject({ code: 'not-logged-in' });

@@ -9,7 +9,7 @@ const cold = firstSnapshot(
   NOW_MS,
 );
 
-it('is healthy whatever the clusters are', async () => {
+it('reports healthy regardless of cluster state', async () => {
   const app = await makeApp({ clusters: createTestClusters([cold]) });
   const answer = await app.inject('/healthz');
   expect([answer.statusCode, answer.json(), answer.headers['cache-control']]).toEqual([
@@ -20,7 +20,7 @@ it('is healthy whatever the clusters are', async () => {
   await app.close();
 });
 
-it('is ready from the first roll call of every cluster on, and says what is missing before', async () => {
+it('is ready once every cluster was polled, and lists pending ones until then', async () => {
   const clusters = createTestClusters([snapshotOf(), cold]);
   const app = await makeApp({ clusters });
   const before = await app.inject('/readyz');
@@ -38,7 +38,7 @@ it('is ready from the first roll call of every cluster on, and says what is miss
   await app.close();
 });
 
-it('is not ready while data are older than three beats, and is again when they are fresh', async () => {
+it('is not ready while data is stale, and recovers when it is fresh', async () => {
   let nowMs = NOW_MS + STILL_FRESH_MS;
   const clusters = createTestClusters([snapshotOf()]);
   const app = await makeApp({ clusters, now: () => nowMs });
@@ -57,7 +57,7 @@ it('is not ready while data are older than three beats, and is again when they a
   await app.close();
 });
 
-it('says why the list is old', async () => {
+it('reports why the member list is stale', async () => {
   const clusters = createTestClusters([snapshotOf({ parts: { members: failed('pin-mismatch', 60_000) } })]);
   const app = await makeApp({ clusters });
   expect((await app.inject('/readyz')).json()).toEqual({

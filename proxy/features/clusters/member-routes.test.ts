@@ -36,7 +36,7 @@ const ENDPOINTS: readonly (readonly [url: string, schema: z.ZodMiniType, expecte
 ];
 
 describe.each(ENDPOINTS)('%s', (url, schema, expected) => {
-  it('is what the members holds, in the published shape', async () => {
+  it('returns the member data in the documented schema', async () => {
     const answer = await app.inject(url);
     expect(answer.statusCode).toBe(200);
     expect(answer.headers).toMatchObject({
@@ -46,13 +46,13 @@ describe.each(ENDPOINTS)('%s', (url, schema, expected) => {
     expect(schema.parse(answer.json())).toEqual(JSON.parse(JSON.stringify(expected())));
   });
 
-  it('is 304 to who has it', async () => {
+  it('returns 304 for a matching ETag', async () => {
     const { etag } = (await app.inject(url)).headers;
     const again = await app.inject({ url, headers: { 'if-none-match': String(etag) } });
     expect([again.statusCode, again.body]).toEqual([304, '']);
   });
 
-  it('names a cluster that is not there', async () => {
+  it('reports an unknown cluster', async () => {
     const answer = await app.inject(url.replace('/prod/', '/nope/'));
     expect(answer.statusCode).toBe(404);
     expect(ApiError.parse(answer.json())).toMatchObject({
@@ -62,13 +62,13 @@ describe.each(ENDPOINTS)('%s', (url, schema, expected) => {
   });
 });
 
-it('changes its tag with what is known', async () => {
+it('changes the ETag when the data changes', async () => {
   const before = (await app.inject(base)).headers.etag;
   members.updateServer('https://node-1.example:8443', serverFacts({ server_pid: 5000 }), NOW_MS);
   expect((await app.inject(base)).headers.etag).not.toBe(before);
 });
 
-it('finds a member whatever it is called', async () => {
+it('finds a member with an unusual name', async () => {
   const answer = await app.inject(`/api/clusters/prod/members/${encodeURIComponent(ODD)}`);
   expect(MemberDetail.parse(answer.json()).server_name).toBe(ODD);
 });
@@ -78,7 +78,7 @@ it.each([
   '/api/clusters/prod/members/nobody/hardware',
   '/api/clusters/prod/members/nobody/instances',
   '/api/clusters/prod/members/nobody/series',
-])('%s names the member that is not there', async (url) => {
+])('%s reports an unknown member', async (url) => {
   const answer = await app.inject(url);
   expect(answer.statusCode).toBe(404);
   expect(ApiError.parse(answer.json())).toEqual({
@@ -89,7 +89,7 @@ it.each([
 });
 
 it.each([`${base}/series?range=year`, '/api/clusters/prod/trails?member=a&member=b'])(
-  '%s is refused in the published shape',
+  'rejects %s with the documented error schema',
   async (url) => {
     const answer = await app.inject(url);
     expect(answer.statusCode).toBe(400);

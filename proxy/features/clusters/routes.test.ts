@@ -17,7 +17,7 @@ beforeEach(async () => {
 afterEach(() => app.close());
 
 describe('/api/clusters', () => {
-  it('lists all in the order of the configuration, with the time by which they are judged', async () => {
+  it('lists all clusters in configuration order, with the current time', async () => {
     const answer = await app.inject('/api/clusters');
     const list = ClustersResponse.parse(answer.json());
     expect(list).toEqual({ nowMs: NOW_MS, clusters: summariesOf(clusters.all(), NOW_MS) });
@@ -33,7 +33,7 @@ describe('/api/clusters/:cluster', () => {
   const get = (ifNoneMatch?: string, url = '/api/clusters/prod') =>
     app.inject({ url, headers: ifNoneMatch === undefined ? {} : { 'if-none-match': ifNoneMatch } });
 
-  it('is the view of the clusters with the verdict on it', async () => {
+  it('returns the cluster view with its verdict', async () => {
     const answer = await get();
     expect(ClusterResponse.parse(answer.json())).toEqual({
       ...clusters.view('prod'),
@@ -48,7 +48,7 @@ describe('/api/clusters/:cluster', () => {
   });
 
   it.each([`"${RUN}-0"`, `W/"${RUN}-0"`, `"other", W/"${RUN}-0"`, `"a" ,"${RUN}-0"`])(
-    'is 304 to who has it: %s',
+    'returns 304 for If-None-Match: %s',
     async (tag) => {
       const answer = await get(tag);
       expect([answer.statusCode, answer.body, answer.headers.etag]).toEqual([304, '', `"${RUN}-0"`]);
@@ -56,13 +56,13 @@ describe('/api/clusters/:cluster', () => {
   );
 
   it.each([`"${RUN}-1"`, '"run-0-0"', `${RUN}-0`, '""', ''])(
-    'is sent to who has something else: %s',
+    'returns 200 for If-None-Match: %s',
     async (tag) => {
       expect((await get(tag)).statusCode).toBe(200);
     },
   );
 
-  it('changes its tag with every snapshot, of this cluster alone', async () => {
+  it('changes the ETag with each snapshot of this cluster only', async () => {
     clusters.publish(snapshotOf({ members: [online('node-1'), offline('node-2')] }));
     const answer = await get(`"${RUN}-0"`);
     expect([answer.statusCode, answer.headers.etag]).toEqual([200, `"${RUN}-1"`]);
@@ -70,7 +70,7 @@ describe('/api/clusters/:cluster', () => {
     expect((await get(`"${RUN}-0"`, '/api/clusters/lab')).statusCode).toBe(304);
   });
 
-  it('has another tag in another run of the proxy', async () => {
+  it('changes the ETag after a proxy restart', async () => {
     const next = await makeApp({ clusters, run: 'run-2' });
     const answer = await next.inject({
       url: '/api/clusters/prod',
@@ -80,7 +80,7 @@ describe('/api/clusters/:cluster', () => {
     await next.close();
   });
 
-  it('answers HEAD, with and without a tag', async () => {
+  it('supports HEAD with and without If-None-Match', async () => {
     const head = await app.inject({ method: 'HEAD', url: '/api/clusters/prod' });
     expect([head.statusCode, head.body, head.headers.etag]).toEqual([200, '', `"${RUN}-0"`]);
     const same = await app.inject({
@@ -91,13 +91,16 @@ describe('/api/clusters/:cluster', () => {
     expect(same.statusCode).toBe(304);
   });
 
-  it.each(['nope', 'Prod', 'prod%20', 'a%2fb', '__proto__', 'constructor'])('knows no %s', async (key) => {
-    const answer = await get(undefined, `/api/clusters/${key}`);
-    expect(answer.statusCode).toBe(404);
-    expect(ApiError.parse(answer.json())).toEqual({
-      code: 'unknown-cluster',
-      message: `There is no cluster "${decodeURIComponent(key)}".`,
-      remedy: 'Configured: prod, lab.',
-    });
-  });
+  it.each(['nope', 'Prod', 'prod%20', 'a%2fb', '__proto__', 'constructor'])(
+    'returns 404 for %s',
+    async (key) => {
+      const answer = await get(undefined, `/api/clusters/${key}`);
+      expect(answer.statusCode).toBe(404);
+      expect(ApiError.parse(answer.json())).toEqual({
+        code: 'unknown-cluster',
+        message: `There is no cluster "${decodeURIComponent(key)}".`,
+        remedy: 'Configured: prod, lab.',
+      });
+    },
+  );
 });

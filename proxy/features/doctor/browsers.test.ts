@@ -53,8 +53,8 @@ const writeOidc = (issuer: string): Promise<void> =>
     ].join('\n'),
   );
 
-describe('the provider', () => {
-  test('that says where to log in', async () => {
+describe('the OIDC provider check', () => {
+  test('passes for a valid discovery document', async () => {
     for (const level of ['info', 'warn'] as const) vi.spyOn(console, level).mockReturnValue();
     onTestFinished(() => void vi.restoreAllMocks());
     const provider = await startRealProvider({
@@ -89,7 +89,7 @@ describe('the provider', () => {
       '<h1>',
       'login will fail because the provider did not return a valid response: the response is not JSON',
     ],
-  ])('that is none (%#)', async (status, body, what) => {
+  ])('reports an invalid discovery response (%#)', async (status, body, what) => {
     const issuer = await startServer(status, body);
     await writeOidc(issuer);
     const findings = await ward.examine();
@@ -99,7 +99,7 @@ describe('the provider', () => {
     );
   });
 
-  test('that lacks what a log-in needs', async () => {
+  test('reports missing login capabilities', async () => {
     const provider = await startHostileProvider('rollcall', 'secret');
     onTestFinished(() => provider.close());
     await writeOidc(provider.issuer);
@@ -127,7 +127,7 @@ describe('the provider', () => {
     );
   });
 
-  test('that says nothing', async () => {
+  test('reports a timeout', async () => {
     const issuer = (await startSilentServer()).replace('https:', 'http:');
     await writeOidc(issuer);
     expect(messagesOf(await ward.examine({ providerMs: 50 }), 'provider', 'time')).toEqual([
@@ -135,7 +135,7 @@ describe('the provider', () => {
     ]);
   });
 
-  test('that is not there', async () => {
+  test('reports a refused connection', async () => {
     const gone = await freedAddress();
     await writeOidc(gone);
     expect(messagesOf(await ward.examine(), 'provider')).toEqual([
@@ -143,13 +143,13 @@ describe('the provider', () => {
     ]);
   });
 
-  test('of settings that name none is not looked for', async () => {
+  test('is skipped if no provider is configured', async () => {
     await ward.write('rollcall.yaml', 'publicUrl: https://board.example.org\n');
     expect(messagesOf(await ward.examine(), 'provider', 'https-certificate')).toEqual([]);
   });
 });
 
-describe('the certificate for browsers', () => {
+describe('the HTTPS certificate check', () => {
   const writeTls = async (untilMs: number, more = ''): Promise<void> => {
     const { cert, key } = await makePair('board', new Date(untilMs - 800 * DAY_MS), new Date(untilMs), [
       'board.example.org',
@@ -159,7 +159,7 @@ describe('the certificate for browsers', () => {
     await ward.write('rollcall.yaml', `${more}tls: { cert: own.crt, key: own.key }\n`);
   };
 
-  test('is valid for some time yet', async () => {
+  test('reports the expiration date of a valid certificate', async () => {
     const untilMs = Math.floor(Date.now() / DAY_MS + 400) * DAY_MS;
     await writeTls(untilMs);
     const findings = await ward.examine();
@@ -171,7 +171,7 @@ describe('the certificate for browsers', () => {
     });
   });
 
-  test('ends soon, which is said once', async () => {
+  test('warns once about a certificate that expires soon', async () => {
     await writeTls(Date.now() + 3.5 * DAY_MS);
     const findings = await ward.examine();
     expect(messagesOf(findings, 'https-certificate')).toEqual([]);
@@ -183,7 +183,7 @@ describe('the certificate for browsers', () => {
   test.each([
     [0o600, 'ok own.key: only its owner can read the key, and it matches the certificate'],
     [0o640, 'ok own.key: only its owner and a group can read the key, and it matches the certificate'],
-  ])('has a key of mode %o', async (mode, what) => {
+  ])('accepts a key with mode %o', async (mode, what) => {
     await writeTls(Date.now() + 400 * DAY_MS);
     await chmod(ward.path('own.key'), mode);
     const findings = await ward.examine();
@@ -191,7 +191,7 @@ describe('the certificate for browsers', () => {
     expect(findingsAtLevel(findings, 'warning', 'problem')).toEqual([]);
   });
 
-  test('has a key that others can read, which is said once, and is one to which others may write', async () => {
+  test('warns once each about a world-readable key and a world-writable certificate', async () => {
     await writeTls(Date.now() + 400 * DAY_MS);
     await chmod(ward.path('own.key'), 0o644);
     await chmod(ward.path('own.crt'), 0o666);
@@ -204,14 +204,14 @@ describe('the certificate for browsers', () => {
     );
   });
 
-  test('is for no name by which browsers ask', async () => {
+  test('warns if the publicUrl host is not covered', async () => {
     await writeTls(Date.now() + 400 * DAY_MS, 'publicUrl: https://other.example.org\n');
     expect(messagesOf(await ward.examine(), 'settings')).toContainEqual(
       expect.stringMatching(/^warning rollcall\.yaml.* tls\.cert: does not cover "other\.example\.org"/),
     );
   });
 
-  test('that can not be used is a problem of the settings, and one beside other problems is looked at', async () => {
+  test('runs despite other configuration errors, and reports a mismatched key as one', async () => {
     await writeTls(Date.now() + 400 * DAY_MS, 'intervals: { probe: 1 }\n');
     expect(messagesOf(await ward.examine(), 'https-certificate')).toEqual([expect.stringMatching(/^ok /)]);
     const { key } = await makePair('another', new Date(0), new Date(Date.UTC(2036, 0, 1)));

@@ -12,7 +12,7 @@ const answerAt = (sentAtMs: number, skewMs: number, thereMs: number, backMs: num
   dateMs: Math.floor((sentAtMs + thereMs + skewMs) / 1000) * 1000,
 });
 
-test('the truth is never further away than it says, however the answers travelled', () => {
+test('estimates skew within its stated uncertainty for any network delay', () => {
   const ms = fc.integer({ min: 0, max: 2000 });
   fc.assert(
     fc.property(
@@ -32,14 +32,14 @@ test('the truth is never further away than it says, however the answers travelle
   );
 });
 
-test('several answers at different parts of a second tell more than one', () => {
+test('reduces uncertainty with samples at different subsecond offsets', () => {
   const samples = [0, 230, 460, 690].map((atMs) => answerAt(1_800_000_000_000 + atMs, 40, 1, 1));
   expect(skewOf(samples.slice(0, 1))?.uncertaintyMs).toBe(501);
   expect(skewOf(samples)?.uncertaintyMs).toBeLessThan(200);
   expect(skewOf([])).toBeNull();
 });
 
-test('answers that contradict each other, as of a clock that was set meanwhile: the last one counts', () => {
+test('uses the last sample if samples conflict after a clock change', () => {
   const [before, after] = [answerAt(1_800_000_000_000, 600_000, 1, 1), answerAt(1_800_000_002_000, 0, 1, 1)];
   const skew = skewOf([before, after]);
   expect(Math.abs(skew?.skewMs ?? NaN)).toBeLessThanOrEqual(skew?.uncertaintyMs ?? 0);
@@ -49,18 +49,18 @@ test.each([
   [0, 'ok', 'clock in sync (±0.5 s)'],
   [3000, 'ok', /^its clock is [23] s ahead of this machine's/],
   [-20_000, 'warning', /^its clock is (19|20) s behind this machine's/],
-])('a clock that is %d ms ahead', (skewMs, finding, what) => {
+])('assesses a clock skew of %d ms', (skewMs, finding, what) => {
   expect(checkClock(here, [answerAt(1_800_000_000_000, skewMs, 1, 1)])).toMatchObject({
     finding,
     what: typeof what === 'string' ? what : expect.stringMatching(what),
   });
 });
 
-test('a server that does not tell the time', () => {
+test('reports a note if the server sends no time', () => {
   expect(checkClock(here, [])).toMatchObject({ check: 'clock', finding: 'note' });
 });
 
-test('the round trip is that of a connection that stands', () => {
+test('excludes connection setup from the round-trip time', () => {
   expect(checkRoundTrip(here, [90, 2, 3, 4])).toMatchObject({ finding: 'ok', figures: { roundTripMs: 3 } });
   expect(checkRoundTrip(here, [9])).toMatchObject({ figures: { roundTripMs: 9 } });
   expect(checkRoundTrip(here, [9, 800, 900])).toMatchObject({

@@ -4,7 +4,7 @@ import { reporterFor } from './finding.ts';
 
 const here = reporterFor('prod');
 
-test('work that ends is told whole', async () => {
+test('returns all findings of a completed check', async () => {
   const findings = await collect(here, new AbortController().signal, async (report) => {
     report(here.ok('tcp', 'first'));
     await Promise.resolve();
@@ -13,7 +13,7 @@ test('work that ends is told whole', async () => {
   expect(findings.map(({ what }) => what)).toEqual(['first', 'second']);
 });
 
-test('work that never ends is cut short: what it found counts, and that it was cut is a problem', async () => {
+test('keeps the findings of an aborted check and adds a timeout problem', async () => {
   const end = new AbortController();
   const late = Promise.withResolvers<void>();
   const collected = collect(here, end.signal, async (report) => {
@@ -29,7 +29,7 @@ test('work that never ends is cut short: what it found counts, and that it was c
   expect(await collect(here, end.signal, () => new Promise(() => {}))).toHaveLength(1);
 });
 
-test('what takes too long is null', async () => {
+test('within returns null on timeout', async () => {
   expect(await within(1, new Promise(() => {}))).toBeNull();
   expect(await within(60_000, Promise.resolve('there'))).toBe('there');
 });

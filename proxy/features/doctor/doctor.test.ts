@@ -34,7 +34,7 @@ async function settle(options: SimOptions = {}): Promise<Sim & { first: string }
   return { ...sim, first };
 }
 
-test('a cluster that is well: each of its members is looked at, at its own address', async () => {
+test('checks each member of a healthy cluster at its own address', async () => {
   const sim = await settle();
   const findings = await ward.examine({ sampleIntervalMs: 230 });
   expect(findingsAtLevel(findings, 'problem')).toEqual([]);
@@ -63,7 +63,7 @@ test('a cluster that is well: each of its members is looked at, at its own addre
   ]);
 });
 
-test('a client that is not trusted: by its fingerprint, and what to type', async () => {
+test('reports an untrusted client with its fingerprint and the trust command', async () => {
   const { control } = await settle();
   await control.refuseCertificate(true);
   const findings = await ward.examine();
@@ -77,7 +77,7 @@ test('a client that is not trusted: by its fingerprint, and what to type', async
   expect(messagesOf(findings, 'clock')).toHaveLength(1);
 });
 
-test('a wrong pin: both fingerprints, and what to do', async () => {
+test('reports a pin mismatch with both fingerprints and a remedy', async () => {
   const { first, serverFingerprint } = await settle();
   const pin = 'ab'.repeat(32);
   await ward.write(
@@ -94,27 +94,23 @@ test('a wrong pin: both fingerprints, and what to do', async () => {
   expect(messagesOf(findings, 'trust', 'clock')).toEqual([]);
 });
 
-test(
-  'a cluster database without a majority: the list does not come, and who was known before is looked at',
-  { tags: 'slow' },
-  async () => {
-    const { control, endpoints } = await settle();
-    const others = endpoints.slice(1);
-    await mkdir(ward.path('data'));
-    await ward.write('data/prod.endpoints.json', JSON.stringify({ endpoints: others }));
-    await Promise.all(['node-2', 'node-3'].map((name) => control.kill(name)));
-    const findings = await ward.examine();
-    expect(messagesOf(findings, 'members')).toEqual([
-      expect.stringMatching(/^problem prod: the member list cannot be read: GET \/1\.0\/cluster\/members/),
-    ]);
-    expect(findingsAtLevel(findings, 'problem')).toEqual([
-      'problem members prod',
-      ...others.map((origin) => `problem tcp prod ${origin}`),
-    ]);
-  },
-);
+test('checks previously known members if lost quorum blocks the member list', { tags: 'slow' }, async () => {
+  const { control, endpoints } = await settle();
+  const others = endpoints.slice(1);
+  await mkdir(ward.path('data'));
+  await ward.write('data/prod.endpoints.json', JSON.stringify({ endpoints: others }));
+  await Promise.all(['node-2', 'node-3'].map((name) => control.kill(name)));
+  const findings = await ward.examine();
+  expect(messagesOf(findings, 'members')).toEqual([
+    expect.stringMatching(/^problem prod: the member list cannot be read: GET \/1\.0\/cluster\/members/),
+  ]);
+  expect(findingsAtLevel(findings, 'problem')).toEqual([
+    'problem members prod',
+    ...others.map((origin) => `problem tcp prod ${origin}`),
+  ]);
+});
 
-test('certificates that have expired: ours, and the one that a server presents', async () => {
+test('reports expired client and cluster certificates', async () => {
   const [from, until] = [new Date('2020-01-01'), new Date('2024-02-29')];
   const [ours, theirs] = await Promise.all([
     makePair('rollcall', from, until),
@@ -135,7 +131,7 @@ test('certificates that have expired: ours, and the one that a server presents',
   expect(messagesOf(findings, 'members')).toEqual(['ok prod: standalone server, shown as one member']);
 });
 
-test('when no endpoint is of use any more, those are looked at that an earlier run has learned', async () => {
+test('falls back to stored endpoints if no configured endpoint works', async () => {
   const sim = await start();
   const gone = 'https://127.0.0.1:1';
   await configureCluster(ward, { ...sim, endpoints: [gone] });
@@ -149,7 +145,7 @@ test('when no endpoint is of use any more, those are looked at that an earlier r
   expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members listed']);
 });
 
-test('of wrong settings every problem, and what is in order all the same', async () => {
+test('reports every configuration error and still checks valid clusters', async () => {
   const { first } = await settle();
   await ward.write(
     'rollcall.yaml',
@@ -166,7 +162,7 @@ test('of wrong settings every problem, and what is in order all the same', async
   expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members listed']);
 });
 
-test('settings that are no YAML, and none at all', async () => {
+test('reports invalid YAML as a problem and no clusters as a note', async () => {
   await ward.write('rollcall.yaml', 'clusters: [');
   expect(messagesOf(await ward.examine(), 'settings')).toEqual([
     expect.stringMatching(/^problem rollcall\.yaml:1:\d+: not valid YAML/),
@@ -177,7 +173,7 @@ test('settings that are no YAML, and none at all', async () => {
   expect(worstOf(findings)).toBe('note');
 });
 
-test('Rollcall may be running: its lock is a note', async () => {
+test('reports the lock of a running Rollcall as a note', async () => {
   await settle();
   const lock = acquireLock(ward.path('data'), 12);
   onTestFinished(() => void (lock.ok && lock.value.release()));
@@ -188,7 +184,7 @@ test('Rollcall may be running: its lock is a note', async () => {
   expect(findingsAtLevel(findings, 'problem')).toEqual([]);
 });
 
-test('what operators can have a cluster do, where the settings name as whom', async () => {
+test('reports the permissions of the actions certificate', async () => {
   const sim = await start();
   const examineAs = async ({ certPem, keyPem }: Sim['admin']): Promise<string[]> => {
     await configureCluster(ward, sim);

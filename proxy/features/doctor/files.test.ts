@@ -21,7 +21,7 @@ beforeEach(async () => {
 });
 afterEach(() => ward.dispose());
 
-test('a key that is its owner alone', async () => {
+test('accepts a key that only its owner can read', async () => {
   expect(messagesOf(await ward.examine(), 'files')).toEqual([
     `ok ${ward.path('client.key')}: only its owner can read the key, and it matches the certificate`,
   ]);
@@ -40,7 +40,7 @@ test.runIf(process.geteuid?.() === 0)(
   },
 );
 
-test('a key that others can read is said once', async () => {
+test('warns once about a key that others can read', async () => {
   await chmod(ward.path('client.key'), 0o640);
   const findings = await ward.examine();
   expect(messagesOf(findings, 'settings', 'files')).toContainEqual(
@@ -51,7 +51,7 @@ test('a key that others can read is said once', async () => {
   expect(messagesOf(findings, 'files')).toEqual([]);
 });
 
-test('settings and certificates that others may write to', async () => {
+test('warns about world-writable configuration and certificate files', async () => {
   await chmod(ward.path('rollcall.yaml'), 0o662);
   await chmod(ward.path('cluster.crt'), 0o666);
   const findings = await ward.examine();
@@ -64,7 +64,7 @@ test('settings and certificates that others may write to', async () => {
   );
 });
 
-test('a certificate that is not of the key beside it', async () => {
+test('reports a certificate that does not match its key', async () => {
   const other = await makePair('other', new Date('2026-01-01'), new Date('2046-01-01'));
   await ward.write('client.crt', other.cert);
   expect(messagesOf(await ward.examine(), 'settings')).toEqual([
@@ -72,7 +72,7 @@ test('a certificate that is not of the key beside it', async () => {
   ]);
 });
 
-test('a data directory that can be written to, one that is a file, and one that is read-only', async () => {
+test('distinguishes a writable data directory from a file and a read-only one', async () => {
   await mkdir(ward.path('data'), { mode: 0o700 });
   expect(messagesOf(await ward.examine(), 'data', 'lock')).toEqual([
     `ok ${ward.path('data')}: the directory is writable`,

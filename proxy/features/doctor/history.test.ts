@@ -35,7 +35,7 @@ async function record(): Promise<void> {
   await store.value.close();
 }
 
-test('one that has not begun: what it will take is guessed', async () => {
+test('estimates disk usage if there is no history yet', async () => {
   const findings = await examine();
   expect(messagesOf(findings, 'history')).toEqual([`ok ${file}: no history yet`]);
   expect(findings.find(({ check }) => check === 'disk')?.figures).toEqual({
@@ -44,14 +44,14 @@ test('one that has not begun: what it will take is guessed', async () => {
   });
 });
 
-test('one that is in order', async () => {
+test('accepts a valid database and reports its size', async () => {
   await record();
   const findings = await examine();
   expect(findings.map(({ check, finding }) => `${finding} ${check}`)).toEqual(['ok history', 'ok disk']);
   expect(findings[0]?.figures['bytes']).toBeGreaterThan((await stat(file)).size - 1);
 });
 
-test('one that others may read', async () => {
+test('warns about a database that others can read', async () => {
   await record();
   await chmod(file, 0o644);
   expect(messagesOf(await examine(), 'history')).toContain(
@@ -72,7 +72,7 @@ test.each([
     /not a Rollcall database/,
     /choose another data directory/,
   ],
-])('one %s', async (_title, sql, what, remedy) => {
+])('reports a database %s', async (_title, sql, what, remedy) => {
   await record();
   const database = new Database(file);
   database.exec(sql);
@@ -82,14 +82,14 @@ test.each([
   ]);
 });
 
-test('one that is no database', async () => {
+test('reports a file that is not a database', async () => {
   await writeFile(file, 'no database '.repeat(1000), { mode: 0o600 });
   expect(messagesOf(await examine(), 'history')).toEqual([
     expect.stringMatching(/^problem .*: the history cannot be used: /),
   ]);
 });
 
-test('one that is not read in time', async () => {
+test('reports a read timeout', async () => {
   await record();
   expect(messagesOf(await examineHistory(dir, expected, AbortSignal.abort()), 'history')).toEqual([
     `problem ${file}: the history cannot be used: reading it timed out`,
@@ -102,6 +102,6 @@ test.each([
   [5e7, 1e9, 'none'],
   [5e7, 1e6, 'enough'],
   [0, 1e6, 'none'],
-])('%d bytes free, %d needed: %s', (free, needed, room) => {
+])('classifies %d bytes free with %d needed as %s', (free, needed, room) => {
   expect(classifyFreeSpace(free, needed)).toBe(room);
 });

@@ -37,7 +37,7 @@ describe('certificates', () => {
     [12, 'warning', /^Rollcall's certificate expires on 2026-12-08, in 12 days$/],
     [1, 'warning', /, in a day$/],
     [-1, 'problem', /^Rollcall's certificate expired on 2026-11-25, so servers reject it$/],
-  ])('ours, with %d days to go', (days, finding, what) => {
+  ])('assesses a client certificate with %d days left', (days, finding, what) => {
     const found = examineClientCertificate(
       { ...cluster, clientCertNotAfterMs: NOW_MS + days * DAY_MS },
       NOW_MS,
@@ -45,7 +45,7 @@ describe('certificates', () => {
     expect(found).toMatchObject({ finding, what: expect.stringMatching(what) });
   });
 
-  test('ours, before it begins', () => {
+  test('reports a client certificate that is not yet valid', () => {
     expect(examineClientCertificate(cluster, NOW_MS - 2 * DAY_MS)).toMatchObject({
       finding: 'problem',
       what: "Rollcall's certificate is not valid before 2026-11-25",
@@ -56,12 +56,12 @@ describe('certificates', () => {
     [400, 'ok'],
     [12, 'warning'],
     [-1, 'problem'],
-  ])("the cluster's, with %d days to go", (days, finding) => {
+  ])('assesses a cluster certificate with %d days left', (days, finding) => {
     expect(examineClusterCertificate('prod', NOW_MS + days * DAY_MS, NOW_MS)).toMatchObject({ finding });
   });
 });
 
-describe('rights', () => {
+describe('evaluatePermissions', () => {
   const tried = (writes: string[], refused: string[] = []): PermissionReport => ({
     reads: ['members', 'instances', 'warnings'].map((what) => ({
       what,
@@ -86,7 +86,7 @@ describe('rights', () => {
     evaluatePermissions({ key: 'prod', name: 'prod' }, rights, granted, { product, hasIdentities });
   const texts = (findings: Finding[]): string[] => messagesOf(findings, 'rights');
 
-  test('a restricted certificate that changes nothing, and what it may not read', () => {
+  test('accepts a read-only restricted certificate and lists denied reads', () => {
     expect(texts(rightsOf(tried([], ['warnings']), grant('restricted')))).toEqual([
       "ok prod: Rollcall's certificate is restricted, with no project, and is read-only",
       'note prod: cannot read: warnings',
@@ -110,13 +110,13 @@ describe('rights', () => {
     expect(findings[1]?.remedy).toContain(command);
   });
 
-  test('one that names projects may change what is in them', () => {
+  test("notes write access to the certificate's own projects", () => {
     expect(texts(rightsOf(tried(['instances', 'profiles']), grant('restricted', ['default'])))).toEqual([
       "note prod: Rollcall's certificate is restricted to default, and can change instances, profiles there",
     ]);
   });
 
-  test('one that may change more than it should', () => {
+  test('warns about unexpected write access', () => {
     expect(texts(rightsOf(tried(['storage pools']), grant('restricted', ['default'])))).toEqual([
       "warning prod: Rollcall's certificate is restricted to default, but can change storage pools",
     ]);
@@ -125,7 +125,7 @@ describe('rights', () => {
     ]);
   });
 
-  test('an identity is as good as its groups', () => {
+  test('accepts a read-only identity and warns about one with write access', () => {
     const identity = grant('identity', [], ['viewers']);
     expect(texts(rightsOf(tried([]), identity))).toEqual([
       "ok prod: Rollcall's certificate is an identity in the group viewers, and is read-only",
@@ -135,21 +135,21 @@ describe('rights', () => {
     ]);
   });
 
-  test('where identities could be had, they are the remedy for what may not be read', () => {
+  test('suggests an identity for denied reads if the server supports identities', () => {
     const remedies = (hasIdentities: boolean): (string | null)[] =>
       rightsOf(tried([], ['warnings']), grant('restricted'), hasIdentities).map(({ remedy }) => remedy);
     expect(remedies(false)).toEqual([null, null]);
     expect(remedies(true)).toEqual([null, expect.stringContaining('lxc auth identity create')]);
   });
 
-  test('what a server that is in trouble does not tell is not taken for a refusal', () => {
+  test('does not treat an unknown permission as denied', () => {
     const untold: PermissionReport = { reads: [], writes: [{ what: 'instances', right: 'unknown' }] };
     expect(texts(rightsOf(untold, grant('restricted')))).toEqual([
       "note prod: Rollcall's certificate is restricted, with no project; unknown whether it can change instances",
     ]);
   });
 
-  test('an unrestricted one is a warning, with a remedy', () => {
+  test('warns about an unrestricted certificate, with a remedy', () => {
     const all = rightsOf(tried(['instances', 'storage pools']), grant('unrestricted'));
     expect(texts(all)).toEqual([
       "warning prod: Rollcall's certificate is unrestricted: anyone with its key can change instances, storage pools",
@@ -162,7 +162,7 @@ describe('rights', () => {
   });
 });
 
-describe('extensions', () => {
+describe('examineExtensions', () => {
   const ALL = new Set([
     'clustering',
     'cluster_member_state',
@@ -178,21 +178,21 @@ describe('extensions', () => {
   ]);
   const without = (extension: string): Set<string> => new Set([...ALL].filter((each) => each !== extension));
 
-  test('all of them, or nobody who says', () => {
+  test('passes if all are supported, and reports nothing without data', () => {
     expect(messagesOf(examineExtensions('prod', new Map([['node-1', ALL]])), 'extensions')).toEqual([
       'ok prod: supports all 11 extensions that Rollcall uses',
     ]);
     expect(examineExtensions('prod', new Map())).toEqual([]);
   });
 
-  test('one that none has is a note with what is missing', () => {
+  test('notes the effect of an extension that no member has', () => {
     const offers = new Map([['node-1', without('cluster_member_state')]]);
     expect(messagesOf(examineExtensions('prod', offers), 'extensions')).toEqual([
       expect.stringMatching(/^note prod: without cluster_member_state: no member load or memory/),
     ]);
   });
 
-  test('one that only some have is a warning', () => {
+  test('warns about an extension that only some members have', () => {
     const offers = new Map([
       ['node-1', ALL],
       ['node-2', without('warnings')],
@@ -203,7 +203,7 @@ describe('extensions', () => {
   });
 });
 
-test('another member than the one on the list', async () => {
+test("reports a different server at a member's address", async () => {
   const { origin } = await startStandaloneServer({ certPem: pair.cert, keyPem: pair.key });
   const findings: Finding[] = [];
   await examineTrust(

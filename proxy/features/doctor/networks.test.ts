@@ -25,7 +25,7 @@ async function examineApart(
   return { sim, findings: await ward.examine() };
 }
 
-test('each is looked at where it is found, and none is called frozen', async (context) => {
+test('checks each member at its reachable address, without warnings', async (context) => {
   const { sim, findings } = await examineApart(context, {});
   expect(findingsAtLevel(findings, 'problem', 'warning')).toEqual([]);
   expect(messagesOf(findings, 'trust').map((line) => line.split(': ')[0])).toEqual([
@@ -35,7 +35,7 @@ test('each is looked at where it is found, and none is called frozen', async (co
   ]);
 });
 
-test('one that is there and out of reach is a note', async (context) => {
+test('reports a member without a route from this host as a note', async (context) => {
   const { findings } = await examineApart(context, { unreachable: ['node-3'] });
   expect(findingsAtLevel(findings, 'problem', 'warning')).toEqual([]);
   expect(messagesOf(findings, 'members')).toContain(
@@ -43,7 +43,7 @@ test('one that is there and out of reach is a note', async (context) => {
   );
 });
 
-test('one that the settings give an address is looked at there, and a name that nobody has is told', async (context) => {
+test('uses configured member addresses and warns about unknown names', async (context) => {
   const { sim, findings } = await examineApart(
     context,
     {},

@@ -15,7 +15,7 @@ test.each([
   { grant_types_supported: ['authorization_code'], code_challenge_methods_supported: ['plain', 'S256'] },
   // Values that are not lists are treated as unknown.
   { response_types_supported: 'code', grant_types_supported: null, code_challenge_methods_supported: {} },
-])('%j is enough', (differs) => {
+])('accepts the provider metadata %j', (differs) => {
   expect(lacked(differs)).toEqual([]);
 });
 
@@ -31,11 +31,11 @@ test.each([
   [{ grant_types_supported: ['implicit'] }, ['code-flow grant_types_supported']],
   [{ code_challenge_methods_supported: ['plain'] }, ['pkce code_challenge_methods_supported']],
   [{ code_challenge_methods_supported: [] }, ['pkce code_challenge_methods_supported']],
-])('%j is not', (differs, expected) => {
+])('reports a missing capability for %j', (differs, expected) => {
   expect(lacked(differs)).toEqual(expected);
 });
 
-test('http will do where the provider itself is so', () => {
+test('accepts HTTP endpoints only if the issuer uses HTTP', () => {
   const plain = { token_endpoint: 'http://127.0.0.1:9000/token' };
   expect(lacked(plain)).toEqual(['endpoint token_endpoint']);
   expect(lacked(plain, true)).toEqual([]);

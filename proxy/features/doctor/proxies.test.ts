@@ -5,12 +5,12 @@ import { messagesOf } from './testing/installation.ts';
 const proxy = (name: string, polls = false, aheadMs = 20) => ({ name, polls, aheadMs });
 const judged = (...proxies: ReturnType<typeof proxy>[]) => messagesOf(checkProxies('db', proxies), 'proxies');
 
-test('who polls is told, with all that use the database', () => {
+test('names the polling proxy and all proxies that share the database', () => {
   expect(judged()).toEqual([]);
   expect(judged(proxy('a', true), proxy('b'))).toEqual(['ok db: a polls the clusters on behalf of a, b']);
 });
 
-test('that none polls, or a clock is wrong, is a warning', () => {
+test('warns about clock skew and if no proxy is polling', () => {
   expect(judged(proxy('a'), proxy('b', false, -65_000))).toEqual([
     expect.stringContaining('warning db: no Rollcall process is polling the clusters (running: a, b)'),
     expect.stringContaining("warning db: b: its clock is 1 min 5 s behind the database's"),

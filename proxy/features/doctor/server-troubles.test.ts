@@ -76,16 +76,16 @@ async function examineEndpoints(): Promise<Finding[]> {
   return findings;
 }
 
-describe('one member', () => {
+describe('the member check', () => {
   const subject = (name: string): string => `prod ${name} ${at.get(name) ?? ''}`;
   const of = (name: string): Finding[] => ofMembers.filter((finding) => finding.subject === subject(name));
 
-  test('that is well is not touched by what is wrong with others', () => {
+  test('passes for a healthy member while others fail', () => {
     expect(findingsAtLevel(of('node-2'), 'problem')).toEqual([]);
     expect(messagesOf(of('node-2'), 'trust')).toHaveLength(1);
   });
 
-  test('that is frozen takes TCP and never finishes TLS, which is said in these words', () => {
+  test('reports a frozen member as a stalled TLS handshake', () => {
     expect(findingsAtLevel(of('node-8'), 'problem')).toEqual([`problem tls ${subject('node-8')}`]);
     expect(messagesOf(of('node-8'), 'tls')).toEqual([
       expect.stringContaining('TLS failed: the server accepted the connection but sent no data'),
@@ -93,7 +93,7 @@ describe('one member', () => {
     expect(of('node-8').at(-1)?.remedy).toContain('hung');
   });
 
-  test('that is stopped has its port closed', () => {
+  test('reports a stopped member as a closed port', () => {
     expect(findingsAtLevel(of('node-7'), 'problem')).toEqual([`problem tcp ${subject('node-7')}`]);
     expect(messagesOf(of('node-7'), 'tcp')).toEqual([expect.stringContaining('the port is closed')]);
   });
@@ -101,7 +101,7 @@ describe('one member', () => {
   test.each([
     ['node-4', 300, 'ahead of', 300_000],
     ['node-5', -300, 'behind', -300_000],
-  ])('%s, whose clock is off by %d s', (name, _seconds, direction, expectedMs) => {
+  ])('warns that the clock of %s is off by %d s', (name, _seconds, direction, expectedMs) => {
     const clock = of(name).find(({ check }) => check === 'clock');
     expect(clock?.finding).toBe('warning');
     expect(clock?.what).toMatch(new RegExp(`^its clock is (5 min|4 min 59 s) ${direction} this machine's `));
@@ -109,14 +109,14 @@ describe('one member', () => {
     expect(Math.abs(skewMs - expectedMs)).toBeLessThanOrEqual(uncertaintyMs);
   });
 
-  test('that talks nonsense', () => {
+  test('reports a response that is not JSON', () => {
     expect(messagesOf(of('node-6'), 'trust')).toEqual([
       expect.stringMatching(/^problem prod node-6 .*HTTP 502, the body is not JSON/),
     ]);
   });
 });
 
-describe('an endpoint', () => {
+describe('the endpoint check', () => {
   /** Returns the messages about one cluster's endpoint. */
   const saidOf = (cluster: string): string[] =>
     messagesOf(
@@ -124,19 +124,19 @@ describe('an endpoint', () => {
       ...(['dns', 'tcp', 'tls', 'pin', 'trust'] as const),
     );
 
-  test('whose name has no address', () => {
+  test('reports a host name that does not resolve', () => {
     expect(saidOf('unknown')).toEqual([
       'problem unknown https://no-such-host.invalid:8443: no-such-host.invalid does not resolve (ENOTFOUND)',
     ]);
   });
 
-  test('whose name nobody tells in time', () => {
+  test('reports a DNS timeout', () => {
     expect(saidOf('slow')).toEqual([
       expect.stringContaining('no DNS response for slow.example within 100 ms'),
     ]);
   });
 
-  test('whose name has an address is looked at under that name', () => {
+  test('resolves a host name and reports findings under it', () => {
     expect(saidOf('named')).toEqual(
       expect.arrayContaining([
         `ok named ${named}: 127.0.0.1`,
@@ -150,7 +150,7 @@ describe('an endpoint', () => {
     ['that speaks plain HTTP', 'plain', 'the server uses plain HTTP$'],
     ['that is another service', 'other', 'not a valid TLS response'],
     ['that is deaf', 'deaf', 'the server accepted the connection but sent no data'],
-  ])('%s', (_what, cluster, words) => {
+  ])('reports a TLS failure for a server %s', (_what, cluster, words) => {
     expect(saidOf(cluster)).toEqual([
       expect.stringMatching(/^ok .*connects in/),
       expect.stringMatching(new RegExp(`^problem .*TLS failed: ${words}`)),

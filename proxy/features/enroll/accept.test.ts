@@ -33,7 +33,7 @@ const pinInSettings = (): void => {
   );
 };
 
-it('takes the certificate that all members present, into the file that the settings name', async () => {
+it('writes the certificate that all members present to the configured file', async () => {
   const oldFingerprint = here.sim.serverFingerprint;
   const before = new Map(here.place.files);
   const fingerprint = await here.sim.control.updateCertificate();
@@ -51,7 +51,7 @@ it('takes the certificate that all members present, into the file that the setti
   expect(here.place.files).toEqual(new Map([...before, [at('prod-cluster.crt'), here.sim.serverCertPem]]));
 });
 
-it('or into the settings themselves, where the fingerprint stands there, and leaves the rest as it is', async () => {
+it('replaces only the fingerprint if the configuration pins one', async () => {
   pinInSettings();
   const before = here.place.files.get(CONFIG) ?? '';
   const old = here.sim.serverFingerprint;
@@ -63,7 +63,7 @@ it('or into the settings themselves, where the fingerprint stands there, and lea
   });
 });
 
-it('says who did not answer', { tags: 'slow' }, async () => {
+it('lists unreachable members', { tags: 'slow' }, async () => {
   const fingerprint = await here.sim.control.updateCertificate();
   const [gone] = await here.sim.control.members();
   await here.sim.control.kill(gone?.name ?? '');
@@ -87,14 +87,14 @@ it.each([
     'settings',
     /^this certificate of prod is already pinned/,
   ],
-])('changes nothing for %s', async (_, fingerprint, kind, what) => {
+])('changes nothing if the fingerprint is %s', async (_, fingerprint, kind, what) => {
   const before = new Map(here.place.files);
   const outcome = await accepted(fingerprint());
   expect(outcome).toMatchObject({ ok: false, error: { kind, what: expect.stringMatching(what) } });
   expect(here.place.files).toEqual(before);
 });
 
-it('changes nothing where one member presents another certificate than the others', async () => {
+it('changes nothing if one member presents a different certificate', async () => {
   const fingerprint = await here.sim.control.updateCertificate();
   const [, , last] = await here.sim.control.members();
   // The removed member keeps running standalone, at an address that is still configured.
@@ -107,7 +107,7 @@ it('changes nothing where one member presents another certificate than the other
   expect(here.place.files).toEqual(before);
 });
 
-it('changes nothing where nobody answers', async () => {
+it('changes nothing if no member responds', async () => {
   const fingerprint = await here.sim.control.updateCertificate();
   for (const { name } of await here.sim.control.members()) await here.sim.control.stop(name);
   expect(await accepted(fingerprint)).toMatchObject({

@@ -36,8 +36,8 @@ async function begin({
   }
 }
 
-describe('enrolment into the running process', () => {
-  it('is served once it is taken up, and not before', async () => {
+describe('enrollment in a running process', () => {
+  it('serves the new cluster only after activation', async () => {
     const { outcome, early, served } = await begin();
     expect(outcome).toMatchObject({ ok: true, value: { name: 'prod', restart: null } });
     expect(early).toBe(0);
@@ -47,19 +47,19 @@ describe('enrolment into the running process', () => {
   it.each([
     ['the settings can not be used', { after: 'clusters: 7\n' }, /^The settings can't be used\.$/],
     ['another process has the data', { claimed: 'that is in use' }, /^That is in use\.$/],
-  ])('leaves the demo as it is, and says why, when %s', async (_, world, why) => {
+  ])('keeps the demo and reports the reason when %s', async (_, world, why) => {
     const { outcome, served } = await begin(world);
     expect(outcome).toMatchObject({ ok: true, value: { restart: expect.stringMatching(why) } });
     expect(served).toEqual([]);
   });
 
-  it('leaves it to the settings that are served already', async () => {
+  it('does not replace a configuration that is already being served', async () => {
     const { outcome, served } = await begin({ endsDemo: false });
     expect(outcome).toMatchObject({ ok: true, value: { name: 'prod', restart: null } });
     expect(served).toEqual([]);
   });
 
-  it('changes nothing when it is refused', async () => {
+  it('changes nothing if it is rejected', async () => {
     const { outcome, served } = await begin({ refused: true });
     expect(outcome.ok).toBe(false);
     expect(served).toEqual([]);

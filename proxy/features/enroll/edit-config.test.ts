@@ -27,6 +27,6 @@ test.each([
   ['[a, b]', { ok: false, error: 'is not a YAML map' }],
   ['hosts: [*.a]', { ok: false, error: 'has a value that starts with * and must be quoted' }],
   ['a: [', { ok: false, error: 'is not valid YAML' }],
-])('%j has its names, or says why not', (text, expected) => {
+])('clustersIn returns the clusters or an error for %j', (text, expected) => {
   expect(clustersIn(text)).toEqual(expected);
 });

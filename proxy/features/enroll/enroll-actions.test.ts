@@ -23,7 +23,7 @@ const enrolled = (token: string, name = 'prod') =>
     pause: async () => {},
   });
 
-it('adds a second identity to a cluster of the settings, and says what it may do', async () => {
+it('adds an actions identity to a configured cluster and reports its permissions', async () => {
   const before = here.place.files.get(CONFIG) ?? '';
   const outcome = await enrolled(await here.token(null));
   if (!outcome.ok) throw new Error(outcome.error.what);
@@ -35,7 +35,7 @@ it('adds a second identity to a cluster of the settings, and says what it may do
   expect(here.place.files.get(at('prod-actions.crt'))).not.toBe(here.place.files.get(at('prod.crt')));
 });
 
-it('spends no token on a cluster that has one already, is unknown, or is another', async () => {
+it('does not redeem a token for an unknown, mismatched or already enrolled cluster', async () => {
   const token = await here.token(null);
   expect(await enrolled(token, 'lab')).toMatchObject({ ok: false, error: { kind: 'settings' } });
   const other = Buffer.from(token, 'base64').toString().replace(here.sim.serverFingerprint, 'ab'.repeat(32));

@@ -14,8 +14,8 @@ const enrolled = async (token: string, more = {}) => {
   return outcome.value;
 };
 
-describe.each(versionNames)('enrolment at the simulated %s', (version) => {
-  it('with a restricted certificate reads the cluster and may change nothing', async () => {
+describe.each(versionNames)('enrollment on the simulated %s', (version) => {
+  it('gets read-only access with a restricted certificate', async () => {
     here = await scene(version);
     const done = await enrolled(await here.token([]));
     expect(done.grant).toEqual({ kind: 'restricted', projects: [], groups: [] });
@@ -32,7 +32,7 @@ describe.each(versionNames)('enrolment at the simulated %s', (version) => {
     expect(here.place.files.get(at('prod-cluster.crt'))).toBe(here.sim.serverCertPem);
   });
 
-  it('says of a certificate that names projects, or none at all, what it may change', async () => {
+  it('warns about the write access of a project or unrestricted certificate', async () => {
     here = await scene(version);
     const named = await enrolled(await here.token(['default']), { name: 'named' });
     expect(describeGrant(named.grant)).toBe('restricted to default');
@@ -55,7 +55,7 @@ describe.each(versionNames)('enrolment at the simulated %s', (version) => {
     );
   });
 
-  it('leaves nothing behind where the token is worth nothing', async () => {
+  it('leaves no files behind if the token was already used', async () => {
     here = await scene(version);
     const token = await here.token([]);
     await enrolled(token, { name: 'first' });
@@ -67,8 +67,8 @@ describe.each(versionNames)('enrolment at the simulated %s', (version) => {
   });
 });
 
-describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s', (version) => {
-  it('sees what its group may view, warnings and instances too, and may change nothing', async () => {
+describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity on the simulated %s', (version) => {
+  it('has read-only access to all monitored data in a viewer group', async () => {
     here = await scene(version);
     const done = await enrolled(await here.identityToken(['viewers']));
     expect(done.grant).toEqual({ kind: 'identity', projects: [], groups: ['viewers'] });
@@ -79,7 +79,7 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s',
     expect(adviceFor(done)).toEqual({ warning: null, better: null });
   });
 
-  it('may neither see nor change anything in projects while it is in no group', async () => {
+  it('has no access to projects without a group', async () => {
     here = await scene(version);
     const done = await enrolled(await here.identityToken([]));
     expect(describeGrant(done.grant)).toBe('an identity in no group');
@@ -88,14 +88,14 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s',
     expect(adviceFor(done)).toEqual({ warning: null, better: null });
   });
 
-  it('is what a certificate of the older kind is told of', async () => {
+  it('is suggested after enrolling a restricted certificate', async () => {
     here = await scene(version);
     const done = await enrolled(await here.token([]));
     expect(done.hasIdentities).toBe(true);
     expect(adviceFor(done).better).toContain('lxc auth identity create tls/rollcall --group viewers');
   });
 
-  it('is refused its token a second time', async () => {
+  it('cannot redeem its token twice', async () => {
     here = await scene(version);
     const token = await here.identityToken([]);
     await enrolled(token);
@@ -115,7 +115,7 @@ it.each([
   expect(better).not.toContain('identity');
 });
 
-it('spends no token before the files could be written', async () => {
+it('does not redeem the token unless the files are writable', async () => {
   here = await scene('lxd-5.0');
   const token = await here.token([]);
   here.place.full.add(at('prod.crt'));

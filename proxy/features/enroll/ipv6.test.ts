@@ -3,7 +3,7 @@ import { CONFIG, scene } from '../../testing/enrollment.ts';
 import { accept } from './accept.ts';
 import { renew } from './renew.ts';
 
-it('enrols, renews and accepts at a cluster with IPv6 addresses', async ({ onTestFinished }) => {
+it('enrolls, renews and accepts a certificate on an IPv6 cluster', async ({ onTestFinished }) => {
   const here = await scene('lxd-6', { host: '::1' });
   onTestFinished(() => here.sim.close());
   const { place, sim } = here;

@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest';
 import { scene } from '../../testing/enrollment.ts';
 
-it('writes the addresses at which members answer, not those of a network of their own', async ({
-  onTestFinished,
-}) => {
+it('writes reachable member addresses, not cluster-internal ones', async ({ onTestFinished }) => {
   const here = await scene('lxd-6', { clusterNetwork: true });
   onTestFinished(() => here.sim.close());
   const enrolled = await here.enroll(await here.token([]));

@@ -33,12 +33,12 @@ const auth = async (client: ReturnType<typeof pair>): Promise<unknown> =>
 const FILES = [CONFIG, at('prod-cluster.crt'), at('prod.crt'), at('prod.key')].toSorted();
 const files = () => [...here.place.files.keys()].toSorted();
 
-describe.each(versionNames)('at the simulated %s', (version) => {
+describe.each(versionNames)('renewal on the simulated %s', (version) => {
   it.each([
     ['a restricted certificate', []],
     ['one that names projects', ['default']],
     ['an unrestricted one', null],
-  ])('%s vouches for its successor, which may as much', async (_, projects) => {
+  ])('replaces %s and keeps its permissions', async (_, projects) => {
     here = await scene(version);
     await enrol(await here.token(projects));
     const old = pair();
@@ -61,8 +61,8 @@ describe.each(versionNames)('at the simulated %s', (version) => {
   });
 });
 
-describe.each(versionNames)('at the simulated %s', (version) => {
-  it('a token of a restricted certificate makes one of an unrestricted, which still is worth something', async () => {
+describe.each(versionNames)('renewal on the simulated %s', (version) => {
+  it('with a token switches to a restricted certificate; the old one stays trusted', async () => {
     here = await scene(version);
     await enrol(await here.token(null));
     const old = pair();
@@ -76,8 +76,8 @@ describe.each(versionNames)('at the simulated %s', (version) => {
   });
 });
 
-describe.each(['lxd-5.21', 'lxd-6'] as const)('at the simulated %s', (version) => {
-  it('an identity vouches for its next certificate', async () => {
+describe.each(['lxd-5.21', 'lxd-6'] as const)('renewal on the simulated %s', (version) => {
+  it('replaces the certificate of an identity and keeps its groups', async () => {
     here = await scene(version);
     await enrol(await here.identityToken(['viewers']));
     const old = pair();
@@ -90,7 +90,7 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('at the simulated %s', (version) =
   });
 });
 
-it('takes a token where the old certificate is worth nothing, and says so without one', async () => {
+it('requires a token if the old certificate is no longer trusted', async () => {
   here = await scene('lxd-5.0');
   await enrol(await here.token([]));
   const old = pair();
@@ -111,7 +111,7 @@ it('takes a token where the old certificate is worth nothing, and says so withou
   expect(pair().keyPem).not.toBe(old.keyPem);
 });
 
-it('ends what was begun: the new certificate was trusted, and its files could not be put in place', async () => {
+it("resumes a renewal that failed to install the trusted certificate's files", async () => {
   here = await scene('lxd-5.0');
   await enrol(await here.token([]));
   const old = pair();
@@ -131,7 +131,7 @@ it('ends what was begun: the new certificate was trusted, and its files could no
   expect(pair().keyPem).not.toBe(old.keyPem);
 });
 
-it('keeps both pairs while no member answers, and changes nothing', async () => {
+it('changes no files if no member responds', async () => {
   here = await scene('lxd-5.0');
   await enrol(await here.token([]));
   const before = new Map(here.place.files);
@@ -140,7 +140,7 @@ it('keeps both pairs while no member answers, and changes nothing', async () => 
   expect(here.place.files).toEqual(before);
 });
 
-it('throws a pair away that waited and is not trusted', async () => {
+it('discards a pending key pair that is not trusted', async () => {
   here = await scene('lxd-5.0');
   await enrol(await here.token([]));
   here.place.files.set(at('prod.crt.new'), here.sim.serverCertPem);
@@ -152,13 +152,13 @@ it('throws a pair away that waited and is not trusted', async () => {
 it.each([
   ['other', `${CONFIG} has no cluster "other", only prod`],
   ['prod', `${CONFIG} does not exist`],
-])('says what is missing: %s', async (name, what) => {
+])('reports a missing cluster or configuration file: %s', async (name, what) => {
   here = await scene('lxd-5.0');
   if (name === 'other') await enrol(await here.token([]));
   expect(await renewed({ name })).toMatchObject({ ok: false, error: { kind: 'settings', what } });
 });
 
-it('refuses the token of another cluster', async () => {
+it('rejects the token of another cluster', async () => {
   here = await scene('lxd-5.0');
   await enrol(await here.token([]));
   const token = Buffer.from(await here.token([]), 'base64')

@@ -54,8 +54,8 @@ async function begin(enrol: Enroller['enroll'] | null, endsDemo = true) {
 
 const DRAFT = { token: TOKEN, name: null };
 
-describe('enrolment from the page', () => {
-  it('says what came of it, and never the token', async () => {
+describe('browser enrollment', () => {
+  it('returns the result without exposing the token', async () => {
     const { post, offer, drafts, lines } = await begin(async () => ok(DONE));
     expect((await offer()).json()).toEqual({
       configFile: '/etc/rollcall/rollcall.yaml',
@@ -71,7 +71,7 @@ describe('enrolment from the page', () => {
   it.each([
     ['settings', 400],
     ['server', 502],
-  ] as const)('says why not: %s', async (kind, status) => {
+  ] as const)('returns the message and remedy of a %s error', async (kind, status) => {
     const { post } = await begin(async () => err({ kind, what: 'it was spent', remedy: 'make another' }));
     const answer = await post(DRAFT);
     expect([answer.statusCode, answer.json()]).toEqual([
@@ -87,7 +87,7 @@ describe('enrolment from the page', () => {
     ['no token', { name: null }, { 'x-rollcall': '1' }, 400],
     ['a token that is far too long', { token: 'A'.repeat(10_001), name: null }, { 'x-rollcall': '1' }, 400],
     ['more than any token', { token: 'A'.repeat(20_000), name: null }, { 'x-rollcall': '1' }, 413],
-  ])('takes nothing from %s', async (_, payload, headers, status) => {
+  ])('rejects %s', async (_, payload, headers, status) => {
     const { post, drafts, lines } = await begin(async () => ok(DONE));
     const answer = await post(payload, headers);
     expect(answer.statusCode).toBe(status);
@@ -95,7 +95,7 @@ describe('enrolment from the page', () => {
     expect(answer.body + lines.join('')).not.toContain(TOKEN);
   });
 
-  it('does one at a time', async () => {
+  it('returns 409 for a concurrent request', async () => {
     const first = Promise.withResolvers<void>();
     const { post } = await begin(async () => {
       await first.promise;
@@ -109,27 +109,27 @@ describe('enrolment from the page', () => {
     expect((await post(DRAFT)).statusCode).toBe(201);
   });
 
-  it('has it taken up once it is answered, and takes no other token meanwhile', async () => {
+  it('activates the cluster and rejects further tokens while leaving the demo', async () => {
     const { post, takenUp } = await begin(async () => ok(DONE));
     expect((await post(DRAFT)).statusCode).toBe(201);
     await expect.poll(() => takenUp.mock.calls.length).toBe(1);
     expect((await post(DRAFT)).statusCode).toBe(409);
   });
 
-  it('takes the next token where other clusters are shown', async () => {
+  it('accepts further tokens outside the demo', async () => {
     const { post } = await begin(async () => ok(DONE), false);
     expect((await post(DRAFT)).statusCode).toBe(201);
     expect((await post(DRAFT)).statusCode).toBe(201);
   });
 
-  it('has nothing taken up that was refused', async () => {
+  it('activates nothing after a failure', async () => {
     const { post, takenUp } = await begin(async () => err({ kind: 'server', what: 'no', remedy: 'ask' }));
     expect((await post(DRAFT)).statusCode).toBe(502);
     expect((await post(DRAFT)).statusCode).toBe(502);
     expect(takenUp).not.toHaveBeenCalled();
   });
 
-  it('is not offered where it may not be', async () => {
+  it('returns 404 if it is disabled', async () => {
     const { post, offer } = await begin(null);
     expect((await offer()).statusCode).toBe(404);
     const answer = await post(DRAFT);

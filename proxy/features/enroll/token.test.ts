@@ -15,8 +15,8 @@ const TOKEN = {
 };
 const encoded = (json: unknown): string => Buffer.from(JSON.stringify(json)).toString('base64');
 
-describe('a trust token', () => {
-  it('says whom to ask, and by which certificate it is known', () => {
+describe('parseToken', () => {
+  it('returns the server addresses and certificate fingerprint', () => {
     expect(parseToken(encoded(TOKEN), NOW_MS)).toEqual({
       ok: true,
       value: {
@@ -29,27 +29,27 @@ describe('a trust token', () => {
     });
   });
 
-  it('may have been broken into lines by a terminal', () => {
+  it('accepts a token that a terminal wrapped', () => {
     const broken = encoded(TOKEN).replaceAll(/(.{40})/g, '$1\n  ');
     expect(parseToken(`${broken}\n`, NOW_MS)).toEqual(parseToken(encoded(TOKEN), NOW_MS));
   });
 
-  it('may be all that the command has printed', () => {
+  it('extracts the token from the full command output', () => {
     const printed = `Client rollcall certificate add token:\n${encoded(TOKEN)}\n`;
     expect(parseToken(printed, NOW_MS)).toEqual(parseToken(encoded(TOKEN), NOW_MS));
   });
 
-  it('may have an odd address among others', () => {
+  it('skips invalid addresses', () => {
     const odd = encoded({ ...TOKEN, addresses: ['', null, '[::]:8443', '10.0.0.1:8443'] });
     expect(parseToken(odd, NOW_MS)).toMatchObject({ value: { origins: ['https://10.0.0.1:8443'] } });
   });
 
-  it('may be for an identity', () => {
+  it('recognizes an identity token', () => {
     const token = parseToken(encoded({ ...TOKEN, type: 'Client certificate' }), NOW_MS);
     expect(token.ok && token.value.forIdentity).toBe(true);
   });
 
-  it('may end, and may have ended', () => {
+  it('accepts a token only until it expires', () => {
     const until = (expires_at: string) => parseToken(encoded({ ...TOKEN, expires_at }), NOW_MS);
     expect(until('2026-11-25T00:00:01Z').ok).toBe(true);
     expect(until('2026-11-24T23:00:00+00:00')).toMatchObject({
@@ -84,7 +84,7 @@ test.each([
     }),
     'this is a cluster join token, not a client trust token',
   ],
-])('%s is refused with a remedy', (text, what) => {
+])('rejects %s with a remedy', (text, what) => {
   // A join token has every field of a trust token, plus a server name.
   expect(parseToken(text, NOW_MS)).toMatchObject({
     ok: false,
@@ -92,7 +92,7 @@ test.each([
   });
 });
 
-test('whatever is given, nothing of it is repeated', () => {
+test('never includes the input in an error', () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json().map(encoded), fc.base64String()), (text) => {
       const token = parseToken(text, NOW_MS);

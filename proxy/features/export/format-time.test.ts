@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatUtc } from '../../domain/text/utc.ts';
 import { resolveTimeZone, zonedFormatter } from './format-time.ts';
 
-describe('a moment', () => {
+describe('a formatted timestamp', () => {
   const AUTUMN_MS = Date.UTC(2026, 9, 25, 0, 30);
   const HOUR = 3_600_000;
 
@@ -14,7 +14,7 @@ describe('a moment', () => {
     ['America/St_Johns', AUTUMN_MS, '2026-10-24 22:00:00 -02:30'],
     ['UTC', AUTUMN_MS, '2026-10-25 00:30:00 +00:00'],
     ['Europe/London', AUTUMN_MS + HOUR, '2026-10-25 01:30:00 +00:00'],
-  ])('in %s, %i, is %s', (zone, atMs, text) => {
+  ])('in %s for %i is %s', (zone, atMs, text) => {
     expect(zonedFormatter(zone)(atMs)).toBe(text);
   });
 
@@ -22,7 +22,7 @@ describe('a moment', () => {
     expect(formatUtc(AUTUMN_MS + 480)).toBe('2026-10-25 00:30:00.480');
   });
 
-  it('can be read back from every zone', () => {
+  it('can be parsed back in every time zone', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...Intl.supportedValuesOf('timeZone')),
@@ -37,7 +37,7 @@ describe('a moment', () => {
   });
 });
 
-it('knows which zones there are', () => {
+it('validates time zone names', () => {
   const zones = ['UTC', 'Europe/Berlin', 'Asia/Kolkata', '+02:00'];
   expect(zones.map(resolveTimeZone)).toEqual(zones);
   expect(['', 'Mars/Olympus', 'Europe', '../etc', '__proto__'].map(resolveTimeZone)).toEqual(
@@ -46,7 +46,7 @@ it('knows which zones there are', () => {
 });
 
 it.each(['Etc/Unknown', 'Factory', 'undefined'])(
-  'takes UTC for %s, which a browser says that does not know',
+  'falls back to UTC for the unknown browser time zone %s',
   (name) => {
     expect(resolveTimeZone(name)).toBe('UTC');
   },

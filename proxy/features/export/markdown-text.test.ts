@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 
-describe('text', () => {
+describe('markdownText', () => {
   it.each([
     ['No heartbeat for 20.46s', 'No heartbeat for 20.46s'],
     ['a|b', 'a&#124;b'],
@@ -30,11 +30,11 @@ describe('text', () => {
     ['\u{e0041}', String.raw`\[U+E0041\]`],
     ['Größe 10 € 漢字', 'Größe 10 € 漢字'],
     ['', ''],
-  ])('%j becomes %s', (text, markdown) => {
+  ])('converts %j to %s', (text, markdown) => {
     expect(markdownText(text)).toBe(markdown);
   });
 
-  it('has nothing left that has a meaning, whatever it is', () => {
+  it('leaves no Markdown syntax unescaped for any input', () => {
     const hostile = fc.string({
       unit: fc.oneof(
         fc.constantFrom(...'|\\`*_[]<>&!#@~$-+=.:/\n\r\t\u2028\u202e\u0000 1w'.split(''), 'https://'),
@@ -53,14 +53,14 @@ describe('text', () => {
   });
 });
 
-describe('a quotation', () => {
-  it('keeps the Markdown of its writer, and the HTML as text', () => {
+describe('markdownQuote', () => {
+  it('preserves Markdown and escapes HTML', () => {
     expect(markdownQuote('# Why\n\n- a **b**\n<script>x</script> 1 < 2\r\n```\ncode')).toBe(
       ['> # Why', '>', '> - a **b**', '> &lt;script>x&lt;/script> 1 < 2', '> ```', '> code'].join('\n'),
     );
   });
 
-  it('has each of its lines set apart', () => {
+  it('prefixes every line with >', () => {
     fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom(...'ab\n\r\u2028\u2029\u000b\u0085<!->`'.split('')) }),

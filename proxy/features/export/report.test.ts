@@ -132,7 +132,7 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
   });
 }
 
-it('is a document that says what happened, when, and how that is known', async () => {
+it('renders the full incident report as Markdown', async () => {
   expect(await reportOf()).toBe(
     `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
 
@@ -214,7 +214,7 @@ const said = (snapshot: typeof well): string => {
   return `${sentence} ${quorum.sentence}`;
 };
 
-describe('what operators did', () => {
+describe('operator actions', () => {
   const acted = (verb: string, from: number, to: number, differs: object = {}): Occurrence => ({
     id: to,
     atMs: FROM_MS + to * MINUTE,
@@ -238,7 +238,7 @@ describe('what operators did', () => {
     return report.split('\n\n')[1]?.replace(/^No outage was recorded\. | There is no data for .*/g, '') ?? '';
   };
 
-  it('is told as somebody would who reads it out', () => {
+  it('are described with time, user and affected instances', () => {
     const evacuated = acted('evacuate', 5, 7, {
       instances: { moved: 5, stopped: 2, started: 0 },
       stopped: ['db-1', 'mail'],
@@ -250,7 +250,7 @@ describe('what operators did', () => {
     );
   });
 
-  it('has the reason of a failure, and days where there are several', () => {
+  it('include the failure reason, and dates in a multi-day range', () => {
     const failed = acted('evacuate', 5, 5, {
       by: null,
       state: 'failed',
@@ -272,7 +272,7 @@ describe('a report', () => {
     expect(report).toContain('| UTC | Member | Change | Details |');
   });
 
-  it('says what it does not know, what is left out, and that a demo is one', () => {
+  it('discloses missing data, omitted entries and demo data', () => {
     const empty = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: null });
     const report = incidentReport(
       incident({
@@ -292,7 +292,7 @@ describe('a report', () => {
     expect(report).not.toContain('## Notes');
   });
 
-  it('says so where nothing happened', () => {
+  it('states that nothing happened in an uneventful range', () => {
     const quiet = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: 0 });
     const happenings = { trails: quiet, changes: [], occurrences: [], notes: [] };
     const report = incidentReport(incident({ happenings }));
@@ -461,7 +461,7 @@ const formOf = (markdown: string): string[] =>
     return line === '' ? '' : `${start}${cells}`;
   });
 
-it('keeps its form whatever a cluster says', () => {
+it('keeps its Markdown structure for any text from a cluster', () => {
   const NASTY = [
     '|',
     '\\|',

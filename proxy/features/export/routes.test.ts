@@ -74,7 +74,7 @@ describe('an export', () => {
     ['&format=md', 'text/markdown; charset=utf-8', 'md'],
     ['&format=csv', 'text/csv; charset=utf-8', 'csv'],
     ['&format=json', 'application/json; charset=utf-8', 'json'],
-  ])('%s is a file', async (query, type, extension) => {
+  ])('%s is served as a download', async (query, type, extension) => {
     const answer = await get(query);
     expect([answer.statusCode, answer.headers]).toMatchObject([
       200,
@@ -87,7 +87,7 @@ describe('an export', () => {
     ]);
   });
 
-  it('as JSON has all that was recorded, as it was', async () => {
+  it('as JSON contains all recorded data unchanged', async () => {
     const answer = ExportResponse.parse((await get('&format=json')).json());
     expect(answer).toMatchObject({
       cluster: { key: 'prod' },
@@ -104,7 +104,7 @@ describe('an export', () => {
     expect(answer.summary).toContain("no data for 1 min: Rollcall's machine was asleep");
   });
 
-  it('as CSV loses nothing of it', async () => {
+  it('as CSV contains all recorded data', async () => {
     const json = ExportResponse.parse((await get('&format=json')).json());
     const [header, ...rows] = parseCsv((await get('&format=csv')).body);
     expect(header).toEqual(['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data']);
@@ -119,7 +119,7 @@ describe('an export', () => {
     for (const cell of rows.flat()) expect(cell).not.toMatch(/^[=+\-@\t\r]/);
   });
 
-  it('as Markdown is an incident report in the zone that is asked for', async () => {
+  it('as Markdown is an incident report in the requested time zone', async () => {
     const { body } = await app.inject({
       url: `/api/clusters/prod/export?${RANGE}&zone=Asia/Kathmandu`,
       headers: { host: 'board.example', 'x-forwarded-proto': 'https' },
@@ -135,7 +135,7 @@ describe('an export', () => {
     expect(body).toContain('> # @me\n> "why"');
   });
 
-  it('has a name without anything of the cluster’s that a shell or a header could take for its own', async () => {
+  it('has a file name that is safe for shells and headers', async () => {
     const key = 'a"; x=../b\u00fc';
     const cluster = { ...snapshotOf().cluster, key, name: key };
     const odd = await makeApp({
@@ -158,18 +158,18 @@ describe('an export', () => {
     ['zone=%00', 'bad-zone'],
     ['from=x', 'bad-range'],
     ['limit=5', 'unknown-parameter'],
-  ])('refuses %s', async (query, code) => {
+  ])('rejects %s', async (query, code) => {
     const answer = await app.inject(`/api/clusters/prod/export?${query}`);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, code]);
   });
 
-  it('before the first record says so', async () => {
+  it('reports a range that precedes the first record', async () => {
     const before = `from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z`;
     const { body } = await app.inject(`/api/clusters/prod/export?${before}`);
     expect(body).toContain('| none | no data: recording had not started |');
   });
 
-  it('says why it cannot be made', async () => {
+  it('reports the reason for a failure', async () => {
     await app.close();
     const failing = await makeHistory();
     failing.fail({ kind: 'corrupt', message: 'the file is damaged' });
@@ -179,7 +179,7 @@ describe('an export', () => {
     await failing.store.close();
   });
 
-  it('leaves out the oldest where there is too much, and says so', { tags: 'slow' }, async () => {
+  it('drops the oldest entries over the limit and reports the truncation', { tags: 'slow' }, async () => {
     const many = Array.from({ length: 20_001 }, (_, index) => change(START_MS + index, { id: index + 10 }));
     const batch = {
       cluster: 'prod',

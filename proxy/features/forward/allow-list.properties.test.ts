@@ -5,7 +5,7 @@ import { FORWARDED, hostileUrl } from './testing/hostile-urls.ts';
 
 const EVENT_TYPES = ['lifecycle', 'operation', 'lifecycle,operation'];
 
-it('sends upstream nothing but what the grammar has, and takes that as it is', () => {
+it('forwards only allowlisted, canonical paths for any URL', () => {
   let accepted = 0;
   fc.assert(
     fc.property(hostileUrl, (url) => {

@@ -12,7 +12,7 @@ function sent(url: string): string | number {
 
 const UUID = '31ad97bf-92b0-432f-b5cb-88faada719fb';
 
-describe('what is forwarded, and as what', () => {
+describe('forwarded paths', () => {
   it.each([
     ['/1.0', '/1.0'],
     ['/1.0?', '/1.0'],
@@ -73,7 +73,7 @@ describe('what is forwarded, and as what', () => {
     });
   });
 
-  it('gives equal questions equal paths, whatever their form', () => {
+  it('normalizes equivalent requests to the same path', () => {
     expect(sent('/1.0/cluster/members?filter=a%20b&recursion=1')).toBe(
       sent('/1.0/cluster/members?recursion=1&filter=a+b'),
     );
@@ -102,7 +102,7 @@ describe('what is forwarded, and as what', () => {
   });
 });
 
-describe('which events are meant', () => {
+describe('event filters', () => {
   const both = ['lifecycle', 'operation'];
   it.each([
     ['/1.0/events', both, 'default'],
@@ -217,7 +217,7 @@ describe('paths that are not forwarded', () => {
     expect(sent(url)).toBe(404);
   });
 
-  it('takes the longest name there may be, and none that is longer', () => {
+  it('enforces the maximum name length', () => {
     const longest = `/1.0/cluster/members/${'n'.repeat(255)}`;
     expect([sent(longest), sent(`${longest}n`), sent(longest + 'n'.repeat(100_000))]).toEqual([
       longest,
@@ -292,12 +292,12 @@ describe('query parameters that are not forwarded', () => {
     expect(sent(url)).toBe(400);
   });
 
-  it('takes the longest filter there may be, and none that is longer', () => {
+  it('enforces the maximum filter length', () => {
     const longest = `/1.0/cluster/members?filter=${'a'.repeat(512)}`;
     expect([sent(longest), sent(`${longest}a`), sent(longest.repeat(200))]).toEqual([longest, 400, 400]);
   });
 
-  it('names the parameter that is in the way, and no more of it than fits a line', () => {
+  it('names the rejected parameter, truncated to fit a line', () => {
     const parsed = parseForward(`/1.0/cluster/members?${'k'.repeat(5000)}=1`);
     expect(parsed.ok ? '' : parsed.rejection.error).toContain(`"${'k'.repeat(40)}"`);
   });

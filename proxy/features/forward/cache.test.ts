@@ -28,7 +28,7 @@ function start(maxEntries = 10, maxBytes = 1000) {
   };
 }
 
-it('asks once for equal questions at the same time, however long the answer takes', async () => {
+it('shares one fetch among identical concurrent requests, however slow', async () => {
   const { get, asked, advance } = start();
   const { promise, resolve } = Promise.withResolvers<string>();
   const all = [get('a', promise)];
@@ -39,7 +39,7 @@ it('asks once for equal questions at the same time, however long the answer take
   expect(asked).toEqual(['a']);
 });
 
-it('keeps an answer for its time from its end, and asks anew then', async () => {
+it('caches a response until its TTL expires, then refetches', async () => {
   const { get, asked, advance, cache } = start();
   await get('a');
   advance(TTL_MS - 1);
@@ -52,7 +52,7 @@ it('keeps an answer for its time from its end, and asks anew then', async () => 
   expect(asked).toEqual(['a', 'a']);
 });
 
-it('keeps each answer for a time of its own', async () => {
+it('applies a separate TTL to each response', async () => {
   const { get, advance, cache } = start();
   await Promise.all([get('a'), get('b', Promise.resolve('b'), TTL_MS * 30)]);
   advance(TTL_MS);
@@ -61,12 +61,12 @@ it('keeps each answer for a time of its own', async () => {
   expect(cache.has('b')).toBe(false);
 });
 
-it('keeps different questions apart', async () => {
+it('caches different requests separately', async () => {
   const { get } = start();
   expect(await Promise.all([get('a'), get('b')])).toEqual(['a', 'b']);
 });
 
-it('does not trust an answer from the future, as one is when the clock was set back', async () => {
+it('discards a cached response after the clock is set backwards', async () => {
   const { get, asked, advance } = start();
   await get('a');
   advance(-3_600_000);
@@ -74,7 +74,7 @@ it('does not trust an answer from the future, as one is when the clock was set b
   expect(asked).toEqual(['a', 'a']);
 });
 
-it('forgets the oldest when it is full', async () => {
+it('evicts the oldest entry when full', async () => {
   const { get, asked } = start(2);
   for (const key of ['a', 'b', 'c', 'b', 'c']) await get(key);
   expect(asked).toEqual(['a', 'b', 'c']);
@@ -82,7 +82,7 @@ it('forgets the oldest when it is full', async () => {
   expect(asked).toEqual(['a', 'b', 'c', 'a']);
 });
 
-it('holds no more than so many bytes: the oldest go first, and one that is too big is not kept at all', async () => {
+it('evicts the oldest entries at the byte limit and skips oversized responses', async () => {
   const { get, cache } = start(10, 10);
   await get('a', Promise.resolve('12345'));
   await get('b', Promise.resolve('12345'));

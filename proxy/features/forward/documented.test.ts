@@ -29,7 +29,7 @@ const KINDS = [
   ...['resources', 'operations', 'operation', 'warnings', 'warning', 'events'],
 ];
 
-it.each(['forwarding.md', 'api.md'])('docs/%s tells of what is forwarded, and of nothing else', (file) => {
+it.each(['forwarding.md', 'api.md'])('docs/%s lists exactly the forwarded endpoints', (file) => {
   const kinds = rowsOf(file).flatMap(({ paths, parameters }) =>
     paths.map((path, index) => {
       const query = index > 0 ? [] : parameters.map((name) => `${name}=${VALUES.get(name)}`);

@@ -76,7 +76,7 @@ const request = (path: string, ...headers: string[]): string =>
   [`GET ${path} HTTP/1.1`, 'Host: localhost', ...headers, '', ''].join('\r\n');
 
 describe('events', () => {
-  it('of the first cluster come under the bare path, and of any under its name', async () => {
+  it('are served by cluster name, and at the bare path for the first cluster', async () => {
     const [bare, prod, lab] = [
       await opened('/1.0/events'),
       await opened('/lxd/prod/1.0/events?all-projects=true'),
@@ -92,7 +92,7 @@ describe('events', () => {
     ]);
   });
 
-  it('come without the secrets of tokens', async () => {
+  it('have token secrets redacted', async () => {
     const { frames } = await opened('/1.0/events?type=operation');
     clusters.events('prod').publish(LIFECYCLE_FRAME);
     clusters.events('prod').publish(OPERATION_FRAME);
@@ -103,34 +103,34 @@ describe('events', () => {
     expect(JSON.stringify(frames)).not.toContain(SECRET);
   });
 
-  it('do not come while none are heard of, and the socket stays open', async () => {
+  it('are not sent while the feed is idle, and the socket stays open', async () => {
     const client = await opened('/1.0/events');
     await until(() => client.pings === 1);
     expect([client.frames, client.code]).toEqual([[], null]);
   });
 });
 
-describe('who may listen', () => {
-  it('is a page of this very origin, and whoever is no page', async () => {
+describe('event socket access', () => {
+  it('allows same-origin pages and non-browser clients', async () => {
     for (const options of [{}, { origin: `http://127.0.0.1:${port}` }, { origin: `ws://127.0.0.1:${port}` }])
       expect(await opened('/1.0/events', options)).toMatchObject({ code: null });
   });
 
   it.each(['http://evil.example', 'http://127.0.0.1', 'null', 'http://127.0.0.1:1'])(
-    'is not a page of %s',
+    'rejects the origin %s',
     async (origin) => {
       const refusal = { status: 403, json: error(403, expect.stringContaining('origin')) };
       expect(await open('/1.0/events', { origin })).toEqual(refusal);
     },
   );
 
-  it('is not a page whose name was made to point at us', async () => {
+  it('rejects DNS rebinding', async () => {
     const rebound = { headers: { host: 'evil.example' }, origin: 'http://evil.example' };
     const refusal = { status: 421, json: error(421, '"evil.example" is not an allowed host name.') };
     expect(await open('/1.0/events', rebound)).toEqual(refusal);
   });
 
-  it('is nobody beyond 200, until one has left', async () => {
+  it('rejects clients beyond 200 until one disconnects', async () => {
     const all = await Promise.all(Array.from({ length: 200 }, () => opened('/1.0/events')));
     expect(await open('/lxd/lab/1.0/events')).toEqual({
       status: 503,
@@ -142,7 +142,7 @@ describe('who may listen', () => {
   });
 });
 
-describe('what is refused, in the envelope of LXD', () => {
+describe('errors in the LXD envelope', () => {
   it.each([
     ['/1.0/events?type=logging', 400, '"logging" is not a supported event type'],
     ['/1.0/events?type=lifecycle,network-acl', 400, '"network-acl" is not a supported event type'],
@@ -157,11 +157,11 @@ describe('what is refused, in the envelope of LXD', () => {
     ['/1.0/Events', 404, 'not found'],
     ['/lxd/other/1.0/events', 404, 'not found'],
     ['/lxd/prod/1.0/operations/x/websocket', 404, 'not found'],
-  ])('%s', async (path, status, text) => {
+  ])('rejects %s', async (path, status, text) => {
     expect(await open(path)).toEqual({ status, json: error(status, text) });
   });
 
-  it('is a request for no socket', async () => {
+  it('rejects a request without a WebSocket upgrade', async () => {
     for (const url of ['/1.0/events', '/lxd/lab/1.0/events?type=lifecycle']) {
       const get = await app.inject(url);
       expect([get.statusCode, get.json()]).toEqual([400, error(400, 'Bad Request')]);
@@ -180,7 +180,7 @@ describe('what is refused, in the envelope of LXD', () => {
     ['two hosts', [...HANDSHAKE, 'Host: evil.example']],
     ['a foreign origin', [...HANDSHAKE, 'Origin: http://evil.example']],
     ['two origins', [...HANDSHAKE, 'Origin: http://localhost', 'Origin: http://evil.example']],
-  ])('is a handshake with %s', async (_what, headers) => {
+  ])('rejects a handshake with %s', async (_what, headers) => {
     const lines = headers.map((line) => line.replace(/^Connection:.*/, 'Connection: Upgrade, close'));
     const [answer, ...more] = await exchange(port, request('/1.0/events', ...lines));
     expect(answer?.status).toBeGreaterThanOrEqual(400);
@@ -192,7 +192,7 @@ describe('what is refused, in the envelope of LXD', () => {
   });
 });
 
-it('survives an upgrade that comes before the answer to what was asked before it', async () => {
+it('survives an upgrade that is pipelined behind another request', async () => {
   const first = 'GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n';
   const socket = connect(port, '127.0.0.1', () => socket.write(first + request('/1.0/events', ...HANDSHAKE)));
   await new Promise((resolve) => socket.once('data', resolve));
@@ -200,7 +200,7 @@ it('survives an upgrade that comes before the answer to what was asked before it
   expect(await opened('/1.0/events')).toMatchObject({ code: null });
 });
 
-it('says good-bye when the proxy ends', async () => {
+it('closes sockets with 1001 on shutdown', async () => {
   const [polite, deaf] = [await opened('/1.0/events'), await opened('/1.0/events')];
   deaf.socket.pause();
   await app.close();

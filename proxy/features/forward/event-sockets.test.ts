@@ -100,15 +100,15 @@ async function connect(mine: EventFilter = ALL, options: { autoPong?: boolean } 
 const until = (condition: () => boolean) =>
   expect.poll(condition, { timeout: 20_000, interval: 10 }).toBe(true);
 
-it('says good-bye to a client whose cluster is gone', async () => {
+it('closes a socket with 1001 when its cluster is removed', async () => {
   await begin();
   const one = await connect();
   feed.end();
   await until(() => one.code === 1001);
 });
 
-describe('what a client hears', () => {
-  it('is what it asked for, and what belongs to no project', async () => {
+describe('event clients', () => {
+  it('receive events that match their filter, including those without a project', async () => {
     await begin();
     const [all, lifecycle, web] = await Promise.all([
       connect(),
@@ -129,7 +129,7 @@ describe('what a client hears', () => {
     expect(all.frames[1]).toEqual(LIFECYCLE_FRAME);
   });
 
-  it('comes over one subscription, which ends with the last of them', async () => {
+  it('share one subscription, which ends with the last client', async () => {
     await begin();
     expect(listeners()).toBe(0);
     const [one, other] = [await connect(), await connect()];
@@ -146,7 +146,7 @@ describe('what a client hears', () => {
     await until(() => third.frames.length === 1);
   });
 
-  it('is a ping at once, and again and again', async () => {
+  it('receive periodic pings', async () => {
     await begin({ pingIntervalMs: 20 });
     const client = await connect();
     await until(() => client.pings > 10);
@@ -154,8 +154,8 @@ describe('what a client hears', () => {
   });
 });
 
-describe('a client is dropped', () => {
-  it('that answers no pings', async () => {
+describe('an event client', () => {
+  it('is disconnected after three missed pongs', async () => {
     await begin({ pingIntervalMs: 20 });
     const [mute, other] = [await connect(ALL, { autoPong: false }), await connect()];
     await until(() => mute.code !== null);
@@ -165,7 +165,7 @@ describe('a client is dropped', () => {
     await until(() => other.pings > before + 3);
   });
 
-  it('that does not read, while others read on', async () => {
+  it('is disconnected if it stops reading, without affecting others', async () => {
     await begin();
     const [stuck, quick] = [await connect(), await connect()];
     stuck.socket.pause();
@@ -184,7 +184,7 @@ describe('a client is dropped', () => {
     await until(() => stuck.code === 1006);
   });
 
-  it('that pings and does not read', async () => {
+  it('is disconnected if it sends pings without reading', async () => {
     await begin();
     const client = await connect();
     client.socket.pause();
@@ -199,7 +199,7 @@ describe('a client is dropped', () => {
     expect(most).toBeLessThan(1024 * 1024);
   });
 
-  it('that says more than a little', async () => {
+  it('is disconnected if it sends a message over 1 KiB', async () => {
     await begin();
     const client = await connect();
     client.socket.send('x'.repeat(1024));
@@ -213,7 +213,7 @@ describe('a client is dropped', () => {
   });
 });
 
-it('are full at their number, until one has left', async () => {
+it('reports full at maxSockets until a client disconnects', async () => {
   await begin({ maxSockets: 2 });
   const [one] = [await connect(), await connect()];
   expect(sockets.isFull()).toBe(true);
@@ -221,7 +221,7 @@ it('are full at their number, until one has left', async () => {
   await until(() => !sockets.isFull());
 });
 
-it('say good-bye when they are closed, and cut off those who do not listen', async () => {
+it('sends 1001 on close and terminates unresponsive clients', async () => {
   await begin();
   const [polite, deaf] = [await connect(), await connect()];
   deaf.socket.pause();
@@ -230,7 +230,7 @@ it('say good-bye when they are closed, and cut off those who do not listen', asy
   await until(() => accepted.every(({ destroyed }) => destroyed) && listeners() === 0);
 });
 
-it('leave a handshake that is none to who knows how to answer', async () => {
+it('passes an invalid handshake to onBadHandshake', async () => {
   const answered: Duplex[] = [];
   await begin({
     onBadHandshake(socket) {

@@ -43,8 +43,8 @@ async function get(url: string): Promise<{ status: number; json: unknown }> {
   return { status, json: JSON.parse(body.toString()) };
 }
 
-describe('what is asked', () => {
-  it('strips the configuration from /1.0, with whatever certificate it came', async () => {
+describe('request forwarding', () => {
+  it('strips the configuration from /1.0 for any certificate', async () => {
     await start({ admin: true });
     const { status, json } = await get('/1.0');
     expect(status).toBe(200);
@@ -57,7 +57,7 @@ describe('what is asked', () => {
     expect(json).toHaveProperty('metadata.api_extensions.length', expect.any(Number));
   });
 
-  it('gives lists, members, groups and state as the server said them', async () => {
+  it('returns lists, members, groups and state unchanged', async () => {
     await start();
     expect(await get('/1.0/cluster')).toMatchObject({ status: 200, json: { metadata: { enabled: true } } });
     expect(await get('/1.0/cluster/members')).toMatchObject({
@@ -86,7 +86,7 @@ describe('what is asked', () => {
     }
   });
 
-  it('asks a member itself for its state', async () => {
+  it("requests a member's state directly from that member", async () => {
     await start();
     for (const name of ['node-1', 'node-2', 'node-3']) await get(`/1.0/cluster/members/${name}/state`);
     const requests = await upstream.sim.control.requests();
@@ -97,7 +97,7 @@ describe('what is asked', () => {
     ]);
   });
 
-  it('answers for unknown names itself while its list is fresh, and asks when it is not', async () => {
+  it('returns 404 locally for unknown names unless the member list is stale', async () => {
     await start();
     const notFound = { status: 404, json: error(404, 'Cluster member not found') };
     expect(await get('/1.0/cluster/members/nobody')).toEqual(notFound);
@@ -115,7 +115,7 @@ describe('what is asked', () => {
     expect(await upstream.asked()).toEqual(['GET /1.0/cluster/members/nobody']);
   });
 
-  it('lets 501 be 501, as LXD 5.0 says of the state of members', async () => {
+  it('passes through the 501 that LXD 5.0 returns for member state', async () => {
     await start({ version: 'lxd-5.0' });
     expect(await get('/1.0/cluster/members/node-2/state')).toEqual({
       status: 501,
@@ -125,11 +125,11 @@ describe('what is asked', () => {
   });
 });
 
-describe('the hardware of members', () => {
+describe('member resources', () => {
   const machineOf = (name: string): Promise<{ status: number; json: unknown }> =>
     get(`/1.0/resources?target=${name}`);
 
-  it('is asked of the member itself, and never by another', async () => {
+  it('are requested directly from the target member', async () => {
     await start();
     for (const name of ['node-3', 'node-2']) {
       expect(await machineOf(name)).toMatchObject({ status: 200, json: { metadata: { cpu: {} } } });
@@ -143,7 +143,7 @@ describe('the hardware of members', () => {
     ]);
   });
 
-  it('stands for a minute', async () => {
+  it('are cached for a minute', async () => {
     await start();
     const first = await machineOf('node-2');
     nowMs += 59_999;
@@ -154,7 +154,7 @@ describe('the hardware of members', () => {
     expect(await upstream.asked()).toHaveLength(2);
   });
 
-  it('is not known of a member that is away, for no longer than it is', async () => {
+  it('return 503 only while the member is down', async () => {
     await start();
     await upstream.sim.control.kill('node-2');
     expect(await machineOf('node-2')).toMatchObject({ status: 503 });
@@ -163,7 +163,7 @@ describe('the hardware of members', () => {
     expect(await machineOf('node-2')).toMatchObject({ status: 200 });
   });
 
-  it('is not asked for where there is no such member', async () => {
+  it('are not requested for an unknown member', async () => {
     await start();
     expect(await machineOf('nobody')).toEqual({
       status: 404,
@@ -177,7 +177,7 @@ describe('the hardware of members', () => {
 });
 
 describe('operations', () => {
-  it('are given as the server lists them', async () => {
+  it('are returned as the server lists them', async () => {
     // LXD 5.21 and later hide operations without a project from a restricted certificate.
     await start({ version: 'lxd-5.0' });
     const done = upstream.sim.control.evacuate('node-2');
@@ -198,7 +198,7 @@ describe('operations', () => {
     await time.during(done);
   });
 
-  it('come without the secrets of tokens, and without an ETag that knows them', async () => {
+  it('omit token secrets and any ETag derived from them', async () => {
     await start();
     const answering = (metadata: unknown): Forwarder => {
       const body = Buffer.from(JSON.stringify({ type: 'sync', status_code: 200, metadata }));
@@ -228,7 +228,7 @@ describe('warnings', () => {
   const raise = (): Promise<string> =>
     upstream.sim.control.raiseWarning({ member: 'node-2', type: 'Time skew', message: 'by 12 s' });
 
-  it('are given one by one and as a list, to whom the server shows them', async () => {
+  it('are returned individually and as a list if the server permits it', async () => {
     await start({ admin: true });
     const uuid = await raise();
     const warning = { uuid, type: 'Time skew', last_message: 'by 12 s', location: 'node-2' };
@@ -242,7 +242,7 @@ describe('warnings', () => {
     expect(await get(`/1.0/warnings/${uuid}`)).toMatchObject({ status: 200, json: { metadata: warning } });
   });
 
-  it('are refused as the server refuses them', async () => {
+  it('are denied if the server denies them', async () => {
     await start({ version: 'incus-6' });
     await raise();
     expect(await get('/1.0/warnings?recursion=1')).toEqual({
@@ -253,8 +253,8 @@ describe('warnings', () => {
   });
 });
 
-describe('how often', () => {
-  it('asks once for identical questions, and anew after one interval', async () => {
+describe('upstream request limits', () => {
+  it('sends identical requests once per interval', async () => {
     await start();
     const answers = await Promise.all(Array.from({ length: 50 }, () => get(MEMBERS)));
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200]));
@@ -267,7 +267,7 @@ describe('how often', () => {
     expect(await upstream.asked()).toHaveLength(2);
   });
 
-  it('asks a bounded number of different questions at a time, and refuses the others only then', async () => {
+  it('returns 503 beyond 16 distinct concurrent requests', async () => {
     await start();
     for (const name of ['node-1', 'node-2', 'node-3']) await upstream.sim.control.slow(name, 300);
     const filters = Array.from({ length: 20 }, (_, index) => `/1.0/cluster/members?filter=f${index}`);
@@ -278,8 +278,8 @@ describe('how often', () => {
   });
 });
 
-describe('trouble upstream', () => {
-  it('turns to another member when the first is gone', async () => {
+describe('upstream failures', () => {
+  it('fails over if the first member is down', async () => {
     await start();
     await upstream.sim.control.kill('node-2');
     upstream.endpoints.markResponding(upstream.sim.endpoints[1] ?? '');
@@ -289,7 +289,7 @@ describe('trouble upstream', () => {
     });
   });
 
-  it('turns to another member when the first hangs', async () => {
+  it('fails over if the first member hangs', async () => {
     await start();
     await upstream.sim.control.freeze('node-1');
     expect(await get('/1.0')).toMatchObject({
@@ -299,7 +299,7 @@ describe('trouble upstream', () => {
   });
 
   it.each(['not-json', 'truncated-json', 'html-502', 'wrong-length', 'reset'] as const)(
-    'turns to another member when the first answers %s',
+    'fails over if the first member returns %s',
     async (kind) => {
       await start();
       await upstream.sim.control.garbage('node-1', kind);
@@ -309,7 +309,7 @@ describe('trouble upstream', () => {
   );
 
   it.each(['not-json', 'truncated-json', 'html-502'] as const)(
-    'is 502 in the envelope when all there is to hear is %s',
+    'returns a 502 envelope if the only response is %s',
     async (kind) => {
       await start({ members: 1 });
       await upstream.sim.control.garbage('node-1', kind);
@@ -319,13 +319,13 @@ describe('trouble upstream', () => {
     },
   );
 
-  it('is 502 in the envelope when there is no end of it', async () => {
+  it('returns a 502 envelope for an oversized response', async () => {
     await start({ members: 1 });
     await upstream.sim.control.garbage('node-1', 'huge-body');
     expect(await get(MEMBERS)).toEqual({ status: 502, json: error(502, expect.any(String)) });
   });
 
-  it('passes on what the servers say without quorum, after asking the others', async () => {
+  it("returns the server's error without quorum, after trying the other members", async () => {
     await start();
     await upstream.sim.control.loseQuorum();
     const { status, json } = await time.during(get(MEMBERS));
@@ -334,7 +334,7 @@ describe('trouble upstream', () => {
     expect(await get('/1.0')).toMatchObject({ status: 200, json: { metadata: { config: {} } } });
   });
 
-  it('is 503 in the envelope when nobody answers', async () => {
+  it('returns a 503 envelope if no member responds', async () => {
     await start();
     for (const name of ['node-1', 'node-2', 'node-3']) await upstream.sim.control.kill(name);
     for (const path of ['/1.0', MEMBERS, '/1.0/cluster/members/node-1/state']) {

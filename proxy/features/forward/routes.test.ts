@@ -36,12 +36,12 @@ it('serves the first cluster under the bare path, and any under its name', async
   expect(await lab.asked()).toEqual(['GET /1.0/cluster/members?recursion=1']);
 });
 
-it('knows no other cluster', async () => {
+it('rejects an unknown cluster', async () => {
   const answer = await app.inject('/lxd/other/1.0');
   expect([answer.statusCode, answer.json()]).toEqual([404, error(404, 'not found')]);
 });
 
-it('answers in JSON that nobody keeps', async () => {
+it('returns JSON with Cache-Control: no-store', async () => {
   const { headers } = await app.inject('/1.0/cluster');
   expect(headers).toMatchObject({ 'content-type': 'application/json', 'cache-control': 'no-store' });
 });
@@ -52,7 +52,7 @@ it.each([
   ['/1.0/cluster/members/nobody', 404],
   ['/1.0/instances', 404],
   ['/1.0?target=p1', 400],
-])('answers HEAD %s as GET, without the body', async (url, status) => {
+])('handles HEAD %s like GET, without the body', async (url, status) => {
   const [get, head] = [await app.inject(url), await app.inject({ method: 'HEAD', url })];
   expect([get.statusCode, head.statusCode, head.body]).toEqual([status, status, '']);
   expect(get.body).not.toBe('');
@@ -61,7 +61,7 @@ it.each([
   expect(headersOfHead).toEqual(headers);
 });
 
-it('is not found when there is no cluster at all', async () => {
+it('returns 404 if there are no clusters', async () => {
   const none = await makeForwardingApp({});
   expect((await none.inject('/1.0')).json()).toEqual(error(404, 'not found'));
   await none.close();

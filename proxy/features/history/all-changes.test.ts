@@ -62,7 +62,7 @@ const ask = async (query = '', of = app): Promise<AllChangesResponse> =>
 const idsOf = async (query = '', of = app): Promise<number[]> =>
   (await ask(query, of)).changes.map(({ id }) => id);
 
-it('are one list of all clusters, the newest first, each with its cluster', async () => {
+it('lists the changes of all clusters, newest first, each with its cluster', async () => {
   const { changes, next } = await ask();
   expect(changes.map(({ id, cluster }) => `${id} ${cluster}`)).toEqual([
     '9 graz',
@@ -77,7 +77,7 @@ it('are one list of all clusters, the newest first, each with its cluster', asyn
   expect(next).toBeNull();
 });
 
-it.each([1, 2, 3, 4, 8])('come in pages of %i without a gap or a double', async (limit) => {
+it.each([1, 2, 3, 4, 8])('returns pages of %i without gaps or duplicates', async (limit) => {
   const ids: number[] = [];
   let query = `?limit=${limit}`;
   for (let pages = 0; pages < 10; pages += 1) {
@@ -103,7 +103,7 @@ it.each([
   ['?level=ok', []],
   ['?level=critical&kind=status', []],
   ['?kind=verdict', [9, 6]],
-])('are found by what is asked of them: %s', async (query, ids) => {
+])('filters changes by %s', async (query, ids) => {
   expect(await idsOf(query)).toEqual(ids);
 });
 
@@ -113,19 +113,19 @@ it.each([
   ['?label=vienna', 400, 'bad-label'],
   ['?cursor=x', 400, 'bad-cursor'],
   ['?labels=site:wien', 400, 'unknown-parameter'],
-])('refuses %s', async (query, status, code) => {
+])('rejects %s', async (query, status, code) => {
   const answer = await app.inject(`/api/changes${query}`);
   expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([status, code]);
 });
 
-it('are those of the clusters that one may see', async () => {
+it('includes only clusters that the user can access', async () => {
   const limited = await startApp(['wien']);
   expect(await idsOf('', limited)).toEqual([6, 4, 2]);
   expect((await limited.inject('/api/changes?cluster=graz')).statusCode).toBe(404);
   await limited.close();
 });
 
-it('come as a table, too', async () => {
+it('returns changes as CSV', async () => {
   const { body } = await app.inject('/api/changes?level=critical&format=csv');
   expect(body.split('\r\n')[0]).toBe('cluster,id,at,since,kind,member,before,after,note');
   expect(body.split('\r\n')[1]).toMatch(/^graz,9,.*,verdict,,ok,critical,$/);

@@ -47,7 +47,7 @@ const idsOf = async (url: string): Promise<number[]> =>
   ChangesResponse.parse((await app.inject(`${BASE}/changes${url}`)).json()).changes.map(({ id }) => id);
 
 describe('changes', () => {
-  it('are those of the last day, the newest first', async () => {
+  it('default to the last day, newest first', async () => {
     const answer = ChangesResponse.parse((await app.inject(`${BASE}/changes`)).json());
     expect(answer).toEqual({
       fromMs: NOW_MS - DAY,
@@ -75,7 +75,7 @@ describe('changes', () => {
     expect(await idsOf(query)).toEqual(ids);
   });
 
-  it('come page by page, each once, by the cursor or by the link', async () => {
+  it('are paginated by cursor or link, without duplicates', async () => {
     const byCursor: number[] = [];
     const byLink: number[] = [];
     let cursor: string | null = '';
@@ -99,7 +99,7 @@ describe('changes', () => {
     ]);
   });
 
-  it('are a table where that is asked for, with nothing in it that is run', async () => {
+  it('are available as CSV, with formulas escaped', async () => {
     const answer = await app.inject(
       `${BASE}/changes?format=csv&to=${formatRfc3339(START_MS + 6 * MINUTE)}&limit=2`,
     );
@@ -123,7 +123,7 @@ describe('changes', () => {
     ['text/csv;q=0', 'application/json'],
     ['text/html, */*', 'application/json'],
     ['text/csv;q=x', 'application/json'],
-  ])('for who accepts %s are %s', async (accept, type) => {
+  ])('for Accept: %s are served as %s', async (accept, type) => {
     const answer = await app.inject({ url: `${BASE}/changes`, headers: { accept } });
     expect(String(answer.headers['content-type'])).toContain(type);
     expect(answer.headers.vary).toBe('accept');
@@ -131,7 +131,7 @@ describe('changes', () => {
 });
 
 describe('events', () => {
-  it('are all that the cluster told of', async () => {
+  it('include lifecycle events, warnings and operations', async () => {
     const answer = EventsResponse.parse((await app.inject(`${BASE}/events`)).json());
     expect(answer.events.map(({ kind, atMs, member }) => [kind, atMs, member])).toEqual([
       ['lifecycle', START_MS + 2, 'node-1'],
@@ -140,7 +140,7 @@ describe('events', () => {
     ]);
   });
 
-  it('are a table with all there is of each', async () => {
+  it('are available as CSV with their full data', async () => {
     const { body } = await app.inject(`${BASE}/events?format=csv&kind=warning,operation`);
     const [header, first, second] = body.split('\r\n');
     expect(header).toBe('id,at,kind,member,what,state,data');
@@ -152,7 +152,7 @@ describe('events', () => {
 });
 
 describe('trails', () => {
-  it('are of the range that is asked for', async () => {
+  it('cover the requested range', async () => {
     const answer = await app.inject(`${BASE}/trails?from=${formatRfc3339(START_MS)}&member=node-1`);
     expect(StatusHistory.parse(answer.json())).toMatchObject({
       fromMs: START_MS,
@@ -161,7 +161,7 @@ describe('trails', () => {
     });
   });
 
-  it('are a table of stretches', async () => {
+  it('are available as CSV with one row per span', async () => {
     expect((await app.inject(`${BASE}/trails?format=csv`)).body.split('\r\n')).toEqual([
       'trail,member,from,to,status,ours',
       'member,node-1,2026-11-23T02:12:07.000Z,2026-11-23T03:12:07.000Z,Online,answering',
@@ -169,12 +169,12 @@ describe('trails', () => {
     ]);
   });
 
-  it('name a member that was not there', async () => {
+  it('return 404 for an unknown member', async () => {
     const answer = await app.inject(`${BASE}/trails?member=nobody`);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'unknown-member']);
   });
 
-  it('say why they cannot be read', async () => {
+  it('return 503 if the history is unavailable', async () => {
     history.fail({ kind: 'busy', message: 'the disk hangs' });
     const answer = await app.inject(`${BASE}/trails`);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([503, 'history-unavailable']);
@@ -195,19 +195,19 @@ describe.each(['changes', 'events', 'trails'])('%s', (list) => {
     ['?frm=x', 'unknown-parameter'],
     ['?__proto__=x', 'unknown-parameter'],
     ['?constructor=x', 'unknown-parameter'],
-  ])('refuses %s', async (query, code) => {
+  ])('rejects %s', async (query, code) => {
     const answer = await get(query);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, code]);
     expect(ApiError.parse(answer.json()).remedy).not.toBeNull();
   });
 
-  it('may be kept once it is over', async () => {
+  it('is cacheable only for a range that has ended', async () => {
     const query = `?from=${formatRfc3339(START_MS)}&to=${formatRfc3339(START_MS + MINUTE)}`;
     expect((await get(query)).headers['cache-control']).toBe('private, max-age=3600');
     expect((await get('')).headers['cache-control']).toBe('no-cache');
   });
 
-  it('names a cluster that is not there', async () => {
+  it('returns 404 for an unknown cluster', async () => {
     const answer = await app.inject(`/api/clusters/nope/${list}`);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'unknown-cluster']);
   });
@@ -227,13 +227,13 @@ describe.each(['changes', 'events'])('%s', (list) => {
     ['?cursor=W10', 'bad-cursor'],
     [`?text=${'x'.repeat(201)}`, 'bad-text'],
     ['?text=%00', 'bad-text'],
-  ])('refuses %s', async (query, code) => {
+  ])('rejects %s', async (query, code) => {
     const answer = await app.inject(`${BASE}/${list}${query}`);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, code]);
   });
 
   it.each(['%25', '_', '*', "' OR 1=1 --", '\\', '[a-z]'])(
-    'takes %s for what it is, and no pattern',
+    'treats %s as literal text, not a pattern',
     async (text) => {
       const answer = await app.inject(`${BASE}/${list}?text=${text}`);
       expect([answer.statusCode, Object.values(answer.json()).find(Array.isArray)]).toEqual([200, []]);

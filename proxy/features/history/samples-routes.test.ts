@@ -94,12 +94,12 @@ describe('samples', () => {
     ['&member=node-1,node-2&metric=load1', ['node-2 load1']],
     ['&metric=load1&metric=pool:%3Dcmd', ['node-1 pool:=cmd', 'node-2 load1']],
     ['&member=nobody', []],
-  ])('of %j are %j', async (query, names) => {
+  ])('for the query %j contain the series %j', async (query, names) => {
     const { series } = await read(RANGE + query);
     expect(series.map(({ member, metric }) => `${member} ${metric}`)).toEqual(names);
   });
 
-  it('are a table in which no pool is a formula', async () => {
+  it('are available as CSV, with no pool name starting a formula', async () => {
     const answer = await get(`${RANGE}&step=1m&metric=pool:%3Dcmd,load1&format=csv`);
     expect(answer.body.split('\r\n')).toEqual([
       'at,member,metric,count,min,mean,max',
@@ -116,7 +116,7 @@ describe('samples', () => {
     ['10d', 15 * MINUTE],
     ['11d', 60 * MINUTE],
     ['400d', DAY],
-  ])('over %s come in steps that are not too many', async (span, stepMs) => {
+  ])('over %s use a step that limits the number of points', async (span, stepMs) => {
     const ms = [...span.matchAll(/(\d+)([dhm])/g)].reduce(
       (sum, [, count, unit]) =>
         sum + Number(count) * (unit === 'd' ? DAY : unit === 'h' ? 60 * MINUTE : MINUTE),
@@ -133,7 +133,7 @@ describe('samples', () => {
     expect([fromMs, toMs, series[0]?.count]).toEqual([START_MS, START_MS + 2 * STEP, [2, 2]]);
   });
 
-  it('come page by page without a gap or a repetition', async () => {
+  it('are paginated without gaps or duplicates', async () => {
     // With three members and several metrics, 10 s steps need more than one page.
     const from = NOW_MS - 2 * DAY;
     let link = `from=${formatRfc3339(from)}&to=${formatRfc3339(NOW_MS)}&step=10s`;
@@ -177,7 +177,7 @@ it.each([
   ['cursor=1e99', 'bad-cursor'],
   ['limit=5', 'unknown-parameter'],
   ['format=md', 'bad-format'],
-])('refuses %s', async (query, code) => {
+])('rejects %s', async (query, code) => {
   const answer = await get(query.startsWith('cursor') ? `${RANGE}&step=10s&${query}` : query);
   expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, code]);
 });

@@ -48,7 +48,7 @@ async function begin(firstMs = NOW_MS - 45 * DAY) {
   return { reads: () => reads };
 }
 
-it('tells of each range what was up, and how much of it was recorded', async () => {
+it('returns uptime and recording coverage for each range', async () => {
   const { reads } = await begin();
   const answer = await app.inject('/api/clusters/prod/uptime');
   const { ranges } = Uptime.parse(answer.json());
@@ -63,7 +63,7 @@ it('tells of each range what was up, and how much of it was recorded', async () 
   expect(reads()).toBe(1);
 });
 
-it('reads a short record anew, as its shares change quickly', async () => {
+it('does not cache the uptime of a short history', async () => {
   const { reads } = await begin(NOW_MS);
   for (let asked = 1; asked <= 2; asked += 1) {
     await app.inject('/api/clusters/prod/uptime');
@@ -71,7 +71,7 @@ it('reads a short record anew, as its shares change quickly', async () => {
   }
 });
 
-it('tells it of a moment, too', async () => {
+it('returns uptime at a past time', async () => {
   await begin();
   const at = new Date(NOW_MS - 20 * DAY).toISOString();
   const { nowMs, ranges } = Uptime.parse((await app.inject(`/api/clusters/prod/uptime?at=${at}`)).json());

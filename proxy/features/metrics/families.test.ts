@@ -35,7 +35,7 @@ const members = [
   evacuated('node-3'),
 ];
 
-it('tells what both witnesses say of each member', () => {
+it('reports the LXD status and probe result of each member', () => {
   expect(told({ members }, /member_(?:status|online|reachable|leader|load1)/)).toEqual([
     'rollcall_member_status{member="node-1",status="Online"} 1',
     'rollcall_member_status{member="node-2",status="Offline"} 1',
@@ -53,7 +53,7 @@ it('tells what both witnesses say of each member', () => {
   ]);
 });
 
-it('has one level at a time', () => {
+it('reports exactly one active level', () => {
   expect(told({ members }, /cluster_level/)).toEqual([
     'rollcall_cluster_level{level="ok"} 0',
     'rollcall_cluster_level{level="degraded"} 1',
@@ -62,7 +62,7 @@ it('has one level at a time', () => {
   ]);
 });
 
-it('never tells old numbers as new ones', () => {
+it('omits stale values', () => {
   const old = {
     members,
     parts: { members: failed('timeout', TOO_OLD_MS) },
@@ -73,7 +73,7 @@ it('never tells old numbers as new ones', () => {
   expect(told(old, /list_age/)).toEqual([`rollcall_cluster_list_age_seconds{} ${TOO_OLD_MS / 1000}`]);
 });
 
-it('is all in the manual, and nothing else', () => {
+it('exports exactly the metric families and labels in docs/metrics.md', () => {
   const manual = readFileSync(new URL('../../../docs/metrics.md', import.meta.url), 'utf8');
   const written = [
     ...manual.matchAll(

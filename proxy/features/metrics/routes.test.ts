@@ -7,7 +7,7 @@ const NAME = 'a "b"\\c\nd';
 it.each([
   ['', 'text/plain'],
   ['application/openmetrics-text;version=1.0.0,text/plain;q=0.5', 'application/openmetrics-text'],
-])('answers who accepts "%s" in %s', async (accept, type) => {
+])('responds to Accept: "%s" with %s', async (accept, type) => {
   const app = await makeApp({ snapshots: [snapshotOf({ members: [online(NAME)] })] });
   const { statusCode, headers, body } = await app.inject({ url: '/metrics', headers: { accept } });
   await app.close();

@@ -38,7 +38,7 @@ const list = async (query = ''): Promise<Note[]> =>
   NotesResponse.parse((await app.inject(BASE + query)).json()).notes;
 
 describe('a note', () => {
-  it('is written and read', async () => {
+  it('can be created and read', async () => {
     const answer = await send('POST', BASE, DRAFT);
     expect([answer.statusCode, answer.headers['cache-control']]).toEqual([201, 'no-store']);
     expect(Note.parse(answer.json())).toEqual({
@@ -58,7 +58,7 @@ describe('a note', () => {
     });
   });
 
-  it('is edited and deleted, and all that it said is kept', async () => {
+  it('keeps every revision when edited or deleted', async () => {
     const { id } = await add();
     nowMs += MINUTE;
     const edit = { fromMs: NOW_MS - DAY, toMs: NOW_MS, text: 'It was the right one.', revision: 1 };
@@ -81,7 +81,7 @@ describe('a note', () => {
     expect((await list()).map(({ deleted, revision }) => [deleted, revision])).toEqual([[false, 4]]);
   });
 
-  it('that somebody else has changed is not written over', async () => {
+  it('returns 409 for a write based on a stale revision', async () => {
     const { id } = await add();
     await send('PUT', `${BASE}/${id}`, { ...DRAFT, text: 'theirs', revision: 1 });
     const late = await send('PUT', `${BASE}/${id}`, { ...DRAFT, text: 'mine', revision: 1 });
@@ -102,14 +102,14 @@ describe('a note', () => {
     ['DELETE', `${BASE}/7?revision=1`, undefined],
     ['DELETE', `${BASE}/-1?revision=1`, undefined],
     ['DELETE', `${BASE}/1e3?revision=1`, undefined],
-  ] as const)('that is not there is told: %s %s', async (method, url, body) => {
+  ] as const)('returns 404 if it does not exist: %s %s', async (method, url, body) => {
     const answer = await send(method, url, body, body === undefined ? { 'x-rollcall': '1' } : OURS);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'unknown-note']);
     const revisions = await app.inject(`${url.split('?')[0]}/revisions`);
     expect([revisions.statusCode, ApiError.parse(revisions.json()).code]).toEqual([404, 'unknown-note']);
   });
 
-  it('is of its cluster alone', async () => {
+  it('returns 404 under an unknown cluster', async () => {
     const { id } = await add();
     const answers = await Promise.all([
       send('POST', '/api/clusters/nope/notes', DRAFT),
@@ -124,7 +124,7 @@ describe('a note', () => {
   });
 });
 
-describe('a body', () => {
+describe('a request body', () => {
   it.each([
     ['nothing', ''],
     ['no JSON', '{"fromMs":1,'],
@@ -144,14 +144,14 @@ describe('a body', () => {
     ['infinity', '{"fromMs":1e999,"toMs":null,"text":"x"}'],
     ['a prototype', '{"__proto__":{"fromMs":1},"fromMs":1,"toMs":null,"text":"x"}'],
     ['a constructor', '{"constructor":{"prototype":{"x":1}},"fromMs":1,"toMs":null,"text":"x"}'],
-  ])('with %s is refused', async (_what, body) => {
+  ])('with %s is rejected', async (_what, body) => {
     const answer = await send('POST', BASE, body);
     expect(answer.statusCode).toBe(400);
     expect(ApiError.parse(answer.json())).toEqual(answer.json());
     expect(await list('?deleted=true')).toEqual([]);
   });
 
-  it('may say who wrote it, which nobody believes', async () => {
+  it('cannot set the author, ID, revision or deleted flag', async () => {
     expect(await add({ ...DRAFT, author: 'root', id: 99, revision: 7, deleted: true })).toMatchObject({
       id: 1,
       revision: 1,
@@ -160,11 +160,11 @@ describe('a body', () => {
     });
   });
 
-  it('may be as long as the longest note in any script', async () => {
+  it('can hold a maximum-length note of multibyte characters', async () => {
     expect((await add({ ...DRAFT, text: '漢'.repeat(MAX_NOTE_LENGTH) })).text).toHaveLength(MAX_NOTE_LENGTH);
   });
 
-  it('that is longer is not read', async () => {
+  it('over the size limit is rejected with 413', async () => {
     const answer = await send('POST', BASE, { ...DRAFT, more: 'x'.repeat(70_000) });
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([413, 'bad-request']);
   });
@@ -175,19 +175,19 @@ describe('a body', () => {
     'multipart/form-data; boundary=x',
     'application/jsonx',
     '',
-  ])('of type %j is not read', async (type) => {
+  ])('of type %j is rejected with 415', async (type) => {
     const headers = type === '' ? { 'x-rollcall': '1' } : { 'x-rollcall': '1', 'content-type': type };
     const answer = await send('POST', BASE, JSON.stringify(DRAFT), headers);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([415, 'not-json']);
     expect(await list()).toEqual([]);
   });
 
-  it('keeps what is no whole character out', async () => {
+  it('has lone surrogates replaced', async () => {
     expect((await add({ ...DRAFT, text: 'a\ud800b\u0000c' })).text).toBe('a\ufffdb\u0000c');
   });
 });
 
-describe('another site', () => {
+describe('cross-origin protection', () => {
   const json = { 'content-type': 'application/json' };
 
   it.each([
@@ -197,7 +197,7 @@ describe('another site', () => {
     [{ ...OURS, origin: 'http://evil.example' }],
     [{ ...OURS, 'sec-fetch-site': 'cross-site' }],
     [{ 'content-type': 'text/plain', origin: 'http://evil.example' }],
-  ])('writes nothing: %j', async (headers) => {
+  ])('rejects writes with the headers %j', async (headers) => {
     const { id } = await add();
     const answers = await Promise.all([
       send('POST', BASE, DRAFT, headers),
@@ -211,7 +211,7 @@ describe('another site', () => {
     expect((await list('?deleted=true')).map(({ text }) => text)).toEqual([DRAFT.text]);
   });
 
-  it('is not allowed to ask', async () => {
+  it('rejects a CORS preflight', async () => {
     const answer = await app.inject({
       method: 'OPTIONS',
       url: BASE,
@@ -225,7 +225,7 @@ describe('another site', () => {
     expect(answer.headers).not.toHaveProperty('access-control-allow-origin');
   });
 
-  it('is told from a page of ours', async () => {
+  it('allows a same-origin write', async () => {
     const own = {
       ...json,
       host: 'localhost:8484',
@@ -237,7 +237,7 @@ describe('another site', () => {
 });
 
 it.each(['', '?revision=', '?revision=x', '?revision=-1', '?rev=1', '?revision=1&revision=2'])(
-  'nothing is deleted without the revision that was seen: %j',
+  'rejects a deletion without a valid revision: %j',
   async (query) => {
     const { id } = await add();
     const answer = await send('DELETE', `${BASE}/${id}${query}`, undefined, { 'x-rollcall': '1' });
@@ -246,7 +246,7 @@ it.each(['', '?revision=', '?revision=x', '?revision=-1', '?rev=1', '?revision=1
   },
 );
 
-it('a store that fails is told', async () => {
+it('returns 503 with the reason if the store fails', async () => {
   const broken = await makeApp({
     history: { ...history, store: unavailable({ kind: 'disk-full', message: 'the disk is full' }) },
   });

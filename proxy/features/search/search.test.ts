@@ -58,7 +58,7 @@ it.each([
   expect(namesIn(await find(`text=${text}`))).toEqual(names);
 });
 
-it('finds members and instances of any cluster, and says where they are', async () => {
+it('finds members and instances in all clusters, with their location', async () => {
   expect(await find('text=web')).toEqual({
     members: [{ cluster: 'graz', name: 'web-host' }],
     instances: [
@@ -80,11 +80,11 @@ it.each([
   ['text=web&except=graz,wien', []],
   ['text=', []],
   ['', []],
-])('finds by name and by what is around it: %s', async (query, names) => {
+])('matches by name and context: %s', async (query, names) => {
   expect(namesIn(await find(query))).toEqual(names);
 });
 
-it('tells the best of many, and how many more there are', async () => {
+it('returns the best matches and counts the rest', async () => {
   const members = createMemberDetails();
   members.instances.replace(Array.from({ length: 200 }, (_, index) => instance(`ab-${index}`, 'node-1')));
   members.instances.put(instance('b-first', 'node-1'));
@@ -94,7 +94,7 @@ it('tells the best of many, and how many more there are', async () => {
   await big.close();
 });
 
-it('finds nothing in clusters that one may not see', async () => {
+it('excludes clusters that the user cannot access', async () => {
   const limited = await startApp(['wien']);
   expect(namesIn(await find('text=web', limited))).toEqual(['wien/web-1']);
   expect(namesIn(await find('text=graz', limited))).toEqual([]);
@@ -105,7 +105,7 @@ it.each([
   ['text=%00', 'bad-text'],
   [`text=${'a'.repeat(201)}`, 'bad-text'],
   ['q=web', 'unknown-parameter'],
-])('refuses %s', async (query, code) => {
+])('rejects %s', async (query, code) => {
   const answer = await app.inject(`/api/search?${query}`);
   expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, code]);
 });

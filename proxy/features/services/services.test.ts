@@ -69,7 +69,7 @@ async function servicesOf(extensions: string[], kind: Grant['kind'], answers = A
   return { services, asked };
 }
 
-test('an LXD that has them tells of links, of groups that are broken, and of replicators that are overdue', async () => {
+test('reports cluster links, violated placement groups and overdue replicators', async () => {
   const { services, asked } = await servicesOf(['cluster_links', 'replicators'], 'unrestricted');
   expect(services).toMatchObject({
     links: { state: 'ok', value: [{ name: 'site-b', members: [{ status: 'Unreachable' }] }] },
@@ -81,19 +81,19 @@ test('an LXD that has them tells of links, of groups that are broken, and of rep
   expect(new Set(asked).size).toBe(asked.length);
 });
 
-test('what a restricted certificate is not told is not called none', async () => {
+test('reports empty lists as refused for a restricted certificate', async () => {
   const none = { '/1.0/cluster/links?recursion=1': [], '/1.0/replicators?recursion=1&all-projects=true': [] };
   const { services } = await servicesOf(['cluster_links', 'replicators'], 'restricted', none);
   expect([services.links.state, services.replicators.state]).toEqual(['refused', 'refused']);
 });
 
-test('an older server is asked for nothing', async () => {
+test('sends no requests to a server without the extensions', async () => {
   const { services, asked } = await servicesOf([], 'unrestricted');
   expect(Object.values(services)).toContainEqual({ state: 'unsupported', value: [] });
   expect(asked).toEqual([]);
 });
 
-test('Incus tells of rebalancing where it is on', async () => {
+test('reports Incus rebalancing if it is enabled', async () => {
   const config = { 'cluster.rebalance.interval': '180', 'cluster.rebalance.threshold': '30' };
   const on_ = await servicesOf(['cluster_rebalance'], 'unrestricted', { '/1.0': { config } });
   expect(on_.services.rebalancing.value).toEqual([{ everyMin: 180, thresholdPercent: 30 }]);
@@ -108,7 +108,7 @@ test.each([
   ['compact', ['a', 'a'], null],
   ['compact', ['a', 'b'], 'The instances are on 2 members: a, b.'],
   ['later', ['a', 'b'], null],
-])('%s, instances on %j: %s', (policy, members, broken) => {
+])('policyViolation for %s with instances on %j returns %s', (policy, members, broken) => {
   const instances = members.map((member, index) => instance(`i${index}`, member));
   expect(policyViolation(policy, instances, 3)).toBe(broken);
 });

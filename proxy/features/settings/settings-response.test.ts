@@ -48,8 +48,8 @@ const runningWith = (config: Config, differs: Partial<RuntimeState> = {}): Runti
   ...differs,
 });
 
-describe('what is told of the settings', () => {
-  it('has no secret, wherever one may stand', () => {
+describe('buildSettingsResponse', () => {
+  it('omits every secret in the configuration', () => {
     const config = full();
     // Confirm that the secrets are really in the configuration.
     expect(config.access?.oidc?.clientSecret).toBe(CLIENT_SECRET);
@@ -72,7 +72,7 @@ describe('what is told of the settings', () => {
       expect(told).not.toContain(hint);
   });
 
-  it('has nothing that is added to the settings and not to the list of what is told', () => {
+  it('omits new configuration fields that are not on the allowlist', () => {
     const config = full();
     const [cluster] = config.clusters;
     const { tls, access } = config;
@@ -96,7 +96,7 @@ describe('what is told of the settings', () => {
     expect(JSON.stringify(buildSettingsResponse(fuller, runningWith(fuller)))).not.toContain('LEAK');
   });
 
-  it('is all of what operators ask for, in the shape of the contract', () => {
+  it('returns the settings in the response schema', () => {
     const config = full();
     const told = buildSettingsResponse(config, runningWith(config));
     expect(SettingsResponse.parse(told)).toEqual(told);
@@ -126,7 +126,7 @@ describe('what is told of the settings', () => {
     expect(told.access.hosts).toContain('board');
   });
 
-  it('is what is in use, and not what was there at the start', () => {
+  it('reports current values instead of startup values', () => {
     const config = full();
     const [cluster] = config.clusters;
     if (cluster === undefined) throw new Error('no cluster');
@@ -146,7 +146,7 @@ describe('what is told of the settings', () => {
     expect(told.access.listen).toBe('0.0.0.0:49152');
   });
 
-  it('says where a cluster is configured, and that there is no file', () => {
+  it('reports environment-only configuration and in-memory history', () => {
     const config = configOf(null, {
       LXD_ENDPOINTS: 'https://10.0.0.1:8443',
       LXD_CLIENT_CERT: 'client.crt',

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { formatPosition, parsePosition, sseFrame } from './frame.ts';
 
-describe('frames', () => {
-  it('are one event, one id and one line of data', () => {
+describe('sseFrame', () => {
+  it('writes an event, an optional ID and one data line', () => {
     expect(sseFrame('beat', { nowMs: 1 }, 'run/prod/7').toString()).toBe(
       'event: beat\nid: run/prod/7\ndata: {"nowMs":1}\n\n',
     );
     expect(sseFrame('beat', { nowMs: 1 }).toString()).toBe('event: beat\ndata: {"nowMs":1}\n\n');
   });
 
-  it('hold no other line break, whatever the data are', () => {
+  it('escapes line breaks in the data', () => {
     const frame = sseFrame('hello', {
       nowMs: 1,
       version: 'a\r\nb\n\ndata: c\u2028d',
@@ -20,10 +20,10 @@ describe('frames', () => {
   });
 });
 
-describe('positions', () => {
+describe('parsePosition', () => {
   const position = { run: '0b8f3c1e-77aa', key: 'prod-eu.1_x', seq: 42 };
 
-  it('are read as they are written', () => {
+  it('parses a formatted position', () => {
     expect(parsePosition(formatPosition(position))).toEqual(position);
   });
 
@@ -44,7 +44,7 @@ describe('positions', () => {
     'run//7',
     `run/prod/${'9'.repeat(16)}`,
     'ru n/prod/7',
-  ])('are none in %j', (id) => {
+  ])('returns null for %j', (id) => {
     expect(parsePosition(id)).toBeNull();
   });
 });

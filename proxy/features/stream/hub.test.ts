@@ -67,11 +67,11 @@ const publish = (key = 'prod', members = memberRow(3, (name) => online(name))): 
   clusters.publish({ ...scene(key, members), observedAtMs: Date.now() });
 };
 
-describe('who can keep no stream open', () => {
+describe('a polling client', () => {
   const ask = (lastEventId?: string): ReceivedSseEvent[] =>
     parseEvents(hub.framesNow({ keys: ['prod'], visibleClusters: 'all', lastEventId }).toString());
 
-  it('is told all, and then what came since', () => {
+  it('receives the full view, then only deltas', () => {
     const first = ask();
     expect(first.map(({ event }) => event)).toEqual(['hello', 'clusters', 'view']);
     const lastId = first.at(-1)?.id ?? undefined;
@@ -85,7 +85,7 @@ describe('who can keep no stream open', () => {
 });
 
 describe('a reader', () => {
-  it('hears hello, the list and the whole view, and nothing twice', () => {
+  it('receives hello, the cluster list and the view once each', () => {
     const sink = join();
     expect(sink.events()).toMatchObject([
       { event: 'hello', id: null, data: { nowMs: NOW_MS, version: '1.2.3', build: 'b1', beatMs: BEAT_MS } },
@@ -98,7 +98,7 @@ describe('a reader', () => {
     expect(sink.news()).toEqual(['beat', 'beat', 'beat']);
   });
 
-  it('holds what the clusters holds after each step', () => {
+  it('has the current view after each delta', () => {
     const sink = join();
     const rows = [
       memberRow(3, (name, number) => (number === 2 ? offline(name) : online(name))),
@@ -118,7 +118,7 @@ describe('a reader', () => {
     expect(names.filter((name) => name === 'delta')).toHaveLength(rows.length);
   });
 
-  it('is sent away when its cluster is gone, and the others hear that it is not in the list', () => {
+  it('is disconnected when its cluster is removed, and others get the new list', () => {
     const [prod, lab] = [join(['prod']), join(['lab'])];
     lab.news();
     clusters.remove('prod');
@@ -128,7 +128,7 @@ describe('a reader', () => {
     expect(lab.events().at(-1)).toMatchObject({ data: { clusters: [{ key: 'lab' }] } });
   });
 
-  it('hears of the clusters that it asked for, and the list of all', () => {
+  it('receives deltas of its own clusters, and the full cluster list', () => {
     const [prod, both, none] = [join(['prod']), join(['prod', 'lab', 'prod']), join([])];
     for (const sink of [prod, both, none]) sink.news();
     publish('lab');
@@ -138,7 +138,7 @@ describe('a reader', () => {
     expect(viewAfter(both.events(), 'lab')).toEqual(clusters.view('lab'));
   });
 
-  it('hears the list once for many snapshots', () => {
+  it('receives one cluster list for a burst of snapshots', () => {
     const sink = join([]);
     sink.news();
     for (let round = 0; round < 10; round += 1) publish();
@@ -146,14 +146,14 @@ describe('a reader', () => {
     expect(sink.news()).toEqual(['clusters']);
   });
 
-  it('is told the time of sending, not that of the snapshot', () => {
+  it('receives the send time, not the snapshot time', () => {
     join();
     vi.advanceTimersByTime(BEAT_MS * 10);
     const late = join();
     expect(late.events()).toMatchObject([{}, {}, { event: 'view', data: { nowMs: Date.now() } }]);
   });
 
-  it('is forgotten when it leaves', () => {
+  it('is removed when it disconnects', () => {
     const sink = join();
     expect(hub.readers()).toBe(1);
     sink.emit('close');
@@ -165,7 +165,7 @@ describe('a reader', () => {
   });
 });
 
-describe('a reader that comes back', () => {
+describe('a reconnecting reader', () => {
   const steps = (count: number): void => {
     for (let step = 0; step < count; step += 1) {
       publish(
@@ -175,7 +175,7 @@ describe('a reader that comes back', () => {
     }
   };
 
-  it('hears exactly the steps that it missed', () => {
+  it('receives exactly the deltas it missed', () => {
     steps(2);
     const before = join();
     steps(5);
@@ -190,12 +190,12 @@ describe('a reader that comes back', () => {
     expect(viewAfter(back.events(), 'prod', held)).toEqual(clusters.view('prod'));
   });
 
-  it('hears no view when it missed nothing', () => {
+  it('receives no view if it missed nothing', () => {
     steps(3);
     expect(join(['prod'], `${RUN}/prod/3`).news()).toEqual(['hello', 'clusters']);
   });
 
-  it('hears every step that is kept, and the whole view from further back', () => {
+  it('receives up to 60 missed deltas, and the full view beyond that', () => {
     join(['prod']);
     steps(70);
     const names = (seq: number): string[] => join(['prod'], `${RUN}/prod/${seq}`).news().slice(2);
@@ -203,13 +203,13 @@ describe('a reader that comes back', () => {
     expect(names(9)).toEqual(['view']);
   });
 
-  it('hears the whole view of a cluster that nobody read, whatever else was read', () => {
+  it('receives the full view of a cluster that had no readers', () => {
     join([]);
     steps(3);
     expect(join(['prod'], `${RUN}/prod/2`).news()).toEqual(['hello', 'clusters', 'view']);
   });
 
-  it('hears the whole view after a time in which nobody read, and every step again from then on', () => {
+  it('receives the full view after a period without readers, then deltas again', () => {
     hub.framesNow({ keys: ['prod'], visibleClusters: 'all', lastEventId: undefined });
     vi.advanceTimersByTime(BEAT_MS * 61);
     steps(3);
@@ -226,21 +226,21 @@ describe('a reader that comes back', () => {
     ['garbage', 'garbage'],
     ['nothing', ''],
     ['a line break', `${RUN}/prod/2\r\ndata: x`],
-  ])('hears the whole view after %s', (_what, lastEventId) => {
+  ])('receives the full view for an unusable Last-Event-ID: %s', (_what, lastEventId) => {
     steps(3);
     const sink = join(['prod'], lastEventId);
     expect(sink.news()).toEqual(['hello', 'clusters', 'view']);
     expect(viewAfter(sink.events(), 'prod')).toEqual(clusters.view('prod'));
   });
 
-  it('hears whole views when it reads several clusters', () => {
+  it('receives full views if it reads several clusters', () => {
     steps(3);
     expect(join(['prod', 'lab'], `${RUN}/prod/2`).news()).toEqual(['hello', 'clusters', 'view', 'view']);
   });
 });
 
-describe('a reader that can not keep up', () => {
-  it('is sent nothing until it drained, and then the latest view once', () => {
+describe('a slow reader', () => {
+  it('receives nothing until it drains, then the latest view once', () => {
     const sink = join();
     sink.full = true;
     publish();
@@ -255,7 +255,7 @@ describe('a reader that can not keep up', () => {
     expect(sink.news()).toEqual(['delta']);
   });
 
-  it('is sent nothing again when it drained and had missed nothing', () => {
+  it('receives nothing after draining if it missed nothing', () => {
     const sink = join();
     sink.full = true;
     publish();
@@ -264,7 +264,7 @@ describe('a reader that can not keep up', () => {
     expect(sink.news()).toEqual([]);
   });
 
-  it('hears of each of its clusters in turn, though every view fills its socket', () => {
+  it("receives each cluster's view in turn if every view fills its socket", () => {
     const sink = new FakeSink();
     sink.full = true;
     hub.join(sink, { keys: ['prod', 'lab'], visibleClusters: 'all', lastEventId: undefined });
@@ -288,7 +288,7 @@ describe('a reader that can not keep up', () => {
     expect(viewAfter(sink.events(), 'lab')).toEqual(clusters.view('lab'));
   });
 
-  it('is destroyed and forgotten after a minute without draining', () => {
+  it('is destroyed and removed after a minute without draining', () => {
     const [stuck, slow] = [join(), join()];
     stuck.full = true;
     slow.full = true;
@@ -301,7 +301,7 @@ describe('a reader that can not keep up', () => {
   });
 });
 
-it('ends its readers when it closes, and does not wait for those that are full', () => {
+it('ends all streams on close, without waiting for blocked readers', () => {
   const [quick, stuck] = [join(), join()];
   stuck.full = true;
   publish();

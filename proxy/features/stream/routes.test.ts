@@ -48,7 +48,7 @@ const names = (client: StreamClient): string[] => client.events().map(({ event }
 const until = (condition: () => boolean) => expect.poll(condition).toBe(true);
 
 describe('GET /api/stream', () => {
-  it('is an event stream that no proxy keeps or holds back', async () => {
+  it('returns an event stream with caching and buffering disabled', async () => {
     const client = openStream(port, '?cluster=prod');
     await until(() => names(client).includes('view'));
     expect(client.head()).toMatch(/^HTTP\/1\.1 200 /);
@@ -57,7 +57,7 @@ describe('GET /api/stream', () => {
     expect(client.head()).toContain('x-accel-buffering: no');
   });
 
-  it('goes on with every step, and beats in between', async () => {
+  it('sends deltas and heartbeats after the first view', async () => {
     const client = openStream(port, '?cluster=prod');
     await until(() => names(client).includes('view'));
     for (const members of [[online('node-1'), offline('node-2')], [online('node-1')], []]) {
@@ -76,7 +76,7 @@ describe('GET /api/stream', () => {
     expect(names(client).slice(0, 3)).toEqual(['hello', 'clusters', 'delta']);
   });
 
-  it('ends with what there is when it is asked for once, and is no event stream then', async () => {
+  it('returns the current frames as plain text with once=1', async () => {
     const answer = await app.inject('/api/stream?cluster=prod&once=1');
     expect(answer.headers).toMatchObject({
       'content-type': 'text/plain; charset=utf-8',
@@ -85,7 +85,7 @@ describe('GET /api/stream', () => {
     expect(viewAfter(parseEvents(answer.body), 'prod')).toEqual(clusters.view('prod'));
   });
 
-  it('is compressed for who asks for that, whenever they come', async () => {
+  it('compresses the stream for both early and late readers', async () => {
     const early = await openCompressed(port);
     await until(() => early().length > 0);
     clusters.publish(snapshotOf({ members: [offline('node-1')] }));
@@ -95,12 +95,12 @@ describe('GET /api/stream', () => {
       await until(() => isDeepStrictEqual(viewAfter(heard(), 'prod'), clusters.view('prod')));
   });
 
-  it('knows no other cluster', async () => {
+  it('returns 404 for an unknown cluster', async () => {
     const answer = await app.inject('/api/stream?cluster=prod&cluster=nope');
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'unknown-cluster']);
   });
 
-  it('answers HEAD without opening anything', async () => {
+  it('responds to HEAD without opening a stream', async () => {
     const answer = await app.inject({ method: 'HEAD', url: '/api/stream?cluster=prod' });
     expect([answer.statusCode, answer.body, answer.headers['content-type']]).toEqual([
       200,
@@ -109,7 +109,7 @@ describe('GET /api/stream', () => {
     ]);
   });
 
-  it('is brought to its end when the app closes', async () => {
+  it('ends cleanly when the app closes', async () => {
     const clients = Array.from({ length: 20 }, () => openStream(port, '?cluster=prod'));
     await until(() => clients.every((client) => names(client).includes('view')));
     await app.close();
@@ -118,7 +118,7 @@ describe('GET /api/stream', () => {
   });
 });
 
-describe('how many', () => {
+describe('concurrent readers', () => {
   const startSmall = async (maxReaders: number) => {
     const small = fastify();
     small.setValidatorCompiler(validatorCompiler);
@@ -143,7 +143,7 @@ describe('how many', () => {
     return { small, hub, smallPort: await listen(small) };
   };
 
-  it('has room for so many readers, and for a new one when one leaves', async () => {
+  it('get 503 at the limit, until a reader disconnects', async () => {
     const { small, hub, smallPort } = await startSmall(2);
     const [first] = [openStream(smallPort), openStream(smallPort)];
     await until(() => hub.readers() === 2);
@@ -158,7 +158,7 @@ describe('how many', () => {
     await small.close();
   });
 
-  it('gives one connection one stream, as the end of another could not be heard of', async () => {
+  it('get one stream per connection, even with pipelined requests', async () => {
     const { small, hub, smallPort } = await startSmall(10);
     const client = openStream(smallPort);
     client.socket.write('GET /api/stream HTTP/1.1\r\nHost: localhost\r\n\r\n'.repeat(5));
@@ -169,7 +169,7 @@ describe('how many', () => {
     await small.close();
   });
 
-  it('costs the cluster no request, however many read', { tags: 'slow' }, async () => {
+  it('cause no requests to the cluster', { tags: 'slow' }, async () => {
     const upstream = await startUpstream();
     const shown = createTestClusters([upstream.snapshot]);
     const crowd = await makeForwardingApp({ prod: upstream }, { clusters: shown, beatMs: BEAT_MS });

@@ -69,7 +69,7 @@ const viewsHeard = (client: StreamClient): number =>
   client.events().filter(({ event }) => event === 'view').length;
 
 it(
-  'takes no more memory than a view for a reader that does not read, and tells it the latest when it does',
+  'buffers at most one view for a stalled reader, and sends the latest on resume',
   { tags: 'slow' },
   async () => {
     const viewBytes = JSON.stringify(clusters.view('prod')).length;
@@ -102,7 +102,7 @@ it(
   },
 );
 
-it('does not hold up those who read', async () => {
+it('a stalled reader does not delay other readers', async () => {
   const stuck = openStream(port);
   stuck.socket.pause();
   await until(() => hub.readers() === 1);
@@ -116,7 +116,7 @@ it('does not hold up those who read', async () => {
   await until(() => hub.readers() === 0);
 });
 
-it('gives up on a reader that reads nothing for a minute', async () => {
+it('disconnects a reader that stalls for a minute', async () => {
   const client = openStream(port);
   client.socket.pause();
   await until(() => hub.readers() === 1);

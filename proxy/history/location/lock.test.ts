@@ -33,12 +33,12 @@ async function another(): Promise<{ holder: ChildProcess; said: string }> {
   return { holder, said };
 }
 
-test('while one holds it, another is told by which process', () => {
+test("rejects a second lock and reports the holder's PID", () => {
   expect(acquireLock(dir, 11).ok).toBe(true);
   expect(acquireLock(dir, 12)).toEqual({ ok: false, error: { kind: 'held', pid: 11 } });
 });
 
-test('what is released can be taken, and released twice without harm to who took it', () => {
+test('can be acquired after a release, and ignores a repeated release', () => {
   const first = acquireLock(dir, 11);
   if (!first.ok) throw new Error('nobody else is here');
   first.value.release();
@@ -47,7 +47,7 @@ test('what is released can be taken, and released twice without harm to who took
   expect(acquireLock(dir, 13)).toEqual({ ok: false, error: { kind: 'held', pid: 12 } });
 });
 
-test('it is free when the process that held it was killed, though its number is taken again', async () => {
+test('is released when the holder is killed, even if its PID is reused', async () => {
   const { holder, said } = await another();
   expect(said).toBe('taken\n');
   expect(acquireLock(dir, process.pid)).toEqual({ ok: false, error: { kind: 'held', pid: holder.pid } });
@@ -55,16 +55,16 @@ test('it is free when the process that held it was killed, though its number is 
   expect(acquireLock(dir, holder.pid ?? 0).ok).toBe(true);
 });
 
-test('of many processes that come at once, one gets it', async () => {
+test('grants the lock to one of several concurrent processes', async () => {
   const all = await Promise.all(Array.from({ length: 6 }, another));
   expect(all.map(({ said }) => said).toSorted()).toEqual([...Array(5).fill('held\n'), 'taken\n']);
 });
 
-test('a directory that is missing is made', () => {
+test('creates a missing directory', () => {
   expect(acquireLock(join(dir, 'not/yet'), 11).ok).toBe(true);
 });
 
-test('where no lock can be had, it is said why', async () => {
+test('reports why the lock is unavailable', async () => {
   await writeFile(join(dir, 'file'), '');
   const refused = acquireLock(join(dir, 'file'), 11);
   expect(refused).toEqual({

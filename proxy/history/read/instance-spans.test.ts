@@ -41,7 +41,7 @@ const spansOf = (facts: Fact[], gaps: DataGap[] = []) =>
     ({ fromMs, toMs, state, status, member }) => `${fromMs}-${toMs} ${status ?? state} ${member}`,
   );
 
-test('follows an instance from creation over a move to deletion', () => {
+test('tracks an instance through creation, a move and deletion', () => {
   const facts = [on('a', 20, 'Running'), on('b', 40, 'Running'), on('a', 40, null), on('b', 50, 'Stopped')];
   expect(spansOf([list(0), ...facts, on('b', 60, null)])).toEqual([
     '10-20 absent null',
@@ -63,7 +63,7 @@ test('is unknown during data gaps, failing lists and the Unknown status', () => 
   ]);
 });
 
-test('does not take the Error status on an offline member as observed', () => {
+test('does not treat the Error status on an offline member as observed', () => {
   const offline = {
     kind: 'lane',
     name: 'member:a',
@@ -81,7 +81,7 @@ test.each([
   ['was healed', on('b', 60, 'Running', { lastUsedAtMs: 55 }), [[30, 55]]],
   ['stayed stopped', on('a', 60, 'Stopped', { stoppedWithMember: true }), [[30, 60]]],
   ['kept running', on('a', 60, 'Running'), []],
-])('finds the downtime with its host of an instance that %s', (_, next, expected) => {
+])('finds the host-related downtime of an instance that %s', (_, next, expected) => {
   const lost = on('a', 30, 'Unknown', { lastKnown: { status: 'Running', atMs: 29 } });
   const facts = [list(0), on('a', 0, 'Running'), lost, next];
   const spans = instanceSpans({ facts, gaps: [], fromMs: 10, toMs: 100, unreadable: [] });

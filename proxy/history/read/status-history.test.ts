@@ -26,8 +26,8 @@ const historyOf = (facts: readonly Fact[], differs: Partial<StatusHistoryInput> 
     ...differs,
   });
 
-describe('trails', () => {
-  it('say what held at the beginning, and every change', () => {
+describe('status history', () => {
+  it('contains the initial state and every change', () => {
     const { members, leaders, levels } = historyOf([
       member('a', 0, 'Online'),
       member('a', 400, 'Offline', 'silent'),
@@ -52,7 +52,7 @@ describe('trails', () => {
     ]);
   });
 
-  it('have members that come and go as absent before and after', () => {
+  it('marks a member absent before it joins and after it leaves', () => {
     const { members } = historyOf([member('a', 300, 'Online'), lane(memberLane('a'), 600, null)]);
     expect(members['a']?.map(({ fromMs, ours }) => [fromMs, ours])).toEqual([
       [0, 'absent'],
@@ -61,7 +61,7 @@ describe('trails', () => {
     ]);
   });
 
-  it('know nothing in a blind spot, and before the record begins', () => {
+  it('is unknown in a data gap and before recording starts', () => {
     const facts = [
       member('a', 100, 'Online'),
       lane(LEADER_LANE, 100, { member: 'a' }),
@@ -81,7 +81,7 @@ describe('trails', () => {
     expect(blind).toEqual([{ fromMs: 300, toMs: 500, cause: 'not-running' }]);
   });
 
-  it('keep what our own probes saw while no member gave a list', () => {
+  it('keeps probe results while the member list is unavailable', () => {
     const { members, blind } = historyOf([
       member('a', 0, 'Online'),
       watch(200, 'unanswered'),
@@ -91,7 +91,7 @@ describe('trails', () => {
     expect(blind).toEqual([{ fromMs: 200, toMs: null, cause: 'unanswered' }]);
   });
 
-  it('follow a member that was renamed, also where another has its old name since', () => {
+  it('tracks a renamed member, even if its old name is reused', () => {
     const facts = [
       member('old', 0, 'Online'),
       lane(memberLane('old'), 500, null),
@@ -117,7 +117,7 @@ describe('trails', () => {
     });
   });
 
-  it('follow members that exchange their names in one moment', () => {
+  it('tracks members that swap names simultaneously', () => {
     const facts = [
       member('a', 0, 'Offline'),
       member('b', 0, 'Online'),
@@ -134,7 +134,7 @@ describe('trails', () => {
     });
   });
 
-  it('follow a member that was renamed and back, and two that changed their names', () => {
+  it('tracks a reverted rename, and a swap through a temporary name', () => {
     const gone = (name: string, fromMs: number) => lane(memberLane(name), fromMs, null);
     const back = historyOf(
       [
@@ -183,7 +183,7 @@ describe('trails', () => {
   });
 });
 
-it('stretches under blind spots are those of a model that looks at every moment', () => {
+it('intervals masked by data gaps match a naive model', () => {
   const times = fc.uniqueArray(fc.integer({ min: -5, max: 40 }), { maxLength: 8 });
   fc.assert(
     fc.property(times, times, (starts, edges) => {

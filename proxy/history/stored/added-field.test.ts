@@ -66,7 +66,7 @@ afterAll(async () => {
   await scratch.dispose();
 });
 
-it('a field that is added to members and events leaves old moments and live pages whole', async () => {
+it('a new member or event field gets its default in past and live views', async () => {
   const store = valueOf(await next.openSqlite(scratch.path('released.db')));
   const endMs = valueOf(await store.last('lxd'))?.atMs ?? 0;
   const empty = (atMs: number) => next.firstSnapshot(CLUSTER, atMs);

@@ -64,7 +64,7 @@ afterAll(async () => {
   await scratch.dispose();
 });
 
-it('a moment says how much of it cannot be read, and is not called well without it', async () => {
+it('a past view counts unreadable rows and has an unknown verdict', async () => {
   const { view, moment } = valueOf(await history.view(endMs));
   expect(view.snapshot.members.map(({ server_name }) => server_name)).toEqual([
     'node-1',
@@ -76,21 +76,21 @@ it('a moment says how much of it cannot be read, and is not called well without 
   expect(assess(view.snapshot, endMs).level).toBe('unknown');
 });
 
-it('a part of a member that cannot be read is told as one that failed', async () => {
+it('an unreadable member detail is reported as a failed poll', async () => {
   expect(valueOf(await history.detail('node-1', endMs))).toMatchObject({
     server: { part: { status: 'failed', failure: { kind: 'garbage' } }, value: null },
     state: { part: { status: 'ok' } },
   });
 });
 
-it('lists say how much of them cannot be read, and the timeline that it does not know', async () => {
+it('lists report unreadable rows, and the status history shows unknown', async () => {
   expect(valueOf(await history.changes(RANGE)).unreadable).toHaveLength(1);
   expect(valueOf(await history.occurrences(RANGE)).unreadable).toHaveLength(1);
   const trails = valueOf(await history.trails(endMs - 1000, endMs, endMs));
   expect(trails?.members['node-3']).toEqual([{ fromMs: endMs - 1000, status: null, ours: 'unknown' }]);
 });
 
-it('the log says so once, with the first that was found', async () => {
+it('logs unreadable rows once, with the first as an example', async () => {
   await history.view(endMs);
   await history.changes(RANGE);
   expect(logged.map((line): unknown => JSON.parse(line))).toMatchObject([

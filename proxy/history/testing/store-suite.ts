@@ -66,7 +66,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
     const auditOf = async (query: Partial<AuditQuery> = {}) =>
       valueOf(await store.audit({ fromMs: 0, toMs: DAY_0 + 400 * DAY, limit: 100, ...query }));
 
-    test('who did what is listed with the newest first, a page at a time', async () => {
+    test('paginates the audit log, newest first', async () => {
       const atMs = [0, 1, 1, 2, 5].map((minutes) => DAY_0 + minutes * MINUTE);
       for (const [index, each] of atMs.entries())
         valueOf(await store.addAudit(audited(each, { detail: `number ${index}` })));
@@ -86,13 +86,13 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       });
     });
 
-    test('who did what is kept as long as changes are', async () => {
+    test('retains the audit log as long as changes', async () => {
       for (const atMs of [DAY_0, DAY_0 + DAY]) valueOf(await store.addAudit(audited(atMs)));
       await runUpkeep(store, DAY_0 + 1 + DEFAULT_RETENTION.changesMs);
       expect((await auditOf()).items.map(({ atMs }) => atMs)).toEqual([DAY_0 + DAY]);
     });
 
-    test('sessions that were ended are remembered until they would have ended anyway', async () => {
+    test('keeps session revocations until the sessions expire', async () => {
       const ending = (subject: string, atMs: number, untilMs: number) =>
         ({ kind: 'session', subject, atMs, untilMs }) as const;
       const everywhere = { ...ending('ana', DAY_0, DAY_0 + DAY), kind: 'everywhere' as const };
@@ -105,7 +105,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       ]);
     });
 
-    test('links for walls are kept as they are last told, and forgotten long after they were revoked', async () => {
+    test('updates display tokens, and deletes those revoked before the cutoff', async () => {
       const first = { ...DISPLAY, id: 'b' };
       const second = {
         ...DISPLAY,
@@ -128,7 +128,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.tokens())).toEqual([used]);
     });
 
-    test('records stand until they are to be forgotten, and the last word of each counts', async () => {
+    test('keeps the latest version of each record until it expires', async () => {
       const record = (id: string, untilMs: number | null, body = {}) => ({
         kind: 'alert',
         id,
@@ -187,7 +187,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(await idsOf({ limit: 2, beforeId: 'b' })).toEqual(['a']);
     });
 
-    test('of a new store there is nothing', async () => {
+    test('a new store is empty', async () => {
       expect(await auditOf()).toEqual({ items: [], next: null });
       expect(valueOf(await store.endings())).toEqual([]);
       expect(valueOf(await store.tokens())).toEqual([]);
@@ -201,7 +201,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       await runUpkeep(store, DAY_0);
     });
 
-    test('a batch that comes a second time changes nothing', async () => {
+    test('ignores a duplicate batch', async () => {
       const once = batch(1, DAY_0, {
         changes: [change(1, DAY_0)],
         occurrences: [lifecycle(DAY_0, 'web-1')],
@@ -217,7 +217,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.lastChangeId())).toBe(2);
     });
 
-    test('of a batch that cannot be written nothing is', async () => {
+    test('rolls back a failed batch completely', async () => {
       await write(1, DAY_0, { changes: [change(1, DAY_0)] });
       const twice = batch(2, DAY_0 + 1, {
         facts: [fact('node-1', DAY_0 + 1, {})],
@@ -230,7 +230,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.lastChangeId())).toBe(2);
     });
 
-    test('facts hold until the next one of the same kind and name', async () => {
+    test('a fact applies until the next one of the same kind and name', async () => {
       await write(1, DAY_0 + 30, {
         facts: [fact('a', DAY_0 + 10, { x: 1 }), fact('b', DAY_0, 'b'), fact('a', DAY_0, 'lane', 'lane')],
       });
@@ -260,7 +260,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0, atMs: DAY_0 + 60 });
     });
 
-    test('the record begins where a batch says, whatever was written for earlier times', async () => {
+    test("a batch's beginsMs moves the start of the history past earlier writes", async () => {
       await write(1, DAY_0);
       await write(2, DAY_0 + 90, { beginsMs: DAY_0 + 60 });
       expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0 + 60, atMs: DAY_0 + 90 });
@@ -268,7 +268,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0 + 60, atMs: DAY_0 + 120 });
     });
 
-    test('changes come page by page, filtered, the newest first', async () => {
+    test('filters and paginates changes, newest first', async () => {
       const changes = [
         change(1, DAY_0, { member: 'node-1', note: '100% sure_!' }),
         change(2, DAY_0 + 1, { member: 'node-2', kind: 'roles', before: 'database', after: 'none' }),
@@ -303,7 +303,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       });
     });
 
-    test('occurrences keep all that they came with', async () => {
+    test('stores occurrences intact and filters them by text and kind', async () => {
       const occurrences = [
         lifecycle(DAY_0, 'web-1'),
         operationEnded(DAY_0 + 1, DAY_0 - MINUTE),
@@ -329,7 +329,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(counts).toEqual([{ category: 'operation-ended', count: 2 }]);
     });
 
-    test('operations under way at a moment are those that had begun and ended later', async () => {
+    test('finds the operations that were running at a given time', async () => {
       const ended = [
         operationEnded(DAY_0 + 10, DAY_0, 'long'),
         operationEnded(DAY_0 + 10, null, 'unknown'),
@@ -342,7 +342,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(found.items.map((one) => one.kind === 'operation' && one.operation.id)).toEqual(['long']);
     });
 
-    test('a step that was interrupted comes in two parts', async () => {
+    test('merges samples that two runs wrote for the same step', async () => {
       await write(1, DAY_0, { samples: [sample(DAY_0, { count: 2, min: 3, sum: 7, max: 4 })] });
       await write(1, DAY_0, {
         run: 'second',
@@ -354,7 +354,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.samples({ ...range, stepMs: HOUR }))).toEqual([whole]);
     });
 
-    test('samples are found by member and metric, and by the moment', async () => {
+    test('finds samples by member, metric and time', async () => {
       const samples = [
         sample(DAY_0 + 10 * SECOND),
         sample(DAY_0 + 20 * SECOND, { min: 20, sum: 20, max: 20 }),
@@ -385,7 +385,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(await at(-1, HOUR)).toEqual([]);
     });
 
-    test('what is too old goes, what held at the limit stays', async () => {
+    test('deletes expired rows, but keeps facts that apply at the cutoff', async () => {
       await write(1, DAY_0, {
         facts: [fact('a', DAY_0, 1), fact('gone', DAY_0, 1), fact('gone', DAY_0 + 1, null)],
         changes: [change(1, DAY_0), change(2, DAY_0 + 20 * DAY), change(3, DAY_0 + 21 * DAY)],
@@ -409,7 +409,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.lastChangeId())).toBe(3);
     });
 
-    test('what is too large gives up the oldest samples first, then occurrences, then changes', async () => {
+    test('the size limit deletes the oldest samples, then occurrences, then changes', async () => {
       // Random data, so that the database cannot compress it.
       const note = randomBytes(2000).toString('hex');
       for (let day = 1; day <= 20; day += 1) {
@@ -509,7 +509,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(await found(DAY_0, DAY_0 + 1, true)).toEqual([3]);
     });
 
-    test('it says how much there is', async () => {
+    test('reports its size and row counts', async () => {
       await write(1, DAY_0, { facts: [fact('node-1', DAY_0, {})], samples: [sample(DAY_0)] });
       const { bytes, rows, clusters } = valueOf(await store.size());
       expect(bytes).toBeGreaterThan(4096);
@@ -517,7 +517,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(clusters).toEqual([{ cluster: 'prod', members: 1, series: 1, firstMs: DAY_0, lastMs: DAY_0 }]);
     });
 
-    test('a closed store says so', async () => {
+    test('returns a closed error after close', async () => {
       await store.close();
       await store.close();
       expect(await store.last('prod')).toMatchObject({ ok: false, error: { kind: 'closed' } });

@@ -89,7 +89,7 @@ async function* linesOf(text: string): AsyncGenerator<string> {
   yield* text.split('\n').slice(0, -1);
 }
 
-test('what was exported and imported is exported as the same text', async () => {
+test('an export is identical after an import and re-export', async () => {
   const text = await textOf(file);
   const copy = scratch.path('copy.db');
   valueOf(await importHistory(copy, linesOf(text)));
@@ -111,7 +111,7 @@ test('what was exported and imported is exported as the same text', async () => 
   expect(await textOf(copy)).toBe(await textOf(file));
 });
 
-test('one cluster of several', async () => {
+test('exports only the selected cluster', async () => {
   const text = await textOf(file, 'other');
   expect(text).not.toContain('"prod"');
   const copy = scratch.path('copy.db');
@@ -122,7 +122,7 @@ test('one cluster of several', async () => {
   await store.close();
 });
 
-test('an import into a history that is not empty is refused', async () => {
+test('rejects an import into a non-empty history', async () => {
   const text = await textOf(file);
   expect(await importHistory(file, linesOf(text))).toMatchObject({ ok: false, error: { kind: 'conflict' } });
   expect(await textOf(file)).toBe(text);
@@ -165,7 +165,7 @@ test.each([
     /duplicate row/,
   ],
   ['something after the end', (text: string) => `${text}{}\n`, /unexpected data after the footer$/],
-])('garbage is refused and leaves nothing behind: %s', async (_what, spoil, message) => {
+])('rejects an invalid import and writes no rows: %s', async (_what, spoil, message) => {
   const copy = scratch.path('copy.db');
   expect(await importHistory(copy, linesOf(spoil(await textOf(file))))).toMatchObject({
     ok: false,
@@ -202,7 +202,7 @@ test('a duplicate row is reported with its own line', async () => {
   });
 });
 
-test('a backup from outside, while the history is being written', async () => {
+test('creates a consistent backup while another connection writes', async () => {
   const store = valueOf(await openSqlite(file));
   const text = await textOf(file);
   const backedUp = backUp(file, scratch.path('backup.db'));
@@ -212,7 +212,7 @@ test('a backup from outside, while the history is being written', async () => {
   expect(await textOf(scratch.path('backup.db'))).toBe(text);
 });
 
-test('of a file that is not there nothing is made', async () => {
+test('export, check and backup fail for a missing file', async () => {
   const nothing = scratch.path('nothing.db');
   for (const refused of [
     await exportHistory(nothing, async () => {}),

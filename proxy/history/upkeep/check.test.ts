@@ -42,7 +42,7 @@ async function fill(path: string): Promise<void> {
   await store.close();
 }
 
-test('a history that is sound', async () => {
+test('finds no problems in an intact history', async () => {
   expect(valueOf(await checkHistory(file))).toEqual([]);
 });
 
@@ -74,7 +74,7 @@ test.each([
   ],
   ['DELETE FROM samples WHERE step_ms = 60000', 'the 60 s rollup does not match the finer samples'],
   ['DELETE FROM samples WHERE step_ms = 900000', 'the 900 s rollup does not match the finer samples'],
-])('%s', async (damage, problem) => {
+])('detects the damage from %s', async (damage, problem) => {
   const database = new Database(file);
   database.exec(damage.replace('$a', "'a'"));
   database.close();
@@ -82,7 +82,7 @@ test.each([
   expect(problems.join('\n')).toContain(problem);
 });
 
-test('a damaged file', async () => {
+test('detects a corrupt file', async () => {
   const bytes = await readFile(file);
   bytes.fill(0xff, 4096 * 4, 4096 * 9);
   await writeFile(file, bytes);

@@ -52,7 +52,7 @@ test.each([
   ['displays', "update displays set role = 'admin'"],
   ['records', "update records set body = '{'"],
   ['records', "update records set body = '{}'"],
-])('damage in %s is found and counted, and stops nothing: %s', async (table, damage) => {
+])('detects and counts damage in %s, and keeps working: %s', async (table, damage) => {
   await writeFile(file, readReleased('rollcall.db', '7a671a7c'));
   execute(damage);
   expect(valueOf(await checkHistory(file))[0]).toMatch(new RegExp(`^damaged row .+ in ${table}: `));

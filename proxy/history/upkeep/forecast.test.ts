@@ -7,7 +7,7 @@ import { DAY, DAY_0 } from '../testing/batches.ts';
 const NOTHING: StoreSize = { bytes: 0, rows: {}, clusters: [] };
 const GIGA = 1e9;
 
-test('nothing comes to nothing', () => {
+test('forecasts 0 bytes for an empty store', () => {
   expect(forecast(NOTHING, DEFAULT_RETENTION).total).toBe(0);
 });
 
@@ -18,7 +18,7 @@ test('a year of 50 members with four pools each stays below 2 GB', () => {
   expect(total).toBe(Object.values(tables).reduce((sum, bytes) => sum + bytes, 0));
 });
 
-test('what has been recorded for days tells how much happens', () => {
+test('extrapolates the change rate from days of history, but not minutes', () => {
   const sized = (days: number, changes: number): StoreSize => ({
     bytes: 0,
     rows: { changes },
@@ -31,7 +31,7 @@ test('what has been recorded for days tells how much happens', () => {
   expect(changesOf(sized(0.01, 1000))).toBe(changesOf(sized(0.01, 0)));
 });
 
-test('twice as many series are twice as many samples', () => {
+test('scales with the number of series and the retention', () => {
   const sized = (series: number): StoreSize => ({
     ...NOTHING,
     clusters: [{ cluster: 'prod', members: 3, series, firstMs: DAY_0, lastMs: DAY_0 }],

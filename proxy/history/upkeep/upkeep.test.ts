@@ -37,12 +37,12 @@ const runFor = async (minutes: number): Promise<number | undefined> => {
 };
 const tooOld = (): number => Date.now() - DEFAULT_RETENTION.changesMs;
 
-it('deletes what is too old once the clock has run evenly for an hour', async () => {
+it('deletes expired data once the clock has been stable for an hour', async () => {
   expect(await runFor(59)).toBe(0);
   expect(await runFor(2)).toBe(tooOld());
 });
 
-it('deletes nothing by a clock that has just leapt, nor right after it was put right', async () => {
+it('deletes nothing for an hour after a clock jump or its correction', async () => {
   await runFor(61);
   wrongByMs = 500 * DAY_MS;
   deletedTo = [];

@@ -38,7 +38,7 @@ const factsFor = (
 const WATCHING = { state: 'watching' };
 const blind = (cause: string) => ({ state: 'blind', cause });
 
-it('is blind from the last list on that anybody gave, and not for a list that comes late', () => {
+it('starts a data gap at the last member list, but tolerates a late poll', () => {
   const watch = createGapTracker();
   expect(factsFor(watch, NOW_MS, NOW_MS)).toEqual([[NOW_MS, WATCHING]]);
   expect(factsFor(watch, NOW_MS + POLL_INTERVAL_MS, NOW_MS)).toEqual([]);
@@ -47,13 +47,13 @@ it('is blind from the last list on that anybody gave, and not for a list that co
   expect(factsFor(watch, backMs, backMs)).toEqual([[backMs, WATCHING]]);
 });
 
-it('sees again with the view that shows the list, not from when the list was given', () => {
+it('ends a data gap at the time of the view, not of its member list', () => {
   const watch = createGapTracker();
   watch.startGap(NOW_MS - MINUTE, 'not-running');
   expect(factsFor(watch, NOW_MS, NOW_MS - 6)).toEqual([[NOW_MS, WATCHING]]);
 });
 
-it('slept when views are far apart', () => {
+it('records a sleep gap when views are far apart', () => {
   const watch = createGapTracker();
   factsFor(watch, NOW_MS, NOW_MS);
   const backMs = NOW_MS + 60 * MINUTE;
@@ -63,7 +63,7 @@ it('slept when views are far apart', () => {
   ]);
 });
 
-it('waits for the first list of a run before it calls the cluster silent', () => {
+it('waits for the first member list before recording the cluster as unresponsive', () => {
   const watch = createGapTracker();
   expect(watch.startGap(NOW_MS - MINUTE, 'not-running')).toHaveLength(1);
   expect(factsFor(watch, NOW_MS, 'pending', NOW_MS)).toEqual([]);
@@ -72,7 +72,7 @@ it('waits for the first list of a run before it calls the cluster silent', () =>
   expect(factsFor(watch, NOW_MS + TOO_OLD_MS, null, NOW_MS)).toEqual([[heardMs, blind('unanswered')]]);
 });
 
-it('that wakes to a silent cluster waits for it as at the start', () => {
+it('applies the startup grace period again after a sleep', () => {
   const watch = createGapTracker();
   factsFor(watch, NOW_MS, NOW_MS);
   const wokeMs = NOW_MS + 60 * MINUTE;
@@ -82,11 +82,11 @@ it('that wakes to a silent cluster waits for it as at the start', () => {
   expect(factsFor(watch, wokeMs + TOO_OLD_MS, NOW_MS)).toEqual([[wokeMs, blind('unanswered')]]);
 });
 
-it('begins with the first view, not with the list in it', () => {
+it('starts at the time of the first view, not of its member list', () => {
   expect(factsFor(createGapTracker(), NOW_MS, NOW_MS - POLL_INTERVAL_MS)).toEqual([[NOW_MS, WATCHING]]);
 });
 
-it('sees from the moment on at which a clock that was ahead is put right', () => {
+it('resumes at the corrected time after the clock was ahead', () => {
   const watch = createGapTracker();
   factsFor(watch, NOW_MS, NOW_MS);
   const aheadMs = NOW_MS + 3 * 24 * 60 * MINUTE;
@@ -95,7 +95,7 @@ it('sees from the moment on at which a clock that was ahead is put right', () =>
   expect(factsFor(watch, rightMs, rightMs)).toEqual([[rightMs, WATCHING]]);
 });
 
-it('begins with no time of a clock that was ahead where nobody answers once it is put right', () => {
+it('starts a data gap at the corrected time after the clock was ahead', () => {
   const watch = createGapTracker();
   const aheadMs = NOW_MS + 3 * 24 * 60 * MINUTE;
   factsFor(watch, aheadMs, null, aheadMs);

@@ -35,14 +35,14 @@ afterEach(() => {
 const fact = (name: string): Fact => ({ kind: 'member', name, fromMs: 1, value: name });
 const factsOf = ({ facts }: Batch): string[] => facts.map(({ name }) => name);
 
-it('writes together what comes together, and soon', async () => {
+it('writes consecutive entries in one batch within 500 ms', async () => {
   journal.add(1, { facts: [fact('a')] });
   journal.add(2, { facts: [fact('b')] });
   await vi.advanceTimersByTimeAsync(500);
   expect(sent.map((batch) => [batch.seq, batch.atMs, factsOf(batch)])).toEqual([[1, 2, ['a', 'b']]]);
 });
 
-it('says now and then that nothing happened, while somebody looks', async () => {
+it('writes periodic empty batches only while observations arrive', async () => {
   journal.add(1, { facts: [fact('a')] });
   await vi.advanceTimersByTimeAsync(1000);
   journal.add(5000, {});
@@ -55,7 +55,7 @@ it('says now and then that nothing happened, while somebody looks', async () => 
   expect(sent).toHaveLength(2);
 });
 
-it('sends the same batch again until it is written, and then what came meanwhile', async () => {
+it('retries a failed batch, then writes the entries queued since', async () => {
   respond = async () => err(FULL);
   journal.add(1, { facts: [fact('a')] });
   await vi.advanceTimersByTimeAsync(3000);
@@ -70,7 +70,7 @@ it('sends the same batch again until it is written, and then what came meanwhile
   expect(heard.slice(-2)).toEqual(['written 1', 'written 2']);
 });
 
-it('holds no more than it can, and says that it is gone', async () => {
+it('reports an overflow when the queue is full', async () => {
   respond = async () => err(FULL);
   journal.add(1, { facts: [fact('a')] });
   await vi.advanceTimersByTimeAsync(1000);
@@ -78,7 +78,7 @@ it('holds no more than it can, and says that it is gone', async () => {
   expect(heard).toEqual(['disk-full', 'overflow']);
 });
 
-it('begins anew, and says that what it held is gone, where the store has forgotten it', async () => {
+it('reports an overflow and restarts the sequence if the store was replaced', async () => {
   journal.add(1, { facts: [fact('a')] });
   await vi.advanceTimersByTimeAsync(1000);
   respond = async () => err({ kind: 'forgotten', message: 'the file is another one' });
@@ -92,7 +92,7 @@ it('begins anew, and says that what it held is gone, where the store has forgott
   expect(heard.at(-1)).toBe('written 3');
 });
 
-it('calls a write that takes too long a failure, and goes on when it ends', async () => {
+it('reports a slow write as busy, and continues when it completes', async () => {
   let end = (): void => {};
   respond = () =>
     new Promise((resolve) => {

@@ -92,31 +92,27 @@ async function recorded(history: readonly ClusterSnapshot[], restartAt: number) 
 const heard = (history: readonly ClusterSnapshot[]): ClusterSnapshot[] =>
   history.filter(({ parts }) => parts.members.status !== 'pending');
 
-it(
-  'reads back at any moment what was seen last by then, and judges it as it was judged',
-  { tags: 'slow' },
-  async () => {
-    await fc.assert(
-      fc.asyncProperty(histories, fc.nat(8), async (history, restartAt) => {
-        const { past, store } = await recorded(history, restartAt);
-        for (const snapshot of heard(history)) {
-          const atMs = snapshot.observedAtMs;
-          const then = await past.view(atMs);
-          if (!then.ok) throw new Error(then.error.message);
-          expect(steadyOf(then.value.view.snapshot)).toEqual(steadyOf(snapshot));
-          const lanes = await store.at('prod', ['lane'], atMs);
-          const lane = lanes.ok ? lanes.value.find(({ name }) => name === VERDICT_LANE) : undefined;
-          const level = lane === undefined ? undefined : readRow(VerdictLane, lane, [])?.level;
-          expect(level).toBe(assess(snapshot, atMs).level);
-          expect(assess(then.value.view.snapshot, atMs).level).toBe(level);
-        }
-      }),
-      { numRuns: 300 },
-    );
-  },
-);
+it('reads back each snapshot with its original verdict', { tags: 'slow' }, async () => {
+  await fc.assert(
+    fc.asyncProperty(histories, fc.nat(8), async (history, restartAt) => {
+      const { past, store } = await recorded(history, restartAt);
+      for (const snapshot of heard(history)) {
+        const atMs = snapshot.observedAtMs;
+        const then = await past.view(atMs);
+        if (!then.ok) throw new Error(then.error.message);
+        expect(steadyOf(then.value.view.snapshot)).toEqual(steadyOf(snapshot));
+        const lanes = await store.at('prod', ['lane'], atMs);
+        const lane = lanes.ok ? lanes.value.find(({ name }) => name === VERDICT_LANE) : undefined;
+        const level = lane === undefined ? undefined : readRow(VerdictLane, lane, [])?.level;
+        expect(level).toBe(assess(snapshot, atMs).level);
+        expect(assess(then.value.view.snapshot, atMs).level).toBe(level);
+      }
+    }),
+    { numRuns: 300 },
+  );
+});
 
-it('holds between two moments what was seen at the first', async () => {
+it('returns the earlier snapshot for a time between two', async () => {
   await fc.assert(
     fc.asyncProperty(histories, async (history) => {
       const { past } = await recorded(history, -1);
@@ -139,7 +135,7 @@ it('holds between two moments what was seen at the first', async () => {
   );
 });
 
-it('keeps where a member was asked, and by whose word the cluster was known', async () => {
+it('stores the probe URL and the source of the pin', async () => {
   const probe = { ...answering(), url: 'https://gateway.example.org:18443' };
   const trust = { pin: PIN, grant: null, others: [], pinBy: 'cluster' as const };
   const snapshot = snapshotOf({ members: [online('node-1', undefined, { probe })], trust });
@@ -150,7 +146,7 @@ it('keeps where a member was asked, and by whose word the cluster was known', as
   });
 });
 
-it('knows nothing of a member that nobody has told of since the last run', async () => {
+it('marks a member unknown if it was not listed since the last run', async () => {
   const known = snapshotOf({ members: [online('node-1')] });
   const atMs = NOW_MS + 60_000;
   const lost = snapshotOf({
@@ -168,7 +164,7 @@ it('knows nothing of a member that nobody has told of since the last run', async
   });
 });
 
-it('keeps since when something has been wrong, for its moment and for the next run', async () => {
+it('stores problem start times for past views and the next run', async () => {
   const began = { 'no-leader/': { atMs: NOW_MS - 60_000, witnessed: true } };
   const { past, store } = await recorded([snapshotOf({ began })], -1);
   const then = await past.view(NOW_MS);
@@ -177,7 +173,7 @@ it('keeps since when something has been wrong, for its moment and for the next r
   expect(restoreSnapshot(snapshotOf({ members: [] }), recalled?.resumeState ?? null).began).toEqual(began);
 });
 
-it('has the next run know how fast a member usually answers', async () => {
+it("restores a member's baseline latency in the next run", async () => {
   const { store } = await recorded([snapshotOf()], -1);
   const latency = {
     member: 'node-1',

@@ -147,8 +147,8 @@ const instance = (name: string, location = 'node-1', status = 'Running'): Instan
 });
 const URL = 'https://node-1.example:8443';
 
-describe('what is found before the first list of a run', () => {
-  it('is written together with the facts that it leaves, and not before them', async () => {
+describe('changes detected before the first member list of a run', () => {
+  it('are written together with the resulting facts, not earlier', async () => {
     await watchFor(4000);
     await recorder.stop();
     const written = async () =>
@@ -201,8 +201,8 @@ describe('what is found before the first list of a run', () => {
   });
 });
 
-describe('what is recorded of a member', () => {
-  it('is read back in the shapes of the present, with its own times', async () => {
+describe('member history', () => {
+  it('is read back in the live format, with the original timestamps', async () => {
     const pools = [{ name: 'local', driver: 'zfs', description: 'fast', status: 'Created' }];
     register.setPools(pools);
     for (let passed = 0; passed < 90_000; passed += 2000) {
@@ -246,14 +246,14 @@ describe('what is recorded of a member', () => {
     expect(series?.pools['local']?.filter((share) => share !== null)).toContain(0.1);
   });
 
-  it('has a trail of those alone that were members, whatever they are called', async () => {
+  it('has no status history for a non-member such as "constructor"', async () => {
     await watchFor(20_000);
     const trailsOf = (member: string) => of(past.trails(NOW_MS, Date.now(), Date.now(), member));
     expect(Object.keys((await trailsOf('node-1'))?.members ?? {})).toEqual(['node-1']);
     expect(await trailsOf('constructor')).toBeUndefined();
   });
 
-  it('has no number that was not measured lately', async () => {
+  it('omits stale metrics', async () => {
     register.updateState(URL, ok(state), Date.now());
     await watchFor(90_000);
     const atMs = Date.now() + HOUR;
@@ -265,7 +265,7 @@ describe('what is recorded of a member', () => {
     expect((await of(past.detail('node-1', atMs)))?.state.value).toBeNull();
   });
 
-  it('is of the host that was booted when it was, however clocks and answers differ', async () => {
+  it('records a new boot time after a reboot, but not for uptime jitter', async () => {
     const heard = (uptime: number) =>
       register.updateState(URL, ok({ ...state, sysinfo: { ...state.sysinfo, uptime } }), Date.now());
     for (const late of [0, 1, 3, 2]) {
@@ -306,7 +306,7 @@ describe('instances', () => {
   });
 });
 
-describe('what the cluster told of', () => {
+describe('cluster activity', () => {
   const occurrences = async () => {
     const page = await of(
       store.occurrences({ cluster: 'prod', fromMs: 0, toMs: Number.MAX_SAFE_INTEGER, limit: 100 }),
@@ -314,7 +314,7 @@ describe('what the cluster told of', () => {
     return page.items.toReversed();
   };
 
-  it('is recorded once: events, ends of operations, warnings that come and go', async () => {
+  it('records each event, operation end and warning transition once', async () => {
     see({ warnings: [warning('old')] });
     await pass(5000);
     const { id: _id, ...event } = lifecycle(1);
@@ -344,7 +344,7 @@ describe('what the cluster told of', () => {
     ).toEqual(['instance-started', 'new began', 'a Success', 'b Running', 'old ended']);
   });
 
-  it('is a warning of the member in trouble, and not of the one that noticed', async () => {
+  it('assigns a warning to the affected member, not the reporting one', async () => {
     see();
     await pass(5000);
     see({ warnings: [heartbeatWarning('w', 'node-3', { location: 'node-1' })] });
@@ -354,7 +354,7 @@ describe('what the cluster told of', () => {
     expect((await occurrences()).map(({ member }) => member)).toEqual(['node-3', 'node-3']);
   });
 
-  it('is recorded once, where the next run finds an operation in the list that had ended before', async () => {
+  it('does not record a finished operation again after a restart', async () => {
     const done = operation('a', { status: 'Success', status_code: 200, updatedAtMs: NOW_MS });
     await watchFor(4000, { operations: [done] });
     await recorder.stop();
@@ -366,7 +366,7 @@ describe('what the cluster told of', () => {
     expect(items.map((each) => each.kind === 'operation' && each.operation.id)).toEqual(['b', 'a']);
   });
 
-  it('has operations under way at a moment that had begun and not ended by then', async () => {
+  it('shows the operations that were running at a past time', async () => {
     await watchFor(4000, { operations: [operation('a'), operation('b')] });
     const atMs = Date.now();
     await watchFor(4000, { operations: [operation('a'), operation('b')] });
@@ -382,21 +382,21 @@ describe('what the cluster told of', () => {
 });
 
 describe('a recorder', () => {
-  it('vouches for every ten seconds in which nothing happened', async () => {
+  it('marks periods without changes as recorded', async () => {
     await watchFor(60_000);
     const last = await of(store.last('prod'));
     expect(Date.now() - (last?.atMs ?? 0)).toBeLessThan(15_000);
     expect((await momentAt(Date.now() - 20_000)).state).toBe('recorded');
   });
 
-  it('writes nothing again of what stays', async () => {
+  it('does not rewrite unchanged facts', async () => {
     await watchFor(60_000);
     const count = store.facts('prod').length;
     await watchFor(120_000);
     expect(store.facts('prod')).toHaveLength(count);
   });
 
-  it('that had to give up what it held says so, and records all of the present anew', async () => {
+  it('records a data gap and the full state after a queue overflow', async () => {
     await watchFor(20_000);
     const beforeMs = Date.now();
     store.fail({ kind: 'disk-full', message: 'full' });
@@ -422,7 +422,7 @@ describe('a recorder', () => {
     expect((await of(past.instances('node-1', nowMs)))?.value?.map(({ name }) => name)).toEqual(['web-1']);
   });
 
-  it('records all of the present anew where what it wrote was taken away', async () => {
+  it('records the full state again after the store is wiped', async () => {
     await watchFor(20_000);
     const count = store.facts('prod').length;
     store.forget();
@@ -439,7 +439,7 @@ describe('a recorder', () => {
     expect(turns).toEqual(['failing', 'recording']);
   });
 
-  it('leaves it to another Rollcall for as long as that records, and goes on from there', async () => {
+  it('yields while another Rollcall records, then continues from its change ID', async () => {
     await watchFor(10_000);
     store.fail({ kind: 'elsewhere', message: 'another Rollcall is recording to the database' });
     await watchFor(30_000);
@@ -454,7 +454,7 @@ describe('a recorder', () => {
     expect(recorder.recording().state).toBe('recording');
   });
 
-  it('is not misled by what it wrote while its clock was a day ahead, nor is the next run', async () => {
+  it('ignores rows written while the clock was a day ahead, also after a restart', async () => {
     const [first, ...others] = threeHealthy();
     if (first === undefined) throw new Error('there are three');
     const offline = { members: [{ ...first, status: 'Offline' }, ...others] };
@@ -477,7 +477,7 @@ describe('a recorder', () => {
     expect(await statusAt(Date.now() - 1000)).toBe('Offline');
   });
 
-  it('has no past from before its clock was put right', async () => {
+  it('excludes history from before a slow clock was corrected', async () => {
     vi.setSystemTime(NOW_MS - 30 * 24 * HOUR);
     await watchFor(30_000);
     const behindMs = Date.now() - 10_000;
@@ -500,7 +500,7 @@ describe('a recorder', () => {
     expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
   });
 
-  it('keeps its past when its clock was wrong for a while, or is corrected a little', async () => {
+  it('keeps the history after a temporary clock error or a small correction', async () => {
     await watchFor(30_000);
     vi.setSystemTime(Date.now() + 3 * 24 * HOUR);
     recorder.onClockJump(3 * 24 * HOUR);
@@ -565,7 +565,7 @@ describe('a recorder', () => {
     expect((await momentAt(correctedMs)).state).toBe('recorded');
   });
 
-  it('leaves nothing behind when it stops', async () => {
+  it('flushes pending writes when it stops', async () => {
     see();
     await recorder.stop();
     expect(store.facts('prod').length).toBeGreaterThan(0);

@@ -8,14 +8,14 @@ const summary = (name: string, members = threeHealthy()) => {
   return summaryOf({ ...snapshot, cluster: { ...snapshot.cluster, name } }, NOW_MS);
 };
 
-test('the worst comes first, with its time, and a name stays text', () => {
+test('lists the worst cluster first, states the time and escapes names', () => {
   const html = fallbackHtml([summary('lab'), summary('<b>"a" & b', [offline('node-1')])], NOW_MS);
   expect(html).toMatch(/^<p>At 2026-11-23 03:12:07 UTC:<\/p><ul><li><strong>Degraded: /);
   expect(html).toContain('<bdi>&#60;b&#62;&#34;a&#34; &#38; b</bdi>');
   expect(html).toContain('OK: <bdi>lab</bdi></strong> <bdi>All 3 members are online and reachable.</bdi>');
 });
 
-test('of many clusters it names ten and says how many more there are', () => {
+test('lists ten clusters and counts the rest', () => {
   const html = fallbackHtml(
     Array.from({ length: 12 }, (_, index) => summary(`c-${index}`)),
     NOW_MS,

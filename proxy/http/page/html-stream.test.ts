@@ -23,7 +23,7 @@ const answer = (render: () => Promise<RenderedPage | null>) =>
     { nonce: 'n', fallback: () => 'words' },
   );
 
-it('begins before anything is rendered, and ends with what it was made from', async () => {
+it('starts streaming before the render, and ends with the page data', async () => {
   const rendered = Promise.withResolvers<RenderedPage>();
   let isAsked = false;
   const parts = gzipped(
@@ -51,13 +51,13 @@ it('begins before anything is rendered, and ends with what it was made from', as
   expect(gunzipSync(Buffer.concat(sent)).toString()).toBe(whole);
 });
 
-it('is the page without what it shows where that can not be rendered', async () => {
+it('sends the fallback page if rendering fails', async () => {
   expect(await text(answer(async () => null))).toMatch(
     /<\/head><body><div id="root"><\/div>words<!-- first page --><script>/,
   );
 });
 
-it('is made once for all who read it', async () => {
+it('replayable generates its content once for all readers', async () => {
   let made = 0;
   const read = replayable(
     (async function* () {

@@ -52,8 +52,8 @@ afterEach(async () => {
 const shownAt = async (url: string, headers: Record<string, string> = {}): Promise<string | undefined> =>
   /<div id="root">(?:<p>(.*?)<\/p>)?<\/div>/.exec((await app.inject({ url, headers })).body)?.[1];
 
-describe('the first answer of a page', () => {
-  it('holds what it shows, for nobody to keep, and allows its own styles and scripts alone', async () => {
+describe('a server-rendered page', () => {
+  it('has content, disables caching and allows only its own styles and scripts', async () => {
     await start();
     const answer = await app.inject('/clusters/prod');
     expect(answer.body).toContain('<html data-theme="dark" lang="en">');
@@ -78,12 +78,12 @@ describe('the first answer of a page', () => {
       '/clusters/prod?at=2026-11-23T03:00:00Z',
       '/clusters/prod?at=2026-11-23T03:00:00Z|prod,lab|prod|recorded',
     ],
-  ])('at %s is of what the address names', async (url, shown) => {
+  ])('renders the data for %s', async (url, shown) => {
     await start();
     expect(await shownAt(url)).toBe(`1|${shown}`);
   });
 
-  it('is that of the cluster where there is one alone', async () => {
+  it('shows the overview at / if there is only one cluster', async () => {
     clusters.remove('lab');
     await start();
     expect(await shownAt('/?q=a')).toBe('1|/clusters/prod?q=a|prod|prod|');
@@ -97,12 +97,12 @@ describe('the first answer of a page', () => {
     '/clusters/%ff',
     '/settings',
     '/nowhere',
-  ])('at %s is left to the browser', async (url) => {
+  ])('is not generated for %s', async (url) => {
     await start();
     expect(await shownAt(url)).toBeUndefined();
   });
 
-  it('comes without it where that fails, and the log says why', async () => {
+  it('falls back to an empty root and logs the error if rendering fails', async () => {
     const log = pino({ level: 'error' }, { write: (line: string) => void lines.push(line) });
     await start({ log });
     const answer = await app.inject('/clusters/prod?q=broken');
@@ -111,10 +111,10 @@ describe('the first answer of a page', () => {
   });
 });
 
-describe('who asks', () => {
+describe('rendering per viewer', () => {
   const as = (who: keyof typeof VIEWERS) => ({ [VIEWER_HEADER]: who });
 
-  it('sees nothing of clusters that are not theirs, and nothing at all unless known', async () => {
+  it('omits forbidden clusters, and renders nothing without a login', async () => {
     await start({ access: namedAccess(VIEWERS).access });
     expect(await shownAt('/clusters/lab', as('ana'))).toBe('1|/clusters/lab|prod,lab|lab|');
     const limited = await app.inject({ url: '/clusters/lab', headers: as('lea') });
@@ -129,7 +129,7 @@ describe('who asks', () => {
       expect(await shownAt(url, headers)).toBeUndefined();
   });
 
-  it('shares a rendering with others who see the same, until something has changed', async () => {
+  it('reuses a render until the data or the appearance changes', async () => {
     await start();
     const times = await Promise.all(Array.from({ length: 20 }, () => shownAt('/clusters/prod')));
     expect(new Set(times)).toEqual(new Set(['1|/clusters/prod|prod,lab|prod|']));

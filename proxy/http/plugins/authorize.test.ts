@@ -73,8 +73,8 @@ const DATA = [
 ];
 const LXD = ['/1.0', '/1.0/cluster', '/lxd/lab/1.0', '/lxd/nope/1.0', '/lxd', '/1.0/nonsense', '/1.0/events'];
 
-describe('whoever is not known', () => {
-  it.each(DATA)('reads nothing of %s', async (url) => {
+describe('an unauthenticated client', () => {
+  it.each(DATA)('gets 401 for %s', async (url) => {
     for (const method of ['GET', 'HEAD'] as const) {
       const answer = await app.inject({ method, url });
       expect(answer.statusCode).toBe(401);
@@ -83,12 +83,12 @@ describe('whoever is not known', () => {
     }
   });
 
-  it.each(LXD)('is told so in the envelope of LXD at %s', async (url) => {
+  it.each(LXD)('gets 401 in an LXD error envelope at %s', async (url) => {
     expect((await app.inject(url)).json()).toMatchObject({ type: 'error', error_code: 401 });
   });
 
   it.each(['POST', 'PUT', 'DELETE', 'PATCH', 'OPTIONS'] as const)(
-    'does not even learn by %s what there is',
+    'cannot discover routes with %s',
     async (method) => {
       const paths = ['/lxd/prod/1.0', '/lxd/nope/1.0', '/1.0', '/api/clusters/prod/notes', '/api/x', '/'];
       for (const url of paths) {
@@ -98,14 +98,14 @@ describe('whoever is not known', () => {
     },
   );
 
-  it('is shown the page, which then asks for a log-in', async () => {
+  it('can load the HTML page', async () => {
     for (const url of ['/', '/clusters/prod', '/wall', '/login']) {
       const answer = await app.inject({ url, headers: { accept: 'text/html' } });
       expect([url, answer.headers['content-type']]).toEqual([url, 'text/html; charset=utf-8']);
     }
   });
 
-  it('may ask whether the process lives and the data are fresh, and hears of no cluster', async () => {
+  it('can read /healthz and /readyz, without cluster names', async () => {
     expect((await app.inject('/healthz')).json()).toEqual({ status: 'ok' });
     expect((await app.inject('/readyz')).statusCode).toBe(200);
     const late = await makeApp({ access: named.access, now: () => Date.UTC(2030, 0) });
@@ -118,7 +118,7 @@ describe('whoever is not known', () => {
     await late.close();
   });
 
-  it('opens no websocket', async () => {
+  it('cannot open a WebSocket', async () => {
     const socket = new WebSocket(`ws://127.0.0.1:${port}/1.0/events`);
     const status = await new Promise((resolve) => {
       socket.on('unexpected-response', (_request, response) => resolve(response.statusCode));
@@ -128,7 +128,7 @@ describe('whoever is not known', () => {
   });
 });
 
-describe('a role', () => {
+describe('roles', () => {
   const note = (who: Who, method: 'POST' | 'PUT' | 'DELETE', path = '') =>
     app.inject({
       method,
@@ -137,11 +137,11 @@ describe('a role', () => {
       payload: JSON.stringify({ fromMs: 1, toMs: null, text: 'x', revision: 1 }),
     });
 
-  it('of an operator writes notes', async () => {
+  it('an operator can write notes', async () => {
     expect((await note('ana', 'POST')).statusCode).toBe(201);
   });
 
-  it('of a viewer reads all and writes nothing', async () => {
+  it('a viewer can read but not write', async () => {
     await note('ana', 'POST');
     const readable = DATA.filter((each) => !/stream|members|revisions/.test(each));
     for (const url of [...readable.map((each) => each.replace('lab', 'prod')), '/1.0']) {
@@ -158,7 +158,7 @@ describe('a role', () => {
     });
   });
 
-  it('of a wall reads what a wall shows, and nothing else', async () => {
+  it("a wall display can read only the wall's data", async () => {
     expect((await get('/api/clusters', 'wall')).statusCode).toBe(200);
     expect((await get('/api/clusters/lab', 'wall')).statusCode).toBe(200);
     const rest = [...DATA.filter((url) => !/(clusters|clusters\/lab|stream)$/.test(url)), ...LXD];
@@ -167,8 +167,8 @@ describe('a role', () => {
   });
 });
 
-describe('a cluster that somebody may not see', () => {
-  it.each(CLUSTER_ROUTES)('is none that there is: %s', async (path) => {
+describe('a cluster hidden from the viewer', () => {
+  it.each(CLUSTER_ROUTES)('returns the same 404 as an unknown cluster: %s', async (path) => {
     const [hidden, unknown] = [
       await get(`/api/clusters/prod${path}`, 'lea'),
       await get(`/api/clusters/nope${path}`, 'lea'),
@@ -178,7 +178,7 @@ describe('a cluster that somebody may not see', () => {
     expect(ApiError.parse(hidden.json()).remedy).toBe('Configured: lab.');
   });
 
-  it('is in no list', async () => {
+  it('is omitted from cluster lists', async () => {
     const names = async (who: Who) =>
       ClustersResponse.parse((await get('/api/clusters', who)).json()).clusters.map(({ key }) => key);
     expect([await names('ana'), await names('lea')]).toEqual([['prod', 'lab'], ['lab']]);
@@ -186,7 +186,7 @@ describe('a cluster that somebody may not see', () => {
     expect(then.body).not.toContain('"prod"');
   });
 
-  it('is in no stream', async () => {
+  it('is omitted from streams', async () => {
     const answer = await get('/api/stream?cluster=lab&cluster=prod', 'lea');
     expect([answer.statusCode, ApiError.parse(answer.json()).remedy]).toEqual([404, 'Configured: lab.']);
     const client = openStream(port, '?cluster=lab', [`${VIEWER_HEADER}: lea`]);
@@ -194,7 +194,7 @@ describe('a cluster that somebody may not see', () => {
     expect(client.body()).not.toContain('"prod"');
   });
 
-  it('is not the first one under the bare path of LXD', async () => {
+  it('is not served at /1.0 or under /lxd', async () => {
     expect([(await get('/1.0', 'ana')).json(), (await get('/1.0', 'lea')).json()]).toMatchObject([
       { metadata: { environment: { server_name: 'prod' } } },
       { metadata: { environment: { server_name: 'lab' } } },
@@ -219,8 +219,8 @@ describe('a cluster that somebody may not see', () => {
   });
 });
 
-describe('what goes on', () => {
-  it('ends with what made the viewer known: a stream', async () => {
+describe('long-lived connections', () => {
+  it('a stream ends when its session ends', async () => {
     const [ana, ben] = ['ana', 'ben'].map((who) => openStream(port, '', [`${VIEWER_HEADER}: ${who}`]));
     await until(() => [ana, ben].every((client) => client?.events().some(({ event }) => event === 'hello')));
     named.end('ana');
@@ -230,7 +230,7 @@ describe('what goes on', () => {
     expect(ben?.ended()).toBe(false);
   });
 
-  it('ends with what made the viewer known: a websocket', async () => {
+  it('a WebSocket closes when its session ends', async () => {
     const open = async (who: Who) => {
       const socket = new WebSocket(`ws://127.0.0.1:${port}/1.0/events`, { headers: as(who) });
       const state = { code: 0, socket };
@@ -248,7 +248,7 @@ describe('what goes on', () => {
     await until(() => named.watching() === 0);
   });
 
-  it('is not waited for once it has ended by itself', async () => {
+  it('a closed stream stops watching its session', async () => {
     const client = openStream(port, '', [`${VIEWER_HEADER}: ana`]);
     await until(() => named.watching() === 1);
     client.socket.destroy();
@@ -257,7 +257,7 @@ describe('what goes on', () => {
 });
 
 describe('a route', () => {
-  it('that declares no access keeps the proxy from starting', async () => {
+  it('prevents startup if it declares no access level', async () => {
     const small = fastify();
     registerAuthorization(small, { access: createOpenAuthenticator(), clusters: () => [] });
     small.get('/told', { config: { access: 'public' } }, async () => 'x');
@@ -267,7 +267,7 @@ describe('a route', () => {
   });
 });
 
-it('is open to everybody where there is no access to be had', async () => {
+it('allows anonymous reads if no login is configured', async () => {
   const open = await makeApp({ history });
   for (const url of ['/api/clusters', '/api/clusters/prod', '/api/openapi.json', '/healthz'])
     expect((await open.inject(url)).statusCode).toBe(200);

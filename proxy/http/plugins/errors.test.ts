@@ -8,7 +8,7 @@ import { openStream } from '../../testing/stream-client.ts';
 import { isLxdPath, registerErrors } from './errors.ts';
 import { registerHeaders } from './headers.ts';
 
-describe('where the answers are in the envelope of LXD', () => {
+describe('isLxdPath', () => {
   it.each([
     '/1.0',
     '/1.0/',
@@ -21,19 +21,19 @@ describe('where the answers are in the envelope of LXD', () => {
     '//1.0',
     '/lxd',
     '/lxd/prod/1.0',
-  ])('%s', (url) => {
+  ])('matches %s', (url) => {
     expect(isLxdPath(url)).toBe(true);
   });
 
   it.each(['/', '', '/1.01', '/1', '/lxdx', '/api/clusters', '/clusters/1.0', '/api?x=/1.0', '1.0', '/1x0'])(
-    'not %s',
+    'does not match %s',
     (url) => {
       expect(isLxdPath(url)).toBe(false);
     },
   );
 });
 
-describe('what goes wrong inside', () => {
+describe('the error handler', () => {
   const logged: string[] = [];
   let app: FastifyInstance;
   beforeEach(() => {
@@ -56,23 +56,20 @@ describe('what goes wrong inside', () => {
   });
   afterEach(() => app.close());
 
-  it.each(['/api/broken', '/api/thrown'])(
-    'is a fixed sentence for the reader and a line in the log: %s',
-    async (url) => {
-      const answer = await app.inject(url);
-      expect([answer.statusCode, answer.json()]).toEqual([
-        500,
-        {
-          code: 'internal',
-          message: 'Something went wrong in Rollcall.',
-          remedy: expect.stringMatching(/^For details, search the log for request /),
-        },
-      ]);
-      expect(logged.join('')).toContain('hunter2');
-    },
-  );
+  it.each(['/api/broken', '/api/thrown'])('returns a generic 500 and logs the details: %s', async (url) => {
+    const answer = await app.inject(url);
+    expect([answer.statusCode, answer.json()]).toEqual([
+      500,
+      {
+        code: 'internal',
+        message: 'Something went wrong in Rollcall.',
+        remedy: expect.stringMatching(/^For details, search the log for request /),
+      },
+    ]);
+    expect(logged.join('')).toContain('hunter2');
+  });
 
-  it('is in the envelope under the paths of LXD', async () => {
+  it('uses the LXD error envelope on LXD paths', async () => {
     const answer = await app.inject('/1.0/broken');
     expect([answer.statusCode, answer.json()]).toEqual([
       500,
@@ -80,7 +77,7 @@ describe('what goes wrong inside', () => {
     ]);
   });
 
-  it('says what was wrong with a request, and logs nothing', async () => {
+  it('returns the message of a client error without logging it', async () => {
     const answer = await app.inject('/api/refused');
     expect([answer.statusCode, answer.json()]).toEqual([
       422,
@@ -90,7 +87,7 @@ describe('what goes wrong inside', () => {
   });
 });
 
-it('puts no answer to nonsense into the middle of a stream', async () => {
+it('does not write a response to a malformed request into an open stream', async () => {
   const app = await makeApp({ beatMs: 20 });
   const client = openStream(await listen(app));
   const raw: Buffer[] = [];
@@ -106,7 +103,7 @@ it('puts no answer to nonsense into the middle of a stream', async () => {
   await app.close();
 });
 
-it('keeps no connection of those who send nonsense and never hang up', async () => {
+it('closes half-open connections after a malformed request', async () => {
   const app = await makeApp();
   const port = await listen(app);
   const clients = Array.from({ length: 10 }, () => {

@@ -6,7 +6,7 @@ import { openStream } from '../../testing/stream-client.ts';
 import { startUpstream } from '../../testing/upstream.ts';
 import { SECURITY_HEADERS } from './headers.ts';
 
-it('go with every kind of answer', async () => {
+it('sets security headers on every kind of response', async () => {
   const [dist, upstream] = await Promise.all([makeDist(), startUpstream({ members: 1 })]);
   const app = await makeForwardingApp({ prod: upstream }, { staticDir: dist.dir });
   const kinds: [string, number][] = [
@@ -41,7 +41,7 @@ it('go with every kind of answer', async () => {
   await Promise.all([upstream.close(), dist.remove()]);
 });
 
-it('go with the stream, and with what is no HTTP', async () => {
+it('sets security headers on streams and HTTP parse errors', async () => {
   const app = await makeApp();
   const port = await listen(app);
   const stream = openStream(port);
@@ -54,7 +54,7 @@ it('go with the stream, and with what is no HTTP', async () => {
   await app.close();
 });
 
-it('let the page load and reach nothing but its own origin', () => {
+it("the CSP allows only the page's own origin", () => {
   const policy = SECURITY_HEADERS['content-security-policy'];
   const directives = new Map(
     policy.split('; ').map((directive) => [directive.split(' ')[0], directive.split(' ').slice(1)]),

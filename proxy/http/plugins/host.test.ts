@@ -16,7 +16,7 @@ it.each([
   'rollcall.example.org',
   'ROLLCALL.example.org.:443',
   'board:80',
-])('%s is ours', (host) => {
+])('allows the host %s', (host) => {
   expect(isAllowedHost(host, names)).toBe(true);
 });
 
@@ -40,11 +40,11 @@ it.each([
   '[::1].evil.example',
   'localhost:8484:8484',
   'локалхост',
-])('%j is not', (host) => {
+])('rejects the host %j', (host) => {
   expect(isAllowedHost(host, names)).toBe(false);
 });
 
-it('what is meant for another host gets no answer but that', async () => {
+it('returns 421 for a host that is not allowed', async () => {
   const app = await makeApp({ hosts: ['board'] });
   const ask = (url: string, host: string) => app.inject({ url, headers: { host } });
   for (const url of ['/', '/healthz', '/api/clusters', '/api/stream', '/api/openapi.json']) {

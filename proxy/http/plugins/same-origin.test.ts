@@ -15,7 +15,7 @@ it.each([
   // pylxd sends the WebSocket URL as its Origin.
   ['ws://127.0.0.1:8484', '127.0.0.1:8484'],
   ['wss://board.example', 'board.example'],
-])('%s may open a socket at %s', (origin, host) => {
+])('accepts the origin %s for the host %s', (origin, host) => {
   expect(isSameOrigin(origin, host, false)).toBe(true);
 });
 
@@ -25,7 +25,7 @@ it.each([
   ['https://board.example', true],
   ['wss://board.example', true],
   [undefined, true],
-])('%s may open a socket by https: %s', (origin, may) => {
+])('accepts the origin %s over HTTPS: %s', (origin, may) => {
   expect(isSameOrigin(origin, 'board.example', true)).toBe(may);
 });
 
@@ -49,11 +49,11 @@ it.each([
   ['http://localhost:8484', undefined],
   ['http://localhost:8484', ''],
   ['http://localhost:8484', 'evil.example/@localhost:8484'],
-])('%s may open none at %s', (origin, host) => {
+])('rejects the origin %s for the host %s', (origin, host) => {
   expect(isSameOrigin(origin, host, false)).toBe(false);
 });
 
-describe('a request proves that no other site made it', () => {
+describe('passesCsrfCheck', () => {
   const host = 'localhost:8484';
   const origin = 'http://localhost:8484';
 
@@ -64,11 +64,11 @@ describe('a request proves that no other site made it', () => {
     [{ host, origin, 'x-rollcall': '1', 'sec-fetch-site': 'same-origin' }],
     [{ host, 'x-rollcall': '1', 'sec-fetch-site': 'none' }],
     [{ host: 'board.example', origin: 'https://board.example' }],
-  ])('with %j', (headers) => {
+  ])('accepts %j', (headers) => {
     expect(passesCsrfCheck(headers, false)).toBe(true);
   });
 
-  it('but not with a page that came by http where https is spoken', () => {
+  it('rejects an HTTP origin on an HTTPS server', () => {
     const headers = { host, origin, 'x-rollcall': '1' };
     expect([passesCsrfCheck(headers, false), passesCsrfCheck(headers, true)]).toEqual([true, false]);
   });
@@ -94,7 +94,7 @@ describe('a request proves that no other site made it', () => {
     [{ origin }],
     [{ host, referer: `${origin}/clusters/prod` }],
     [{ host, cookie: 'origin=http://localhost:8484' }],
-  ])('but not with %j', (headers) => {
+  ])('rejects %j', (headers) => {
     expect(passesCsrfCheck(headers, false)).toBe(false);
   });
 });

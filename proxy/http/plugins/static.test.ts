@@ -46,7 +46,7 @@ describe('the page', () => {
     '/settings',
     ...['clusters', 'access', 'tokens', 'storage', 'audit', 'about'].map((name) => `/settings/${name}`),
     '/wall/b%C3%BCro?theme=light',
-  ])('is at %s, asked for anew each time', async (url) => {
+  ])('is served at %s with no-cache', async (url) => {
     const answer = await app.inject(url);
     expect([answer.statusCode, answer.body]).toEqual([200, PAGE]);
     expect(answer.headers).toMatchObject({
@@ -74,14 +74,14 @@ describe('the page', () => {
     '/clusters/prod/members/a/raw/b',
     '/1.0x',
     '/apis',
-  ])('says itself that there is nothing at %s', async (url) => {
+  ])('is served with status 404 at %s', async (url) => {
     const answer = await app.inject(url);
     expect([answer.statusCode, answer.body]).toEqual([404, PAGE]);
     expect(answer.headers['cache-control']).toBe('no-cache');
     expect((await app.inject({ method: 'HEAD', url })).statusCode).toBe(404);
   });
 
-  it('is 304 to who has it, and is sent whole where there is nothing', async () => {
+  it('returns 304 for a matching ETag, except on unknown paths', async () => {
     const etag = String((await app.inject('/')).headers.etag);
     const headers = { 'if-none-match': etag };
     expect((await app.inject({ url: '/', headers })).statusCode).toBe(304);
@@ -92,7 +92,7 @@ describe('the page', () => {
 });
 
 describe('assets', () => {
-  it('are immutable, other files are asked for anew', async () => {
+  it('are immutable, while other files are revalidated', async () => {
     const script = await app.inject('/assets/app-4f2a.js');
     expect([script.statusCode, script.body]).toEqual([200, SCRIPT]);
     expect(script.headers['cache-control']).toBe('public, max-age=31536000, immutable');
@@ -107,7 +107,7 @@ describe('assets', () => {
     ['br, gzip', 'br', brotliDecompressSync],
     ['gzip', 'gzip', gunzipSync],
     ['gzip, br;q=0', 'gzip', gunzipSync],
-  ])('are sent as they were compressed, for Accept-Encoding: %s', async (accepted, encoding, decompress) => {
+  ])('are served precompressed for Accept-Encoding: %s', async (accepted, encoding, decompress) => {
     for (const [url, text] of [
       ['/assets/app-4f2a.js', SCRIPT],
       ['/', PAGE],
@@ -129,7 +129,7 @@ describe('assets', () => {
     });
   });
 
-  it('are sent as gzip where Brotli was not worth a file', async () => {
+  it('fall back to gzip if there is no Brotli file', async () => {
     const answer = await app.inject({
       url: '/assets/small-9c1d.js',
       headers: { 'accept-encoding': 'gzip, deflate, br' },
@@ -138,7 +138,7 @@ describe('assets', () => {
     expect(gunzipSync(answer.rawPayload).toString()).toBe(SCRIPT);
   });
 
-  it('are sent plain to who takes nothing else, and where there is nothing else', async () => {
+  it('are served uncompressed if no accepted encoding is available', async () => {
     expect(
       (await app.inject({ url: '/assets/app-4f2a.js', headers: { 'accept-encoding': 'identity' } })).body,
     ).toBe(SCRIPT);
@@ -147,9 +147,9 @@ describe('assets', () => {
   });
 });
 
-describe('what is no page', () => {
+describe('non-page requests', () => {
   it.each(['/api', '/api/', '/api/nope', '/api/clusters/prod/nope', '/assets', '/assets/gone-1234.js'])(
-    '%s is 404 in JSON',
+    'return a JSON 404 for the method %s',
     async (url) => {
       const answer = await app.inject(url);
       expect(answer.statusCode).toBe(404);
@@ -158,10 +158,13 @@ describe('what is no page', () => {
     },
   );
 
-  it.each(['POST', 'PUT', 'DELETE', 'OPTIONS'] as const)('%s is 404 in JSON', async (method) => {
-    const answer = await app.inject({ method, url: '/clusters/prod' });
-    expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'not-found']);
-  });
+  it.each(['POST', 'PUT', 'DELETE', 'OPTIONS'] as const)(
+    'return a JSON 404 for the method %s',
+    async (method) => {
+      const answer = await app.inject({ method, url: '/clusters/prod' });
+      expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'not-found']);
+    },
+  );
 
   it.each([
     '/../secret.txt',
@@ -178,7 +181,7 @@ describe('what is no page', () => {
     'http://localhost/../secret.txt',
     'file:///etc/passwd',
     '/assets/app-4f2a.js%00.html',
-  ])('no way leads out of it: %s', async (url) => {
+  ])('cannot escape the static directory: %s', async (url) => {
     const [answer] = await exchange(
       port,
       `GET ${url} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n`,
@@ -190,7 +193,7 @@ describe('what is no page', () => {
   });
 });
 
-it('serves the API alone when nothing is built', async () => {
+it('serves only the API if the web app is not built', async () => {
   for (const staticDir of [null, `${dist.dir}/nowhere`]) {
     const bare = await makeApp({ staticDir });
     for (const url of ['/', '/clusters/prod']) {

@@ -61,8 +61,8 @@ const PATHS = [
   `${MEMBER}/series`,
 ];
 
-describe('a moment', () => {
-  it('is answered in the shape of the present', async () => {
+describe('a history request', () => {
+  it('returns the same schema as a live request', async () => {
     const list = ClustersResponse.parse((await app.inject(`/api/clusters?at=${AT}`)).json());
     expect([list.nowMs, list.clusters.map(({ key, level }) => [key, level])]).toEqual([
       AT_MS,
@@ -83,13 +83,13 @@ describe('a moment', () => {
     [`${MEMBER}/instances`, InstancesResponse, empty, ['node-1', AT_MS]],
     [`${MEMBER}/series?range=week`, Series, series, ['node-1', 'week', AT_MS]],
     [`${MEMBER}/series`, Series, series, ['node-1', 'hour', AT_MS]],
-  ] as const)('is asked for of %s', async (url, schema, value, question) => {
+  ] as const)('passes the time to the history for %s', async (url, schema, value, question) => {
     const answer = await app.inject(`${url}${url.includes('?') ? '&' : '?'}at=${AT}`);
     expect(schema.parse(answer.json())).toEqual(value);
     expect(asked).toEqual([question]);
   });
 
-  it('before the first record shows an empty cluster and says so', async () => {
+  it('returns an empty cluster in state "before" if it predates the history', async () => {
     const answer = await app.inject(`/api/clusters/prod?at=${formatRfc3339(FIRST_MS - 1)}`);
     expect([answer.statusCode, ClusterResponse.parse(answer.json())]).toMatchObject([
       200,
@@ -97,7 +97,7 @@ describe('a moment', () => {
     ]);
   });
 
-  it('of the present is asked of the past where nothing is held of it', async () => {
+  it('serves the current month range without an at parameter', async () => {
     const answer = await app.inject(`${MEMBER}/series?range=month`);
     expect([answer.statusCode, answer.headers['cache-control'], asked]).toEqual([
       200,
@@ -106,7 +106,7 @@ describe('a moment', () => {
     ]);
   });
 
-  it('may have been a second ahead of our clock', async () => {
+  it('clamps a time one second in the future to now', async () => {
     const soon = formatRfc3339(NOW_MS + SECOND);
     const answer = ClusterResponse.parse((await app.inject(`/api/clusters/prod?at=${soon}`)).json());
     expect(answer.moment?.atMs).toBe(NOW_MS);
@@ -114,7 +114,7 @@ describe('a moment', () => {
 });
 
 describe.each(PATHS)('%s?at=', (url) => {
-  it('is kept by a browser once it can change no more', async () => {
+  it('is cacheable once the data is final', async () => {
     const answer = await app.inject(`${url}?at=${AT}`);
     expect([answer.statusCode, answer.headers['cache-control']]).toEqual([200, 'private, max-age=3600']);
     const again = await app.inject({
@@ -134,7 +134,7 @@ describe.each(PATHS)('%s?at=', (url) => {
     '1763608327000',
     '2026-02-30T00:00:00Z',
     '%00',
-  ])('refuses %j', async (at) => {
+  ])('rejects %j', async (at) => {
     const answer = await app.inject(`${url}?at=${at}`);
     expect(answer.statusCode).toBe(400);
     expect(ApiError.parse(answer.json())).toMatchObject({
@@ -144,7 +144,7 @@ describe.each(PATHS)('%s?at=', (url) => {
     });
   });
 
-  it('refuses the future', async () => {
+  it('rejects a future time', async () => {
     const at = formatRfc3339(NOW_MS + 2 * SECOND);
     const answer = await app.inject(`${url}?at=${at}`);
     expect([answer.statusCode, ApiError.parse(answer.json())]).toMatchObject([
@@ -153,7 +153,7 @@ describe.each(PATHS)('%s?at=', (url) => {
     ]);
   });
 
-  it('refuses two moments, and what it does not know', async () => {
+  it('rejects duplicate and unknown parameters', async () => {
     expect((await app.inject(`${url}?at=${AT}&at=${AT}`)).statusCode).toBe(400);
     const answer = await app.inject(`${url}?At=${AT}`);
     expect([answer.statusCode, ApiError.parse(answer.json())]).toMatchObject([
@@ -167,24 +167,29 @@ describe.each(PATHS)('%s?at=', (url) => {
   });
 });
 
-it.each(['/api/clusters', '/api/clusters/prod'])('%s says why it cannot be read', async (url) => {
-  history.fail({ kind: 'corrupt', message: 'the file is damaged' });
-  const answer = await app.inject(`${url}?at=${AT}`);
-  expect([answer.statusCode, answer.headers['cache-control'], ApiError.parse(answer.json())]).toMatchObject([
-    503,
-    undefined,
-    { code: 'history-unavailable', message: 'The history cannot be read: the file is damaged' },
-  ]);
-  expect((await app.inject(url)).statusCode).toBe(200);
-});
+it.each(['/api/clusters', '/api/clusters/prod'])(
+  '%s returns 503 with the reason if the history is unreadable',
+  async (url) => {
+    history.fail({ kind: 'corrupt', message: 'the file is damaged' });
+    const answer = await app.inject(`${url}?at=${AT}`);
+    expect([answer.statusCode, answer.headers['cache-control'], ApiError.parse(answer.json())]).toMatchObject(
+      [
+        503,
+        undefined,
+        { code: 'history-unavailable', message: 'The history cannot be read: the file is damaged' },
+      ],
+    );
+    expect((await app.inject(url)).statusCode).toBe(200);
+  },
+);
 
-it('names a member that was not there', async () => {
+it('returns 404 for a member that did not exist at that time', async () => {
   const answer = await app.inject(`/api/clusters/prod/members/nobody?at=${AT}`);
   expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'unknown-member']);
 });
 
 it.each(['/api/clusters', '/api/clusters/prod'])(
-  '%s is not kept while it may still be written down',
+  '%s is not cached while its data may still be recorded',
   async (url) => {
     const blind = { fromMs: FIRST_MS, toMs: null, cause: 'not-recorded' as const };
     const view = await history.past('prod').view(AT_MS);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatRfc3339, parseRfc3339 } from '../../domain/text/rfc3339.ts';
 
-describe('a moment', () => {
+describe('parseRfc3339', () => {
   it.each([
     ['2026-11-20T03:12:07Z', Date.UTC(2026, 10, 20, 3, 12, 7)],
     ['2026-11-20t03:12:07z', Date.UTC(2026, 10, 20, 3, 12, 7)],
@@ -15,7 +15,7 @@ describe('a moment', () => {
     ['2026-11-20T03:12:07-00:00', Date.UTC(2026, 10, 20, 3, 12, 7)],
     ['2024-02-29T00:00:00Z', Date.UTC(2024, 1, 29)],
     ['2016-12-31T23:59:60Z', Date.UTC(2017, 0, 1)],
-  ])('is what %s says', (text, atMs) => {
+  ])('parses %s', (text, atMs) => {
     expect(parseRfc3339(text)).toBe(atMs);
   });
 
@@ -43,11 +43,11 @@ describe('a moment', () => {
     ' 2026-11-20T03:12:07Z',
     '2026-11-20T03:12:07Z\n',
     '２０２６-11-20T03:12:07Z',
-  ])('is not %j', (text) => {
+  ])('rejects %j', (text) => {
     expect(parseRfc3339(text)).toBeNull();
   });
 
-  it('is read as it was written', () => {
+  it('round-trips with formatRfc3339', () => {
     fc.assert(
       fc.property(fc.integer({ min: Date.UTC(1000, 0), max: Date.UTC(9999, 11) }), (atMs) => {
         expect(parseRfc3339(formatRfc3339(atMs))).toBe(atMs);

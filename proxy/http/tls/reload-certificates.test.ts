@@ -67,15 +67,15 @@ const isPresented = (pair: TlsPair): Promise<void> =>
   expect.poll(() => presented.at(-1)?.certPem).toBe(pair.certPem);
 const warnings = () => lines.filter(({ level }) => level === 40);
 
-describe('the pair that is presented', () => {
-  it('stays while the files do, and nothing is said', async () => {
+describe('certificate reloading', () => {
+  it('reloads and logs nothing while the files are unchanged', async () => {
     await write(old);
     keep();
     await looked(5);
     expect([presented, lines]).toEqual([[], []]);
   });
 
-  it('follows files that are written over, one after the other', async () => {
+  it('detects files that are overwritten one at a time', async () => {
     await write(old);
     keep();
     await writeFile(join(dir, 'tls.crt'), renewed.certPem);
@@ -86,7 +86,7 @@ describe('the pair that is presented', () => {
     expect(lines.at(-1)).toMatchObject({ level: 30, msg: 'tls: loaded a new certificate' });
   });
 
-  it('follows files that are replaced by others of the same name', async () => {
+  it('detects files that are replaced by a rename', async () => {
     await write(old);
     keep();
     await mkdir(join(dir, 'new'));
@@ -96,7 +96,7 @@ describe('the pair that is presented', () => {
     await isPresented(renewed);
   });
 
-  it('follows links that point elsewhere, as certbot has them', async () => {
+  it('detects retargeted file symlinks, as used by certbot', async () => {
     for (const [name, pair] of Object.entries({ 'archive-1': old, 'archive-2': renewed })) {
       await mkdir(join(dir, name));
       await write(pair, name);
@@ -115,7 +115,7 @@ describe('the pair that is presented', () => {
     await isPresented(renewed);
   });
 
-  it('follows a link above the files, as Kubernetes has it', async () => {
+  it('detects a retargeted directory symlink, as used by Kubernetes', async () => {
     for (const [name, pair] of Object.entries({ '..2026_11_25': old, '..2026_11_26': renewed })) {
       await mkdir(join(dir, name));
       await write(pair, name);
@@ -132,7 +132,7 @@ describe('the pair that is presented', () => {
     expect(warnings()).toEqual([]);
   });
 
-  it('can go back to what it was', async () => {
+  it('can return to the previous certificate', async () => {
     await write(old);
     keep();
     await write(renewed);
@@ -143,13 +143,13 @@ describe('the pair that is presented', () => {
   });
 });
 
-describe('files that can not be used', () => {
+describe('invalid certificate files', () => {
   it.each([
     ['half a certificate', 'tls.crt', renewed.certPem.slice(0, 200), /tls\.cert: is not a PEM certificate/],
     ['nothing', 'tls.key', '', /tls\.key: is not a PEM private key/],
     ['the key of another', 'tls.key', renewed.keyPem, /tls\.key: does not match the certificate/],
     ['a file that is gone', 'tls.crt', null, /tls\.cert: cannot read "tls\.crt": no such file/],
-  ])('leave the old pair, one warning, and are tried again: %s', async (_title, name, text, reason) => {
+  ])('keep the old certificate in use, warn once and are retried: %s', async (_title, name, text, reason) => {
     await write(old);
     keep();
     if (text === null) await rm(join(dir, name));
@@ -172,7 +172,7 @@ describe('files that can not be used', () => {
       expect(JSON.stringify(lines)).not.toContain(line);
   });
 
-  it('are no warning when they are right at the next look, and are one again later', async () => {
+  it('cause a new warning if they break again after a fix', async () => {
     await write(old);
     keep();
     await writeFile(join(dir, 'tls.crt'), 'half');
@@ -185,7 +185,7 @@ describe('files that can not be used', () => {
     expect(presented).toEqual([]);
   });
 
-  it('are those of a certificate that has ended or not begun, too', async () => {
+  it('include an expired certificate', async () => {
     await write(old);
     keep();
     await write(await makeTlsPair(nowMs - DAY_MS));
@@ -196,8 +196,8 @@ describe('files that can not be used', () => {
   });
 });
 
-describe('the end of the certificate', () => {
-  it('is a warning each day from 14 days before it on, until it is renewed', async () => {
+describe('certificate expiry', () => {
+  it('logs a daily warning from 14 days before until renewal', async () => {
     const ending = await makeTlsPair(nowMs + 15.9 * DAY_MS);
     await write(ending);
     keep(ending);
@@ -226,7 +226,7 @@ describe('the end of the certificate', () => {
     expect(await passing(5)).toEqual([]);
   });
 
-  it('is a warning at the start, too', async () => {
+  it('logs a warning at startup', async () => {
     const ending = await makeTlsPair(nowMs + DAY_MS);
     await write(ending);
     keep(ending);

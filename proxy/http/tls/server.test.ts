@@ -50,15 +50,15 @@ function heardOn(socket: Socket): () => string {
   return () => text;
 }
 
-describe('a server that speaks TLS', () => {
-  it('says that it does, and answers as without it', async () => {
+describe('a TLS server', () => {
+  it('reports an HTTPS origin and serves the API', async () => {
     expect(app.listeningOrigin).toBe(`https://127.0.0.1:${port}`);
     const answer = await ask('/api/clusters');
     expect(answer.status).toBe(200);
     expect(JSON.parse(answer.body)).toMatchObject({ clusters: [{ key: 'prod' }] });
   });
 
-  it('waits no longer for requests than without it', async () => {
+  it('has the same timeouts and limits as an HTTP server', async () => {
     const plain = await makeApp();
     const { requestTimeout, headersTimeout, keepAliveTimeout, maxConnections } = plain.server;
     expect(app.server).toMatchObject({ requestTimeout, headersTimeout, keepAliveTimeout, maxConnections });
@@ -66,7 +66,7 @@ describe('a server that speaks TLS', () => {
     await plain.close();
   });
 
-  it('has browsers ask by https from then on, but never those who ask a machine by localhost', async () => {
+  it('sends the HSTS header, except for localhost', async () => {
     for (const path of ['/api/clusters', '/nowhere', '/healthz', '/1.0/nope']) {
       const { headers } = await ask(path);
       expect(headers['strict-transport-security']).toBe('max-age=31536000');
@@ -77,13 +77,13 @@ describe('a server that speaks TLS', () => {
     }
   });
 
-  it('says nothing of that without TLS', async () => {
+  it('sends no HSTS header if TLS is off', async () => {
     const plain = await makeApp();
     expect((await plain.inject('/api/clusters')).headers).not.toHaveProperty('strict-transport-security');
     await plain.close();
   });
 
-  it('speaks TLS 1.2 and 1.3, and nothing older', async () => {
+  it('accepts TLS 1.2 and 1.3, and nothing older', async () => {
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
       const socket = await connectTls(port, { minVersion: version, maxVersion: version });
       expect(socket.getProtocol()).toBe(version);
@@ -96,7 +96,7 @@ describe('a server that speaks TLS', () => {
     });
   });
 
-  it('takes a page that came by http for one of another site, also for a websocket', async () => {
+  it('rejects a WebSocket from an HTTP origin', async () => {
     const from = (origin: string): Promise<string> => {
       const options = { rejectUnauthorized: false, origin };
       const socket = new WebSocket(`wss://127.0.0.1:${port}/1.0/events`, options);
@@ -109,13 +109,13 @@ describe('a server that speaks TLS', () => {
     expect(await from(`http://127.0.0.1:${port}`)).toContain('403');
   });
 
-  it('speaks HTTP/1.1', async () => {
+  it('negotiates HTTP/1.1', async () => {
     const socket = await connectTls(port, { ALPNProtocols: ['h2', 'http/1.1'] });
     expect(socket.alpnProtocol).toBe('http/1.1');
     socket.destroy();
   });
 
-  it('tells somebody who speaks plain HTTP what is wrong', async () => {
+  it('returns an explanatory 400 to plain HTTP requests', async () => {
     for (const request of [
       'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n',
       'OPTIONS * HTTP/1.0\r\n\r\n',
@@ -133,7 +133,7 @@ describe('a server that speaks TLS', () => {
     }
   });
 
-  it('ends a connection with what is neither, and goes on', async () => {
+  it('drops connections that are neither TLS nor HTTP, and keeps serving', async () => {
     for (const garbage of ['\0\0\0\0', 'garbage\r\n\r\n', '\x16\x03\x01\xff\xff', '\x80\x2e\x01\x03\x01']) {
       const socket = connectPlain(port, '127.0.0.1', () => socket.end(garbage, 'latin1'));
       const heard = heardOn(socket);
@@ -143,7 +143,7 @@ describe('a server that speaks TLS', () => {
     expect((await ask('/healthz')).status).toBe(200);
   });
 
-  it('takes a handshake that comes byte by byte', async () => {
+  it('accepts a handshake that arrives byte by byte', async () => {
     const relay = connectPlain(port, '127.0.0.1');
     relay.setNoDelay(true);
     const write = relay.write.bind(relay);
@@ -160,8 +160,8 @@ describe('a server that speaks TLS', () => {
   });
 });
 
-describe('a certificate that was renewed', () => {
-  it('is presented in every handshake from then on, with a name, with another and with none', async () => {
+describe('a renewed certificate', () => {
+  it('is presented in every new handshake, regardless of SNI', async () => {
     const ways = [{}, { servername: 'rollcall.example.org' }, { servername: 'other.example.org' }];
     for (const way of ways) expect(await fetchServerFingerprint(port, way)).toBe(fingerprint(old));
     front.setCertificate(renewed);
@@ -171,7 +171,7 @@ describe('a certificate that was renewed', () => {
     await expect(connectTls(port, oldest)).rejects.toThrow(/protocol version/);
   });
 
-  it('is presented to those, too, who would take up a session of before', async () => {
+  it('is presented to clients that try to resume an old session', async () => {
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
       front.setCertificate(old);
       const only = { minVersion: version, maxVersion: version };
@@ -189,7 +189,7 @@ describe('a certificate that was renewed', () => {
     }
   });
 
-  it('lets the open connections be: a stream, a socket of events, a connection that is kept', async () => {
+  it('does not interrupt streams, event sockets or keep-alive connections', async () => {
     const request = (path: string, more = ''): string =>
       `GET ${path} HTTP/1.1\r\nHost: rollcall.example.org\r\n${more}\r\n`;
     const stream = await connectTls(port);
@@ -225,7 +225,7 @@ describe('a certificate that was renewed', () => {
   });
 });
 
-it('closes although somebody is in the middle of a handshake, or has said nothing yet', async () => {
+it('closes despite idle connections and unfinished handshakes', async () => {
   const silent = connectPlain(port, '127.0.0.1');
   const halfway = connectPlain(port, '127.0.0.1', () => halfway.write(Buffer.from('1603010200', 'hex')));
   const ended = Promise.all([closed(silent), closed(halfway)]);

@@ -36,7 +36,7 @@ describe.each([
   ['incus-6', 'incus', '6.0.4', ['database-leader', 'database']],
   ['incus-7', 'incus', '7.3', ['database-leader', 'database']],
 ] as const)('a cluster of %s', (versionName, product, version, leaderRoles) => {
-  it('is read with a certificate that may only read', async () => {
+  it('can be read with a read-only certificate', async () => {
     const { sim, client, origin } = await simulated(versionName);
     const [server, cluster, members, groups] = await Promise.all([
       fetchServer(client, origin, DEADLINE),
@@ -62,7 +62,7 @@ describe.each([
     });
   });
 
-  it('that does not know our certificate says so', async () => {
+  it('reports an unknown client certificate as untrusted', async () => {
     const { sim, client, origin } = await simulated(versionName);
     await sim.control.refuseCertificate(true);
     expect(await fetchServer(client, origin, DEADLINE)).toEqual({
@@ -73,8 +73,8 @@ describe.each([
   });
 });
 
-describe('a server', () => {
-  it('may be in no cluster', async () => {
+describe('a server response', () => {
+  it('may describe a standalone server', async () => {
     const alone = await serverSaying({ auth: 'trusted', environment: { server_clustered: false } });
     expect(await fetchServer(alone.client, alone.origin, DEADLINE)).toMatchObject({
       value: { value: { clustered: false } },
@@ -90,14 +90,14 @@ describe('a server', () => {
     ['environment null', { auth: 'trusted', environment: null }, 'environment is missing'],
     ['no auth', { environment: {} }, 'metadata.auth'],
     ['a list', [], 'metadata.'],
-  ])('that says %s is not understood', async (_what, metadata, says) => {
+  ])('is rejected if it has %s', async (_what, metadata, says) => {
     const { client, origin } = await serverSaying(metadata);
     const answer = await fetchServer(client, origin, DEADLINE);
     expect(answer).toMatchObject({ ok: false, error: { kind: 'garbage' } });
     expect(answer.ok ? '' : answer.error.message).toContain(says);
   });
 
-  it('may leave out what is not known everywhere', async () => {
+  it('may omit optional fields', async () => {
     const { client, origin } = await serverSaying({ auth: 'trusted', api_extensions: null, environment: {} });
     expect(await fetchServer(client, origin, DEADLINE)).toMatchObject({
       value: {
@@ -116,7 +116,7 @@ describe('a member', () => {
     message: 'Fully operational',
   };
 
-  it('of a server from before roles, groups and failure domains has none of them', async () => {
+  it('gets defaults for missing roles, groups and failure domain', async () => {
     const { client, origin } = await serverSaying([oldest]);
     const members = await fetchMembers(client, origin, DEADLINE);
     expect(members.ok && members.value.value).toEqual([
@@ -132,7 +132,7 @@ describe('a member', () => {
     ]);
   });
 
-  it('may have null for every list and map, and words of tomorrow', async () => {
+  it('may have null lists and maps, and an unknown status or field', async () => {
     const { client, origin } = await serverSaying([
       {
         ...oldest,
@@ -160,7 +160,7 @@ describe('a member', () => {
   it.each([
     ['without a name', { ...oldest, server_name: '' }],
     ['that is none', null],
-  ])('%s makes the list garbage, and it is said where', async (_what, nameless) => {
+  ])('%s invalidates the list, and the error names the endpoint', async (_what, nameless) => {
     const { client, origin } = await serverSaying([oldest, nameless]);
     const members = await fetchMembers(client, origin, DEADLINE);
     expect(members).toMatchObject({ ok: false, error: { kind: 'garbage' } });
@@ -173,7 +173,7 @@ describe('a member', () => {
     ['a status', { status: undefined }, { status: 'Unknown' }, null],
     ['a url', { url: 42 }, { url: '' }, 'metadata.1.url'],
     ['roles that are words', { roles: ['database', 1] }, { roles: ['database'] }, 'metadata.1.roles.1'],
-  ])('is listed without %s, and so are the others', async (_what, odd, read, where) => {
+  ])('is still listed, with the others, if it lacks %s', async (_what, odd, read, where) => {
     const { client, origin } = await serverSaying([oldest, { ...oldest, server_name: 'odd', ...odd }]);
     const members = await fetchMembers(client, origin, DEADLINE);
     expect(members).toMatchObject({
@@ -186,13 +186,13 @@ describe('a member', () => {
 });
 
 describe('groups', () => {
-  it('are none where the server says null', async () => {
+  it('are empty if the server returns null', async () => {
     const { client, origin } = await serverSaying(null);
     const groups = await fetchGroups(client, origin, DEADLINE);
     expect(groups.ok && groups.value.value).toEqual([]);
   });
 
-  it('may have no members, and more fields in newer servers', async () => {
+  it('may have null members and unknown fields', async () => {
     const { client, origin } = await serverSaying([{ name: 'gpu', members: null, used_by: [], config: {} }]);
     const groups = await fetchGroups(client, origin, DEADLINE);
     expect(groups.ok ? ok(groups.value.value) : groups).toEqual(

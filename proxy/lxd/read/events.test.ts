@@ -16,7 +16,7 @@ const lifecycle = (metadata: object, differs: object = {}) => ({
 });
 
 describe('a lifecycle event', () => {
-  it('tells what happened to what, where, and who asked for it', () => {
+  it('includes the action, subject, location and requestor', () => {
     const requestor = { username: 'root', protocol: 'unix', address: '@' };
     expect(toEvent(lifecycle({ requestor, context: { secret: SECRET } }), NOW_MS)).toEqual({
       type: 'lifecycle',
@@ -37,25 +37,25 @@ describe('a lifecycle event', () => {
     ['/1.0/cluster/members/rack%201', '/1.0/cluster/members/rack%201', 'rack 1', 'default'],
     ['/1.0/instances/%E0%A4%A', '/1.0/instances/%E0%A4%A', '%E0%A4%A', 'default'],
     ['', '', '', 'default'],
-  ])('of %s', (given, source, subject, project) => {
+  ])('takes its subject and project from the source %s', (given, source, subject, project) => {
     expect(toEvent(lifecycle({ source: given }), NOW_MS)).toMatchObject({
       event: { source, subject, project },
     });
   });
 
-  it('names the project that LXD names beside the path', () => {
+  it('uses the project field of the metadata', () => {
     const frame = lifecycle({ name: 'web-1', project: 'shop' });
     expect(toEvent(frame, NOW_MS)).toMatchObject({ event: { project: 'shop' } });
   });
 
   it.each(['2031-01-01T00:00:00Z', '2019-01-01T00:00:00Z'])(
-    'has the time of its arrival where the clock of its member is wrong: %s',
+    "uses the arrival time if the member's clock is wrong: %s",
     (wrong) => {
       expect(toEvent(lifecycle({}, { timestamp: wrong }), NOW_MS)).toMatchObject({ event: { atMs: NOW_MS } });
     },
   );
 
-  it('has the time of its arrival where it has none, and nobody where nobody is named', () => {
+  it('defaults to the arrival time, and to null for other missing fields', () => {
     const frame = lifecycle({}, { timestamp: undefined, location: undefined, project: '' });
     expect(toEvent(frame, NOW_MS)).toMatchObject({
       event: { atMs: NOW_MS, location: null, project: null, requestor: null },
@@ -79,7 +79,7 @@ describe('an operation event', () => {
     location: 'none',
   };
 
-  it('keeps what makes sense of an odd one', () => {
+  it('keeps its valid fields if others are malformed', () => {
     const resources = { instances: ['/1.0/instances/c1', null], networks: 5 };
     const frame = { type: 'operation', timestamp, location: 5, metadata: { ...operation, resources } };
     expect(toEvent(frame, NOW_MS)).toMatchObject({ operation: { subjects: ['/1.0/instances/c1'] } });
@@ -88,7 +88,7 @@ describe('an operation event', () => {
     });
   });
 
-  it('is moved to our time where the clock of its member is wrong', () => {
+  it("is shifted to the proxy's time if the member's clock is wrong", () => {
     const metadata = {
       ...operation,
       created_at: '2031-01-01T00:00:00Z',
@@ -101,7 +101,7 @@ describe('an operation event', () => {
     });
   });
 
-  it('keeps nothing of what it carries but what is shown', () => {
+  it('keeps only the displayed fields and drops secrets', () => {
     const event = toEvent({ type: 'operation', timestamp, metadata: operation }, NOW_MS);
     expect(event).toEqual({
       type: 'operation',
@@ -125,7 +125,7 @@ describe('an operation event', () => {
     expect(JSON.stringify(event)).not.toContain(SECRET);
   });
 
-  it('of LXD 6 names what it acts on in its metadata', () => {
+  it('takes its subject from entity_url on LXD 6', () => {
     const metadata = {
       ...operation,
       class: 'task',
@@ -137,7 +137,7 @@ describe('an operation event', () => {
     });
   });
 
-  it('tells its progress and who asked for it', () => {
+  it('includes the progress and requestor', () => {
     const metadata = {
       ...operation,
       metadata: { create_instance_from_image_unpack_progress: 'Unpack: 45% (977.27MB/s)', secret: SECRET },
@@ -156,6 +156,6 @@ it.each([
   ['no action', { type: 'lifecycle', metadata: { source: '/1.0' } }],
   ['an endless action', lifecycle({ action: 'x'.repeat(10_000) })],
   ['an operation without a status', { type: 'operation', metadata: { id: 'a' } }],
-])('%s is no event', (_what, raw) => {
+])('toEvent returns null for %s', (_what, raw) => {
   expect(toEvent(raw, NOW_MS)).toBeNull();
 });

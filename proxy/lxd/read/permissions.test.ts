@@ -4,7 +4,7 @@ import { onlyGets } from '../testing/only-gets.ts';
 import { IDENTITIES_EXTENSION } from './grant.ts';
 import { checkPermissions } from './permissions.ts';
 
-it('an identity may change what its groups grant beyond viewing', async () => {
+it("reports an identity's entitlements beyond viewing as write access", async () => {
   const granted = (entity_type: string, url: string, entitlement: string) => ({
     entity_type,
     url,

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { progressOf } from './progress.ts';
 
-describe('progress', () => {
+describe('progressOf', () => {
   it.each([
     ['create_instance_from_image_unpack_progress', 'Unpack: 100% (977.27MB/s)'],
     ['download_progress', 'rootfs: 12% (3.40MB/s)'],
@@ -11,7 +11,7 @@ describe('progress', () => {
     ['export_progress', '45%'],
     ['evacuation_progress', 'Migrating "s2" in project "default" to "node-1"'],
     ['evacuation_progress', 'Stopping "s2" in project "default"'],
-  ])('in %s is told as LXD has it', (key, value) => {
+  ])('returns the value of %s unchanged', (key, value) => {
     expect(progressOf({ fingerprint: 'x', [key]: value })).toBe(value);
   });
 
@@ -22,11 +22,11 @@ describe('progress', () => {
     ['a number', { download_progress: 45 }],
     ['what does not look like one', { download_progress: 'hello <b>world</b>' }],
     ['a token as LXD makes them', { download_progress: 'ab12'.repeat(16) }],
-  ])('is not found in %s', (_what, metadata) => {
+  ])('returns null for %s', (_what, metadata) => {
     expect(progressOf(metadata)).toBeNull();
   });
 
-  it('is never a secret of a token, under whatever key it stands', () => {
+  it('never returns a token secret, under any key', () => {
     const secrets = fc.constant(null).map(() => randomBytes(32).toString('hex'));
     const keys = fc.oneof(fc.constant('download_progress'), fc.string());
     fc.assert(

@@ -24,8 +24,8 @@ const listing = (projects: string[] | null): LxdClient =>
 const fails = (kind: FailureKind) => err<Failure>({ kind, message: kind });
 const heard = (value: string[]): Result<Fetched<string[]>, Failure> => ok({ value, origin: ORIGIN, ms: 10 });
 
-describe('the projects that we may see', () => {
-  it('are named by their paths', async () => {
+describe('visible projects', () => {
+  it('are decoded from their URLs', async () => {
     const answer = await fetchProjects(
       listing(['/1.0/projects/default', '/1.0/projects/a%20b']),
       ORIGIN,
@@ -34,22 +34,19 @@ describe('the projects that we may see', () => {
     expect(answer).toMatchObject({ value: { value: ['default', 'a b'] } });
   });
 
-  it.each([[[]], [null]])(
-    'are refused to us when there are none (%j), for there is always one',
-    async (none) => {
-      expect(await fetchProjects(listing(none), ORIGIN, OPTIONS)).toMatchObject({
-        error: { kind: 'forbidden' },
-      });
-    },
-  );
+  it.each([[[]], [null]])('are reported as forbidden if the list is empty (%j)', async (none) => {
+    expect(await fetchProjects(listing(none), ORIGIN, OPTIONS)).toMatchObject({
+      error: { kind: 'forbidden' },
+    });
+  });
 
-  it('are asked for by name, whatever it is', () => {
+  it('are URL-encoded in queries', () => {
     expect(inProject('a&b')).toBe('project=a%26b');
     expect(inProject(null)).toBe('all-projects=true');
   });
 });
 
-describe('a list over all projects', () => {
+describe('readAllProjects', () => {
   const read = (client: LxdClient, answers: Record<string, Result<Fetched<string[]>, Failure>>) => {
     const asked: (string | null)[] = [];
     const answer = readAllProjects(client, ORIGIN, OPTIONS, async (project) => {
@@ -59,13 +56,13 @@ describe('a list over all projects', () => {
     return answer.then((result) => ({ result, asked }));
   };
 
-  it('is read in one question where that is granted', async () => {
+  it('uses one all-projects request if permitted', async () => {
     const { result, asked } = await read(listing([]), { all: heard(['web']) });
     expect(result).toMatchObject({ value: { value: ['web'], ms: 10 } });
     expect(asked).toEqual([null]);
   });
 
-  it('is read project by project where it is not, and costs what all of these take', async () => {
+  it('falls back to one request per project, and sums the durations', async () => {
     const client = listing(['/1.0/projects/default', '/1.0/projects/shop']);
     for (const refusal of ['forbidden', 'lxd-error'] as const) {
       const answers = { all: fails(refusal), default: heard(['web']), shop: heard(['db']) };
@@ -81,7 +78,7 @@ describe('a list over all projects', () => {
     expect(result).toMatchObject({ value: { value: ['web'], leftOut: { kind: 'forbidden' } } });
   });
 
-  it('that is empty is believed only of one who sees a project', async () => {
+  it('accepts an empty list only if a project is visible', async () => {
     const none = { all: heard([]) };
     expect((await read(listing(['/1.0/projects/default']), none)).result).toMatchObject({
       value: { value: [] },
@@ -89,20 +86,20 @@ describe('a list over all projects', () => {
     expect((await read(listing([]), none)).result).toMatchObject({ error: { kind: 'forbidden' } });
   });
 
-  it('is refused to one who sees no project', async () => {
+  it('fails if no project is visible', async () => {
     const { result } = await read(listing([]), { all: fails('forbidden') });
     expect(result).toMatchObject({
       error: { message: 'the client certificate has no access to any project' },
     });
   });
 
-  it('goes on without a project that was deleted meanwhile', async () => {
+  it('skips a project that was deleted during the read', async () => {
     const client = listing(['/1.0/projects/default', '/1.0/projects/gone', '/1.0/projects/shop']);
     const answers = { all: fails('forbidden'), default: heard(['web']), shop: heard(['db']) };
     expect((await read(client, answers)).result).toMatchObject({ value: { value: ['web', 'db'] } });
   });
 
-  it('fails as a whole where one of the projects can not be read, or with what else went wrong', async () => {
+  it('fails if a project is unreadable, or with the original error if none is found', async () => {
     const client = listing(['/1.0/projects/default', '/1.0/projects/shop']);
     const answers = { all: fails('forbidden'), default: heard(['web']), shop: fails('timeout') };
     expect((await read(client, answers)).result).toMatchObject({ error: { kind: 'timeout' } });

@@ -37,8 +37,8 @@ function answering(metadata: unknown, error?: { code: number; text: string }) {
 const valueOf = (answer: Awaited<ReadResult<unknown>>): unknown =>
   answer.ok ? answer.value.value : answer.error;
 
-describe('what is asked all the time', () => {
-  it('is parsed only where the answer differs from the last one of that server', async () => {
+describe('the response cache', () => {
+  it("parses a response only if it differs from that server's previous one", async () => {
     const last = createResponseCache<{ load: number }>('server');
     let load = 1;
     const client = onlyGets((...asked) => answering({ load }).client.get(...asked));
@@ -52,7 +52,7 @@ describe('what is asked all the time', () => {
     expect(await ask(ORIGIN)).toEqual({ load: 2 });
   });
 
-  it('is the very same list of instances at another server that says the same', async () => {
+  it('reuses the instance list if another server sends an identical response', async () => {
     const { client } = answering([{ name: 'web-1', config: { 'user.note': 'dropped' } }]);
     const first = valueOf(await fetchAllInstances(client, ORIGIN, OPTIONS));
     expect(first).toMatchObject([{ name: 'web-1' }]);
@@ -81,7 +81,7 @@ describe('instances', () => {
     expanded_devices: { root: { path: '/' } },
   };
 
-  it('are read without what they are configured with', async () => {
+  it('are read without their configuration', async () => {
     const { client, asked } = answering([raw]);
     const answer = await fetchAllInstances(client, ORIGIN, OPTIONS);
     expect(asked).toEqual(['/1.0/instances?recursion=1&all-projects=true']);
@@ -103,7 +103,7 @@ describe('instances', () => {
     ]);
   });
 
-  it('have the addresses that their devices give them', async () => {
+  it('include the addresses configured on their devices', async () => {
     const devices = {
       eth0: { type: 'nic', 'ipv4.address': '10.1.2.3', 'ipv6.address': 'auto' },
       eth1: { type: 'nic', 'ipv6.address': 'fd42::3' },
@@ -115,7 +115,7 @@ describe('instances', () => {
     expect(valueOf(answer)).toMatchObject([{ addresses: ['10.1.2.3', 'fd42::3'] }]);
   });
 
-  it('have the addresses that a network gave them, while they run', async () => {
+  it('include network-assigned addresses only while running', async () => {
     const config = {
       'volatile.eth0.last_state.ip_addresses': '10.1.2.3,fd42::3',
       'volatile.eth1.last_state.ip_addresses': '',
@@ -144,7 +144,7 @@ describe('instances', () => {
     ]);
   });
 
-  it('are asked for one by one by name and project, whatever these are', async () => {
+  it('are requested individually with the name and project URL-encoded', async () => {
     const { client, asked } = answering(raw);
     await fetchInstance(client, ORIGIN, { name: 'a/b?c', project: 'x&y=z' }, OPTIONS);
     expect(asked).toEqual(['/1.0/instances/a%2Fb%3Fc?project=x%26y%3Dz']);
@@ -152,7 +152,7 @@ describe('instances', () => {
 });
 
 describe('operations', () => {
-  it('are read of all statuses, of every project where that can be asked', async () => {
+  it('are read for all statuses, and for all projects if supported', async () => {
     const operation = (id: string, status_code: number) => ({
       id,
       status: 'x',
@@ -167,7 +167,7 @@ describe('operations', () => {
     expect(JSON.stringify(answer)).not.toContain('secret');
   });
 
-  it('may be none at all', async () => {
+  it('may be empty or null', async () => {
     for (const none of [{}, null]) {
       expect(valueOf(await fetchAllOperations(answering(none).client, ORIGIN, false, OPTIONS))).toEqual([]);
     }
@@ -196,7 +196,7 @@ describe('pools', () => {
   });
 });
 
-it('reads hardware as far as it makes sense, and drops what it does not know', async () => {
+it('reads valid hardware fields, and drops invalid and unknown ones', async () => {
   const raw = {
     cpu: {
       architecture: 'x86_64',
@@ -219,7 +219,7 @@ it('reads hardware as far as it makes sense, and drops what it does not know', a
   expect(JSON.stringify(answer)).not.toMatch(/novelty|quantum/);
 });
 
-it('reads the state of a member, asked for by its name', async () => {
+it("reads a member's state by its URL-encoded name", async () => {
   const sysinfo = {
     uptime: 3535,
     load_averages: [0, 0.01, 0.04],
@@ -237,7 +237,7 @@ it('reads the state of a member, asked for by its name', async () => {
   expect(valueOf(answer)).toEqual({ sysinfo: { ...sysinfo, logical_cpus: null }, storage_pools: {} });
 });
 
-it('names the endpoint and the field where the state of a member makes no sense', async () => {
+it('names the endpoint and the field for an invalid member state', async () => {
   const answer = await fetchMemberState(answering({ sysinfo: { uptime: -5 } }).client, ORIGIN, 'a', OPTIONS);
   expect(answer).toMatchObject({
     ok: true,
@@ -247,7 +247,7 @@ it('names the endpoint and the field where the state of a member makes no sense'
   });
 });
 
-describe('what can not be in the state of a member', () => {
+describe('impossible values from a member', () => {
   const sysinfo = {
     uptime: 3535,
     load_averages: [0, 0.01, 0.04],
@@ -274,7 +274,7 @@ describe('what can not be in the state of a member', () => {
     ['an endless load', { load_averages: [1, 1.8e19, 1] }, {}, { load_averages: null }, {}],
     ['an endless uptime', { uptime: 2 ** 64 }, {}, { uptime: null }, {}],
     ['an endless pool', {}, { odd: { space: { used: 1e11, total: 2 ** 64 } } }, {}, {}],
-  ])('costs nothing else: %s', async (_what, oddSysinfo, oddPools, readSysinfo, readPools) => {
+  ])('do not affect other state fields: %s', async (_what, oddSysinfo, oddPools, readSysinfo, readPools) => {
     const raw = { sysinfo: { ...sysinfo, ...oddSysinfo }, storage_pools: { ...oddPools, well } };
     const answer = await fetchMemberState(answering(raw).client, ORIGIN, 'a', OPTIONS);
     const pools = Object.entries(readPools).map(([name, space]) => [name, { space, inodes: null }]);
@@ -284,7 +284,7 @@ describe('what can not be in the state of a member', () => {
     });
   });
 
-  it('is not known of the memory of a member either', async () => {
+  it('become null for used memory', async () => {
     const raw = { memory: { used: BELOW_ZERO, total: 64e9, nodes: [{ used: BELOW_ZERO, total: 32e9 }] } };
     expect(valueOf(await fetchResources(answering(raw).client, ORIGIN, OPTIONS))).toMatchObject({
       memory: { used: null, total: 64e9, nodes: [{ used: null, total: 32e9 }] },
@@ -295,7 +295,7 @@ describe('what can not be in the state of a member', () => {
     [1000, 1000],
     [65_535, null],
     [4_294_967_295, null],
-  ])('is not known of the speed of a link: %d', async (link_speed, known) => {
+  ])('become null for the link speed, while valid ones are kept: %d', async (link_speed, known) => {
     const raw = {
       network: { total: 1, cards: [{ ports: [{ id: 'eth0', link_detected: true, link_speed }] }] },
     };
@@ -308,7 +308,7 @@ describe('what can not be in the state of a member', () => {
     [-1, null],
     [BELOW_ZERO, null],
     [0, 0],
-  ])('is not known of its totals, and costs nothing else: %d', async (total, known) => {
+  ])('become null for CPU and memory totals, while valid ones are kept: %d', async (total, known) => {
     const raw = { cpu: { total }, memory: { used: 1e9, total } };
     expect(valueOf(await fetchResources(answering(raw).client, ORIGIN, OPTIONS))).toMatchObject({
       cpu: { total: known },
@@ -317,7 +317,7 @@ describe('what can not be in the state of a member', () => {
   });
 });
 
-it('reads warnings, and the refusal of them', async () => {
+it('reads warnings, and reports a 403 as forbidden', async () => {
   const raw = {
     uuid: 'w',
     type: 'Offline cluster member',

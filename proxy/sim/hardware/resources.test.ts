@@ -26,7 +26,7 @@ const machineOf = (member: Member) => resourcesOf(member, nowMs, seed, versions[
 const machines = members.map(machineOf);
 
 describe('a machine', () => {
-  it('is the same as the one that the member state tells of', () => {
+  it('has CPU and memory figures that match the member state', () => {
     const pools = new Pools({ clock, seed, memberCount: 3 });
     for (const member of members) {
       const { cpu, memory } = machineOf(member);
@@ -50,7 +50,7 @@ describe('a machine', () => {
     }
   });
 
-  it('depends on seed and member, and not on its name', () => {
+  it('depends on the seed and member ID, not on the name', () => {
     const [first] = members;
     if (!first) throw new Error('no member');
     expect(machineOf({ ...first, name: 'another' })).toEqual(machineOf(first));
@@ -58,7 +58,7 @@ describe('a machine', () => {
     expect(resourcesOf(first, nowMs, 2, versions['lxd-5.21'])).not.toEqual(machineOf(first));
   });
 
-  it('has each thread once, in as many sockets, cores and nodes as are said', () => {
+  it('has unique thread IDs and consistent NUMA nodes', () => {
     for (const { cpu, memory } of machines) {
       const threads = cpu.sockets.flatMap(({ cores }) => cores.flatMap((core) => core.threads));
       expect(threads.map(({ id }) => id).toSorted((a, b) => a - b)).toEqual(
@@ -71,7 +71,7 @@ describe('a machine', () => {
     expect(new Set(machines.map(({ cpu }) => cpu.sockets.length))).toEqual(new Set([1, 2]));
   });
 
-  it('has cards now and then, and a port without a cable always', () => {
+  it('sometimes has a GPU, and always has a disconnected port', () => {
     expect(new Set(machines.map(({ gpu }) => gpu.total > 0))).toEqual(new Set([true, false]));
     for (const { network } of machines) {
       const ports = network.cards.flatMap((card) => card.ports);
@@ -83,7 +83,7 @@ describe('a machine', () => {
     expect(new Set(fast.map(({ link_detected }) => link_detected))).toEqual(new Set([true, false]));
   });
 
-  it('lists whatever is in a slot among its PCI devices', () => {
+  it('lists its NICs, GPUs and disks as PCI devices', () => {
     for (const { pci, network, gpu, storage } of machines) {
       const plugged = [...network.cards, ...gpu.cards, ...storage.disks].map((card) => card.pci_address);
       const addresses = pci.devices.map((device) => device.pci_address);
@@ -106,7 +106,7 @@ describe('a machine', () => {
     expect(new Set(disks.map(({ rpm }) => rpm))).toEqual(new Set([0, 1, 7200]));
   });
 
-  it('tells of its load and of what its cores can do only as Incus', () => {
+  it('reports load and CPU flags only on Incus', () => {
     const [member] = members;
     if (!member) throw new Error('no member');
     const incus = resourcesOf(member, nowMs, seed, versions['incus-6']);
@@ -125,7 +125,7 @@ describe('GET /1.0/resources', () => {
   });
   afterEach(() => sim.close());
 
-  it('is of the member that is asked, or of the one that is named', async () => {
+  it('describes the receiving member, or the target if given', async () => {
     const client = sim.restricted;
     const serialOf = async (url: string) =>
       JSON.stringify((await sendRequest(url, { client })).json).match(
@@ -141,7 +141,7 @@ describe('GET /1.0/resources', () => {
     );
   });
 
-  it('of nobody is 404, of one that is down an error after a while', async () => {
+  it('returns 404 for an unknown target and 500 for a target that is down', async () => {
     const client = sim.restricted;
     expect((await sendRequest(at('?target=nobody'), { client })).json).toEqual(
       error(404, 'Cluster member not found'),
@@ -152,7 +152,7 @@ describe('GET /1.0/resources', () => {
     );
   });
 
-  it('needs a certificate, and no majority', async () => {
+  it('requires a certificate, but not quorum', async () => {
     expect((await sendRequest(at())).status).toBe(403);
     await sim.control.kill('node-2');
     await sim.control.kill('node-3');

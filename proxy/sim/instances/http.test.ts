@@ -27,7 +27,7 @@ const Listed = z.looseObject({
 const list = async () => z.object({ metadata: z.array(Listed) }).parse(await get(listPath)).metadata;
 
 describe('GET /1.0/instances', () => {
-  it('has as many as were asked for, six to a member unless told', async () => {
+  it('returns the configured number of instances, six per member by default', async () => {
     await start({});
     expect(await list()).toHaveLength(18);
     await sim.close();
@@ -35,7 +35,7 @@ describe('GET /1.0/instances', () => {
     expect(await get(listPath)).toEqual(success([]));
   });
 
-  it('is a list of paths, of objects, or of objects with their state', async () => {
+  it('returns URLs, objects or objects with state, depending on recursion', async () => {
     await start({ instances: 0 });
     await sim.control.createInstance({ name: 'c 1', member: 'node-2' });
     await sim.control.createInstance({
@@ -80,7 +80,7 @@ describe('GET /1.0/instances', () => {
     expect(await get('/1.0/instances/v1?project=none')).toEqual(error(404, 'Instance not found'));
   });
 
-  it('follows what becomes of an instance, and of the name of its member', async () => {
+  it('reflects instance changes and member renames', async () => {
     await start({ instances: 0 });
     const { control } = sim;
     await control.createInstance({ name: 'c1', member: 'node-2' });
@@ -102,7 +102,7 @@ describe('GET /1.0/instances', () => {
     await expect(control.startInstance({ name: 'c1' })).rejects.toMatchObject({ kind: 'not-possible' });
   });
 
-  it('has errors in the place of those whose member is away', async () => {
+  it('reports the Error status for instances on a member that is down', async () => {
     await start({ instances: 30 });
     const before = await list();
     await sim.control.kill('node-3');
@@ -122,33 +122,29 @@ describe('GET /1.0/instances', () => {
     await waitFor(async () => expect(await list()).toEqual(before));
   });
 
-  it(
-    'waits for a member that is frozen, until it is thawed or known to be away',
-    { tags: 'slow' },
-    async () => {
-      await start({ instances: 30 });
-      const url = `${sim.endpoints[0]}${listPath}`;
-      await sim.control.freeze('node-3');
-      await expect(sendRequest(url, { client: sim.admin, timeoutMs: 200 })).rejects.toMatchObject({
-        code: 'ETIMEDOUT',
-      });
-      const pending = sendRequest(url, { client: sim.admin });
-      await sim.control.thaw('node-3');
-      expect((await pending).text).not.toContain('"config":null');
-      const [there] = (await list()).filter(({ location }) => location === 'node-3');
-      await sim.control.freeze('node-3');
-      const one = sendRequest(`${sim.endpoints[0]}/1.0/instances/${there?.name}?project=${there?.project}`, {
-        client: sim.admin,
-      });
-      await waitFor(async () =>
-        expect((await sendRequest(url, { client: sim.admin })).text).toContain('"config":null'),
-      );
-      await sim.control.thaw('node-3');
-      expect((await one).json).toMatchObject({ metadata: { name: there?.name } });
-    },
-  );
+  it('waits for a frozen member until it is thawed or marked Offline', { tags: 'slow' }, async () => {
+    await start({ instances: 30 });
+    const url = `${sim.endpoints[0]}${listPath}`;
+    await sim.control.freeze('node-3');
+    await expect(sendRequest(url, { client: sim.admin, timeoutMs: 200 })).rejects.toMatchObject({
+      code: 'ETIMEDOUT',
+    });
+    const pending = sendRequest(url, { client: sim.admin });
+    await sim.control.thaw('node-3');
+    expect((await pending).text).not.toContain('"config":null');
+    const [there] = (await list()).filter(({ location }) => location === 'node-3');
+    await sim.control.freeze('node-3');
+    const one = sendRequest(`${sim.endpoints[0]}/1.0/instances/${there?.name}?project=${there?.project}`, {
+      client: sim.admin,
+    });
+    await waitFor(async () =>
+      expect((await sendRequest(url, { client: sim.admin })).text).toContain('"config":null'),
+    );
+    await sim.control.thaw('node-3');
+    expect((await one).json).toMatchObject({ metadata: { name: there?.name } });
+  });
 
-  it('forgets those of a member that is removed', async () => {
+  it('omits the instances of a removed member', async () => {
     await start({ instances: 30 });
     await sim.control.remove('node-3');
     const left = await list();
@@ -156,7 +152,7 @@ describe('GET /1.0/instances', () => {
     expect(left.map(({ location }) => location)).not.toContain('node-3');
   });
 
-  it('has room for thousands', { tags: 'slow' }, async () => {
+  it('lists 5000 instances', { tags: 'slow' }, async () => {
     await start({ members: 50, instances: 5000 });
     expect(await list()).toHaveLength(5000);
   });

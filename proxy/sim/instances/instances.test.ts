@@ -18,11 +18,11 @@ const afterRestart = (status: Instance['status']): Instance['status'] =>
 
 const passEvacuation = ({ clock }: TestWorld): void => clock.advance(3000);
 
-describe('the instances at the start', () => {
+describe('the initial instances', () => {
   const stage = createTestWorld(3, 1, 200);
   const all = stage.instances.list();
 
-  it('are as many as were asked for, of every kind, in three projects', () => {
+  it('match the requested count and cover every kind and three projects', () => {
     expect(all).toHaveLength(200);
     const kinds = (of: (instance: Instance) => unknown) => new Set(all.map(of));
     expect(kinds(({ project }) => project)).toEqual(new Set(['batch', 'default', 'web']));
@@ -33,14 +33,14 @@ describe('the instances at the start', () => {
     expect(kinds(({ project, name }) => `${project}/${name}`).size).toBe(200);
   });
 
-  it('come by project and name, and the same for the same seed', () => {
+  it('are sorted by project and name, and deterministic per seed', () => {
     const keys = all.map(({ project, name }) => `${project} ${name}`);
     expect(keys).toEqual(keys.toSorted());
     expect(createTestWorld(3, 1, 200).instances.list()).toEqual(all);
     expect(createTestWorld(3, 2, 200).instances.list()).not.toEqual(all);
   });
 
-  it('were made before they were used', () => {
+  it('have a creation time before their last use', () => {
     for (const { createdAtMs, lastUsedAtMs } of all) {
       expect(createdAtMs).toBeLessThan(stage.clock.nowMs());
       if (lastUsedAtMs !== null) expect(lastUsedAtMs).toBeGreaterThanOrEqual(createdAtMs);
@@ -93,7 +93,7 @@ describe('an evacuation', () => {
     );
   });
 
-  it('sees to every instance before it ends, also where timers are late and run in any order', () => {
+  it('handles every instance before it ends, even if timers fire out of order', () => {
     const stage = createTestWorld(3, 1, 60);
     const waiting: (() => void)[] = [];
     const clock: Clock = {
@@ -111,7 +111,7 @@ describe('an evacuation', () => {
     ).toEqual([]);
   });
 
-  it('leaves alone what somebody else has started or stopped meanwhile', () => {
+  it('does not restart a manually stopped instance on restore', () => {
     const stage = createTestWorld(3, 1, 60);
     const member = named(stage.world, 'node-2');
     maintain('evacuate', member, stage);
@@ -127,7 +127,7 @@ describe('an evacuation', () => {
 });
 
 describe('an instance', () => {
-  it('says what becomes of it, and is replaced then', () => {
+  it('emits lifecycle events and is updated immutably', () => {
     const { instances, events, world, clock } = createTestWorld(2);
     const heard = vi.fn();
     events.subscribe(heard);
@@ -151,8 +151,8 @@ describe('an instance', () => {
   });
 });
 
-describe('the list as JSON', () => {
-  it('is made again only for what has changed', () => {
+describe('ListCache', () => {
+  it('rebuilds the JSON only after a change', () => {
     const { instances, world } = createTestWorld(2, 1, 50);
     const cache = new ListCache(1, world.version);
     const json = (): Buffer =>

@@ -19,7 +19,7 @@ const Usage = z.object({ metadata: z.object({ space: z.object({ used: z.number()
 const usedOf = (response: unknown): number => Usage.parse(response).metadata.space.used;
 
 describe('the storage pools', () => {
-  it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)('by %s are listed to an admin', async (version) => {
+  it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)('on %s are listed for an admin', async (version) => {
     await start({ version });
     expect(await json('/1.0/storage-pools', sim.admin)).toEqual(
       success(['/1.0/storage-pools/local', '/1.0/storage-pools/remote']),
@@ -39,7 +39,7 @@ describe('the storage pools', () => {
     ['lxd-5.21', undefined],
     ['incus-6', error(500, 'Certificate is restricted')],
     ['incus-7', error(500, 'Certificate is restricted')],
-  ] as const)('by %s are listed, or not, to a restricted certificate', async (version, refusal) => {
+  ] as const)("on %s follow that version's rule for restricted certificates", async (version, refusal) => {
     await start({ version });
     for (const client of [sim.restricted, sim.restrictedWithProjects]) {
       for (const path of ['/1.0/storage-pools', '/1.0/storage-pools?recursion=1']) {
@@ -54,7 +54,7 @@ describe('the storage pools', () => {
     }
   });
 
-  it('are each for itself, or the same for all', async () => {
+  it('report per-member usage if local, and the same usage if shared', async () => {
     await start({ version: 'lxd-5.0' });
     const of = (pool: string, member: number) =>
       json(`/1.0/storage-pools/${pool}/resources`, sim.restricted, member).then(usedOf);
@@ -68,7 +68,7 @@ describe('the storage pools', () => {
     );
   });
 
-  it('are one alone in a small cluster', async () => {
+  it('include only the local pool in a two-member cluster', async () => {
     await start({ members: 2 });
     expect(await json('/1.0/storage-pools', sim.admin)).toEqual(success(['/1.0/storage-pools/local']));
     const noPool = 'Storage pool not found';
@@ -79,7 +79,7 @@ describe('the storage pools', () => {
   it.each([
     ['lxd-5.21', 'restricted'],
     ['incus-6', 'restrictedWithProjects'],
-  ] as const)('by %s are as the state of a member has them', async (version, who) => {
+  ] as const)('on %s match the usage in the member state', async (version, who) => {
     await start({ version });
     const state = await json('/1.0/cluster/members/node-2/state', sim[who]);
     const inodes = { used: expect.any(Number), total: expect.any(Number) };

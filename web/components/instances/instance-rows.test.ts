@@ -13,7 +13,7 @@ const all = [
 ];
 const names = (instances: readonly Instance[]): string[] => instances.map(({ name }) => name);
 
-describe('the filter', () => {
+describe('filterInstances', () => {
   it.each([
     ['', [], ['web-10', 'web-2', 'db-1']],
     ['WEB', [], ['web-10', 'web-2']],
@@ -23,12 +23,12 @@ describe('the filter', () => {
     ['virtual shop', [], ['db-1']],
     ['', ['Stopped', 'Error'], ['web-10', 'db-1']],
     ['web', ['Error'], []],
-  ])('%j of status %j', (text, statuses, expected) => {
+  ])('filters by text %j and statuses %j', (text, statuses, expected) => {
     expect(names(filterInstances(all, { text, statuses }))).toEqual(expected);
   });
 });
 
-describe('the order', () => {
+describe('sortInstances', () => {
   it.each([
     ['name', false, ['db-1', 'web-2', 'web-10']],
     ['name', true, ['web-10', 'web-2', 'db-1']],
@@ -36,7 +36,7 @@ describe('the order', () => {
     ['started', false, ['db-1', 'web-2', 'web-10']],
     ['started', true, ['web-2', 'db-1', 'web-10']],
     ['status', false, ['db-1', 'web-2', 'web-10']],
-  ] as const)('by %s, descending: %s', (column, descending, expected) => {
+  ] as const)('sorts by %s, descending: %s', (column, descending, expected) => {
     expect(names(sortInstances(all, { column, descending }))).toEqual(expected);
   });
 });
@@ -73,7 +73,7 @@ it('counts each status', () => {
   ]);
 });
 
-it('takes only what runs for up since its last start', () => {
+it('isUp requires a running instance with a start time', () => {
   expect(isUp(instance('a'))).toBe(true);
   expect(isUp(instance('a', { status: 'Stopped' }))).toBe(false);
   expect(isUp(instance('a', { lastUsedAtMs: null }))).toBe(false);

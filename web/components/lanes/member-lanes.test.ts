@@ -33,7 +33,7 @@ describe('a lane', () => {
     'node-1': [span(540_000, 'Online'), span(60_000, 'Online', 'silent'), span(40_000, 'Offline', 'silent')],
   })('node-1');
 
-  it('has each witness for itself', () => {
+  it('has separate intervals for the server status and the probe', () => {
     const { status, ours } = endLane(lane, lastSeen(node, live, NOW_MS), NOW_MS);
     expect(status).toEqual([
       { fromMs: ago(540_000), toMs: ago(40_000), value: 'Online' },
@@ -45,7 +45,7 @@ describe('a lane', () => {
     ]);
   });
 
-  it('shows when a member answered slowly', () => {
+  it('shows when a member responded slowly', () => {
     const slow = lanesOf({
       'node-1': [span(60_000, 'Online'), { ...span(40_000, 'Online'), slow: true }, span(10_000, 'Online')],
     })('node-1');
@@ -58,7 +58,7 @@ describe('a lane', () => {
     ]);
   });
 
-  it('goes no further than it was seen', () => {
+  it('is unknown after the last observation', () => {
     const [member = node] = stale.members;
     const { status, ours } = endLane(lane, lastSeen(member, stale, NOW_MS), NOW_MS);
     expect(status.at(-1)).toEqual({ fromMs: ago(STALE_MS), toMs: NOW_MS, value: null });
@@ -66,7 +66,7 @@ describe('a lane', () => {
     expect(intervalAt(status, ago(STALE_MS) - 1)?.value).toBe('Offline');
   });
 
-  it('of a member that has no trail, or an odd name, is empty or its own', () => {
+  it('handles members named after Object.prototype properties', () => {
     const odd = lanesOf(Object.fromEntries([['constructor', [span(1000, 'Online')]]]));
     expect(odd('constructor').status).toHaveLength(1);
     expect(odd('toString').status).toEqual([]);
@@ -74,10 +74,10 @@ describe('a lane', () => {
   });
 });
 
-describe('a member that left', () => {
+describe('a removed member', () => {
   const gone = lanesOf({ a: [span(9000, 'Online'), span(4000, null, 'absent')] })('a');
 
-  it('is not unknown from then on, but no member', () => {
+  it('is absent, not unknown, after its removal', () => {
     const heard = { lxdMs: ago(5000), oursMs: ago(5000) };
     const { status, ours } = endLane(gone, heard, NOW_MS);
     expect(status.at(-1)).toEqual({ fromMs: ago(4000), toMs: NOW_MS, value: ABSENT });
@@ -85,13 +85,13 @@ describe('a member that left', () => {
     expect(statusKind(ABSENT)).toBeNull();
   });
 
-  it('was there before', () => {
+  it('counts as a member only in ranges that start before its removal', () => {
     expect(wasMember(gone, { fromMs: ago(5000), toMs: NOW_MS })).toBe(true);
     expect(wasMember(gone, { fromMs: ago(3000), toMs: NOW_MS })).toBe(false);
   });
 });
 
-it('gives a form to every word', () => {
+it('maps every status and probe state to a shape', () => {
   expect([null, 'Online', 'Offline', 'Evacuated', 'Blocked', 'whatever'].map(statusShape)).toEqual([
     'unknown',
     'online',

@@ -25,7 +25,7 @@ test.each([
   ['<b>a</b>', '<p><span>&lt;b&gt;</span>a<span>&lt;/b&gt;</span></p>'],
   ['<script>a</script>', '<span>&lt;script&gt;a&lt;/script&gt;</span>'],
   ['lxc_node_1 * 2', '<p>lxc_node_1 * 2</p>'],
-])('%j', (text, html) => expect(plain(text)).toBe(html));
+])('renders %j', (text, html) => expect(plain(text)).toBe(html));
 
 const SCRAPS = [
   '*',
@@ -49,7 +49,7 @@ const SCRAPS = [
 const scrappy = fc.array(fc.constantFrom(...SCRAPS), { maxLength: 60 }).map((scraps) => scraps.join(''));
 const ELEMENTS = /^(?:div|p|h4|pre|blockquote|ul|ol|li|hr|br|code|strong|em|a|span)$/;
 
-test('whatever is written makes none but these elements, and leads to the web alone', () => {
+test('renders only allowed elements and HTTP(S) links for any input', () => {
   fc.assert(
     fc.property(fc.oneof(scrappy, fc.string(), fc.webUrl()), (text) => {
       const html = drawn(text);
@@ -59,6 +59,6 @@ test('whatever is written makes none but these elements, and leads to the web al
   );
 });
 
-test('quotes that are too deep are shown as they were written', () => {
+test('renders excessively nested blockquotes as text', () => {
   expect(drawn('> '.repeat(10_000))).toContain('&gt; &gt;');
 });

@@ -6,7 +6,7 @@ import { notesRangeOf, notesWithin } from './notes-range.ts';
 const DAY_MS = 86_400_000;
 const moments = fc.integer({ min: 0, max: Date.UTC(2100, 0) });
 
-test('all of a range is asked for, at round times, and never more than the proxy answers', () => {
+test('notesRangeOf covers the range in whole hours, up to the API limit', () => {
   fc.assert(
     fc.property(moments, fc.integer({ min: 10_000, max: 500 * DAY_MS }), (fromMs, lengthMs) => {
       const toMs = fromMs + lengthMs;
@@ -31,7 +31,7 @@ const note = (id: number, fromMs: number, toMs: number | null): Note => ({
   deleted: false,
 });
 
-test('notes touch a range with a moment or with a part', () => {
+test('notesWithin returns the notes that overlap a range', () => {
   const notes = [note(1, 0, null), note(2, 0, 10), note(3, 10, null), note(4, 15, 40), note(5, 21, null)];
   expect(notesWithin(notes, { fromMs: 10, toMs: 20 }).map(({ id }) => id)).toEqual([2, 3, 4]);
 });

@@ -62,7 +62,7 @@ const resultTexts = (typed: string, here: Here = nowhere, past = false) =>
   ]);
 
 describe('the palette', () => {
-  it('offers the pages from where one is, then clusters, members and actions', () => {
+  it('lists pages for the current context, then clusters, members and actions', () => {
     expect(
       resultTexts('', { cluster: 'prod', member: 'web-1' }).map(([group, ...names]) => [
         group,
@@ -109,7 +109,7 @@ describe('the palette', () => {
     ]);
   });
 
-  it('leads out only where somebody is logged in', () => {
+  it('offers Log out only to a logged-in user', () => {
     expect(resultTexts('log out')).toEqual([]);
     const known = {
       clusters,
@@ -127,7 +127,7 @@ describe('the palette', () => {
     ]);
   });
 
-  it('offers what can be done with the member in sight, and with others once they are typed', () => {
+  it('offers actions for the current member, and for others only on search', () => {
     const paletteActions = [
       paletteAction('Restore', 'web-1', { near: true }),
       paletteAction('Evacuate', 'node-2', { unable: 'It does not answer.' }),
@@ -143,26 +143,26 @@ describe('the palette', () => {
     expect(actions('edit gpu', null)).toEqual(['Edit gpu group']);
   });
 
-  it('leads whoever may not act to the commands of a member', () => {
+  it('links to the member page if actions are unavailable', () => {
     const { groups } = search('evacuate node-2', { cluster: 'prod', member: null }, false, null);
     expect(groups[0]?.items.map(({ target }) => target)).toContainEqual({
       to: '/clusters/prod/members/node-2',
     });
   });
 
-  it('leads back to the present only from the past', () => {
+  it('offers Return to live only in a past view', () => {
     expect(resultTexts('return to live')).toEqual([]);
     expect(resultTexts('return to live', nowhere, true)).toEqual([['Actions', 'Return to live time']]);
   });
 
-  it('finds members of any cluster, those of the one in sight first', () => {
+  it("finds members of any cluster, the current cluster's first", () => {
     expect(resultTexts('node-2', { cluster: 'lab', member: null })).toEqual([
       ['Members', 'node-2 lab', 'node-2 prod'],
     ]);
     expect(resultTexts('prod node')).toEqual([['Members', 'node-2 prod', 'node-10 prod']]);
   });
 
-  it('puts the group of the best first', () => {
+  it('puts the group with the best match first', () => {
     expect(resultTexts('dark')[0]).toEqual(['Actions', 'Dark theme colors']);
     expect(resultTexts('prod').map(([group]) => group)).toEqual(['Clusters', 'Members', 'Instances']);
     expect(resultTexts('timeline', { cluster: 'prod', member: null })).toEqual([
@@ -182,7 +182,7 @@ describe('the palette', () => {
     ['export', 'Timeline'],
     ['differences', 'Compare two times'],
     ['manual', 'Help'],
-  ])('finds a page by what people call it: %s', (typed, name) => {
+  ])('finds a page by the keyword %s', (typed, name) => {
     const [pages] = search(typed, { cluster: 'prod', member: null }).groups;
     expect(pages?.items[0]?.name).toBe(name);
   });
@@ -195,12 +195,12 @@ describe('the palette', () => {
     ]);
   });
 
-  it('leads where it says', () => {
+  it('links a member result to its page', () => {
     const members = search('web').groups.find(({ value }) => value === 'Members');
     expect(members?.items[0]?.target).toEqual({ to: '/clusters/prod/members/web-1' });
   });
 
-  it('shows so many and says how many more there are, and loses none of the few for them', () => {
+  it('limits the results and counts the rest, without dropping small groups', () => {
     const index = toIndex(
       allEntries({
         clusters: [{ key: 'big', name: 'big', members: many(1000) }],
@@ -223,7 +223,7 @@ describe('the palette', () => {
     ).toEqual(['node-1', 'node-10', 'node-11']);
   });
 
-  it('has no two entries of one id', () => {
+  it('has unique entry IDs', () => {
     const ids = allEntries({
       clusters,
       instances,

@@ -11,7 +11,7 @@ const offerContext = { snapshot, verdict: assess(snapshot, NOW_MS), nowMs: NOW_M
 const labels = (actions: readonly PaletteAction[]): string[] =>
   actions.map(({ offer, context }) => `${offer.label} ${offer.name} ${context}`.trim());
 
-it('has what the menus have: all of the member in sight, the usual of others, of the cluster and of its groups', () => {
+it('lists all actions of the current member, and main member and group actions', () => {
   const actions = clusterPaletteActions(offerContext, 'node-2');
   expect(labels(actions)).toEqual([
     'Evacuate node-1',
@@ -28,7 +28,7 @@ it('has what the menus have: all of the member in sight, the usual of others, of
   expect(labels(actions.filter(({ suggested }) => suggested))).toHaveLength(4);
 });
 
-it('has everything of members and instances once they are typed, whole names first', () => {
+it('lists the actions of matching members and instances, exact names first', () => {
   const instances = [instance('db-10', 'node-1'), instance('db-1', 'node-2'), instance('web', 'node-2')];
   const typed = (text: string): string[] => labels(actionsForQuery(text, instances, offerContext, null));
   expect(typed('')).toEqual([]);

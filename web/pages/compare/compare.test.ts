@@ -37,7 +37,7 @@ const told = (a: ClusterSnapshot, b: ClusterSnapshot): string[] =>
 const oneOf = (differs: Parameters<typeof member>[1] = {}): ClusterSnapshot =>
   snapshotOf({ members: [member('node-1', differs)] });
 
-it('tells nothing of two that are the same', () => {
+it('finds no differences between equal snapshots', () => {
   fc.assert(
     fc.property(snapshots, (snapshot) => {
       expect(compare(snapshot, snapshot)).toEqual([]);
@@ -61,7 +61,7 @@ const lxdMembers: fc.Arbitrary<LxdMember> = fc.record({
   groups: fc.uniqueArray(fc.constantFrom('c', 'd', 'c, d')),
 });
 
-it('tells every field of LXD’s that differs, and none that does not', () => {
+it('reports exactly the LXD member fields that differ', () => {
   const canonical = (value: unknown): string =>
     JSON.stringify(Array.isArray(value) ? value.map(String).toSorted() : value);
   fc.assert(
@@ -102,7 +102,7 @@ it('detects added, removed and renamed members', () => {
   ]);
 });
 
-it('finds nobody gone where no member had given a list', () => {
+it('reports no member changes if a snapshot has no member list', () => {
   const a = snapshotOf({ members: [online('node-1')] });
   const b = snapshotOf({ members: [], parts: { members: failed('timeout', null) } });
   expect(b.parts.members.observedAtMs).toBeNull();
@@ -110,13 +110,13 @@ it('finds nobody gone where no member had given a list', () => {
   expect(compare(b, a).filter(({ member: name }) => name !== null)).toEqual([]);
 });
 
-describe('member', () => {
-  it('that tells nothing of itself any more differs by that alone', () => {
+describe('member comparison', () => {
+  it('ignores metrics that are no longer reported', () => {
     const known = { ...NO_METRICS, cpuThreads: 8 };
     expect(told(oneOf({ vitals: known }), oneOf({ vitals: NO_METRICS }))).toEqual([]);
   });
 
-  it('is compared by both witnesses', () => {
+  it('covers both the server status and the probe', () => {
     const a = snapshotOf({ members: [online('node-1', ['database-leader', 'database']), online('b')] });
     const b = snapshotOf({ members: [online('node-1', ['database-leader', 'database']), offline('b')] });
     expect(told(a, b).slice(2)).toEqual([
@@ -126,7 +126,7 @@ describe('member', () => {
     ]);
   });
 
-  it('is no other where nobody had probed it, whatever was known last', () => {
+  it('ignores a stale probe, but reports a changed probe error', () => {
     const lines = told(oneOf(), oneOf({ probe: silent({ ageMs: 10 * MINUTE }) }));
     expect(lines.filter((line) => line.startsWith('node-1, '))).toEqual([]);
     expect(told(oneOf({ probe: silent() }), oneOf({ probe: silent({}, 'refused') }))).toContain(
@@ -134,7 +134,7 @@ describe('member', () => {
     );
   });
 
-  it('has roles and groups without an order, and config key by key', () => {
+  it('ignores the order of roles and groups, and compares config by key', () => {
     const a = oneOf({ roles: ['database', 'event-hub'], groups: ['a', 'b'], config: { x: '1', y: '2' } });
     const b = oneOf({ roles: ['event-hub', 'database'], groups: ['b', 'a'], config: { y: '3', z: '4' } });
     expect(compare(a, b)).toEqual([
@@ -165,18 +165,18 @@ describe('member', () => {
     ]);
   });
 
-  it('was booted where its uptime says so, and not where a clock was adjusted', () => {
+  it('detects a reboot from the uptime, but ignores clock adjustments', () => {
     const [a, b] = [oneOf({ vitals: vitals() }), oneOf({ vitals: vitals({ uptimeS: 60 }) })];
     expect(told(a, b)).toEqual(['node-1, host booted: 2026-10-13T03:12:07.000Z → 2026-11-23T03:11:07.000Z']);
     expect(told(a, oneOf({ vitals: vitals({ uptimeS: 41 * 86_400 + 59 }) }))).toEqual([]);
   });
 });
 
-describe('numbers', () => {
+describe('metric comparison', () => {
   const between = (a: Parameters<typeof vitals>[0], b: Parameters<typeof vitals>[0]) =>
     compare(oneOf({ vitals: vitals(a) }), oneOf({ vitals: vitals(b) }));
 
-  it('are told where they moved far', () => {
+  it('reports large changes', () => {
     const found = between(
       {},
       {
@@ -210,11 +210,11 @@ describe('numbers', () => {
     [{}, { load: null, memory: null, fullestPool: null, instances: null }],
     [{}, { fullestPool: { name: 'local', usedBytes: 240 * GIB, totalBytes: 1000 * GIB } }],
     [{}, { memory: { totalBytes: 64 * GIB, usedBytes: null, freeBytes: 1 } }],
-  ])('are no news otherwise', (a, b) => {
+  ])('ignores small changes and missing values', (a, b) => {
     expect(between(a, b)).toEqual([]);
   });
 
-  it('are told against a fixed step where the number of CPUs is not known', () => {
+  it('uses a fixed load threshold if the CPU count is unknown', () => {
     const [a, b] = [
       { cpuThreads: null },
       { cpuThreads: null, load: [2.6, 1, 1] as [number, number, number] },
@@ -223,8 +223,8 @@ describe('numbers', () => {
   });
 });
 
-describe('the cluster', () => {
-  it('is compared part by part', () => {
+describe('cluster comparison', () => {
+  it('reports version, leader, poll status and certificate expiry changes', () => {
     const a = snapshotOf();
     const b = snapshotOf({
       cluster: { ...a.cluster, serverVersion: '6.2', answeringMember: 'node-2' },
@@ -247,7 +247,7 @@ describe('the cluster', () => {
     ]);
   });
 
-  it('is known by another certificate, presents another, and lets us do more', () => {
+  it('reports changes to the pin, presented certificate and permissions', () => {
     const grant = (projects: string[]) => ({ kind: 'restricted' as const, projects, groups: [] });
     const a = snapshotOf({ trust: { pin: PIN, grant: grant([]), others: [] } });
     const changed = snapshotOf({ trust: { ...presentedBy('node-1', 'node-2'), grant: grant(['default']) } });
@@ -262,12 +262,12 @@ describe('the cluster', () => {
     expect(lines(snapshotOf(), a)).toEqual([]);
   });
 
-  it('of which the list was old says so', () => {
+  it('reports a stale member list', () => {
     const b = snapshotOf({ parts: { members: ok(TOO_OLD_MS) } });
     expect(told(snapshotOf(), b)).toContain('member list: ok → ok, outdated');
   });
 
-  it('has a verdict that is told where it is about something else', () => {
+  it('reports the verdict if the problem changed, not just its duration', () => {
     const row = (forMs: number, name: string): ClusterSnapshot =>
       snapshotOf({
         members: [
@@ -282,7 +282,7 @@ describe('the cluster', () => {
     expect(labels(snapshotOf(), row(MINUTE, 'node-3'))).toEqual(['cluster status', 'cluster database']);
   });
 
-  it('has groups, pools and warnings that come, go and change', () => {
+  it('reports added, removed and changed groups, pools and warnings', () => {
     const pool = { name: 'local', driver: 'zfs', remote: false, usedBytes: 10, totalBytes: 100, members: 3 };
     const a = snapshotOf({
       groups: [
@@ -318,7 +318,7 @@ describe('the cluster', () => {
     ]);
   });
 
-  it('has warnings of the member in trouble, and not of the one that noticed', () => {
+  it('assigns a warning to the affected member, not the reporting one', () => {
     const b = snapshotOf({ warnings: [heartbeatWarning('w', 'node-3')] });
     expect(told(snapshotOf(), b)).toEqual([
       expect.stringContaining('node-3, warning Offline cluster member: - → low'),

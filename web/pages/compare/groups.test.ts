@@ -11,7 +11,7 @@ const difference = (member: string | null, label: string): Difference => ({
   after: 'b',
 });
 
-test('the cluster comes first, then the members as people sort them', () => {
+test('lists the cluster first, then members in natural order', () => {
   const differences = [
     difference('node-10', 'status'),
     difference('node-2', 'status'),
@@ -27,4 +27,4 @@ test('the cluster comes first, then the members as people sort them', () => {
   ]);
 });
 
-test('nothing makes no group', () => expect(groupByMember([])).toEqual([]));
+test('returns no groups for no differences', () => expect(groupByMember([])).toEqual([]));

@@ -69,7 +69,7 @@ describe('pages', () => {
     expect(html('compatibility')).toContain('the simulator.');
   });
 
-  test('screenshots leave no trace', () => {
+  test('screenshots are omitted', () => {
     expect(html('dashboard')).not.toMatch(/<img|screenshots\/|<p class=""><\/p>|<td[^>]*><\/td><\/tr>/);
   });
 

@@ -8,12 +8,12 @@ const CLUSTERS = [
   { key: 'd', labels: { site: 'Wien' } },
 ];
 
-it('lists what labels there are', () => {
+it('lists the label names and values in use', () => {
   expect(labelNames(CLUSTERS)).toEqual(['site', 'tier']);
   expect(labelsOf(CLUSTERS)).toEqual(['site:Graz', 'site:Wien', 'tier:2', 'tier:10']);
 });
 
-it('groups by one of them, the group of the first cluster first', () => {
+it('groups clusters by a label, in order of first appearance', () => {
   const keys = (label: string) =>
     groupByLabel(CLUSTERS, label).map(({ value, clusters }) => [value, ...clusters.map(({ key }) => key)]);
   expect(keys('site')).toEqual([

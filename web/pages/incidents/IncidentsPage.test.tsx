@@ -92,7 +92,7 @@ describe('the incident list', () => {
     expect(textOf({ open: [OPEN, critical] })).toMatch(/lab: .*prod: /);
   });
 
-  it('does not call a list empty before it has loaded', () => {
+  it('does not show the empty state while loading', () => {
     expect(textOf({})).toMatch(/No open incidents.*HistoryLoading…/);
   });
 
@@ -106,7 +106,7 @@ describe('the incident list', () => {
     expect(render({ open: [OPEN], connection: 'lost' })).not.toContain('tone-attention');
   });
 
-  it('tells a viewer why controls and panels are unavailable', () => {
+  it('shows a viewer why controls and panels are unavailable', () => {
     const scene = { open: [OPEN], role: 'viewer' };
     expect(render(scene).match(/aria-disabled="true"/g)).toHaveLength(3);
     expect(textOf(scene)).toMatch(/Only operators can acknowledge.*Only operators can see silences/);
@@ -121,11 +121,11 @@ describe('channels', () => {
     ['Working', { lastDeliveredAtMs: NOW_MS, lastError }],
     ['Failing', { lastDeliveredAtMs: NOW_MS - 2 * MINUTE, lastError }],
     ['Failing', { problem: 'connection refused', waiting: 2 }],
-  ])('reads %s for %j', (label, state) => {
+  ])('show %s for %j', (label, state) => {
     expect(textOf({ channels: [{ ...CHANNEL, ...state }] })).toContain(`ops slack${label}`);
   });
 
-  it('shows the destination, the queue and the last error', () => {
+  it('show the destination, the queue and the last error', () => {
     expect(
       textOf({ channels: [{ ...CHANNEL, destination: 'chat.example', waiting: 2, lastError }] }),
     ).toContain(
@@ -144,7 +144,7 @@ describe('silences', () => {
     [{ fromMs: NOW_MS + 1000 }, 'from 03:12:08 UTC until 03:13:07 UTC'],
     [{ fromMs: -1e300, toMs: 1e300 }, 'indefinitely'],
     [{ fromMs: 1e17, toMs: 1e18 }, 'after the year 9999'],
-  ])('shows the period of %j', (times, text) => {
+  ])('show the period of %j', (times, text) => {
     const silences = [{ ...SILENCE, ...times }];
     expect(textOf({ silences })).toContain(text);
     expect(textOf({ silences }, memberNote)).toContain(text);
@@ -165,7 +165,7 @@ describe('silences', () => {
   });
 });
 
-it('shows on the wall who is on an incident', () => {
+it('shows on the wall who acknowledged an incident', () => {
   const wallOf = (incident: IncidentSummary) =>
     textOf({}, <WallResponder incident={incident} nowMs={NOW_MS} />);
   expect(wallOf(OPEN)).toBe('');

@@ -56,7 +56,7 @@ it('does not show a stale status as current', () => {
   expect(stateOf({}, true)).toMatch(/^The state is unknown.*Last known state: Running at /);
 });
 
-it('says where a deleted instance was last seen', () => {
+it('shows where a deleted instance was last seen', () => {
   const spans: InstanceHistory['spans'] = [
     { fromMs: 0, toMs: EARLIER_MS, state: 'observed', status: 'Stopped', member: 'node-2' },
     { fromMs: EARLIER_MS, toMs: NOW_MS, state: 'absent', status: null, member: null },

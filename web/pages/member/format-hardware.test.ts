@@ -23,23 +23,23 @@ const core = (differs: Partial<Socket['cores'][number]> = {}): Socket['cores'][n
   ...differs,
 });
 
-describe('names', () => {
+describe('hardware labels', () => {
   it.each([
     [['ACME', '', 'X1'], 'ACME X1'],
     [['Not Specified', 'To Be Filled By O.E.M.', null, undefined], null],
     [['System manufacturer', 'System Product Name', 'N/A', '0123456789'], null],
     [[0, 'B'], '0 B'],
-  ])('of %j', (parts, text) => {
+  ])('join the meaningful parts of %j', (parts, text) => {
     expect(joinParts(...parts)).toBe(text);
   });
 
-  it('say the vendor once', () => {
+  it('include the vendor only once', () => {
     expect(productOf({ vendor: 'Intel', product: 'Intel 82599' })).toBe('Intel 82599');
     expect(productOf({ vendor: 'Intel', product: '82599' })).toBe('Intel 82599');
     expect(productOf({ vendor: '', product: '' })).toBeNull();
   });
 
-  it('of buses are as short as can be', () => {
+  it('show device IDs, and the PCI or else the USB address', () => {
     expect(idsOf({ vendor_id: '8086', product_id: '1572' })).toBe('8086:1572');
     expect(idsOf({ vendor_id: '', product_id: '' })).toBeNull();
     expect(busAddressOf({ pci_address: '0000:3b:00.0', usb_address: '1:2' })).toBe('0000:3b:00.0');
@@ -47,15 +47,15 @@ describe('names', () => {
     expect(busAddressOf({ pci_address: '', usb_address: '' })).toBeNull();
   });
 
-  it('of disks tell what turns', () => {
+  it('include the rpm only for spinning disks', () => {
     expect(diskKind({ type: 'nvme', rpm: 0 })).toBe('nvme');
     expect(diskKind({ type: 'virtio', rpm: 1 })).toBe('virtio');
     expect(diskKind({ type: 'sata', rpm: 7200 })).toBe('sata 7,200\u00a0rpm');
   });
 });
 
-describe('a socket', () => {
-  it('is counted', () => {
+describe('a CPU socket summary', () => {
+  it('counts cores and threads', () => {
     expect(countSocket({ cores: [core(), core()] })).toEqual({
       cores: 2,
       threads: 4,
@@ -68,7 +68,7 @@ describe('a socket', () => {
     });
   });
 
-  it('tells which threads are near which memory', () => {
+  it('lists the threads of each NUMA node', () => {
     const threads = [0, 1, 2, 3, 16, 17, 9, 11].map((id) => ({
       id,
       thread: 0,
@@ -82,7 +82,7 @@ describe('a socket', () => {
     ]);
   });
 
-  it('tells between which clocks its cores run', () => {
+  it('gives the frequency range of the cores', () => {
     expect(
       frequencyRangeOf({ cores: [core(), core({ frequency: 800 }), core({ frequency: null })] }),
     ).toEqual({
@@ -93,7 +93,7 @@ describe('a socket', () => {
   });
 });
 
-it('names every flag once', () => {
+it('lists each CPU flag once', () => {
   const socket = {
     socket: 0,
     name: '',

@@ -37,11 +37,11 @@ function shown(
   ).replaceAll(/<[^>]+>/g, '');
 }
 
-test('nothing where there is nothing of it', () => {
+test('renders nothing if there are no services', () => {
   expect(shown([])).toBe('');
 });
 
-test('the control plane, which takes three members', () => {
+test('shows the control plane as active only with three members', () => {
   expect(shown(['node-1', 'node-2', 'node-3'])).toContain(
     'Control plane: only node-1, node-2, node-3 hold the cluster database.',
   );
@@ -50,7 +50,7 @@ test('the control plane, which takes three members', () => {
   );
 });
 
-test('placement groups that reality breaks, by name, and the others by their number', () => {
+test('names unsatisfied placement groups and counts satisfied ones', () => {
   const group = { project: 'default', policy: 'spread', rigor: 'strict', instances: 2, broken: null };
   const broken = { ...group, name: 'apart', broken: 's1, s2 are all on node-1.' };
   const text = shown([], [broken, { ...group, name: 'other' }]);
@@ -58,7 +58,7 @@ test('placement groups that reality breaks, by name, and the others by their num
   expect(text).toContain('1 placement group is satisfied.');
 });
 
-test('that there may be more than the certificate may read, where there is anything', () => {
+test('mentions missing permissions only if the panel has other content', () => {
   const links = { state: 'refused' as const, value: [] };
   expect(shown([], [], { links })).toBe('');
   expect(shown(['node-1', 'node-2', 'node-3'], [], { links })).toContain(

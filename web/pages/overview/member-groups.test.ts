@@ -34,14 +34,14 @@ const snapshot = snapshotOf({
 });
 
 describe('lanes', () => {
-  it('of failure domains stand by name as people count, the troubled first, then those that vote', () => {
+  it('of failure domains sort naturally, with unhealthy members first, then voters', () => {
     expect(read(domains(snapshot))).toEqual([
       ['rack-2', ['node-3', 'node-1', 'node-10'], 3, 1],
       ['rack-10', ['node-2'], 1, 1],
     ]);
   });
 
-  it('of groups have a member in each of its groups, and those in none last', () => {
+  it('of groups list a member in each of its groups, and ungrouped members last', () => {
     const lanes = membersByGroup(snapshot, snapshot.members, NOW_MS);
     expect(read(lanes)).toEqual([
       ['default', ['node-3', 'node-2', 'node-10'], 3, 1],
@@ -51,7 +51,7 @@ describe('lanes', () => {
     expect(lanes.map(({ description }) => description)).toEqual(['', 'With graphics cards', '']);
   });
 
-  it('count who is in them, whoever a filter lets through, and go with the last of those', () => {
+  it('count all members despite a filter, and are hidden if none match', () => {
     const [one] = snapshot.members;
     const shown = one === undefined ? [] : [one];
     expect(read(domains(snapshot, shown))).toEqual([['rack-2', ['node-10'], 3, 1]]);
@@ -61,7 +61,7 @@ describe('lanes', () => {
     ]);
   });
 
-  it('leave nobody out, and have keys of their own', () => {
+  it('include every member and have unique keys', () => {
     fc.assert(
       fc.property(snapshots, (some) => {
         for (const lanes of [domains(some), membersByGroup(some, some.members, NOW_MS)]) {

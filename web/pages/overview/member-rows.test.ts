@@ -37,8 +37,8 @@ const names = (list: readonly Member[]): string[] => list.map((member) => member
 const none = { text: '', statuses: [] };
 const WORST_FIRST = { column: null, descending: false };
 
-describe('order', () => {
-  it('is worst first, and then by name as people count', () => {
+describe('sorting', () => {
+  it('defaults to worst first, then natural name order', () => {
     const snapshot = snapshotOf({ members });
     expect(names(visibleMembers(snapshot, none, WORST_FIRST, NOW_MS))).toEqual([
       'node-4',
@@ -50,7 +50,7 @@ describe('order', () => {
     ]);
   });
 
-  it('by latency puts members that do not answer last', () => {
+  it('by latency puts unreachable members last', () => {
     const sorted = sortMembers(members, { column: 'seen', descending: false }, snapshotOf(), NOW_MS);
     expect(names(sorted).slice(-2)).toEqual(['node-3', 'node-4']);
   });
@@ -60,7 +60,7 @@ describe('order', () => {
     expect(names(sorted)[0]).toBe('node-2');
   });
 
-  it('by a number puts members of which it is not known last, whichever way', () => {
+  it('by a metric puts unknown values last in both directions', () => {
     const numbered = [
       online('a', [], { vitals: vitals({ load: [2, 1, 1] }) }),
       online('b'),
@@ -80,7 +80,7 @@ describe('order', () => {
     ['storage', vitals({ fullestPool: { name: 'z', usedBytes: 90, totalBytes: 100 } })],
     ['instances', vitals({ instances: { ...NO_INSTANCES, running: 90 } })],
     ['uptime', vitals({ uptimeS: 1e9 })],
-  ] as const)('by %s has the most first', (column, most) => {
+  ] as const)('by %s, descending, puts the highest value first', (column, most) => {
     const numbered = [online('a', [], { vitals: vitals() }), online('z', [], { vitals: most })];
     expect(names(sortMembers(numbered, { column, descending: true }, snapshotOf(), NOW_MS))).toEqual([
       'z',
@@ -99,8 +99,8 @@ describe('order', () => {
   });
 });
 
-describe('evidence', () => {
-  it('is what LXD adds to an unusual status, and any disagreement; old words are none', () => {
+describe('detail lines', () => {
+  it('appear for an unusual status or a conflicting probe, unless the data is stale', () => {
     const snapshot = snapshotOf({ members });
     const lines = members.map((member) => detailLinesOf(toRow(member, snapshot, NOW_MS)).length);
     expect(lines).toEqual([0, 0, 1, 1, 1, 1]);
@@ -117,7 +117,7 @@ describe('filter', () => {
     ['needs updating', ['node-6']],
     ['leader', ['node-2']],
     ['nothing like it', []],
-  ])('by words: %s', (text, expected) => {
+  ])('matches the text %s', (text, expected) => {
     expect(names(filterMembers(members, { text, statuses: [] }))).toEqual(expected);
   });
 
@@ -129,7 +129,7 @@ describe('filter', () => {
       ['node-5', 'node-6'],
     ],
     [['Gone'], []],
-  ])('by status: %s', (statuses, expected) => {
+  ])('matches the statuses %s', (statuses, expected) => {
     expect(names(filterMembers(members, { text: '', statuses }))).toEqual(expected);
   });
 

@@ -28,8 +28,8 @@ const pool = (name: string, remote: boolean | null, usedGib: number): PoolTotal 
   members: 2,
 });
 
-describe('the numbers of a whole cluster', () => {
-  it('are those of its members together', () => {
+describe('cluster totals', () => {
+  it('sum the metrics of all members', () => {
     const members = [having('node-1'), having('node-2', { load: [2.5, 1, 1] })];
     const totals = totalsOf(snapshotOf({ members, pools: [pool('local', false, 400)] }), NOW_MS);
     expect(totals).toEqual({
@@ -42,7 +42,7 @@ describe('the numbers of a whole cluster', () => {
     });
   });
 
-  it('leave out whom nothing was read of lately, and say so', () => {
+  it('exclude stale metrics and count the members included', () => {
     const away = offline('node-3', undefined, {
       vitals: vitals({ stateAtMs: old, resourcesAtMs: old, poolsAtMs: old, instances: null }),
     });
@@ -56,7 +56,7 @@ describe('the numbers of a whole cluster', () => {
     });
   });
 
-  it('are unknown where nobody tells, and not nothing', () => {
+  it('are null, not zero, if no member has data', () => {
     const silence = totalsOf(snapshotOf(), NOW_MS);
     expect(silence).toMatchObject({
       cpu: null,
@@ -77,7 +77,7 @@ it('excludes the recent load and memory of an unreachable member', () => {
   expect(totalsOf(snapshotOf({ members }), NOW_MS)).toMatchObject({ load: { of: 1 }, memory: { of: 1 } });
 });
 
-it('no sum is of more members than there are', () => {
+it('no total counts more members than the cluster has', () => {
   fc.assert(
     fc.property(snapshots, (snapshot) => {
       const { members, load, memory, storage, instances } = totalsOf(snapshot, NOW_MS);

@@ -40,20 +40,20 @@ it('assigns each problem to its section', () => {
   expect(concernsOf(settings).map(({ section }) => section)).toEqual(['clusters', 'access', 'storage']);
 });
 
-describe('what asks for attention', () => {
-  it('is nothing where all is as Rollcall asks for it', () => {
+describe('concernsOf', () => {
+  it('reports nothing for the recommended settings', () => {
     expect(of({})).toEqual([]);
     expect(of({ access: { ...access, loopback: false, logIn: LOG_IN, publicUrl: 'https://a' } })).toEqual([]);
   });
 
-  it('is what our certificates may, with few names of many clusters', () => {
+  it('reports unrestricted certificates, and shortens a long list of clusters', () => {
     const clusters = Array.from({ length: 60 }, (_, at) => clusterSettings({ name: `c-${at}`, grant }));
     expect(of({ clusters })).toEqual([
       "Rollcall's certificate is unrestricted: c-0, c-1, c-2 and 57 others.",
     ]);
   });
 
-  it('is that a cluster has not said what it may, which is not known to be well', () => {
+  it('reports unknown certificate permissions', () => {
     expect(concernsOf(settingsAnswer({ clusters: [clusterSettings({ grant: null })] }))).toEqual([
       {
         shape: 'unknown',
@@ -64,13 +64,13 @@ describe('what asks for attention', () => {
     ]);
   });
 
-  it.each(['clientNotAfterMs', 'serverNotAfterMs'])('is the end of a certificate: %s', (field) => {
+  it.each(['clientNotAfterMs', 'serverNotAfterMs'])('reports an expiring certificate: %s', (field) => {
     expect(of({ clusters: [clusterSettings({ [field]: NOW_MS + 5 * DAY })] })).toEqual([
       'A certificate has expired or expires within 30 days: prod.',
     ]);
   });
 
-  it('is whoever can reach it, and how', () => {
+  it('reports remote access without login or TLS, and an expiring HTTPS certificate', () => {
     expect(of({ access: { ...access, loopback: false } })).toEqual([
       'Other machines can access Rollcall without logging in.',
     ]);
@@ -83,7 +83,7 @@ describe('what asks for attention', () => {
     ]);
   });
 
-  it('is that nothing is recorded', () => {
+  it('reports that history is not being recorded', () => {
     const recording = {
       state: 'failing' as const,
       sinceMs: NOW_MS,
@@ -95,7 +95,7 @@ describe('what asks for attention', () => {
     ]);
   });
 
-  it('is nothing of a demo but that', () => {
+  it('reports nothing for a demo cluster', () => {
     const record = { ...settingsAnswer().record, store: 'memory' as const, file: null };
     expect(of({ clusters: [clusterSettings({ from: 'demo', grant: null })], record })).toEqual([]);
   });

@@ -19,7 +19,7 @@ const lengthOf = (period: Period | null): number =>
   period?.kind === 'between' ? period.toMs - period.fromMs : NaN;
 
 describe('a preset', () => {
-  it('ends now and is as long as it says', () => {
+  it('ends now and has the specified length', () => {
     expect(boundsOf({ kind: 'last', range: '1h' }, memory)).toEqual({
       fromMs: 540 * MINUTE,
       toMs: 600 * MINUTE,
@@ -27,7 +27,7 @@ describe('a preset', () => {
     expect(boundsOf({ kind: 'last', range: 'all' }, memory)).toEqual({ fromMs: 0, toMs: 600 * MINUTE });
   });
 
-  it('does not begin before the memory does, but is never shorter than a minute', () => {
+  it('is clamped to the history, but spans at least a minute', () => {
     const young: HistoryExtent = { firstMs: 0, nowMs: 5 * MINUTE };
     expect(boundsOf({ kind: 'last', range: '6h' }, young)).toEqual({ fromMs: 0, toMs: 5 * MINUTE });
     const born: HistoryExtent = { firstMs: 0, nowMs: 1000 };
@@ -35,10 +35,10 @@ describe('a preset', () => {
   });
 });
 
-describe('steps', () => {
+describe('range navigation', () => {
   const moments = fc.integer({ min: -MINUTE, max: 601 * MINUTE });
 
-  it('stay within the memory, whatever is dragged', () => {
+  it('keeps any dragged range within the history', () => {
     fc.assert(
       fc.property(moments, moments, (a, b) => {
         const period = periodBetween(a, b, memory);
@@ -50,7 +50,7 @@ describe('steps', () => {
     );
   });
 
-  it('go back and forth by half, and not beyond the ends', () => {
+  it('shifts by half the range, and stops at the ends', () => {
     const middle = { fromMs: 100 * MINUTE, toMs: 120 * MINUTE };
     expect(shiftPeriod(middle, -1, memory)).toEqual({
       kind: 'between',
@@ -71,14 +71,14 @@ describe('steps', () => {
     });
   });
 
-  it('go closer around a moment, to ten seconds at the least', () => {
+  it('zooms in around a time, to a minimum of 10 s', () => {
     const period = zoomIn({ fromMs: 0, toMs: 60 * MINUTE }, 30 * MINUTE, memory);
     expect(period).toEqual({ kind: 'between', fromMs: 15 * MINUTE, toMs: 45 * MINUTE });
     expect(lengthOf(zoomIn({ fromMs: 0, toMs: 12_000 }, 6000, memory))).toBe(10_000);
     expect(zoomIn({ fromMs: 0, toMs: 10_000 }, 0, memory)).toBeNull();
   });
 
-  it('go wider until all is seen', () => {
+  it('zooms out until the whole history is visible', () => {
     expect(zoomOut({ fromMs: 100 * MINUTE, toMs: 120 * MINUTE }, memory)).toEqual({
       kind: 'between',
       fromMs: 90 * MINUTE,
@@ -92,11 +92,11 @@ describe('steps', () => {
   });
 });
 
-describe('what is moved by hand', () => {
+describe('pointer navigation', () => {
   const lengths = fc.integer({ min: 10_000, max: 300 * MINUTE });
   const starts = fc.integer({ min: 0, max: 300 * MINUTE });
 
-  it('stays as long as it is, and within the memory', () => {
+  it('pans within the history without changing the length', () => {
     fc.assert(
       fc.property(starts, lengths, fc.integer({ min: -1e9, max: 1e9 }), (fromMs, lengthMs, byMs) => {
         const { fromMs: begin, toMs } = panBounds({ fromMs, toMs: fromMs + lengthMs }, byMs, memory);
@@ -107,7 +107,7 @@ describe('what is moved by hand', () => {
     );
   });
 
-  it('is looked at more closely around what is under the pointer', () => {
+  it('zooms around the pointer', () => {
     const hour = { fromMs: 300 * MINUTE, toMs: 360 * MINUTE };
     expect(zoomBounds(hour, 345 * MINUTE, 0.5, memory)).toEqual({
       fromMs: 322.5 * MINUTE,

@@ -34,8 +34,8 @@ const told = (differs: Partial<EventSources>): EventSources => ({
   ...differs,
 });
 
-describe('what happened', () => {
-  it('is told of both, the oldest first, and not of what is drawn as a stretch', () => {
+describe('collectEvents', () => {
+  it('merges changes and events, oldest first, without status changes', () => {
     const happenings = collectEvents({
       changes: [
         change(9),
@@ -59,7 +59,7 @@ describe('what happened', () => {
     ]);
   });
 
-  it('is one, though the record and the present both tell of it', () => {
+  it('deduplicates entries that are both recorded and live', () => {
     const { id: _id, ...event } = lifecycle(4);
     const recorded: Occurrence = { id: 1000, atMs: event.atMs, member: 'node-1', kind: 'lifecycle', event };
     const happenings = collectEvents({
@@ -70,7 +70,7 @@ describe('what happened', () => {
     expect(happenings.map(({ kind }) => kind)).toEqual(['roles', 'events']);
   });
 
-  it('to a member is on its lane, and anything else on that of the one that acted', () => {
+  it('assigns an event to the member it affects, or else to its location', () => {
     const happenings = collectEvents({
       changes: [change(3)],
       occurrences: [],
@@ -100,7 +100,7 @@ describe('an operation', () => {
   });
   const only = (differs: Partial<EventSources>) => collectEvents(told(differs));
 
-  it('lasts from when it was asked for until its end, and says how it went where not well', () => {
+  it('spans from creation to completion, and shows an unsuccessful outcome', () => {
     expect(only({ occurrences: [ended(200, 'Success')] })).toMatchObject([
       { atMs: NOW_MS - MINUTE, endMs: NOW_MS, text: 'Creating instance web-1', shape: null },
     ]);
@@ -117,7 +117,7 @@ describe('an operation', () => {
   });
 });
 
-describe('an action of an operator', () => {
+describe('an operator action', () => {
   const run: ActionRun = {
     id: 'a',
     action: { kind: 'evacuate', member: 'node-3', mode: 'auto' },
@@ -149,7 +149,7 @@ describe('an action of an operator', () => {
     },
   });
 
-  it('says who did what and what came of it, once', () => {
+  it('appears once, with the operator and the outcome', () => {
     const live = { ...NOTHING, actions: [run] };
     expect(collectEvents(told({ live }))).toMatchObject([
       { atMs: NOW_MS - MINUTE, endMs: null, member: 'node-3', text: 'ana is evacuating node-3' },
@@ -181,7 +181,7 @@ describe('a warning', () => {
       endMs === null ? null : NOW_MS - endMs,
     ]);
 
-  it('lasts from its birth to its end, and may come again', () => {
+  it('spans from its start to its end, and can recur', () => {
     expect(
       spans(
         phase(1, NOW_MS - 9000, 'began'),
@@ -194,7 +194,7 @@ describe('a warning', () => {
     ]);
   });
 
-  it('is on the lane of the member in trouble, and not of the one that noticed', () => {
+  it('is on the lane of the affected member, not the reporting one', () => {
     const warnings = [heartbeatWarning('x', 'node-3', { location: 'node-1' })];
     const live = { ...NOTHING, warnings, members: threeHealthy() };
     const began: Occurrence = { ...phase(1, NOW_MS, 'began'), member: 'node-2' };
@@ -202,7 +202,7 @@ describe('a warning', () => {
     expect(new Set(happenings.map(({ member }) => member))).toEqual(new Set(['node-2', 'node-3']));
   });
 
-  it('whose birth is not told of has been there since it was first seen', () => {
+  it('starts at its first-seen time if no start was recorded', () => {
     expect(spans(phase(2, NOW_MS - 6000, 'ended'))).toEqual([[10 * MINUTE, 6000]]);
     const live = { ...NOTHING, warnings: [warning('x')] };
     expect(collectEvents(told({ live }))).toMatchObject([{ atMs: NOW_MS - MINUTE, endMs: null }]);

@@ -6,8 +6,8 @@ const HOUR = 3_600_000;
 const NOW_MS = Date.UTC(2026, 10, 23, 3, 12, 7);
 const memory = { firstMs: NOW_MS - 90 * 24 * HOUR, nowMs: NOW_MS };
 
-describe('what is asked for', () => {
-  it('is all that is shown, in two parts that meet', () => {
+describe('fetchRangeOf', () => {
+  it('covers the visible range with two contiguous parts', () => {
     const lengths = fc.integer({ min: 10_000, max: 40 * 24 * HOUR });
     const ends = fc.integer({ min: 0, max: 40 * 24 * HOUR });
     fc.assert(
@@ -26,14 +26,14 @@ describe('what is asked for', () => {
     );
   });
 
-  it('stays the same while the time goes on, and with small steps', () => {
+  it('is stable as time advances, and omits an unneeded part', () => {
     const at = (nowMs: number) => fetchRangeOf({ fromMs: nowMs - HOUR, toMs: nowMs }, { ...memory, nowMs });
     expect(at(NOW_MS + 60_000)).toEqual(at(NOW_MS));
     expect(fetchRangeOf({ fromMs: NOW_MS - 50 * HOUR, toMs: NOW_MS - 49 * HOUR }, memory).tail).toBeNull();
     expect(fetchRangeOf({ fromMs: NOW_MS - 60_000, toMs: NOW_MS }, memory).closed).toBeNull();
   });
 
-  it('begins with the record', () => {
+  it('does not start before the history', () => {
     const young = { firstMs: NOW_MS - HOUR, nowMs: NOW_MS };
     expect(fetchRangeOf({ fromMs: NOW_MS - 30 * HOUR, toMs: NOW_MS }, young).closed?.fromMs).toBe(
       young.firstMs,

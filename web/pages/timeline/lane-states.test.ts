@@ -26,7 +26,7 @@ it('draws an outage as one bar from its first evidence up to a data gap', () => 
   expect(statesWith({})).toEqual(['0 online', '10 offline', '30 unknown', '40 online']);
 });
 
-it('draws a member that a cut-off hid as unknown', () => {
+it('draws a member hidden by a cut-off problem as unknown', () => {
   const subject = { kind: 'cluster', name: null, member: null } as const;
   const states = statesWith({ code: 'cut-off', level: 'critical', subject, params: { hidden: ['a'] } });
   expect(states).toEqual(['0 online', '10 unknown', '40 online']);

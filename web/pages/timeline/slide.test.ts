@@ -11,13 +11,13 @@ const seenAt = (atMs: number, drawn: RenderedScale, visible: typeof line): numbe
   return drawn.leftPx + movePx + scale * toPx(atMs, drawn.bounds, drawn.widthPx);
 };
 
-describe('what is drawn', () => {
-  it('stands where it is without being slid', () => {
+describe('the rendered timeline', () => {
+  it('has no transform while the bounds are unchanged', () => {
     expect(slideOf(withoutOverscan(line), line)).toEqual({ movePx: 0, scale: 1 });
     expect(slideOf(withOverscan(line), line)).toEqual({ movePx: 0, scale: 1 });
   });
 
-  it('is seen where it belongs, wherever it is slid', () => {
+  it('positions each time correctly after any pan or zoom', () => {
     const moments = fc.integer({ min: 0, max: 3000 });
     fc.assert(
       fc.property(moments, moments, fc.integer({ min: 10, max: 4000 }), (atMs, fromMs, lengthMs) => {
@@ -27,7 +27,7 @@ describe('what is drawn', () => {
     );
   });
 
-  it('is drawn anew when there is not enough of it, or it is stretched too far', () => {
+  it('is re-rendered when panned past the overscan or scaled too far', () => {
     const at = (fromMs: number, toMs: number) =>
       needsRerender(withOverscan(line), { bounds: { fromMs, toMs }, widthPx: 500 });
     expect([at(1000, 2000), at(500, 1500), at(1500, 2500), at(1100, 1900)]).toEqual([

@@ -62,8 +62,8 @@ const timeline = sceneAt(ALL);
 const bounds = { fromMs: ago(5 * MINUTE), toMs: NOW_MS };
 const extent: HistoryExtent = { firstMs: ago(10 * MINUTE), nowMs: NOW_MS };
 
-describe('a time in which no member gave a list', () => {
-  it('hides nothing of what Rollcall saw itself, unlike one in which it was stopped', () => {
+describe('a period without a member list', () => {
+  it('does not mask probe results, unlike a period when Rollcall was stopped', () => {
     const blind = [
       { fromMs: ago(90_000), toMs: ago(60_000), cause: 'unanswered' as const },
       { fromMs: ago(50_000), toMs: ago(40_000), cause: 'not-running' as const },
@@ -85,7 +85,7 @@ describe('the rows', () => {
     expect(labels).toEqual(['node-1', 'node-2', 'Server status', 'Probe', 'node-3']);
   });
 
-  it('are those that are wanted', () => {
+  it('match the filter', () => {
     expect(sceneAt({ ...ALL, kinds: ['status', 'warnings'] }).headRows).toEqual(['notes']);
     expect(sceneAt({ ...ALL, kinds: ['config'] }).headRows).toEqual(['events', 'notes']);
     expect(sceneAt({ ...ALL, kinds: ['config'] }).events).toEqual([]);
@@ -95,7 +95,7 @@ describe('the rows', () => {
   });
 });
 
-describe('the keys', () => {
+describe('keyboard navigation', () => {
   const PROBE = 6;
   const press = (key: string, place: LanePosition = { row: PROBE, atMs: NOW_MS - 1 }, shift = false) =>
     actionForKey(key, shift, place, { timeline, bounds, extent });
@@ -104,14 +104,14 @@ describe('the keys', () => {
     return wish?.kind === 'go' ? wish.position : undefined;
   };
 
-  it('go from lane to lane, and not beyond the last', () => {
+  it('moves between lanes and stops at the ends', () => {
     expect(placeAfter('ArrowUp')?.row).toBe(5);
     expect(placeAfter('ArrowDown')?.row).toBe(7);
     expect(placeAfter('PageUp')?.row).toBe(0);
     expect(placeAfter('PageDown', { row: 30, atMs: NOW_MS })?.row).toBe(34);
   });
 
-  it('go from change to change in a lane, and to the ends', () => {
+  it('moves between the changes of a lane, and to its ends', () => {
     const stops: number[] = [];
     let place: LanePosition = { row: PROBE, atMs: NOW_MS - 1 };
     for (let step = 0; step < 5; step += 1) {
@@ -124,18 +124,18 @@ describe('the keys', () => {
     expect(placeAfter('End')?.atMs).toBe(NOW_MS - 1);
   });
 
-  it('go from change to change of all lanes', () => {
+  it('moves between the changes of all lanes', () => {
     const at = (agoMs: number): LanePosition => ({ row: 0, atMs: ago(agoMs) });
     expect(placeAfter('p', at(1000))).toEqual(at(20_000));
     expect(placeAfter('p', at(20_000))).toEqual(at(30_000));
     expect(placeAfter('n', at(90_000))).toEqual(at(60_000));
   });
 
-  it('go from happening to happening in their row', () => {
+  it('moves between events in the event row', () => {
     expect(placeAfter('ArrowLeft', { row: 1, atMs: NOW_MS - 1 })?.atMs).toBe(ago(30_000));
   });
 
-  it('look closer and wider, open a member, and leave', () => {
+  it('zooms, pans, opens a member and exits', () => {
     expect(press('+')).toMatchObject({ kind: 'period' });
     expect(press('-')).toEqual({ kind: 'period', period: { kind: 'last', range: 'all' } });
     expect(press('m')).toMatchObject({ kind: 'open', lane: { name: 'node-2' } });
@@ -152,8 +152,8 @@ describe('the keys', () => {
   });
 });
 
-describe('a reading', () => {
-  it('says since when and for how long, and what it does not know', () => {
+describe('the cursor', () => {
+  it('reports the start and end of a state, and flags an unknown start', () => {
     const readAt = (atMs: number) =>
       stateAt(timeline.lanes[2]?.states ?? [], atMs, NOW_MS, ({ label, shape }) => ({ text: label, shape }));
     const offline = { text: 'Offline', atMs: ago(60_000), endMs: ago(20_000), atLeast: false };
@@ -163,7 +163,7 @@ describe('a reading', () => {
     expect(readAt(ago(11 * MINUTE))).toEqual([]);
   });
 
-  it('is of what lies under the pointer, or where the keys have gone', () => {
+  it('follows the pointer or keyboard position, and finds nearby events', () => {
     expect(cursorMs({ row: 0, by: 'pointer', px: 50 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(500);
     expect(cursorMs({ row: 0, by: 'pointer', px: 500 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(999);
     expect(cursorMs({ row: 0, by: 'keys', atMs: -5 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(0);
@@ -172,14 +172,14 @@ describe('a reading', () => {
     expect(eventsNear(timeline.events, ago(60_000), bounds, 600, 6)).toEqual([]);
   });
 
-  it('knows where something begins', () => {
+  it('stops at the starts of intervals and events', () => {
     expect(stopsOf([timeline.levels], timeline.events, bounds)).toEqual([bounds.fromMs, ago(30_000)]);
     expect([nextStop([1, 5], 1, 1), nextStop([1, 5], 5, 1), nextStop([1, 5], 4, -1)]).toEqual([5, 5, 1]);
   });
 });
 
 describe('the table', () => {
-  it('has all that is drawn in that time, the newest first', () => {
+  it('lists all intervals and events in the range, newest first', () => {
     const entries = entriesOf(timeline, bounds, ALL);
     const times = entries.map(({ atMs }) => atMs);
     expect(times).toEqual(times.toSorted((a, b) => b - a));
@@ -189,7 +189,7 @@ describe('the table', () => {
     expect(entries.slice(0, 3).map(({ kind }) => kind)).toEqual(['status', 'answers', 'events']);
   });
 
-  it('has of it only what is wanted', () => {
+  it('lists only entries that match the filter', () => {
     const kindsOf = (filter: Partial<TimelineFilter>) => {
       const wanted = { ...ALL, ...filter };
       const entries = entriesOf(sceneAt(wanted), bounds, wanted);
@@ -201,7 +201,7 @@ describe('the table', () => {
     expect(kindsOf({ member: 'node-1', kinds: ['leader', 'verdict'] })).toEqual(['leader']);
   });
 
-  it('has no entry for a member of whom no more was heard since the record was read', () => {
+  it('adds no entry for a member that left the list after the history was fetched', () => {
     const read = buildHistory({ ...trails, toMs: ago(3000) }, true, told, ALL);
     const without = snapshotOf({ members: members.slice(0, -1), watchedSinceMs: ago(10 * MINUTE) });
     const now = { view: { ...view, snapshot: without }, verdict: verdictOf({ members }), nowMs: NOW_MS };
@@ -210,13 +210,13 @@ describe('the table', () => {
     expect(left.map(({ text }) => text)).toEqual(['Online', 'reachable']);
   });
 
-  it('leaves out what ended before or began after', () => {
+  it('omits entries outside the range', () => {
     const early = entriesOf(timeline, { fromMs: ago(5 * MINUTE), toMs: ago(4 * MINUTE) }, ALL);
     expect(early).toHaveLength(30 * 2 + 2);
   });
 });
 
-describe('what ends', () => {
+describe('the end of a lane', () => {
   const staleMs = 30_000;
   const stale = {
     view: {
@@ -226,14 +226,14 @@ describe('what ends', () => {
     verdict: { ...verdictOf({ members }), level: 'unknown' as const },
   };
 
-  it('is the present while data come, and the last of them otherwise', () => {
+  it('is now for live data, and the last observation for stale data', () => {
     expect(timeline.levels.at(-1)).toMatchObject({ toMs: NOW_MS, value: 'ok' });
     const old = sceneAt(ALL, stale);
     expect(old.levels.at(-1)).toEqual({ fromMs: ago(staleMs), toMs: NOW_MS, value: 'unknown' });
     expect(old.leaders.at(-1)).toEqual({ fromMs: ago(staleMs), toMs: NOW_MS, value: null });
   });
 
-  it('is the end of what was read where that does not reach to now', () => {
+  it('is the end of the fetched history for a past range', () => {
     const over = buildHistory({ ...trails, toMs: ago(MINUTE) }, false, told, ALL);
     const then = buildTimelineData(
       names,

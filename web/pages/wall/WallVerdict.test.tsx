@@ -63,13 +63,13 @@ it.each<[string, SnapshotOverrides, string]>([
     },
     'Unknownsince 03:11:07 UTC',
   ],
-])('says since when as the overview does: %s', (_when, scene, said) => {
+])('shows the same start time as the overview: %s', (_when, scene, said) => {
   const { wall, overview } = saidOf(scene);
   expect(wall).toContain(said);
   expect(overview).toContain(said);
 });
 
-it('names what there is one more of', () => {
+it('names the second problem if there are two', () => {
   const { wall } = saidOf({ members: [...threeHealthy().slice(0, 1), offline('node-2', MINUTE), full] });
   expect(wall).toContain('node-2 has been offline');
   expect(wall).toContain('Storage pool local is 97% full on node-3.');

@@ -12,11 +12,11 @@ function hear(...levels: readonly (readonly [second: number, level: Level])[]) {
   });
 }
 
-it('nothing is heard when the page begins, and while all stays as it is', () => {
+it('plays no chime on page load or while the level is unchanged', () => {
   expect(hear([0, 'critical'], [1, 'critical'], [60, 'critical'])).toEqual([null, null, null]);
 });
 
-it('what gets worse falls, what gets better rises, and that nothing is known is neither', () => {
+it('plays different chimes for worse, better and unknown', () => {
   expect(hear([0, 'ok'], [1, 'degraded'], [20, 'critical'], [40, 'unknown'], [60, 'ok'])).toEqual([
     null,
     'worse',
@@ -26,7 +26,7 @@ it('what gets worse falls, what gets better rises, and that nothing is known is 
   ]);
 });
 
-it('what changes too soon is told by where it has led', () => {
+it('plays at most one chime per 10 s, for the net change', () => {
   expect(hear([0, 'ok'], [1, 'degraded'], [3, 'critical'], [10, 'critical'], [11, 'critical'])).toEqual([
     null,
     'worse',
@@ -43,7 +43,7 @@ it('what changes too soon is told by where it has led', () => {
   ]);
 });
 
-it('data that come back are good news, unless they are worse than what was known', () => {
+it('plays "better" when data returns, unless the level is worse than before', () => {
   expect(hear([0, 'ok'], [20, 'unknown'], [40, 'degraded'])).toEqual([null, 'blind', 'worse']);
   expect(hear([0, 'critical'], [20, 'unknown'], [40, 'critical'])).toEqual([null, 'blind', 'better']);
   expect(hear([0, 'unknown'], [20, 'degraded'])).toEqual([null, 'better']);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { largestFitting } from './fit.ts';
 
-it('finds the largest number that fits, tries it last, and takes the least where none does', () => {
+it('returns the largest value that fits, or the minimum, and tries it last', () => {
   const numbers = fc.integer({ min: -10, max: 500 });
   fc.assert(
     fc.property(numbers, numbers, numbers, (one, other, limit) => {

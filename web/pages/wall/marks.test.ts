@@ -33,7 +33,7 @@ const flaps = [1, 2, 3, 4].flatMap((minute) => [
 ]);
 
 describe('marks', () => {
-  it('stand out for a minute, and stay until the member has been steady for ten', () => {
+  it('are fresh for a minute, and expire ten minutes after the last change', () => {
     const kindAfter = (agoMs: number) => marksOf([change(agoMs)], [], NOW_MS).get('node-3')?.kind;
     expect([0, MINUTE, MINUTE + 1, 10 * MINUTE, 10 * MINUTE + 1].map(kindAfter)).toEqual([
       'fresh',
@@ -44,7 +44,7 @@ describe('marks', () => {
     ]);
   });
 
-  it('are of the last change, and of what can be seen of a member', () => {
+  it("use a member's last visible change", () => {
     const list = [
       change(5 * SECOND, { kind: 'message' }),
       change(10 * SECOND, { kind: 'verdict', member: null }),
@@ -56,7 +56,7 @@ describe('marks', () => {
     ]);
   });
 
-  it('name what flaps', () => {
+  it('identify flapping members', () => {
     const marks = marksOf(
       [...flaps, change(5 * MINUTE, { member: 'node-1' })],
       [flapping('node-3', 4)],
@@ -66,7 +66,7 @@ describe('marks', () => {
     expect(marks.get('node-1')?.flapping).toBeNull();
   });
 
-  it('name it, too, where its changes are no longer among the last', () => {
+  it('identify a flapping member whose changes are no longer listed', () => {
     const others = Array.from({ length: MAX_CHANGES }, (_, index) =>
       change(SECOND, { member: `other-${index}` }),
     );
@@ -81,7 +81,7 @@ describe('marks', () => {
     expect(mark(11 * MINUTE)).toBeUndefined();
   });
 
-  it('are known of all members where there are more changes than are told', () => {
+  it('fall back to statusSince if the change list is truncated', () => {
     const others = Array.from({ length: MAX_CHANGES }, (_, index) =>
       change(SECOND, { member: `other-${index}` }),
     );
@@ -95,8 +95,8 @@ describe('marks', () => {
   });
 });
 
-describe('the last changes', () => {
-  it('have one line for what flaps, where its last change was', () => {
+describe('recentChanges', () => {
+  it('shows one line for a flapping member, at its last change', () => {
     const other = change(30 * SECOND, {
       member: 'node-1',
       kind: 'leader',
@@ -118,7 +118,7 @@ describe('the last changes', () => {
     expect(told[1]?.atMs).toBe(NOW_MS - MINUTE);
   });
 
-  it('have one for a leadership that does not settle', () => {
+  it('shows one line for flapping leadership', () => {
     const moves = [1, 2, 3].map((minute) =>
       change(minute * MINUTE, {
         kind: 'leader',
@@ -133,7 +133,7 @@ describe('the last changes', () => {
     ]);
   });
 
-  it('have one for all that flap, where there are more than two', () => {
+  it('merges more than two flapping members into one line', () => {
     const names = ['a', 'b', 'c', 'd'];
     const changes = names.flatMap((member, index) => [
       change(index * SECOND, { member, ...back }),

@@ -5,14 +5,14 @@ const overMidnight = { fromMin: 22 * 60, toMin: 7 * 60 };
 const byDay = { fromMin: 12 * 60, toMin: 13 * 60 + 30 };
 const at = (text: string): number => Date.parse(text);
 
-describe('night', () => {
+describe('isNight', () => {
   it.each([
     ['2026-11-25T21:59:59Z', false],
     ['2026-11-25T22:00:00Z', true],
     ['2026-11-26T00:00:00Z', true],
     ['2026-11-26T06:59:59Z', true],
     ['2026-11-26T07:00:00Z', false],
-  ])('is over midnight: %s %s', (moment, expected) => {
+  ])('handles a period across midnight: %s is %s', (moment, expected) => {
     expect(isNight(overMidnight, at(moment), 'utc')).toBe(expected);
   });
 
@@ -20,11 +20,11 @@ describe('night', () => {
     ['2026-11-25T11:59:00Z', false],
     ['2026-11-25T12:00:00Z', true],
     ['2026-11-25T13:30:00Z', false],
-  ])('may be within a day: %s %s', (moment, expected) => {
+  ])('handles a period within one day: %s is %s', (moment, expected) => {
     expect(isNight(byDay, at(moment), 'utc')).toBe(expected);
   });
 
-  it('keeps to the clocks of the zone when these are changed', () => {
+  it('follows local time across DST changes', () => {
     // In Berlin, daylight saving time in 2026 runs from 01:00Z on March 29 to 01:00Z on October 25.
     for (const [summer, winter] of [
       ['2026-10-24', '2026-10-26'],
@@ -43,7 +43,7 @@ describe('night', () => {
 describe('the screen', () => {
   const night = { night: overMidnight, zone: 'utc', nowMs: at('2026-11-26T03:12:00Z'), changedAtMs: null };
 
-  it('is dimmed at night alone, and only if that is wanted', () => {
+  it('is dimmed only during a configured night period', () => {
     expect(isDimmed({ ...night, levels: ['ok', 'degraded'] })).toBe(true);
     expect(isDimmed({ ...night, levels: ['ok'], night: null })).toBe(false);
     expect(isDimmed({ ...night, levels: ['ok'], nowMs: at('2026-11-26T12:00:00Z') })).toBe(false);

@@ -19,8 +19,8 @@ const tell = (changes: RecordedChange[]) =>
 const many = (count: number) =>
   Array.from({ length: count }, (_, index) => turned(count - index, `node-${index}`));
 
-describe('the last changes', () => {
-  it('have the time, and the day where it is over', () => {
+describe('recent changes', () => {
+  it('show the time, and the date if it is not today', () => {
     expect(formatChangeTime(Date.UTC(2026, 10, 23, 3, 12, 7), 'utc', NOW_MS)).toBe('03:12:07');
     expect(formatChangeTime(Date.UTC(2026, 10, 22, 3, 12, 7), 'utc', NOW_MS)).toBe('22 Nov 2026 03:12:07');
   });
@@ -40,7 +40,7 @@ describe('the last changes', () => {
     ).toEqual(['node-1 instance db is running again']);
   });
 
-  it('are one line where many members did the same at once', () => {
+  it('merge the same simultaneous change of several members into one line', () => {
     expect(tell(many(2))).toEqual(['node-0 and 1 other Online → Offline']);
     expect(tell(many(150))).toEqual(['node-0 and 149 others Online → Offline']);
   });
@@ -58,16 +58,16 @@ describe('the last changes', () => {
     ]);
   });
 
-  it('say so where there may have been more', () => {
+  it('show "at least" if the list may be truncated', () => {
     expect(tell(many(200))).toEqual(['node-0 and at least 199 others Online → Offline']);
   });
 
-  it('stay apart where they are of another time, or of the same member', () => {
+  it('stay separate for different times or the same member', () => {
     expect(tell([turned(2, 'a'), turned(1, 'b', NOW_MS - 6 * SECOND)])).toHaveLength(2);
     expect(tell([turned(2, 'a'), turned(1, 'a', NOW_MS - SECOND)])).toHaveLength(2);
   });
 
-  it('count the others shorter where there is less room', () => {
+  it('have a short form of the member count', () => {
     expect(lines(many(2)).map(subjectsOf)).toEqual([['node-0 and 1 other', 'node-0 +1']]);
     expect(lines(many(200)).map((told) => subjectsOf(told)[1])).toEqual(['node-0 +199 or more']);
   });

@@ -17,8 +17,8 @@ const clusters = fc
   .map((each) => each.map((level, index) => cluster(`c-${index}`, level)));
 const moments = fc.integer({ min: NOW_MS, max: NOW_MS + 30 * 86_400_000 });
 
-describe('turns', () => {
-  it('are taken by everybody while all are well, in the order of their names', () => {
+describe('rotation', () => {
+  it('includes all clusters in name order while all are healthy', () => {
     const all = ['c-10', 'c-9', 'c-1'].map((name) => cluster(name, 'ok'));
     const shown = [0, 1, 2, 3].map(
       (turn) => slotAt(all, PERIOD_MS, NOW_MS + turn * PERIOD_MS, null)?.cluster.name,
@@ -28,7 +28,7 @@ describe('turns', () => {
     expect(rotatingClusters(all).map(({ name }) => name)).toEqual(['c-1', 'c-9', 'c-10']);
   });
 
-  it('are taken by the worst alone, each of them as often', () => {
+  it('includes only the worst clusters, equally often', () => {
     fc.assert(
       fc.property(clusters, moments, (all, nowMs) => {
         const takers = rotatingClusters(all);
@@ -43,12 +43,12 @@ describe('turns', () => {
     );
   });
 
-  it('include degraded clusters while another cluster has no data', () => {
+  it('includes degraded clusters while another cluster has no data', () => {
     const all = [cluster('a', 'unknown'), cluster('b', 'degraded'), cluster('c', 'ok')];
     expect(rotatingClusters(all).map(({ name }) => name)).toEqual(['a', 'b']);
   });
 
-  it('are the same on every screen, and stay until they are over', () => {
+  it('shows the same cluster on every screen for a full period', () => {
     fc.assert(
       fc.property(clusters, moments, fc.integer({ min: 0, max: PERIOD_MS - 1 }), (all, nowMs, laterMs) => {
         const start = Math.floor(nowMs / PERIOD_MS) * PERIOD_MS;
@@ -61,13 +61,13 @@ describe('turns', () => {
     );
   });
 
-  it('there are none without clusters', () => {
+  it('has no slot without clusters', () => {
     expect(slotAt([], PERIOD_MS, NOW_MS, null)).toBeNull();
   });
 });
 
-describe('trouble', () => {
-  it('breaks in at once, and keeps the screen for a turn', () => {
+describe('an interruption', () => {
+  it('shows a newly critical cluster immediately, for one period', () => {
     const before = [cluster('a', 'critical'), cluster('b', 'critical'), cluster('c', 'ok')];
     const now = [cluster('a', 'critical'), cluster('b', 'critical'), cluster('c', 'critical')];
     const broken = findInterruptingCluster(levelsOf(before), now);
@@ -79,13 +79,13 @@ describe('trouble', () => {
     expect(slotAt(now, PERIOD_MS, NOW_MS + 15_000, interruption)?.progress).toBeCloseTo(0.5);
   });
 
-  it('does not break in by staying, getting better, or being less than the worst', () => {
+  it('is not caused by an unchanged, improved or less severe cluster', () => {
     const before = levelsOf([cluster('a', 'critical'), cluster('b', 'ok'), cluster('c', 'critical')]);
     const after = [cluster('a', 'critical'), cluster('b', 'degraded'), cluster('c', 'ok')];
     expect(findInterruptingCluster(before, after)).toBeNull();
   });
 
-  it('that is over does not keep the screen', () => {
+  it('ends when the cluster recovers', () => {
     const all = [cluster('a', 'critical'), cluster('b', 'ok')];
     const interruption = { key: 'b', untilMs: NOW_MS + PERIOD_MS };
     expect(slotAt(all, PERIOD_MS, NOW_MS, interruption)?.cluster.name).toBe('a');

@@ -8,8 +8,8 @@ const UPRIGHT = { area: { widthPx: 1016, heightPx: 860 }, unitPx: 43 };
 const gridFor = (count: number, { area, unitPx } = WIDE, metricCount = 3, hasInstances = true) =>
   memberGrid(count, `node-${count}`.length * 0.58, area, unitPx, { metricCount, hasInstances });
 
-describe('the members', () => {
-  it('all fit, however many, with what belongs to their form', () => {
+describe('the member grid', () => {
+  it('fits any number of members into the area', () => {
     const sizes = fc.integer({ min: 200, max: 4000 });
     fc.assert(
       fc.property(
@@ -36,19 +36,19 @@ describe('the members', () => {
     );
   });
 
-  it('are shown in the most telling form that can be read', () => {
+  it('uses the most detailed layout that is legible', () => {
     const forms = [1, 3, 12, 60, 200, 1000].map((count) => gridFor(count).form);
     expect(forms).toEqual(['tile', 'tile', 'tile', 'line', 'line', 'heat']);
     expect(gridFor(12, UPRIGHT).form).toBe('pair');
   });
 
-  it('have as many numbers as can be read, and none rather than a few', () => {
+  it('shows metrics only if they are available and legible', () => {
     expect([1, 3, 12, 16].filter((count) => gridFor(count).metrics !== 'none')).toEqual([1, 3, 12]);
     expect(gridFor(12, WIDE, 0).metrics).toBe('none');
     expect(gridFor(12, WIDE, 0).fontPx).toBeGreaterThan(gridFor(12).fontPx);
   });
 
-  it('keep their instances longer than their metrics', () => {
+  it('reduces instance detail as the member count grows', () => {
     expect([3, 7, 12, 16, 30, 60].map((count) => gridFor(count).instances)).toEqual([
       'block',
       'block',
@@ -59,18 +59,18 @@ describe('the members', () => {
     ]);
   });
 
-  it('get larger text if there are no instances to show', () => {
+  it('uses larger text if there are no instances to show', () => {
     expect(gridFor(7, WIDE, 1, false).instances).toBe('none');
     expect(gridFor(7, WIDE, 1, false).fontPx).toBeGreaterThan(gridFor(7).fontPx);
   });
 
-  it('say what is wrong where they stand, or beside all others', () => {
+  it('shows problems inline, except in very large clusters', () => {
     expect([1, 12, 24, 60, 200, 1000].filter((count) => gridFor(count).showsProblem)).toEqual([
       1, 12, 24, 60,
     ]);
   });
 
-  it('are the larger the fewer there are, in each form', () => {
+  it('uses larger text for fewer members in each layout', () => {
     for (const few of [
       [1, 3, 12],
       [24, 60, 200],

@@ -38,7 +38,7 @@ const onWall = (members: readonly Member[], { stale = false, ...differs }: Diffe
 };
 
 describe('a member on the wall', () => {
-  it('is told by both witnesses in few words', () => {
+  it('has short labels for the server status and the probe', () => {
     expect(
       onWall(all).map(({ name, status, probeLabel, leader }) => [name, status, probeLabel, leader]),
     ).toEqual([
@@ -55,7 +55,7 @@ describe('a member on the wall', () => {
     expect(onWall([{ ...well, probe }])[0]?.worse.shape).toBe('unknown');
   });
 
-  it('says what its machine has to do, as far as that is known and not old', () => {
+  it('shows only known, fresh metrics', () => {
     const numbers = (member: Member) =>
       onWall([member])[0]?.metrics.map(({ kind, value, utilization }) => [kind, value, utilization]);
     const busy = online('a', undefined, { vitals: vitals({ fullestPool: null, cpuThreads: 4 }) });
@@ -89,7 +89,7 @@ describe('a member on the wall', () => {
     ]);
   });
 
-  it('has words for its trouble that need less room', () => {
+  it('has short forms of its problem label', () => {
     expect(onWall(all).map(problemLabels)).toEqual([
       ['2.4 ms'],
       ['unreachable', 'no reply'],
@@ -99,7 +99,7 @@ describe('a member on the wall', () => {
     ]);
   });
 
-  it('says what we see where the word of LXD would hide it', () => {
+  it('shows the probe result if the LXD status would hide it', () => {
     const dead = evacuated('a', 2 * MINUTE, { probe: silent() });
     const alive = offline('b', 4 * MINUTE, { probe: answering() });
     expect(onWall([well, dead, alive]).map((each) => [problemLabels(each)[1], each.worse.shape])).toEqual([
@@ -109,7 +109,7 @@ describe('a member on the wall', () => {
     ]);
   });
 
-  it('shows the worse of the two where there is room for one', () => {
+  it('takes its shape from the worse of status and probe', () => {
     expect(onWall(all).map(({ worse }) => worse.shape)).toEqual([
       'online',
       'offline',
@@ -119,7 +119,7 @@ describe('a member on the wall', () => {
     ]);
   });
 
-  it('stands out where the verdict calls its pool full, and says how full', () => {
+  it('shows its disk usage as a problem if the verdict reports a full pool', () => {
     const fullestPool = { name: 'local', usedBytes: 97, totalBytes: 100 };
     const member = online('a', undefined, { vitals: vitals({ fullestPool }) });
     const [full] = membersWithProblems(onWall([member, well]));
@@ -128,13 +128,13 @@ describe('a member on the wall', () => {
     expect(membersWithProblems(onWall([member], { problems: [] }))).toEqual([]);
   });
 
-  it('is named among those in trouble, the worst first', () => {
+  it('is listed if it has a problem, worst first', () => {
     expect(membersWithProblems(onWall(all)).map(({ name }) => name)).toEqual(['d', 'c', 'b', 'e']);
     expect(membersWithProblems(onWall([well]))).toEqual([]);
   });
 });
 
-describe('a member on a wall whose data are old', () => {
+describe('a member on a wall with stale data', () => {
   /** No member list or probe result has arrived for a minute. */
   const old = { parts: { members: failed('timeout', MINUTE) }, stale: true };
   const gone = (member: Member): Member => ({
@@ -148,7 +148,7 @@ describe('a member on a wall whose data are old', () => {
   const drawnAs = (members: readonly Member[], differs: Differs) =>
     onWall(members, differs).map(({ worse: { shape, past } }) => (past ? `was ${shape}` : shape));
 
-  it('is drawn as what was, and as nothing where all was well', () => {
+  it('shows its last known state, or unknown if it was healthy', () => {
     expect(drawnAs(all.map(gone), old)).toEqual([
       'was unknown',
       'was offline',
@@ -158,7 +158,7 @@ describe('a member on a wall whose data are old', () => {
     ]);
   });
 
-  it('is named with what was wrong when it was seen last, the worst first', () => {
+  it('is listed with its last known problem, worst first', () => {
     expect(
       membersWithProblems(onWall(all.map(gone), old)).map((each) => [each.name, problemLabels(each)]),
     ).toEqual([
@@ -170,7 +170,7 @@ describe('a member on a wall whose data are old', () => {
     expect(membersWithProblems(onWall([gone(well)], old))).toEqual([]);
   });
 
-  it('is not told apart by a silence that began with that of all others', () => {
+  it('is not singled out if all members became unreachable together', () => {
     const cut = [well, down].map((member) => ({ ...member, probe: silent({ forMs: 30 * SECOND }) }));
     expect(drawnAs(cut, old)).toEqual(['was unknown', 'was offline']);
     expect(onWall(cut, old).map(({ probeLabel }) => probeLabel)).toEqual(['unreachable', 'unreachable']);
@@ -189,7 +189,7 @@ describe('a member on a wall whose data are old', () => {
     expect(headlines([well, quiet], {})).toEqual([undefined, undefined]);
   });
 
-  it('is as we see it where our probes still tell it from others', () => {
+  it('shows its current probe result if probes still distinguish the members', () => {
     const noList = { parts: { members: failed('timeout', MINUTE) } };
     expect(drawnAs(all, noList)).toEqual(['was unknown', 'offline', 'attention', 'offline', 'was evacuated']);
     expect(

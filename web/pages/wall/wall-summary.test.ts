@@ -26,7 +26,7 @@ const sentencesOf = (clusters: readonly WallSummary[]) =>
   clusters.map((each) => sidebarSummary(each).sentence);
 
 describe('clusters on a wall', () => {
-  it('are in the order of their trouble', () => {
+  it('are sorted by severity', () => {
     expect(at(0).map(({ name }) => name)).toEqual(ORDER);
     expect(
       at(0)
@@ -46,7 +46,7 @@ describe('clusters on a wall', () => {
     expect(counts(at(3 * BEAT_MS + 1, true))).toEqual(['1 was Critical', '2 was Degraded', '2 Unknown']);
   });
 
-  it('keep their places once the list is old, as what was', () => {
+  it('keep their order and show the last known state once the list is stale', () => {
     const old = at(3 * BEAT_MS + 1, true);
     expect(old.map(({ name, level }) => [name, level])).toEqual(ORDER.map((name) => [name, 'unknown']));
     expect(old.map(levelAppearance)).toEqual([
@@ -66,7 +66,7 @@ describe('clusters on a wall', () => {
     ]);
   });
 
-  it('are the present for three beats', () => {
+  it('become stale after three heartbeats', () => {
     expect(staleAtMs(list)).toBe(NOW_MS + 3 * BEAT_MS);
     expect(staleAtMs({ nowMs: NOW_MS, clusters: [] })).toBe(NOW_MS);
   });

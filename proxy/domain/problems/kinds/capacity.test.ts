@@ -122,7 +122,7 @@ testReasons(
   ],
 );
 
-it('both levels are told of one pool, the worse first', () => {
+it('reports both severity levels for one pool, worst first', () => {
   const { level, reasons } = verdictOf(with3(pool(910), pool(970)));
   expect(level).toBe('degraded');
   expect(reasons.map(({ text }) => text)).toEqual([
@@ -131,17 +131,17 @@ it('both levels are told of one pool, the worse first', () => {
   ]);
 });
 
-it('a notice leaves the cluster as it is', () => {
+it('a notice leaves the cluster level at ok', () => {
   expect(verdictOf(with3(pool(940), memory(96)))).toMatchObject({
     level: 'ok',
     sentence: 'All 3 members are online and reachable.',
   });
 });
 
-describe('of any use of any number of members', () => {
+describe('for any usage and number of members', () => {
   const uses = fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1, maxLength: 12 });
 
-  it('each member that has reached a limit is told of once, and nobody else', () => {
+  it('exactly the members at or above the limit are reported, once each', () => {
     fc.assert(
       fc.property(uses, (gib) => {
         const members = memberRow(gib.length, (name, number) =>
@@ -157,7 +157,7 @@ describe('of any use of any number of members', () => {
     );
   });
 
-  it('more in use is never told of less loudly', () => {
+  it('higher usage never lowers the severity', () => {
     const rank = ['none', 'notice', 'degraded'];
     const loudness = (gib: readonly number[]): number =>
       Math.max(

@@ -229,6 +229,6 @@ testReasons(
   ],
 );
 
-it('since when the list is empty is not known, and it is not since it was read last', () => {
+it('reports an empty member list with an unknown start time', () => {
   expect(verdictOf({ members: [] }).reasons).toMatchObject([{ code: 'list-failing', sinceMs: null }]);
 });

@@ -125,7 +125,7 @@ describe('an evacuated member without an operation', () => {
     ]);
   });
 
-  it('says so if its instances are not visible', () => {
+  it('reports that its instances are not visible', () => {
     expect(verdictWith(node3({}), { rings: { instances: refused } }).reasons[0]?.text).toContain(
       'cannot see',
     );

@@ -21,7 +21,7 @@ testReasons(
   ],
 );
 
-it('leaves the cluster well, and the member too', () => {
+it('keeps the cluster and member ok if there is no route to the member', () => {
   expect(verdictOf(apart)).toMatchObject({ level: 'ok', sentence: 'All 3 members are online.' });
   const snapshot = snapshotOf(apart);
   const [, , member] = snapshot.members;
@@ -32,7 +32,7 @@ it('leaves the cluster well, and the member too', () => {
   });
 });
 
-it('does not hide that LXD calls it Offline', () => {
+it('still reports an Offline status from LXD', () => {
   expect(verdictOf(third(offline('node-3', 240 * SECOND, { probe }))).sentence).toBe(
     'node-3 has been offline for 4 min.',
   );

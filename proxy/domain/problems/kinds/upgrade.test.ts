@@ -111,7 +111,7 @@ testReasons(
   ],
 );
 
-it('one that has waited for an hour is a problem of its own', () => {
+it('reports a member that has waited an hour for an upgrade separately', () => {
   const { sentence, reasons, quorum } = verdictOf({
     members: [leader, newer('node-2', 60 * MINUTE), older('node-3')],
   });
@@ -125,13 +125,13 @@ it('one that has waited for an hour is a problem of its own', () => {
   expect(quorum).toMatchObject({ state: 'holds', present: 3, voters: 3 });
 });
 
-describe('of Incus, which blocks those alone that are behind', () => {
+describe('an Incus upgrade, which blocks only outdated members', () => {
   const behind = (name: string, differs: Partial<Member> = {}): Member =>
     blocked(name, 'Needs updating to newer version', { roles: ['database'], ...differs });
   const { cluster } = snapshotOf();
   const incus = { cluster: { ...cluster, product: 'incus' as const } };
 
-  it('is told as one, and those that wait vote', () => {
+  it('is one problem, and waiting members count toward quorum', () => {
     const waits = online('node-2', ['database'], { probe: silent({ forMs: MINUTE }) });
     const { sentence, reasons, quorum } = verdictOf({
       ...incus,
@@ -142,7 +142,7 @@ describe('of Incus, which blocks those alone that are behind', () => {
     expect(quorum).toMatchObject({ state: 'holds', present: 3 });
   });
 
-  it('is none while those that are not behind answer', () => {
+  it('is not reported while the up-to-date members respond', () => {
     const { sentence } = verdictOf({
       ...incus,
       members: [online('node-1', ['database-leader', 'database']), behind('node-2'), online('node-3')],
@@ -150,7 +150,7 @@ describe('of Incus, which blocks those alone that are behind', () => {
     expect(sentence).toBe('node-2 is blocked: Needs updating to newer version.');
   });
 
-  it('does not end with a lost quorum, although the last one answers before the others', () => {
+  it('is not a quorum loss if the last member responds before the others', () => {
     const waits = (name: string) => online(name, ['database'], { probe: silent({ forMs: MINUTE }) });
     const members = [behind('node-1', { probe: answering({ forMs: 0 }) }), waits('node-2'), waits('node-3')];
     const { level, quorum } = verdictOf({ ...incus, members, parts: { members: failed('blocked', 3000) } });

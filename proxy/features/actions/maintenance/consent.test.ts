@@ -79,7 +79,7 @@ it.each([100, null])('consent outlasts a reboot but not a long absence (drivenAt
   expect(describeAbsence(latest, 100 + 9 * DAY_MS)).toMatch(/9\sd/);
 });
 
-it('tells a restart from an older store, a moved store and a copied data directory', async () => {
+it('distinguishes a restart from an older or moved store and a copied data directory', async () => {
   const scratch = await makeScratch();
   onTestFinished(() => scratch.dispose());
   const open = (name: string) =>

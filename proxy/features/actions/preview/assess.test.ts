@@ -213,7 +213,7 @@ it.each<[Action, Member[], string]>([
   ],
   [{ kind: 'move-back', member: 'node-3' }, [online('node-1'), evacuated('node-3')], 'Restore it instead'],
   [MOVE, [evacuated('node-1'), online('node-3')], 'node-1 is Evacuated'],
-])('%j is refused where it cannot work: %#', (action, members, reason) => {
+])('rejects %j if it cannot succeed: %#', (action, members, reason) => {
   expect(
     previewIn(action, { members, instances: [instance('web', { status: 'Stopped' })] }).refusal,
   ).toContain(reason);
@@ -327,7 +327,7 @@ describe('compared with an accepted preview', () => {
   });
 });
 
-describe('the way back', () => {
+describe('obstacles to a later restore', () => {
   const backups = ['nightly'];
 
   it.each([

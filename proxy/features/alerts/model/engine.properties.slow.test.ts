@@ -133,6 +133,6 @@ function check(script: { action: Action; seconds: number }[]): void {
   }
 }
 
-it('reports every lasting problem, resolves nothing that holds, and states the recorded durations', () => {
+it('reports every lasting problem with its recorded duration and resolves none early', () => {
   fc.assert(fc.property(scripts, check), { seed: 44, numRuns: 30 });
 });

@@ -79,7 +79,7 @@ describe('problems', () => {
     expect(cluster.run(20)).toMatchObject([{ kind: 'ended', incident: { endedAtMs: NOW_MS + 40_000 } }]);
   });
 
-  it('reports a member that fails while quorum is lost, node-2 and node-3 are down', () => {
+  it('reports another member failure while quorum is lost', () => {
     const cluster = new Scenario();
     cluster.stop('node-2', 'node-3').run(60);
     expect(titles(cluster.stop('node-5').run(30))).toEqual(['prod is critical: node-5 is unreachable']);
@@ -94,7 +94,7 @@ describe('problems', () => {
     expect(titles(cluster.run(70))).toEqual(['prod is degraded: storage pool fast on node-1 is almost full']);
   });
 
-  it('ends nothing that it cannot observe', () => {
+  it('keeps a problem open while it cannot be observed', () => {
     const cluster = new Scenario();
     cluster.fullPools.add('data/node-4');
     cluster.run(70);
@@ -118,7 +118,7 @@ describe('problems', () => {
     expect(kinds(cluster.run(30))).toEqual(['began']);
   });
 
-  it('does not call a member back when it is evacuated during its outage', () => {
+  it('does not report a recovery when a member is evacuated during its outage', () => {
     const cluster = new Scenario();
     cluster.stop('node-4').run(30);
     cluster.memberOverrides['node-4'] = { status: 'Evacuated', statusSince: since };

@@ -120,7 +120,7 @@ describe('a data gap', () => {
     );
   });
 
-  test.each([true, false])('is no incident without a reboot (killed: %s)', (wasKilled) => {
+  test.each([true, false])('opens no incident without a reboot (killed: %s)', (wasKilled) => {
     const hosts = new Hosts();
     expect(hosts.gap(wasKilled)).toEqual([]);
     expect(hosts.downtime()).toEqual({ cluster: 0, members: [0, 0, 0] });

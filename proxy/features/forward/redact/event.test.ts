@@ -8,11 +8,11 @@ const lifecycle = (metadata: object): unknown => ({
 });
 
 describe('a lifecycle event', () => {
-  it('keeps who did what, to what, and where', () => {
+  it('keeps its requestor, action, source and location', () => {
     expect(redactFrame(LIFECYCLE_FRAME)).toEqual(LIFECYCLE_FRAME);
   });
 
-  it('keeps name and project where the server has them, and lacks what it lacks', () => {
+  it('keeps name and project if present, and adds no missing fields', () => {
     const newer = lifecycle({ name: 'c1', project: 'web' });
     expect(redactFrame(newer)).toEqual(newer);
     const bare = {
@@ -23,7 +23,7 @@ describe('a lifecycle event', () => {
     expect(redactFrame(bare)).toEqual(bare);
   });
 
-  it('keeps the names and kinds in its context, and nothing else', () => {
+  it('keeps only allowlisted context fields', () => {
     const kept = {
       location: 'node-1',
       'storage-pool': 'local',
@@ -45,7 +45,7 @@ describe('a lifecycle event', () => {
     expect(redactFrame(lifecycle({ context }))?.metadata).toHaveProperty('context', kept);
   });
 
-  it('has no context where nothing of it is kept', () => {
+  it('omits the context if no field is allowed', () => {
     for (const context of [
       {},
       { command: ['sh'] },
@@ -58,7 +58,7 @@ describe('a lifecycle event', () => {
     }
   });
 
-  it('has a path for its source, without what may be a key to it, or none', () => {
+  it('reduces its source to an API path without secrets, or an empty string', () => {
     const sourceOf = (source: unknown): unknown => redactFrame(lifecycle({ source }))?.metadata;
     expect(sourceOf('/1.0/images/ab12?secret=hunter2&project=web')).toHaveProperty(
       'source',
@@ -78,13 +78,13 @@ describe('a lifecycle event', () => {
     ['no action', lifecycle({ action: undefined })],
     ['an action that is none', lifecycle({ action: `see ${SECRET}` })],
     ['no time', { ...LIFECYCLE_FRAME, timestamp: 5 }],
-  ])('is none: %s', (_what, raw) => {
+  ])('is dropped if invalid: %s', (_what, raw) => {
     expect(redactFrame(raw)).toBeNull();
   });
 });
 
-describe('an event of an operation', () => {
-  it('has no secret', () => {
+describe('an operation event', () => {
+  it('has its secrets removed', () => {
     const { metadata: _secret, ...operation } = OPERATION_FRAME.metadata;
     expect(redactFrame(OPERATION_FRAME)).toEqual({
       ...OPERATION_FRAME,
@@ -92,7 +92,7 @@ describe('an event of an operation', () => {
     });
   });
 
-  it('is none without an operation', () => {
+  it('is dropped without a valid operation', () => {
     expect(redactFrame({ ...OPERATION_FRAME, metadata: { secret: SECRET } })).toBeNull();
   });
 });

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { redactOperation } from './operation.ts';
 import { JOIN_TOKEN, SECRET, UNPACKING } from './testing/frames.ts';
 
-describe('an operation', () => {
-  it('keeps what it is about and how far it is', () => {
+describe('redactOperation', () => {
+  it('keeps the description, resources and progress', () => {
     expect(redactOperation(UNPACKING)).toEqual({
       id: 'b7e49813-f646-4357-86f8-ee66df4fd27f',
       class: 'task',
@@ -23,7 +23,7 @@ describe('an operation', () => {
     });
   });
 
-  it('keeps who asked for it, and the code of its error, where the server has them', () => {
+  it('keeps the requestor and error code if present', () => {
     const newer = {
       ...UNPACKING,
       err_code: 404,
@@ -37,7 +37,7 @@ describe('an operation', () => {
     });
   });
 
-  it('of class token has no metadata, whatever they are', () => {
+  it('removes all metadata from a token operation', () => {
     expect(redactOperation(JOIN_TOKEN)).toMatchObject({
       class: 'token',
       metadata: null,
@@ -56,11 +56,11 @@ describe('an operation', () => {
     ['a progress in one piece', { progress: SECRET }],
     ['a list', [SECRET]],
     ['a text', SECRET],
-  ])('keeps nothing of %s', (_what, metadata) => {
+  ])('removes metadata that is %s', (_what, metadata) => {
     expect(redactOperation({ ...UNPACKING, class: 'websocket', metadata })).toMatchObject({ metadata: null });
   });
 
-  it('names as its resources paths alone, without what may be a key to them', () => {
+  it('keeps only API paths as resources, without secrets', () => {
     const resources = {
       images: ['/1.0/images/ab12?secret=hunter2', SECRET, 5, null],
       instances: SECRET,
@@ -72,7 +72,7 @@ describe('an operation', () => {
     });
   });
 
-  it('is bounded', () => {
+  it('limits the output size', () => {
     const paths = Array.from({ length: 5000 }, (_, index) => `/1.0/instances/c${index}`);
     const kinds = Array.from({ length: 26 }, (_, index) => [String.fromCharCode(97 + index), paths] as const);
     const operation = redactOperation({
@@ -94,7 +94,7 @@ describe('an operation', () => {
     {},
     { ...UNPACKING, id: '../secrets' },
     { ...UNPACKING, status_code: 'Running' },
-  ])('is no operation: %j', (raw) => {
+  ])('returns null for %j', (raw) => {
     expect(redactOperation(raw)).toBeNull();
   });
 });

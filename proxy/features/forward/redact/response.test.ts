@@ -19,7 +19,7 @@ const envelope = (metadata: unknown) => ({
 });
 
 describe('GET /1.0', () => {
-  it('keeps what a client needs, and nothing of the configuration', () => {
+  it('keeps the fields that clients need and empties the configuration', () => {
     const kept = {
       api_extensions: ['clustering'],
       api_status: 'stable',
@@ -36,7 +36,7 @@ describe('GET /1.0', () => {
     );
   });
 
-  it('takes what an untrusted client gets', () => {
+  it('accepts the response for an untrusted client', () => {
     expect(redact('server', envelope({ auth: 'untrusted', api_version: '1.0' }))).toEqual(
       envelope({ auth: 'untrusted', api_version: '1.0', config: {} }),
     );
@@ -46,44 +46,44 @@ describe('GET /1.0', () => {
 describe('operations', () => {
   const { metadata: _secret, ...token } = JOIN_TOKEN;
 
-  it('are listed by status as LXD does, without secrets', () => {
+  it('stay grouped by status, without secrets', () => {
     const listed = { running: [UNPACKING, JOIN_TOKEN], success: [] };
     expect(redact('operations', envelope(listed))).toEqual(
       envelope({ running: [UNPACKING, { ...token, metadata: null }], success: [] }),
     );
   });
 
-  it('are listed as paths, and nothing else is', () => {
+  it('keep only valid operation paths in a path list', () => {
     const path = `/1.0/operations/${JOIN_TOKEN.id}`;
     const listed = { running: [path, `${path}/websocket?secret=${SECRET}`, SECRET, 5, null, {}] };
     expect(redact('operations', envelope(listed))).toEqual(envelope({ running: [path] }));
   });
 
-  it('may be none', () => {
+  it('may be empty or null', () => {
     expect([{}, null].map((none) => redact('operations', envelope(none)))).toEqual([
       envelope({}),
       envelope({}),
     ]);
   });
 
-  it('stand under statuses alone', () => {
+  it('are dropped under a key that is not a status', () => {
     const listed = { [SECRET]: [UNPACKING], 'operation created': [], __proto__: null };
     expect(redact('operations', envelope(listed))).toEqual(envelope({ 'operation created': [] }));
   });
 
-  it('are nothing else', () => {
+  it('are rejected if the list is malformed', () => {
     for (const other of [[], SECRET, { running: SECRET }, undefined])
       expect(redact('operations', envelope(other))).toBeNull();
   });
 
-  it('are without secrets one by one', () => {
+  it('are redacted when fetched individually', () => {
     expect(redact('operation', envelope(JOIN_TOKEN))).toEqual(envelope({ ...token, metadata: null }));
     expect(redact('operation', envelope({ secret: SECRET }))).toBeNull();
   });
 });
 
-describe('any of them', () => {
-  it('passes an error on without what it may carry', () => {
+describe('envelope redaction', () => {
+  it('strips metadata and unknown fields from an error', () => {
     const error = {
       type: 'error',
       error_code: 403,
@@ -96,7 +96,7 @@ describe('any of them', () => {
       expect(redact(kind, error)).toEqual({ ...rest, metadata: null });
   });
 
-  it('has an envelope of known fields', () => {
+  it('keeps only known envelope fields', () => {
     expect(redact('operations', { ...envelope({}), more: SECRET })).toEqual(envelope({}));
   });
 
@@ -109,11 +109,11 @@ describe('any of them', () => {
     ['an operation that was begun', { ...envelope({}), operation: `/1.0/operations/${JOIN_TOKEN.id}` }],
     ['a list in it', envelope([{ config: {} }])],
     ['no metadata', { ...envelope(null), metadata: undefined }],
-  ])('is no envelope: %s', (_what, json) => {
+  ])('rejects an invalid envelope: %s', (_what, json) => {
     expect(redact('server', json)).toBeNull();
   });
 
-  it('is no JSON', () => {
+  it('rejects invalid JSON', () => {
     const redaction = (metadata: unknown): object => ({ metadata });
     expect(redactBody(Buffer.from('{"type":"sync"'), redaction)).toBeNull();
     expect(redactBody(Buffer.alloc(0), redaction)).toBeNull();

@@ -16,7 +16,7 @@ it.each([
   ['/1.0/images/ab12/export?secret=hunter2', '/1.0/images/ab12/export'],
   ['/1.0/images/ab12/export?secret=hunter2&project=web', '/1.0/images/ab12/export?project=web'],
   [`/1.0/instances/c?project=${'p'.repeat(256)}`, '/1.0/instances/c'],
-])('%s is the path %s', (raw, path) => {
+])('toApiPath converts %s to %s', (raw, path) => {
   expect(toApiPath(raw)).toBe(path);
 });
 
@@ -33,10 +33,10 @@ it.each([
   '/1.0/a\\b',
   '/1.0/a\u0000',
   `/1.0/${'n'.repeat(2000)}`,
-])('%j is no path of the API', (raw) => {
+])('toApiPath rejects %j', (raw) => {
   expect(toApiPath(raw)).toBeNull();
 });
 
-it('leaves a text as it is up to its limit, and never half of a character', () => {
+it('clip truncates text over the limit and leaves no lone surrogate', () => {
   expect([clip('abc', 3), clip('abcd', 3), clip('a\u{1F600}b', 3)]).toEqual(['abc', 'ab…', 'a\uFFFD…']);
 });

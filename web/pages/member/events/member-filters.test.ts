@@ -6,21 +6,21 @@ import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
 const ODD = 'rack 1/ü';
 const ODD_PATH = '/1.0/cluster/members/rack%201%2F%C3%BC';
 
-it('finds operations that run there or are about it', () => {
+it('finds operations that run on or target the member', () => {
   const there = operation('a', { location: ODD });
   const about = operation('b', { location: 'node-2', subjects: [ODD_PATH] });
   const other = operation('c', { location: 'node-2' });
   expect(operationsOn([there, about, other], ODD)).toEqual([there, about]);
 });
 
-it('finds warnings that it noticed or that are about it', () => {
+it('finds warnings reported by or about the member', () => {
   const noticed = warning('a', { location: ODD });
   const about = warning('b', { location: 'node-2', entity_url: ODD_PATH });
   const members = [online(ODD), online('node-2')];
   expect(warningsOn([noticed, about, warning('c')], members, ODD)).toEqual([noticed, about]);
 });
 
-it('finds what changed of it, and who led after it', () => {
+it("finds the member's changes, including a leadership handover", () => {
   const change = (id: number, differs: Partial<RecordedChange>): RecordedChange => ({
     id,
     atMs: NOW_MS,

@@ -63,7 +63,7 @@ it.each<[string, SnapshotOverrides & { at?: At }, string[]]>([
   ['silent to us alone', third(online('node-3', undefined, { probe: silent({ forMs: MINUTE }) })), [LIST]],
   ['silent, and quorum is lost', listFailing('lxd-error', 1, 30 * SECOND), MENDING],
   ['Offline then', { ...third(away), at: NOW_MS }, []],
-])('a member that is %s has the commands that can work', (_what, scene, commands) => {
+])('offers only applicable commands for a member that is %s', (_what, scene, commands) => {
   const all = [...MENDING, EVACUATE, RESTORE, LIST];
   expect(offered(scene).filter((command) => all.includes(command))).toEqual(commands);
 });

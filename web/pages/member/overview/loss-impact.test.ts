@@ -12,7 +12,7 @@ const say = (members: typeof five, index: number, parts = {}): string => {
   return describeLossImpact(member, snapshot, NOW_MS);
 };
 
-it('counts what is left', () => {
+it('counts the remaining voters', () => {
   expect(say(five, 1)).toBe(
     'If node-2 stops, the database keeps quorum: 4 of 5 voters, 3 needed. After that, it can lose 1 more.',
   );
@@ -24,7 +24,7 @@ it('counts what is left', () => {
   );
 });
 
-it('says where the loss of one more is the last', () => {
+it('warns if losing the member would lose quorum', () => {
   const members = [...five.slice(0, 2), offline('node-3')];
   expect(say(members, 0)).toBe('If node-1 stops, the cluster database stops: 1 of 3 voters, 2 needed.');
   expect(say(five.slice(0, 1), 0)).toBe(
@@ -32,13 +32,13 @@ it('says where the loss of one more is the last', () => {
   );
 });
 
-it('does not count twice a voter that is missing already', () => {
+it('does not subtract a voter that is already down', () => {
   const already = 'The cluster database already runs without it: 2 of 3 voters up, 2 needed.';
   expect(say([...five.slice(0, 2), offline('node-3')], 2)).toBe(already);
   expect(say([...five.slice(0, 2), online('node-3', ['database'], { probe: silent() })], 2)).toBe(already);
 });
 
-it('says what is not known, and what is lost', () => {
+it('reports an unknown impact or an already lost quorum', () => {
   const gone = failed('unreachable', 60_000);
   expect(say(five.slice(0, 3), 1, { members: gone, server: gone })).toBe(
     'The impact of losing this member is currently unknown.',
@@ -49,7 +49,7 @@ it('says what is not known, and what is lost', () => {
   );
 });
 
-it('knows that a spare holds nothing', () => {
+it('reports that losing a spare does not affect quorum', () => {
   const members = [...five.slice(0, 3), online('node-9', [])];
   expect(say(members, 3)).toBe('If node-9 stops, the cluster database keeps running with 3 of 3 voters.');
   const gone = [...five.slice(0, 3), offline('node-9', undefined, { roles: [] })];

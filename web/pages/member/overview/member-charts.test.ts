@@ -25,7 +25,7 @@ const chart = (key: string, of = series()) => {
   return found;
 };
 
-describe('a series of a proxy that has only begun to watch', () => {
+describe('trimLeadingGap', () => {
   const nulls = (count: number): null[] => Array.from({ length: count }, () => null);
   const hour = (known: number): Series => {
     const column = [...nulls(360 - known), ...Array.from({ length: known }, () => 1)];
@@ -46,7 +46,7 @@ describe('a series of a proxy that has only begun to watch', () => {
     ['a third', 120, 120],
     ['hardly anything', 5, 60],
     ['nothing', 0, 60],
-  ])('that knows %s', (_what, known, steps) => {
+  ])('keeps all values and at least 60 steps with %s recorded', (_what, known, steps) => {
     const cut = trimLeadingGap(hour(known));
     expect(cut.fromMs).toBe((360 - steps) * 10_000);
     expect(
@@ -56,12 +56,12 @@ describe('a series of a proxy that has only begun to watch', () => {
   });
 });
 
-it('dates each step by its beginning', () => {
+it('timestamps each step at its start', () => {
   expect(timesOf(series())).toEqual([NOW_MS - 30_000, NOW_MS - 20_000, NOW_MS - 10_000]);
 });
 
-describe('a line', () => {
-  it('goes on over steps between readings, and not over longer silence', () => {
+describe('a chart line', () => {
+  it('bridges short gaps between readings, but not long ones', () => {
     expect(bridgeGaps([1, null, null, 2, null, null, null, 3, null], 2)).toEqual([
       1,
       undefined,
@@ -76,20 +76,20 @@ describe('a line', () => {
     expect(bridgeGaps([null, null, 1], 2)).toEqual([null, null, 1]);
   });
 
-  it('stands after its last reading until that is old', () => {
+  it('extends past its last reading until that is stale', () => {
     expect(bridgeGaps([1, null, null], 2)).toEqual([1, undefined, undefined]);
     expect(bridgeGaps([1, null, null], 1)).toEqual([1, null, null]);
   });
 
-  it('has a value wherever it goes on', () => {
+  it('has the previous value in a bridged gap', () => {
     expect([0, 1, 2, 3].map((at) => valueAt([1, undefined, 2, null], at))).toEqual([1, 1, 2, null]);
     expect(valueAt([1, 2, null], null)).toBe(2);
     expect(valueAt([null], null)).toBeNull();
   });
 });
 
-describe('a reading', () => {
-  it('is of the step that is pointed at, gaps and all', () => {
+describe('readingOf', () => {
+  it('returns the values of the hovered step, including gaps', () => {
     expect(readingOf(chart('load'), 1)).toEqual([
       { label: '1 min average', text: '0.75' },
       { label: 'logical CPUs', text: '8' },
@@ -97,7 +97,7 @@ describe('a reading', () => {
     expect(readingOf(chart('latency'), 1)[0]).toEqual({ label: 'mean', text: '–' });
   });
 
-  it('is of the last that is known where nothing is pointed at', () => {
+  it('returns the last known values if no step is hovered', () => {
     expect(readingOf(chart('latency'), null).map(({ text }) => text)).toEqual(['3.0 ms', '3.0 ms']);
     expect(readingOf(chart('memory'), null).map(({ text }) => text)).toEqual(
       ['1.00 GiB', '2.00 GiB', '4.00 GiB'].map((text) => text.replace(' ', '\u00a0')),
@@ -106,19 +106,19 @@ describe('a reading', () => {
   });
 });
 
-it('says which chart has nothing to show but its limit', () => {
+it('hasValues is false for a chart with only a limit line', () => {
   const without = series({ load: [null, null, null] });
   expect(hasValues(chart('load', without))).toBe(false);
   expect(hasValues(chart('load'))).toBe(true);
   expect(hasValues(chart('storage', series({ pools: {} })))).toBe(false);
 });
 
-it('draws no line of what is never told', () => {
+it('omits the line of a metric without values', () => {
   const { lines } = chart('memory', series({ memoryFreeBytes: [null, null, null] }));
   expect(lines.map(({ label }) => label)).toEqual(['used', 'total']);
 });
 
-it('draws no limit that is not known', () => {
+it('omits the limit line if the limit is unknown', () => {
   const [load, memory] = chartsOf(series(), {
     cpuThreads: null,
     memoryTotalBytes: null,
@@ -128,7 +128,7 @@ it('draws no limit that is not known', () => {
   expect(memory?.lines.map(({ label }) => label)).toEqual(['used', 'free']);
 });
 
-it('draws the fullest pools, and says that there are more', () => {
+it('draws the four fullest pools and notes the total count', () => {
   const pools = Object.fromEntries(
     [0.1, 0.9, 0.3, 0.7, 0.5].map((last, index) => [`p${index}`, [last, last, last]]),
   );

@@ -31,8 +31,8 @@ const MEMBERS = [
 const order = (column: Parameters<typeof availabilityRows>[1]['column'], descending = false): string[] =>
   availabilityRows(MEMBERS, { column, descending }).map(({ member }) => member);
 
-describe('members', () => {
-  test('come the worst first, equals by name', () =>
+describe('availability rows', () => {
+  test('sort worst first by default, then by name', () =>
     expect(order(null)).toEqual(['node-1', 'node-3', 'node-2', 'node-10']));
 
   test.each([
@@ -41,10 +41,10 @@ describe('members', () => {
     ['silent', true, ['node-1', 'node-2', 'node-3', 'node-10']],
     ['unknown', true, ['node-3', 'node-1', 'node-2', 'node-10']],
     ['online', true, ['node-2', 'node-10', 'node-3', 'node-1']],
-  ] as const)('by %s, most first: %s', (column, descending, names) =>
+  ] as const)('sort by %s, descending: %s', (column, descending, names) =>
     expect(order(column, descending)).toEqual(names),
   );
 
-  test('missed what was silent and what was wrong', () =>
+  test('count unreachable and bad-response time as downtime', () =>
     expect(MEMBERS.map(downtimeMs)).toEqual([0, 0, 600, 0, 0]));
 });

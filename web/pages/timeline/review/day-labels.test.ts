@@ -22,7 +22,7 @@ function day(differs: Partial<MemberAvailability['ours']> = {}): MemberAvailabil
   };
 }
 
-describe('a day of a member', () => {
+describe("a member's day", () => {
   test.each([
     ['online', {}],
     ['online', { unknown: DAY_MS / 3 }],
@@ -39,22 +39,22 @@ describe('a day of a member', () => {
     [{ absent: DAY_MS }, 'not a member'],
     // With too little data, the label shows a duration instead of a percentage.
     [{ unknown: DAY_MS - MINUTE_MS }, 'reachable 1 min · no data 23 h 59 min'],
-  ])('with %j: %s', (differs, words) => expect(memberDayLabel(day(differs), 'LXD')).toBe(words));
+  ])('with %j is labeled: %s', (differs, words) => expect(memberDayLabel(day(differs), 'LXD')).toBe(words));
 });
 
-describe('a day of the cluster', () => {
+describe("a cluster's day", () => {
   const levels = { ok: DAY_MS - MINUTE_MS, degraded: MINUTE_MS, critical: 0, unknown: 0 };
   const found = { levels, unrecordedMs: 0, availableShare: 1, recordedShare: 1 };
   const nothing = { levels, unrecordedMs: 0, availableShare: null, recordedShare: null };
 
-  test('is as bad as its worst', () => {
+  test('has the shape of its worst level', () => {
     expect(clusterDayShape(found)).toBe('attention');
     expect(clusterDayShape({ ...found, levels: { ...levels, critical: 1 } })).toBe('offline');
     expect(clusterDayShape({ ...found, levels: { ...levels, degraded: 0 } })).toBe('online');
     expect(clusterDayShape(nothing)).toBe(null);
   });
 
-  test('is told in words', () => {
+  test('is labeled with its availability, or "no data"', () => {
     expect(clusterDayLabel(found)).toBe('available 100% · Degraded 1 min');
     expect(clusterDayLabel(nothing)).toBe('no data');
   });

@@ -8,7 +8,7 @@ const lengthsH = (midnights: readonly number[]): number[] =>
 
 const at = (text: string): number => Date.parse(text);
 
-test('the last days end with today', () => {
+test('lastDays ends with today', () => {
   const noon = at('2026-03-01T12:00Z');
   expect(lastDays(3, noon, 'utc')).toEqual([
     at('2026-02-27'),
@@ -31,11 +31,11 @@ test.each([
   // Clocks move back to 00:00, so midnight occurs twice.
   ['America/Havana', '2026-11-02T12:00Z', [24, 25, 24]],
   ['Asia/Kathmandu', '2026-03-29T12:00Z', [24, 24, 24]],
-])('days are as long as they are: %s, up to %s', (zone, to, hours) => {
+])('day lengths follow DST in %s, up to %s', (zone, to, hours) => {
   expect(lengthsH(lastDays(3, at(to), zone))).toEqual(hours);
 });
 
-test('days follow each other, and the last holds the moment', () => {
+test('days are consecutive, and the last contains the given time', () => {
   const zones = fc.constantFrom(
     'utc',
     'Europe/London',
@@ -61,7 +61,7 @@ test('days follow each other, and the last holds the moment', () => {
   );
 });
 
-test('days and months are called by the calendar of the zone', () => {
+test("day and month labels use the time zone's calendar", () => {
   const starts = lastDays(3, at('2026-11-01T12:00Z'), 'Europe/Berlin');
   expect(monthsOf(starts, 'Europe/Berlin')).toEqual([{ day: 2, name: 'Nov' }]);
   expect(starts.slice(0, 3).map((startMs) => formatCalendarDay(startMs, 'Europe/Berlin'))).toEqual([

@@ -19,7 +19,7 @@ const span = (fromMs: number, status: string | null = 'Online') => ({
   ours: 'answering' as const,
 });
 
-describe('trails, one after the other', () => {
+describe('joinStatusHistory', () => {
   const over = trails(0, 1000, {
     members: { a: [span(-50), span(500, 'Offline')], gone: [span(0)] },
     blind: [{ fromMs: 900, toMs: 1000, cause: 'not-running' }],
@@ -33,7 +33,7 @@ describe('trails, one after the other', () => {
     levels: [{ fromMs: 1100, level: 'degraded' }],
   });
 
-  test('are one', () => {
+  test('merges consecutive histories', () => {
     expect(joinStatusHistory([over, tail], 6000)).toEqual({
       nowMs: 6000,
       fromMs: 0,
@@ -56,10 +56,11 @@ describe('trails, one after the other', () => {
     });
   });
 
-  test('end where they end, unless it is the present', () => {
+  test('keeps the end time of a single history', () => {
     expect(joinStatusHistory([over, undefined], 6000)?.toMs).toBe(1000);
     expect(joinStatusHistory([undefined, tail], 4000)?.toMs).toBe(5000);
   });
 
-  test('are none without any', () => expect(joinStatusHistory([undefined, undefined], 1)).toBe(null));
+  test('returns null if no part is loaded', () =>
+    expect(joinStatusHistory([undefined, undefined], 1)).toBe(null));
 });

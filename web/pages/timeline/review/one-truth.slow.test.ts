@@ -242,7 +242,7 @@ function checkComparison(pieces: readonly Piece[]): void {
 
 const shares = fc.double({ min: 0, max: 1, noNaN: true });
 
-it('is the same in every way that a range is shown', async () => {
+it('the timeline, availability, export and comparison agree for any range', async () => {
   await fc.assert(
     fc.asyncProperty(histories, fc.nat(8), shares, shares, async (history, restartAt, start, end) => {
       const runs = inTwoRuns(history, restartAt);

@@ -22,12 +22,12 @@ it.each([
   'https://rollcall.example.org/wall/prod-eu?zone=Europe%2FBerlin&rotate=30s&scale=1.2&show=activity%2Cclock',
   `https://rollcall.example.org/wall/${encodeURIComponent('ключ 文字 👩‍👩‍👧‍👦')}`,
   `https://rollcall.example.org/wall/${'x'.repeat(600)}`,
-])('%s can be read by a camera', (text) => {
+])('the QR code for %s decodes to the same text', (text) => {
   const code = qrCode(text);
   expect(code).not.toBeNull();
   if (code !== null) expect(readBack(code)).toBe(text);
 });
 
-it('there is none of what is too long for any', () => {
+it('returns null for text that is too long', () => {
   expect(qrCode('x'.repeat(5000))).toBeNull();
 });

@@ -84,7 +84,7 @@ export function testRedaction(numRuns: number): void {
   /** Most inputs must be accepted, or the test would pass vacuously. */
   const shownAtLeast = (2 * numRuns) / 3;
 
-  it('no secret comes out of an operation', () => {
+  it('a redacted operation contains no secret', () => {
     let shown = 0;
     const property = fc.property(operation, (raw) => {
       const forwarded = redactOperation(raw);
@@ -95,7 +95,7 @@ export function testRedaction(numRuns: number): void {
     expect(shown).toBeGreaterThan(shownAtLeast);
   });
 
-  it('no secret comes out of an event', () => {
+  it('a redacted event contains no secret', () => {
     let shown = 0;
     const property = fc.property(frame, (raw) => {
       const forwarded = redactFrame(raw);
@@ -106,7 +106,7 @@ export function testRedaction(numRuns: number): void {
     expect(shown).toBeGreaterThan(shownAtLeast);
   });
 
-  it('anything is taken, and once is enough', () => {
+  it('redaction accepts any input and is idempotent', () => {
     const anything = fc.oneof(fc.jsonValue(), fc.anything(), tree, operation, frame);
     const property = fc.property(anything, (raw) => {
       const [redacted, event] = [redactOperation(raw), redactFrame(raw)];
