@@ -41,7 +41,11 @@ describe('an API request', () => {
 
   it('reports the HTTP status of a gateway error', async () => {
     answer('<html>Bad Gateway</html>', 502);
-    await expect(ask()).rejects.toMatchObject({ kind: 'refused', code: null, message: /502/ });
+    await expect(ask()).rejects.toMatchObject({
+      kind: 'refused',
+      code: null,
+      message: expect.stringMatching(/502/),
+    });
   });
 
   it('fails as unreachable on a network error', async () => {

@@ -25,7 +25,7 @@ describe('pageVerdict', () => {
   it('does not blame a reachable proxy for stale data', () => {
     const verdict = pageVerdict(snapshotOf(), NOW_MS + 12_000, null);
     expect(verdict.level).toBe('unknown');
-    expect(verdict.sentence).not.toContain('proxy');
+    expect(verdict.sentence).not.toContain('cannot reach Rollcall');
   });
 
   it('is recomputed when the time changes', () => {

@@ -94,6 +94,10 @@ it('logs unreadable rows once, with the first as an example', async () => {
   await history.view(endMs);
   await history.changes(RANGE);
   expect(logged.map((line): unknown => JSON.parse(line))).toMatchObject([
-    { level: 40, cluster: 'lxd', first: { kind: 'member', name: 'node-3', problem: /^url: / } },
+    {
+      level: 40,
+      cluster: 'lxd',
+      first: { kind: 'member', name: 'node-3', problem: expect.stringMatching(/^url: /) },
+    },
   ]);
 });

@@ -39,7 +39,6 @@ export type Maintenance = {
     request: MaintenanceRequest,
     requester: Requester,
   ): MaintenanceResult<MaintenanceRun>;
-  /** Newest first. */
   /** Newest first. With `afterId`, returns only the runs that are older than that run. */
   list(cluster: Cluster, afterId?: string): MaintenanceResult<MaintenanceRun[]>;
   report(cluster: Cluster, id: string): MaintenanceResult<MaintenanceReport>;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatRfc3339, parseRfc3339 } from '../../domain/text/rfc3339.ts';
+import { formatRfc3339, parseRfc3339 } from './rfc3339.ts';
 
 describe('parseRfc3339', () => {
   it.each([
