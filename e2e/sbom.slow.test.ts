@@ -7,7 +7,7 @@ import { ROOT } from './run/program.ts';
 
 type Bom = { metadata: { component: { name: string } }; components: { name: string }[] };
 
-it('lists what ships even when development tools need it too, and all of it under our name', () => {
+it('lists shipped dependencies, even those shared with development tools', () => {
   const directory = mkdtempSync(join(tmpdir(), 'rollcall-sbom-test-'));
   expect(spawnSync(process.execPath, [join(ROOT, 'e2e/sbom.ts'), directory]).status).toBe(0);
   const [shipped, everything] = ['rollcall.cdx.json', 'rollcall-development.cdx.json'].map((file) => {

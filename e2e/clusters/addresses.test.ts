@@ -17,7 +17,7 @@ it('picks only loopback addresses and non-ephemeral ports', () => {
   }
 });
 
-it('has no address for a member that does not fit', () => {
+it('throws RangeError for a member number out of range', () => {
   const { addressOf } = randomNetwork();
   expect(() => addressOf(0)).toThrow(RangeError);
   expect(() => addressOf(251)).toThrow(RangeError);

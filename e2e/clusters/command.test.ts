@@ -3,7 +3,7 @@ import type { TestCluster } from './cluster.ts';
 import { runCommand, startLine } from './command.ts';
 import { startSimulated } from './simulated.ts';
 
-describe('obey', () => {
+describe('runCommand', () => {
   let cluster: TestCluster;
   beforeAll(async () => {
     cluster = await startSimulated({ version: 'lxd-5.0', speed: 50 });

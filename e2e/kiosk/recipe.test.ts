@@ -22,7 +22,7 @@ it('documents exactly the flags passed to the browser', async () => {
   expect(explained).toEqual(flagsIn(command));
 });
 
-it('names every file that belongs to it', async () => {
+it('documents every kiosk file', async () => {
   const { files, document } = await readRecipe();
   for (const file of files) expect(document).toContain(`kiosk/${file}`);
 });

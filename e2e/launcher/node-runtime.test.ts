@@ -28,6 +28,6 @@ it.skipIf(process.platform === 'win32').each([
     'version GLIBC_2.38 not found',
   ],
   ['that says nothing itself', '#!/bin/sh\nexit 3', 'exit code 3'],
-])("says why a Node can't run: one %s", (_what, text, why) => {
+])('reports the startup error of a Node binary %s', (_what, text, why) => {
   expect(failureOf(fakeNode(text))).toBe(why);
 });

@@ -63,7 +63,7 @@ async function install(source: string): Promise<string[]> {
   return [join(directory, 'node_modules/.bin/rollcall')];
 }
 
-describe.skipIf('missing' in lxd)('by npm', () => {
+describe.skipIf('missing' in lxd)('installation with npm', () => {
   test.each<[string, () => Promise<string[]>]>([
     ['from a file', async () => installed],
     ['from a git address', async () => install(await commitClone(join(home, 'rollcall.git')))],
@@ -72,7 +72,7 @@ describe.skipIf('missing' in lxd)('by npm', () => {
       'by npx alone',
       async () => ['sh', '-c', `exec npx --yes --package ${file} --call "exec rollcall $*"`, ''],
     ],
-  ])('%s it serves from any directory, and builds nothing more', async (_method, prepare) => {
+  ])('%s serves from any directory without a build step', async (_method, prepare) => {
     const [program = '', ...before] = await prepare();
     const cwd = await mkdtemp(join(home, 'elsewhere-'));
     const env = { ...cleanEnvironment(), HOME: cwd, ROLLCALL_LISTEN: '127.0.0.1:0' };
@@ -134,7 +134,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('on a clea
   });
 
   test.skipIf(process.env['ROLLCALL_SKIP_PODMAN'] !== undefined)(
-    'the Containerfile makes it a container that writes nothing but its data',
+    'the Containerfile builds an image that runs with a read-only root',
     async () => {
       const podman = podmanIn(join(home, 'podman'));
       // Node and npm are all that the documented image has.
@@ -180,7 +180,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)('on a clea
   );
 });
 
-test.runIf(isLinuxX64)('with an older Node it says how to get a new one', async () => {
+test.runIf(isLinuxX64)('exits with upgrade instructions on an unsupported Node version', async () => {
   const { node, env } = await nodeEighteen();
   const rollcall = start(node, [...installed, '--version'], { cwd: home, env });
   expect(await rollcall.ended).toBe(1);

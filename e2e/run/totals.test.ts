@@ -8,7 +8,7 @@ const some = { passed: 3, failed: 0, skipped: 1 };
 const nothing = { passed: 0, failed: 0, skipped: 0 };
 const report = (totals = some) => ({ totals, failed: [] });
 
-test('totals add up, and read as one line', () => {
+test('sums totals and formats them as one line', () => {
   expect(formatTotals(add([some, { passed: 1, failed: 2, skipped: 0 }]))).toBe(
     '4 passed, 2 failed, 1 skipped',
   );
@@ -46,7 +46,7 @@ test('reports a crash as a failed test', () => {
 
 const passed = { fullName: 'adds', status: 'passed', failureMessages: [] };
 
-test('a file that vitest could not load is a failure, though vitest counts no test of it', () => {
+test('counts a file that vitest could not load as a failure', () => {
   const { totals, failed } = readVitest({
     numPassedTests: 2,
     numPendingTests: 1,
@@ -78,7 +78,7 @@ test('a file that vitest could not load is a failure, though vitest counts no te
   expect(failed).toEqual(['web/b.test.ts: subtracts: expected 1 to be 2', 'web/c.test.ts: no such module']);
 });
 
-test('a failed browser test and a broken run are named', () => {
+test('reports failed browser tests and runner errors', () => {
   const spec = (title: string, status: string, message?: string) => ({
     file: 'wall.e2e.ts',
     line: 7,

@@ -75,7 +75,7 @@ test('keeps hundreds of instances usable on a phone', async ({ page, sim }) => {
   await expect(rows).toHaveText([/^worker-0/, /^worker-1/, /^worker-2/]);
 });
 
-test('a background refresh that is worse clears the typed confirmation', async ({ page, sim }) => {
+test('clears the typed confirmation when a refreshed preview is worse', async ({ page, sim }) => {
   await sim.control.createInstance({ ...STOPS, name: 'db' });
   await page.goto(MEMBER_PAGE);
   const { dialog, rows, typed, submit } = await openMemberAction(page, 'node-2', 'Evacuate');
@@ -93,7 +93,7 @@ test('a background refresh that is worse clears the typed confirmation', async (
   await expect(dialog).toBeHidden();
 });
 
-test('a start after the preview got worse is rejected and shows the new preview', async ({ page, sim }) => {
+test('rejects a submit after the preview got worse, and shows the new preview', async ({ page, sim }) => {
   const starts = recordStarts(page);
   await freezePreview(page, starts);
   await sim.control.createInstance({ name: 'archive', member: 'node-2' });

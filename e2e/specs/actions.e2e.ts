@@ -15,7 +15,7 @@ import { actionDialog } from '../fixtures/action-dialog.ts';
 
 test.use({ acting: true, certificate: 'viewer' });
 
-test('a member is evacuated by mouse and restored by keyboard, and everybody sees who does it', async ({
+test('evacuates by mouse, restores by keyboard and shows who acted', async ({
   board,
   page,
   newVisitor,
@@ -87,7 +87,7 @@ test.describe('a slow evacuation', () => {
   test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, clock } } });
 
   test(
-    'shows instance moves everywhere, then the result',
+    'shows progress on the member page and the wall, then the result',
     { tag: '@slow' },
     async ({ page, newVisitor, sim }) => {
       for (const name of ['web-1', 'web-2', 'web-3', 'web-4', 'web-5'])
@@ -156,7 +156,7 @@ const warnedTest = test.extend({
 });
 
 warnedTest(
-  'operations, warnings, instances and members have their own, by the same dialog',
+  'one dialog runs actions on operations, warnings, instances and members',
   { tag: '@slow' },
   async ({ board, page, sim }) => {
     const { control } = sim;
@@ -246,7 +246,7 @@ test.describe('two operators', () => {
   });
 
   test(
-    'acting on one member at once: the second sees who holds it and picks another',
+    'cannot act on the same member at once, and see who holds the lock',
     { tag: '@slow' },
     async ({ board, newVisitor }) => {
       const boards = { ana: board, ben: await newVisitor() };

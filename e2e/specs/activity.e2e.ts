@@ -3,39 +3,43 @@ import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtu
 
 test.use({ plans: { prod: { members: 3, speed: 10 } }, certificate: 'admin' });
 
-test('shows cluster activity with its outcome', { tag: '@slow' }, async ({ board, sim, newVisitor }) => {
-  await board.open();
-  const { page } = board;
-  const { control } = sim;
-  await control.setDescription('node-2', 'seen by us');
-  for (const name of ['a', 'b', 'c']) await control.createInstance({ name, member: 'node-1' });
-  await control.startInstance({ name: 'b' });
-  await control.sendLifecycle({ action: 'gizmo-turned', source: '/1.0/gizmos/wheel', member: 'node-3' });
+test(
+  'lists events and changes, and filters them by type',
+  { tag: '@slow' },
+  async ({ board, sim, newVisitor }) => {
+    await board.open();
+    const { page } = board;
+    const { control } = sim;
+    await control.setDescription('node-2', 'seen by us');
+    for (const name of ['a', 'b', 'c']) await control.createInstance({ name, member: 'node-1' });
+    await control.startInstance({ name: 'b' });
+    await control.sendLifecycle({ action: 'gizmo-turned', source: '/1.0/gizmos/wheel', member: 'node-3' });
 
-  const lines = board.activity.getByRole('listitem');
-  await expect(lines.filter({ hasText: 'created 3 instances' })).toContainText('a, b and c');
-  await expect(lines.filter({ hasText: 'started b' })).toContainText('on node-1');
-  await expect(lines.filter({ hasText: 'turned gizmo wheel' })).toContainText('on node-3');
-  await expect(board.activity).toContainText('description none → seen by us');
-  await expectAccessible(page, 'events');
+    const lines = board.activity.getByRole('listitem');
+    await expect(lines.filter({ hasText: 'created 3 instances' })).toContainText('a, b and c');
+    await expect(lines.filter({ hasText: 'started b' })).toContainText('on node-1');
+    await expect(lines.filter({ hasText: 'turned gizmo wheel' })).toContainText('on node-3');
+    await expect(board.activity).toContainText('description none → seen by us');
+    await expectAccessible(page, 'events');
 
-  const kinds = page.getByRole('group', { name: 'Activity type' });
-  await kinds.getByRole('button', { name: 'Changes' }).click();
-  await expect(page).toHaveURL(/[?&]activity=changes\b/);
-  await expect(board.activity).not.toContainText('started b');
-  await expect(board.activity).toContainText('description none → seen by us');
-  await kinds.getByRole('button', { name: 'Events' }).click();
-  await expect(board.activity).toContainText('started b');
-  await expect(board.activity).not.toContainText('description');
+    const kinds = page.getByRole('group', { name: 'Activity type' });
+    await kinds.getByRole('button', { name: 'Changes' }).click();
+    await expect(page).toHaveURL(/[?&]activity=changes\b/);
+    await expect(board.activity).not.toContainText('started b');
+    await expect(board.activity).toContainText('description none → seen by us');
+    await kinds.getByRole('button', { name: 'Events' }).click();
+    await expect(board.activity).toContainText('started b');
+    await expect(board.activity).not.toContainText('description');
 
-  const other = await newVisitor();
-  await other.open(page.url());
-  await expect(other.activity).toContainText('started b');
-  await expect(other.activity).not.toContainText('description');
+    const other = await newVisitor();
+    await other.open(page.url());
+    await expect(other.activity).toContainText('started b');
+    await expect(other.activity).not.toContainText('description');
 
-  await board.activity.getByRole('link', { name: 'node-1' }).first().click();
-  await expect(board.title).toHaveText('node-1');
-});
+    await board.activity.getByRole('link', { name: 'node-1' }).first().click();
+    await expect(board.title).toHaveText('node-1');
+  },
+);
 
 test('shows a running operation and its result', { tag: '@slow' }, async ({ board, sim }) => {
   await board.open();
@@ -94,7 +98,7 @@ const warnedTest = test.extend({
   },
 });
 
-warnedTest('shows what the cluster warns of', { tag: '@slow' }, async ({ board }) => {
+warnedTest('lists cluster warnings by severity, with details', { tag: '@slow' }, async ({ board }) => {
   await board.open();
   const panel = board.page.getByRole('region', { name: 'Warnings' });
   const warning = panel.getByRole('listitem').filter({ hasText: 'Unable to connect to network' });

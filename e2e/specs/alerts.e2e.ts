@@ -123,7 +123,7 @@ test.describe('with failing requests', () => {
   );
 
   test(
-    'the history has pages, stores its filters in the URL and is marked when stale',
+    'the history paginates, keeps its filters in the URL and is marked when stale',
     { tag: '@slow' },
     async ({ page }) => {
       let isDown = false;
@@ -190,7 +190,7 @@ test.describe('with login', () => {
 });
 
 test(
-  'an incident is in the timeline, and the browser notifies of its beginning and its end',
+  'an incident notifies the browser at its start and end, and is in the timeline',
   { tag: '@slow' },
   async ({ page, rollcall, sim }) => {
     await page.clock.install();

@@ -55,10 +55,10 @@ test('shows member availability from both sources, and per day by keyboard', asy
   await expect(page).toHaveURL(/[?&]from=.*&to=/);
 });
 
-historyTest.describe('of a time that was recorded in part', () => {
+historyTest.describe('availability over a partly recorded range', () => {
   historyTest.use({ past: { members: 3, days: 0.5 } });
 
-  historyTest('has the share that was not beside it', async ({ page }) => {
+  historyTest('shows the percentage without data', async ({ page }) => {
     await page.goto('/clusters/prod/timeline?range=24h');
     const { panel, row } = availabilityOf(page);
     // Rollcall was stopped for 10 minutes out of 12 hours.
@@ -67,10 +67,10 @@ historyTest.describe('of a time that was recorded in part', () => {
   });
 });
 
-test.describe('by touch', () => {
+test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('a day is told, and shown', async ({ page }) => {
+  test('tapping a day shows its details and a link to its time range', async ({ page }) => {
     await page.goto('/clusters/prod/timeline?range=all&availability=calendar');
     const { days, day } = availabilityOf(page);
     await days.scrollIntoViewIfNeeded();

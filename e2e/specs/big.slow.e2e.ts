@@ -7,7 +7,11 @@ const ENTRY_LIMIT_BYTES = 195_000;
 
 test.use({ plans: { prod: { members: MEMBERS, speed: 1 } }, beatMs: 4000 });
 
-test('a thousand members', async ({ board, page, sim }) => {
+test('the virtualized table of 1,000 members supports keys, scrolling and search', async ({
+  board,
+  page,
+  sim,
+}) => {
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
 

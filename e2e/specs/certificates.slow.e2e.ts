@@ -28,7 +28,7 @@ test('the overview shows certificate access, missing rights and both expiry date
 test.describe('with an unrestricted certificate', () => {
   test.use({ certificate: 'admin' });
 
-  test('the overview flags it', async ({ board }) => {
+  test('the overview warns about its write access', async ({ board }) => {
     await board.open();
     const button = board.totals.getByRole('button', { name: 'unrestricted' });
     await expect(button.locator('svg')).toHaveCount(1);

@@ -26,27 +26,31 @@ test('several clusters have a card each, the worst first', async ({ board, page,
   await expect(board.rows).toHaveCount(3);
 });
 
-test('the switcher leads from one cluster to another', { tag: '@slow' }, async ({ board, page }) => {
-  await board.open('/clusters/prod');
-  await page.getByRole('button', { name: 'Cluster: prod' }).click();
-  const menu = page.getByRole('navigation', { name: 'Clusters' });
-  await expectAccessible(page, 'the switcher is open');
-  await menu.getByRole('link', { name: /^lab/ }).click();
-  await expect(page).toHaveURL(/\/clusters\/lab$/);
-  await expect(menu).toBeHidden();
-  await expect(board.rows).toHaveCount(1);
-  await expect(board.names).toHaveText(['node-1']);
+test(
+  'the cluster switcher opens another cluster or the cluster list',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    await board.open('/clusters/prod');
+    await page.getByRole('button', { name: 'Cluster: prod' }).click();
+    const menu = page.getByRole('navigation', { name: 'Clusters' });
+    await expectAccessible(page, 'the switcher is open');
+    await menu.getByRole('link', { name: /^lab/ }).click();
+    await expect(page).toHaveURL(/\/clusters\/lab$/);
+    await expect(menu).toBeHidden();
+    await expect(board.rows).toHaveCount(1);
+    await expect(board.names).toHaveText(['node-1']);
 
-  await page.getByRole('button', { name: 'Cluster: lab' }).click();
-  await menu.getByRole('link', { name: 'All clusters' }).click();
-  await expect(board.title).toHaveText('Both clusters are fine.');
-});
+    await page.getByRole('button', { name: 'Cluster: lab' }).click();
+    await menu.getByRole('link', { name: 'All clusters' }).click();
+    await expect(board.title).toHaveText('Both clusters are fine.');
+  },
+);
 
-test.describe('without its proxy', () => {
+test.describe('with the proxy down', () => {
   test.use({ failedRequestsExpected: true });
 
   test(
-    'the page has no data, and no cluster to worry about',
+    'the cluster list shows No data and an Unknown status',
     { tag: '@slow' },
     async ({ board, page, rollcall }) => {
       await page.goto('/');

@@ -291,7 +291,7 @@ test('high contrast reaches 7:1, set by URL on the wall and by the system elsewh
 });
 
 fullBrowserTest(
-  'high contrast is that of the system on the pages of a past, too',
+  "the member page and timeline follow the system's high-contrast setting",
   async ({ board, page, sim }) => {
     await board.open();
     await sim.control.evacuate('node-2');

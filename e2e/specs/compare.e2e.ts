@@ -70,7 +70,7 @@ test('compares two times field by field and summarizes the interval', async ({
 });
 
 test(
-  'moments to compare are chosen in every way',
+  'handles equal, live, unrecorded, missing and timeline-selected times',
   { tag: '@slow' },
   async ({ board, page, rollcall, sim }) => {
     await board.open();

@@ -39,43 +39,47 @@ test.describe('names with shell metacharacters', () => {
   });
 });
 
-test('a button copies by what the browser offers', { tag: '@slow' }, async ({ board, page, context }) => {
-  await checkedStep(page, 'says what came of it, and for how long it has to be read', async () => {
-    await context.grantPermissions(['clipboard-write']);
-    await page.goto('/clusters/prod/members/node-2');
-    await expect(board.title).toHaveText('node-2');
-    const copied = page.getByRole('status').filter({ hasText: 'Copied' });
-    await page.getByRole('button', { name: 'Copy name' }).press('Enter');
-    await expect(copied).toHaveCount(1);
-    expect(await pasted(page)).toBe('node-2');
-    await expectAccessible(page, 'something was copied');
-    await expect(copied).toHaveCount(0);
-  });
+test(
+  'a copy button confirms, works without the Clipboard API and reports failure',
+  { tag: '@slow' },
+  async ({ board, page, context }) => {
+    await checkedStep(page, 'says what came of it, and for how long it has to be read', async () => {
+      await context.grantPermissions(['clipboard-write']);
+      await page.goto('/clusters/prod/members/node-2');
+      await expect(board.title).toHaveText('node-2');
+      const copied = page.getByRole('status').filter({ hasText: 'Copied' });
+      await page.getByRole('button', { name: 'Copy name' }).press('Enter');
+      await expect(copied).toHaveCount(1);
+      expect(await pasted(page)).toBe('node-2');
+      await expectAccessible(page, 'something was copied');
+      await expect(copied).toHaveCount(0);
+    });
 
-  await checkedStep(page, 'copies without a clipboard proper', async () => {
-    await page.addInitScript(NO_CLIPBOARD);
-    // Use a name that is not already in the clipboard.
-    await page.goto('/clusters/prod/members/node-3');
-    await expect(board.title).toHaveText('node-3');
-    await awaitKeyboard(page);
-    await page.getByRole('button', { name: 'Copy name' }).click();
-    await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
-    await page.keyboard.press('Control+k');
-    const field = page.getByRole('combobox', { name: /^Find/ });
-    await expect(field).toBeFocused();
-    await page.keyboard.press('Control+v');
-    await expect(field).toHaveValue('node-3');
-  });
+    await checkedStep(page, 'copies without a clipboard proper', async () => {
+      await page.addInitScript(NO_CLIPBOARD);
+      // Use a name that is not already in the clipboard.
+      await page.goto('/clusters/prod/members/node-3');
+      await expect(board.title).toHaveText('node-3');
+      await awaitKeyboard(page);
+      await page.getByRole('button', { name: 'Copy name' }).click();
+      await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
+      await page.keyboard.press('Control+k');
+      const field = page.getByRole('combobox', { name: /^Find/ });
+      await expect(field).toBeFocused();
+      await page.keyboard.press('Control+v');
+      await expect(field).toHaveValue('node-3');
+    });
 
-  await checkedStep(page, 'says so where the browser does not allow it', async () => {
-    await page.addInitScript(NO_COPYING);
-    await page.goto('/clusters/prod/members/node-2');
-    await expect(board.title).toHaveText('node-2');
-    await page.getByRole('button', { name: 'Copy name' }).click();
-    const refusal = page.getByRole('status').filter({ hasText: 'The browser blocked clipboard access' });
-    await expect(refusal).toBeVisible();
-  });
-});
+    await checkedStep(page, 'says so where the browser does not allow it', async () => {
+      await page.addInitScript(NO_COPYING);
+      await page.goto('/clusters/prod/members/node-2');
+      await expect(board.title).toHaveText('node-2');
+      await page.getByRole('button', { name: 'Copy name' }).click();
+      const refusal = page.getByRole('status').filter({ hasText: 'The browser blocked clipboard access' });
+      await expect(refusal).toBeVisible();
+    });
+  },
+);
 
 test.describe('a relative time', () => {
   test.use({ plans: { prod: { members: 1, speed: 10 }, lab: { members: 1, speed: 10 } } });

@@ -5,7 +5,7 @@ import { openExportMenu } from '../fixtures/timeline.ts';
 test.use({ plans: {}, failedRequestsExpected: true });
 
 test(
-  'with no cluster configured, Rollcall says that it shows a demo',
+  'demo mode is labeled on every page, in exports and on the wall',
   { tag: '@slow' },
   async ({ board, page }) => {
     await checkedStep(page, 'on every page', async () => {

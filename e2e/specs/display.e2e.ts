@@ -55,7 +55,7 @@ async function revoke(page: Page): Promise<void> {
   await expect(dialog).toBeHidden();
 }
 
-test('a link made by an operator opens a wall that is live, leaves nothing of its token, and ends when it is revoked', async ({
+test('a display link opens a live wall until revoked, without leaking its token', async ({
   page,
   rollcall,
   newVisitor,
@@ -147,7 +147,7 @@ test(
 );
 
 test(
-  'making and revoking a link is told clearly, and fits a telephone',
+  'a display link is shown once, fits a phone and is revoked after confirmation',
   { tag: '@slow' },
   async ({ page, newVisitor }) => {
     await makeLink(page);

@@ -21,7 +21,11 @@ for (const [name, isReplaced, tag] of [
   }
 
   test.describe(name, { tag: [...tag] }, () => {
-    test('applies each click once, and keeps the menu open', async ({ board, page, rollcall }) => {
+    test('applies each click made before hydration once, and keeps the menu open', async ({
+      board,
+      page,
+      rollcall,
+    }) => {
       await waitUntilHealthy(rollcall);
       const start = await openWithoutScripts(board, '/clusters/prod?columns=name,status,memory');
       await board.textFilter.fill('node-2');
@@ -42,30 +46,38 @@ for (const [name, isReplaced, tag] of [
       await expect(menu.getByRole('checkbox', { name: 'Load' })).toBeFocused();
     });
 
-    test('keeps the focus and the caret in a field', { tag: '@slow' }, async ({ board, page, rollcall }) => {
-      await waitUntilHealthy(rollcall);
-      const start = await openWithoutScripts(board, '/clusters/prod');
-      await board.textFilter.pressSequentially('node3');
-      await page.keyboard.press('ArrowLeft');
-      await start();
-      await expect(page).toHaveURL(/node3/);
-      await page.keyboard.type('-');
-      await expect(board.names).toHaveText(['node-3']);
-    });
+    test(
+      'keeps the focus and the caret in a field during hydration',
+      { tag: '@slow' },
+      async ({ board, page, rollcall }) => {
+        await waitUntilHealthy(rollcall);
+        const start = await openWithoutScripts(board, '/clusters/prod');
+        await board.textFilter.pressSequentially('node3');
+        await page.keyboard.press('ArrowLeft');
+        await start();
+        await expect(page).toHaveURL(/node3/);
+        await page.keyboard.type('-');
+        await expect(board.names).toHaveText(['node-3']);
+      },
+    );
 
-    test('applies a selected option', { tag: '@slow' }, async ({ board, page, rollcall }) => {
-      await waitUntilHealthy(rollcall);
-      await page.setViewportSize({ width: 390, height: 844 });
-      const start = await openWithoutScripts(board, '/clusters/prod');
-      await page.getByRole('button', { name: 'Options' }).click();
-      const sort = page.getByRole('combobox', { name: 'Sort by' });
-      await sort.selectOption('name');
-      await start();
-      await expect(page).toHaveURL(/sort=name/);
-      await expect(sort).toHaveValue('name');
-    });
+    test(
+      'applies an option selected before hydration',
+      { tag: '@slow' },
+      async ({ board, page, rollcall }) => {
+        await waitUntilHealthy(rollcall);
+        await page.setViewportSize({ width: 390, height: 844 });
+        const start = await openWithoutScripts(board, '/clusters/prod');
+        await page.getByRole('button', { name: 'Options' }).click();
+        const sort = page.getByRole('combobox', { name: 'Sort by' });
+        await sort.selectOption('name');
+        await start();
+        await expect(page).toHaveURL(/sort=name/);
+        await expect(sort).toHaveValue('name');
+      },
+    );
 
-    test('submits a form', { tag: '@slow' }, async ({ board, page, rollcall }) => {
+    test('handles a form submitted before hydration', { tag: '@slow' }, async ({ board, page, rollcall }) => {
       const at = new Date(await waitUntilHealthy(rollcall)).toISOString();
       const start = await openWithoutScripts(board, `/clusters/prod?at=${at}`);
       await page.getByRole('textbox', { name: 'Go to time' }).fill('2999-01-01 03:12:07');
@@ -74,16 +86,20 @@ for (const [name, isReplaced, tag] of [
       await expect(page.getByText('This time is in the future.')).toBeVisible();
     });
 
-    test('opens a dialog from a menu', { tag: '@slow' }, async ({ board, page, rollcall }) => {
-      await waitUntilHealthy(rollcall);
-      const start = await openWithoutScripts(board, '/clusters/prod');
-      await page.getByRole('button', { name: 'User menu' }).click();
-      await page.getByRole('button', { name: 'Dark' }).click();
-      await page.getByRole('button', { name: 'Choose time zone' }).click();
-      await start();
-      await expect(page.getByRole('dialog', { name: 'Choose time zone' })).toBeVisible();
-      await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-      await expect(page.locator(':popover-open')).toHaveCount(0);
-    });
+    test(
+      'opens a dialog requested from a menu before hydration',
+      { tag: '@slow' },
+      async ({ board, page, rollcall }) => {
+        await waitUntilHealthy(rollcall);
+        const start = await openWithoutScripts(board, '/clusters/prod');
+        await page.getByRole('button', { name: 'User menu' }).click();
+        await page.getByRole('button', { name: 'Dark' }).click();
+        await page.getByRole('button', { name: 'Choose time zone' }).click();
+        await start();
+        await expect(page.getByRole('dialog', { name: 'Choose time zone' })).toBeVisible();
+        await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+        await expect(page.locator(':popover-open')).toHaveCount(0);
+      },
+    );
   });
 }

@@ -131,7 +131,7 @@ test.describe('with no cluster configured', () => {
   );
 
   test(
-    'where the settings ask for a login by now, it leads there, and then to the board',
+    'enrollment redirects to the login if accounts were added in the meantime',
     { tag: '@slow' },
     async ({ board, strange }) => {
       const { page } = board;
@@ -166,7 +166,7 @@ test.describe('with no cluster configured', () => {
   );
 
   test(
-    'settings that take a restart leave the demo as it is, and the page says why',
+    'an invalid configuration keeps the demo running and prompts for a restart',
     { tag: '@slow' },
     async ({ board, strange, rollcall }) => {
       const { page } = board;
@@ -184,7 +184,7 @@ test.describe('with no cluster configured', () => {
   );
 });
 
-test('a cluster is added beside one from the settings', { tag: '@slow' }, async ({ board, strange }) => {
+test('adds a cluster alongside an already configured one', { tag: '@slow' }, async ({ board, strange }) => {
   const { page } = board;
   await board.open();
   await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();
@@ -220,17 +220,21 @@ test.describe('with a login', () => {
     },
   );
 
-  test('an operator of some clusters is not offered the page', { tag: '@slow' }, async ({ board }) => {
-    const { page } = board;
-    await page.goto('/clusters/prod');
-    await logInPageOf(page).fill('cleo', 'correct horse');
-    await expect(menuOf(page).getByRole('link', { name: 'Settings' })).toBeVisible();
-    await expect(page.getByRole('link', { name: 'Add cluster' })).toHaveCount(0);
-    await page.goto('/enrol');
-    await expect(
-      page.getByRole('heading', { level: 1, name: 'Add clusters on the command line' }),
-    ).toBeVisible();
-    await expect(page.getByText('rollcall enroll TOKEN')).toBeVisible();
-    await expectAccessible(page, 'not offered');
-  });
+  test(
+    'an operator limited to some clusters is not offered Add cluster',
+    { tag: '@slow' },
+    async ({ board }) => {
+      const { page } = board;
+      await page.goto('/clusters/prod');
+      await logInPageOf(page).fill('cleo', 'correct horse');
+      await expect(menuOf(page).getByRole('link', { name: 'Settings' })).toBeVisible();
+      await expect(page.getByRole('link', { name: 'Add cluster' })).toHaveCount(0);
+      await page.goto('/enrol');
+      await expect(
+        page.getByRole('heading', { level: 1, name: 'Add clusters on the command line' }),
+      ).toBeVisible();
+      await expect(page.getByText('rollcall enroll TOKEN')).toBeVisible();
+      await expectAccessible(page, 'not offered');
+    },
+  );
 });

@@ -33,7 +33,7 @@ test('exports the visible range in each format', { tag: '@slow' }, async ({ boar
   }
 });
 
-test('the Export menu uses the selection and says so', async ({ page }) => {
+test('the Export menu shows and uses the selected range', async ({ page }) => {
   const [from, to] = ['2026-01-05T03:00:00Z', '2026-01-05T03:10:00Z'];
   await page.goto(`/clusters/prod/timeline?sel=${from}..${to}`);
   const menu = await openExportMenu(page);

@@ -109,7 +109,7 @@ for (const [name, options, appearance, tag] of [
 }
 
 test(
-  'what was is there at once, too, and stays as it was',
+  'a past view is server-rendered and unchanged by hydration',
   { tag: '@slow' },
   async ({ page, board, rollcall, sim }) => {
     const atMs = await waitUntilHealthy(rollcall);

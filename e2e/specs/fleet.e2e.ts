@@ -39,11 +39,7 @@ fakeClustersTest(
 test.describe('two clusters', () => {
   test.use({ plans: { lab: { members: 1, speed: 10 }, prod: { members: 3, speed: 10 } } });
 
-  test('one timeline has the changes of both, with the cluster of each', async ({
-    board,
-    page,
-    clusters,
-  }) => {
+  test('share one timeline that labels and filters changes by cluster', async ({ board, page, clusters }) => {
     await page.goto('/');
     await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
     await expect(page).toHaveURL(/\/timeline$/);

@@ -25,7 +25,10 @@ test('a wall of a hundred clusters names the worst, counts the others and fits',
 });
 
 for (const count of [2, 5, 13]) {
-  test(`${count} clusters have a page that fits any window`, async ({ page, serve }) => {
+  test(`the list of ${count} clusters is complete and accessible at three widths`, async ({
+    page,
+    serve,
+  }) => {
     const boards = await serve(fakeFleet(count, 1));
     await page.goto(`${boards.url}/?group=site`);
     const main = page.getByRole('main');

@@ -131,14 +131,14 @@ test.describe('5 members', () => {
   const ALL_PAGES = [...CLUSTER_PAGES, ...memberPages('node-5'), ...STATIC_PAGES];
 
   // axe is the slowest step, so it runs once per page and state: dark when healthy and light when broken.
-  test('every page fits every screen while all is well', { tag: '@slow' }, async ({ board, page }) => {
+  test('every page fits every screen with a healthy cluster', { tag: '@slow' }, async ({ board, page }) => {
     await page.emulateMedia({ colorScheme: 'dark' });
     await board.open();
     await expect(page).toHaveTitle(/OK/);
     await expectToFit(board, ALL_PAGES, 'well', (label) => expectAccessible(page, label));
   });
 
-  test('every page fits every screen while much is broken', async ({ board, page, sim }) => {
+  test('every page fits every screen with an unhealthy cluster', async ({ board, page, sim }) => {
     await page.emulateMedia({ colorScheme: 'light' });
     await openBroken(board, sim, 'node-5');
     await expectToFit(board, ALL_PAGES, 'broken', (label) => expectAccessible(page, label));
@@ -149,7 +149,7 @@ for (const members of [1, 60]) {
   test.describe(`${members} members`, { tag: '@slow' }, () => {
     test.use({ plans: { prod: { members, speed: 10, failureDomains: 3 } } });
 
-    test('fit every screen on the pages on which all are, well and broken', async ({ board, page, sim }) => {
+    test('cluster pages fit every screen, healthy or unhealthy', async ({ board, page, sim }) => {
       await board.open();
       await expect(page).toHaveTitle(/OK/);
       await expectToFit(board, CLUSTER_PAGES, 'well');

@@ -8,7 +8,12 @@ test.use({
   certificate: 'admin',
 });
 
-test('ten thousand instances', async ({ board, page, rollcall, sim }) => {
+test('the list of 10,000 instances scrolls, sorts, filters and shows past state', async ({
+  board,
+  page,
+  rollcall,
+  sim,
+}) => {
   const panel = page.getByRole('region', { name: 'On all members' });
   const table = page.getByRole('table', { name: 'Instances' });
   const rows = table.getByRole('row').filter({ has: page.getByRole('rowheader') });

@@ -26,7 +26,7 @@ function expectStops(stops: readonly string[], expected: readonly (string | RegE
   expect(stops).toEqual(due);
 }
 
-test.describe('with a certificate that is told of operations', () => {
+test.describe('with access to operations', () => {
   const clock = holdableClock();
   test.use({
     certificate: 'admin',
@@ -143,7 +143,7 @@ test('the member page is navigable by keyboard', { tag: '@slow' }, async ({ boar
 });
 
 test(
-  'every mouse action on the table has a keyboard equivalent',
+  'the keyboard sorts the table, hides columns and opens members',
   { tag: '@slow' },
   async ({ board, page }) => {
     await board.open();

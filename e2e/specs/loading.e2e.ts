@@ -40,7 +40,7 @@ test('a first visit to the overview stays within the size limit', async ({ board
 });
 
 for (const intent of ['hover', 'focus'] as const) {
-  test(`loads another page on ${intent} of its link`, { tag: '@slow' }, async ({ board, page }) => {
+  test(`preloads a page's code on ${intent} of its link`, { tag: '@slow' }, async ({ board, page }) => {
     const requests = await openUntilIdle(page, '/');
     const isRequested = (): boolean => requests.some((request) => request.url().includes('/timeline-'));
     await expect(board.header).toContainText('live');
@@ -64,7 +64,7 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
     });
   }
 
-  test('pointing at a link does not break it', async ({ board, page, rollcall }) => {
+  test('a hovered link still opens after the proxy recovers', async ({ board, page, rollcall }) => {
     await openUntilIdle(page, '/');
     await rollcall.kill();
     await expect(board.staleBanner).toBeVisible();

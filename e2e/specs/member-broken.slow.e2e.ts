@@ -27,7 +27,7 @@ async function expectAllTabs({ page, title }: Board, name: string, state: string
   }
 }
 
-test('an unresponsive member keeps its last data and shows since when', async ({ board, sim }) => {
+test('an unresponsive member shows its last known state', async ({ board, sim }) => {
   const { page } = board;
   await page.goto(member('node-3'));
   await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
@@ -50,10 +50,7 @@ test('an invalid member response is distinguished from no response', async ({ bo
   await expectAllTabs(board, 'node-3', 'garbage');
 });
 
-test('a member that answers slowly is still a member, until it leaves while a tab of it is open', async ({
-  board,
-  sim,
-}) => {
+test('a slow member shows its latency, and an open tab reports its removal', async ({ board, sim }) => {
   const { page } = board;
   await sim.control.slow('node-3', 600);
   await page.goto(member('node-3'));

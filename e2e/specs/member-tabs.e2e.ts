@@ -132,7 +132,7 @@ test.describe('with full read access', () => {
     },
   );
 
-  test.describe('and warnings from before the proxy was started', () => {
+  test.describe('with warnings raised before the proxy started', () => {
     // Raise the warnings before the proxy starts, because they are polled infrequently.
     test.beforeEach(async ({ sim }) => {
       await sim.control.raiseWarning({
@@ -145,7 +145,7 @@ test.describe('with full read access', () => {
     });
 
     test(
-      'operations and warnings of the member stand beside what happened on it',
+      "the Events tab shows the member's operations, warnings and activity",
       { tag: '@slow' },
       async ({ page, sim }) => {
         await page.goto(tab('events'));
@@ -175,7 +175,7 @@ test.describe('with full read access', () => {
     );
   });
 
-  test.describe('and a thousand instances on one member', () => {
+  test.describe('with 1,000 instances on one member', () => {
     test.use({ plans: { prod: { members: 1, speed: 10, instances: 1000 } } });
 
     test('only visible rows are in the DOM', { tag: '@slow' }, async ({ page }) => {

@@ -138,7 +138,7 @@ const CLUSTER_PATHS = [
   '/clusters/prod/timeline',
 ];
 
-test.describe('opened directly', () => {
+test.describe('direct page loads', () => {
   test.use({ failedRequestsExpected: true });
 
   /** Checks the menu links and the cluster switcher on the page at `path`. */
@@ -163,7 +163,7 @@ test.describe('opened directly', () => {
     await expect(switcher.getByRole('link', { name: 'Add cluster' }), path).toBeVisible();
   }
 
-  test('every page leads to every place', { tag: '@slow' }, async ({ board }) => {
+  test('every page shows all navigation links', { tag: '@slow' }, async ({ board }) => {
     for (const path of [...GLOBAL_PATHS, ...CLUSTER_PATHS]) await expectNavItems(board, path, NAV_HREFS);
   });
 
@@ -171,7 +171,7 @@ test.describe('opened directly', () => {
     test.use({ plans: { lab: { members: 1, speed: 10 }, prod: { members: 3, speed: 10 } } });
 
     test(
-      'the places are of the worst cluster, and then of the last that was open',
+      'menu links target the last opened cluster, or else the worst',
       { tag: '@slow' },
       async ({ board, page, clusters }) => {
         await clusters.get('prod')?.control.kill('node-3');
@@ -197,11 +197,11 @@ test.describe('opened directly', () => {
   });
 });
 
-test.describe('with a certificate that may see instances', () => {
+test.describe('with access to instances', () => {
   test.use({ certificate: 'admin' });
 
   test(
-    'they are found by name, and those that ran on a member before it died are told on its page',
+    'instances are searchable, and a dead member links to those it was running',
     { tag: '@slow' },
     async ({ board, page, sim }) => {
       // Wait for the instance count, which shows that the member's instances have been recorded.

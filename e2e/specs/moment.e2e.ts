@@ -119,7 +119,7 @@ test(
   },
 );
 
-test.describe('a certificate that may see instances', () => {
+test.describe('with access to instances', () => {
   test.use({ certificate: 'restrictedWithProjects' });
 
   test('each member tab shows its past state', { tag: '@slow' }, async ({ board, page, rollcall, sim }) => {
@@ -162,7 +162,7 @@ test.describe('before the first record', () => {
   // Requests for a member fail at a time before it was recorded.
   test.use({ failedRequestsExpected: true });
 
-  test('nothing is known, and it says so', async ({ board, page, rollcall }) => {
+  test('pages show no data and link to the first record', async ({ board, page, rollcall }) => {
     await board.open('/clusters/prod');
     await waitUntilHealthy(rollcall);
     await page.goto('/clusters/prod?at=2020-01-01T00:00:00Z');
@@ -268,7 +268,7 @@ test('the keyboard opens a past time and returns', { tag: '@slow' }, async ({ bo
 });
 
 test(
-  'the palette copies a link with what has just happened',
+  'a permalink copied from the palette includes the latest change',
   { tag: '@slow' },
   async ({ board, page, sim }) => {
     await page.context().grantPermissions(['clipboard-write']);

@@ -38,7 +38,7 @@ for (const [what, network] of [
     // Enrolling removes the demo cluster while its page is open.
     test.use({ plans: {}, failedRequestsExpected: true });
 
-    test('reads right from its token to the wall', async ({ board }) => {
+    test('shows the correct status from enrollment to the wall', async ({ board }) => {
       const { page } = board;
       const cluster = await startStrangeCluster({ version: 'lxd-6', ...network });
       try {
@@ -58,7 +58,7 @@ for (const [what, network] of [
 test.describe('a cluster whose certificate is renewed', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
-  test('reads right before, meanwhile, after, and after the next start', async ({ board, rollcall, sim }) => {
+  test('shows the correct status after the renewal and a proxy restart', async ({ board, rollcall, sim }) => {
     const { page } = board;
     await board.open('/clusters/prod');
     await expect(board.title).toHaveText(WELL);

@@ -30,11 +30,11 @@ const POLL_INTERVAL_MS = 5000;
 
 const act = (item: Locator, name: string): Promise<void> => item.getByRole('button', { name }).click();
 
-test.describe('two at a time', () => {
+test.describe('with two concurrent users', () => {
   test.use({ failedRequestsExpected: true });
 
   test(
-    'a note is written by the keys alone, seen and edited by others, and nobody overwrites it',
+    'a note written by keyboard is shared, and conflicting edits are detected',
     { tag: '@slow' },
     async ({ page, newVisitor }) => {
       const written = '**Power** failed in `rack B2`';
@@ -85,53 +85,57 @@ test.describe('two at a time', () => {
   );
 });
 
-test('a note is deleted, begun and pinned', { tag: '@slow' }, async ({ page, rollcall }) => {
-  await checkedStep(page, 'a note is deleted, and taken back', async () => {
-    const notes = await open(page);
-    await write(notes, 'not so sure');
-    await act(notes.items, 'Delete');
-    await expect(notes.items).toHaveCount(0);
-    await act(notes.panel, 'Undo');
-    await expect(notes.items).toContainText('not so sure');
-    await act(notes.items, 'Delete');
-    await expect(notes.items).toHaveCount(0);
-    await notes.panel.getByRole('button', { name: 'Show deleted' }).click();
-    await expect(notes.items).toContainText('not so sure');
-    await expectAccessible(page, 'a deleted note');
-  });
+test(
+  'notes support undoing a delete, saved drafts and pinning to a selection',
+  { tag: '@slow' },
+  async ({ page, rollcall }) => {
+    await checkedStep(page, 'a note is deleted, and taken back', async () => {
+      const notes = await open(page);
+      await write(notes, 'not so sure');
+      await act(notes.items, 'Delete');
+      await expect(notes.items).toHaveCount(0);
+      await act(notes.panel, 'Undo');
+      await expect(notes.items).toContainText('not so sure');
+      await act(notes.items, 'Delete');
+      await expect(notes.items).toHaveCount(0);
+      await notes.panel.getByRole('button', { name: 'Show deleted' }).click();
+      await expect(notes.items).toContainText('not so sure');
+      await expectAccessible(page, 'a deleted note');
+    });
 
-  await checkedStep(page, 'what was begun is there again after the page was loaded anew', async () => {
-    const notes = await open(page);
-    await notes.write.click();
-    await notes.text.fill('half a th');
-    await page.reload();
-    await expect(notes.text).toHaveValue('half a th');
-    await notes.panel.getByRole('button', { name: 'Cancel' }).click();
-    await page.reload();
-    await expect(notes.write).toBeVisible();
-    await expect(notes.text).toBeHidden();
-  });
+    await checkedStep(page, 'what was begun is there again after the page was loaded anew', async () => {
+      const notes = await open(page);
+      await notes.write.click();
+      await notes.text.fill('half a th');
+      await page.reload();
+      await expect(notes.text).toHaveValue('half a th');
+      await notes.panel.getByRole('button', { name: 'Cancel' }).click();
+      await page.reload();
+      await expect(notes.write).toBeVisible();
+      await expect(notes.text).toBeHidden();
+    });
 
-  await checkedStep(page, 'a note is pinned to what is marked, and leads back to it', async () => {
-    const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
-    const [from, to] = [observedAtMs - 60_000, observedAtMs - 30_000].map((atMs) =>
-      new Date(atMs).toISOString(),
-    );
-    const notes = await open(page, `?range=15m&sel=${from}..${to}`);
-    await notes.write.click();
-    await expect(notes.panel.getByRole('button', { name: 'Selection' })).toHaveAttribute(
-      'aria-pressed',
-      'true',
-    );
-    await notes.text.fill('in there');
-    await notes.save.click();
-    await page.getByRole('button', { name: 'Clear selection' }).click();
-    await expect(page).not.toHaveURL(/[?&]sel=/);
-    await notes.items.getByRole('link').first().click();
-    await expect(page).toHaveURL(/[?&]sel=/);
-    await expect(page.getByRole('region', { name: 'Summary' })).toContainText('of the selection');
-  });
-});
+    await checkedStep(page, 'a note is pinned to what is marked, and leads back to it', async () => {
+      const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
+      const [from, to] = [observedAtMs - 60_000, observedAtMs - 30_000].map((atMs) =>
+        new Date(atMs).toISOString(),
+      );
+      const notes = await open(page, `?range=15m&sel=${from}..${to}`);
+      await notes.write.click();
+      await expect(notes.panel.getByRole('button', { name: 'Selection' })).toHaveAttribute(
+        'aria-pressed',
+        'true',
+      );
+      await notes.text.fill('in there');
+      await notes.save.click();
+      await page.getByRole('button', { name: 'Clear selection' }).click();
+      await expect(page).not.toHaveURL(/[?&]sel=/);
+      await notes.items.getByRole('link').first().click();
+      await expect(page).toHaveURL(/[?&]sel=/);
+      await expect(page.getByRole('region', { name: 'Summary' })).toContainText('of the selection');
+    });
+  },
+);
 
 const HOSTILE = [
   '<img src=x onerror=alert(1)><script>alert(2)</script>',
@@ -141,7 +145,7 @@ const HOSTILE = [
   '```\n</pre><iframe>\n```',
 ].join('\n\n');
 
-test('note content renders as plain text', async ({ page }) => {
+test("a note's Markdown cannot inject HTML, images or unsafe links", async ({ page }) => {
   const notes = await open(page);
   await write(notes, HOSTILE);
   await expect(notes.items).toContainText('onerror=alert(1)');
@@ -154,7 +158,7 @@ test('note content renders as plain text', async ({ page }) => {
   await expectAccessible(page, 'a hostile note');
 });
 
-test.describe('by touch', () => {
+test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
   test('a note is written and deleted', { tag: '@slow' }, async ({ page }) => {

@@ -5,7 +5,7 @@ import { fullBrowser } from '../fixtures/full-browser.ts';
 // The headless shell does not support notifications.
 test.use({ launchOptions: fullBrowser });
 
-test('a browser takes notifications as they are made', async ({ context, page, rollcall }) => {
+test('enabling notifications creates a sample browser notification', async ({ context, page, rollcall }) => {
   await context.grantPermissions(['notifications'], { origin: rollcall.url });
   // The test cannot read desktop notifications, so record them as they are created.
   await page.addInitScript(`

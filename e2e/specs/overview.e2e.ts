@@ -72,36 +72,30 @@ test.describe('metrics', () => {
     },
   });
 
-  busyTest(
-    'of each member and of all of them stand on the board',
-    { tag: '@slow' },
-    async ({ board, rollcall }) => {
-      await board.open();
-      await expect(board.cell('node-2', 'Memory')).toHaveText('42%');
-      await expect(board.cell('node-2', 'Storage')).toHaveText(/^83%\s*local$/);
-      await expect(board.cell('node-2', 'Load')).toHaveText(/^\d+\.\d\d$/);
-      await expect(board.cell('node-2', 'Uptime')).toHaveText(/^\d+ (d|h|min)/);
+  busyTest('are shown per member and as totals', { tag: '@slow' }, async ({ board, rollcall }) => {
+    await board.open();
+    await expect(board.cell('node-2', 'Memory')).toHaveText('42%');
+    await expect(board.cell('node-2', 'Storage')).toHaveText(/^83%\s*local$/);
+    await expect(board.cell('node-2', 'Load')).toHaveText(/^\d+\.\d\d$/);
+    await expect(board.cell('node-2', 'Uptime')).toHaveText(/^\d+ (d|h|min)/);
 
-      const { snapshot } = await rollcall.cluster('prod');
-      const counts = snapshot.members.find(({ server_name }) => server_name === 'node-2')?.vitals.instances;
-      const total = (counts?.containers ?? 0) + (counts?.virtualMachines ?? 0);
-      await expect(board.cell('node-2', 'Instances')).toHaveText(
-        new RegExp(`^${counts?.running} of ${total}`),
-      );
+    const { snapshot } = await rollcall.cluster('prod');
+    const counts = snapshot.members.find(({ server_name }) => server_name === 'node-2')?.vitals.instances;
+    const total = (counts?.containers ?? 0) + (counts?.virtualMachines ?? 0);
+    await expect(board.cell('node-2', 'Instances')).toHaveText(new RegExp(`^${counts?.running} of ${total}`));
 
-      await expect(board.statusFilter).toContainText(/Online\s*5/);
-      await expect(board.totals).toContainText(/Load\s*\d+\.\d\d on \d+ threads/);
-      await expect(board.totals).toContainText(/Memory\s*[\d.]+\sGiB free of \d+\sGiB/);
-      const named = board.page.getByRole('region', { name: 'Instances' }).getByRole('definition').nth(1);
-      await expect(named.getByRole('link')).toHaveCount(total);
-      await expect(board.totals).toContainText(/Running instances\s*\d+\s*of \d+/);
+    await expect(board.statusFilter).toContainText(/Online\s*5/);
+    await expect(board.totals).toContainText(/Load\s*\d+\.\d\d on \d+ threads/);
+    await expect(board.totals).toContainText(/Memory\s*[\d.]+\sGiB free of \d+\sGiB/);
+    const named = board.page.getByRole('region', { name: 'Instances' }).getByRole('definition').nth(1);
+    await expect(named.getByRole('link')).toHaveCount(total);
+    await expect(board.totals).toContainText(/Running instances\s*\d+\s*of \d+/);
 
-      await board.columnHeader('Storage').click();
-      await expect(board.page).toHaveURL(/sort=-storage/);
-      await expect(board.names.first()).toHaveText('node-2');
-      await expectAccessible(board.page, 'numbers');
-    },
-  );
+    await board.columnHeader('Storage').click();
+    await expect(board.page).toHaveURL(/sort=-storage/);
+    await expect(board.names.first()).toHaveText('node-2');
+    await expectAccessible(board.page, 'numbers');
+  });
 
   const fullTest = test.extend({
     async clusters({ clusters }, use) {
@@ -111,7 +105,7 @@ test.describe('metrics', () => {
   });
 
   fullTest(
-    'are a notice, and then trouble, where there is little room',
+    'raise a notice for high memory use and degrade the cluster for a full pool',
     { tag: '@slow' },
     async ({ board, sim }) => {
       await board.open();
@@ -139,7 +133,7 @@ test.describe('metrics', () => {
 test.describe('an old server', () => {
   test.use({ plans: { prod: { members: 3, speed: 10, version: 'lxd-5.0' } } });
 
-  test('is said to report no load, once', { tag: '@slow' }, async ({ board }) => {
+  test('shows a notice in place of the Load column', { tag: '@slow' }, async ({ board }) => {
     await board.open();
     await board.page.getByRole('button', { name: 'Columns' }).click();
     await expect(board.page.getByRole('region', { name: 'Members' })).toContainText(
@@ -151,11 +145,11 @@ test.describe('an old server', () => {
   });
 });
 
-historyTest.describe('a cluster that is known for long', () => {
+historyTest.describe('a cluster with 95 days of history', () => {
   historyTest.use({ past: { members: 3, days: 95 } });
 
   historyTest(
-    'says for how much of 24 h, 30 and 90 days it was there, and each member',
+    'shows cluster and member availability over 24 h, 30 and 90 days',
     { tag: '@slow' },
     async ({ board, page }) => {
       // The history ends with a 10-minute data gap, which must not hide the availability figures.

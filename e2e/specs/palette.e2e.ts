@@ -19,7 +19,7 @@ test.describe('two clusters', () => {
   });
 
   test(
-    'it finds members and instances of another cluster, which is not asked for them',
+    "the palette finds another cluster's members without fetching it, and instances",
     { tag: '@slow' },
     async ({ board, page, clusters }) => {
       const requests = recordRequests(page);
@@ -44,7 +44,7 @@ test.describe('two clusters', () => {
   );
 });
 
-test('it leads to the parts of a member', { tag: '@slow' }, async ({ board, page }) => {
+test("the palette lists and opens the current member's tabs", { tag: '@slow' }, async ({ board, page }) => {
   await page.goto('/clusters/prod/members/node-2');
   await expect(board.title).toHaveText('node-2');
   await openPalette(page);
@@ -89,7 +89,7 @@ test('it leads to the parts of a member', { tag: '@slow' }, async ({ board, page
   await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
 });
 
-test.describe('on a page that is of no cluster', () => {
+test.describe('on a page without a cluster', () => {
   test.use({ certificate: 'admin' });
 
   for (const [paths, tag] of [
@@ -97,7 +97,7 @@ test.describe('on a page that is of no cluster', () => {
     [['/settings', '/enrol'], ['@slow']],
   ] as const) {
     test(
-      `it finds the places and the instances of the one in the header, at ${paths.join(' and ')}`,
+      `the palette finds the current cluster's pages and instances at ${paths.join(' and ')}`,
       { tag: [...tag] },
       async ({ board, page, sim }) => {
         const [instance] = await sim.control.instances();
@@ -124,96 +124,100 @@ test.describe('on a page that is of no cluster', () => {
   }
 });
 
-test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, context, browser }) => {
-  await checkedStep(page, 'it gives the focus back to where it was', async () => {
-    await board.open();
-    await awaitKeyboard(page);
-    await page.keyboard.press('/');
-    await page.keyboard.press('Control+k');
-    await expect(palette(page)).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(palette(page)).toBeHidden();
-    await expect(board.textFilter).toBeFocused();
-  });
-
-  await checkedStep(page, 'it is open to those who have no keyboard, and closes in every way', async () => {
-    await board.open();
-    await awaitKeyboard(page);
-    const find = page.getByRole('button', { name: 'Find' });
-    for (const close of [
-      () => page.keyboard.press('Escape'),
-      () => page.keyboard.press('Control+k'),
-      () => palette(page).getByRole('button', { name: 'Close' }).click(),
-      () => page.mouse.click(5, 400),
-    ]) {
-      await find.click();
+test(
+  'the palette opens, closes, restores the focus and runs global commands',
+  { tag: '@slow' },
+  async ({ board, page, context, browser }) => {
+    await checkedStep(page, 'it gives the focus back to where it was', async () => {
+      await board.open();
+      await awaitKeyboard(page);
+      await page.keyboard.press('/');
+      await page.keyboard.press('Control+k');
       await expect(palette(page)).toBeVisible();
-      await close();
+      await page.keyboard.press('Escape');
       await expect(palette(page)).toBeHidden();
-    }
+      await expect(board.textFilter).toBeFocused();
+    });
 
-    await find.click();
-    const member = options(page).filter({ hasText: /^node-2/ });
-    // Wait for the highlight to follow the pointer. Playwright clicks faster than a user can.
-    await member.hover();
-    await expect(member).toHaveAttribute('data-highlighted');
-    await member.click({ modifiers: ['Control'] });
-    // Playwright misses some tabs opened with Ctrl+click, so list them through CDP.
-    const session = await browser.newBrowserCDPSession();
-    const memberTabs = async () =>
-      (await session.send('Target.getTargets')).targetInfos.filter(({ url }) =>
-        url.endsWith('/members/node-2'),
-      );
-    await expect.poll(memberTabs).toHaveLength(1);
-    await expect(palette(page)).toBeVisible();
-    for (const { targetId } of await memberTabs()) await session.send('Target.closeTarget', { targetId });
-  });
+    await checkedStep(page, 'it is open to those who have no keyboard, and closes in every way', async () => {
+      await board.open();
+      await awaitKeyboard(page);
+      const find = page.getByRole('button', { name: 'Find' });
+      for (const close of [
+        () => page.keyboard.press('Escape'),
+        () => page.keyboard.press('Control+k'),
+        () => palette(page).getByRole('button', { name: 'Close' }).click(),
+        () => page.mouse.click(5, 400),
+      ]) {
+        await find.click();
+        await expect(palette(page)).toBeVisible();
+        await close();
+        await expect(palette(page)).toBeHidden();
+      }
 
-  await checkedStep(page, 'it does what can be done anywhere', async () => {
-    await context.grantPermissions(['clipboard-write']);
-    await board.open('/clusters/prod?q=node-1');
-    await openPalette(page);
-    await page.keyboard.type('dark');
-    await expect(highlighted(page)).toHaveText('Dark themecolors');
-    await page.keyboard.press('Enter');
-    await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-    await expect(page).toHaveURL(/q=node-1$/);
-    await expect(palette(page)).toBeHidden();
+      await find.click();
+      const member = options(page).filter({ hasText: /^node-2/ });
+      // Wait for the highlight to follow the pointer. Playwright clicks faster than a user can.
+      await member.hover();
+      await expect(member).toHaveAttribute('data-highlighted');
+      await member.click({ modifiers: ['Control'] });
+      // Playwright misses some tabs opened with Ctrl+click, so list them through CDP.
+      const session = await browser.newBrowserCDPSession();
+      const memberTabs = async () =>
+        (await session.send('Target.getTargets')).targetInfos.filter(({ url }) =>
+          url.endsWith('/members/node-2'),
+        );
+      await expect.poll(memberTabs).toHaveLength(1);
+      await expect(palette(page)).toBeVisible();
+      for (const { targetId } of await memberTabs()) await session.send('Target.closeTarget', { targetId });
+    });
 
-    await openPalette(page);
-    await page.keyboard.type('zone');
-    await expect(options(page)).toHaveText([
-      'Choose time zone…',
-      'Times in UTCtime zone',
-      'Local timetime zone',
-    ]);
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
-    const menu = await openUserMenu(page);
-    await expect(menu.getByRole('button', { name: 'Local' })).toHaveAttribute('aria-pressed', 'true');
-    await page.keyboard.press('Escape');
+    await checkedStep(page, 'it does what can be done anywhere', async () => {
+      await context.grantPermissions(['clipboard-write']);
+      await board.open('/clusters/prod?q=node-1');
+      await openPalette(page);
+      await page.keyboard.type('dark');
+      await expect(highlighted(page)).toHaveText('Dark themecolors');
+      await page.keyboard.press('Enter');
+      await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
+      await expect(page).toHaveURL(/q=node-1$/);
+      await expect(palette(page)).toBeHidden();
 
-    await openPalette(page);
-    await page.keyboard.type('copy');
-    await page.keyboard.press('Enter');
-    await expect(palette(page).getByRole('status')).toHaveText('Copied');
-    await page.keyboard.press('Control+a');
-    await page.keyboard.press('Control+v');
-    await expect(palette(page).getByRole('combobox')).toHaveValue(page.url());
+      await openPalette(page);
+      await page.keyboard.type('zone');
+      await expect(options(page)).toHaveText([
+        'Choose time zone…',
+        'Times in UTCtime zone',
+        'Local timetime zone',
+      ]);
+      await page.keyboard.press('ArrowDown');
+      await page.keyboard.press('ArrowDown');
+      await page.keyboard.press('Enter');
+      const menu = await openUserMenu(page);
+      await expect(menu.getByRole('button', { name: 'Local' })).toHaveAttribute('aria-pressed', 'true');
+      await page.keyboard.press('Escape');
 
-    await page.keyboard.press('Control+a');
-    await page.keyboard.type('keyb');
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
-    await expect(palette(page)).toBeHidden();
-  });
-});
+      await openPalette(page);
+      await page.keyboard.type('copy');
+      await page.keyboard.press('Enter');
+      await expect(palette(page).getByRole('status')).toHaveText('Copied');
+      await page.keyboard.press('Control+a');
+      await page.keyboard.press('Control+v');
+      await expect(palette(page).getByRole('combobox')).toHaveValue(page.url());
+
+      await page.keyboard.press('Control+a');
+      await page.keyboard.type('keyb');
+      await page.keyboard.press('Enter');
+      await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
+      await expect(palette(page)).toBeHidden();
+    });
+  },
+);
 
 test.describe('a thousand members', () => {
   test.use({ plans: { prod: { members: 1000, speed: 1 } }, beatMs: 1000 });
 
-  test('are found at once, and never all shown', { tag: '@slow' }, async ({ board, page, sim }) => {
+  test('are searchable, with at most 50 results shown', { tag: '@slow' }, async ({ board, page, sim }) => {
     await board.open('/clusters/prod');
     await openPalette(page);
     await expect(options(page)).toHaveCount(50);

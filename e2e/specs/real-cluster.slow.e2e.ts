@@ -5,7 +5,7 @@ const WELL = 'All 3 members are online and reachable. Instances are not monitore
 const missing = await whyNoLxd();
 test.skip(missing !== undefined, `not here: ${missing}`);
 
-test('the page tells what becomes of a real cluster', async ({ board, real }) => {
+test("the overview shows a real cluster's leader loss, quorum loss and recovery", async ({ board, real }) => {
   const leader = await real.leader();
   const [follower = '', survivor = ''] = real.memberNames.filter((name) => name !== leader);
   await board.open();

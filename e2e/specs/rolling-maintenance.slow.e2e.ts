@@ -117,7 +117,7 @@ test('explains a failed gate and confirms an override and an abort', async ({ pa
   await expect(status.getByRole('button')).toHaveCount(0);
 });
 
-test('tells a viewer why a run cannot be started', async ({ page }) => {
+test('shows a viewer why a run cannot be started', async ({ page }) => {
   await openAs(page, 'ben', '/clusters/prod/maintenance');
   await expect(page.getByRole('region', { name: 'Plan' })).toContainText(/You cannot start a run.*operator/i);
   await expect(page.getByRole('checkbox', { name: 'node-1' })).toBeDisabled();

@@ -20,7 +20,7 @@ const settingsOf = (page: Page) => ({
 });
 
 test(
-  'tells how it is set up, and is found by the palette and from the certificates',
+  'shows the configuration, and opens from the palette and the certificate dialog',
   { tag: '@slow' },
   async ({ page, board, sim }) => {
     const { title, concerns, clusters, main, tab, certificate } = settingsOf(page);
@@ -81,7 +81,7 @@ test.describe('with an actions certificate', () => {
   });
 });
 
-test.describe('with unrestricted certificates, at many clusters', () => {
+test.describe('with unrestricted certificates on many clusters', () => {
   const names = Array.from({ length: 12 }, (_, at) => `c-${at}-${'x'.repeat(50)}`);
   test.use({
     certificate: 'admin',
@@ -89,7 +89,7 @@ test.describe('with unrestricted certificates, at many clusters', () => {
   });
 
   test(
-    'calls them out with the steps to others, for every eye, on every screen',
+    'shows an accessible warning with replacement steps, and fits every width',
     { tag: '@slow' },
     async ({ page }) => {
       const { title, concerns, clusters } = settingsOf(page);
@@ -122,7 +122,7 @@ test.describe('with unrestricted certificates, at many clusters', () => {
 test.describe('with accounts', () => {
   test.use({ settings: accessSettings, failedRequestsExpected: true });
 
-  test('is for operators, who find it beside their name', { tag: '@slow' }, async ({ page }) => {
+  test('an operator opens the settings from the session menu', { tag: '@slow' }, async ({ page }) => {
     const { title, main, tab, concerns } = settingsOf(page);
     await openAs(page, 'ana');
     await page.getByRole('banner').getByRole('button', { name: 'Logged in' }).click();
@@ -136,7 +136,7 @@ test.describe('with accounts', () => {
     await expect(concerns).toBeVisible();
   });
 
-  test('tells a viewer that it is not for them', { tag: '@slow' }, async ({ page }) => {
+  test('a viewer sees that settings require the operator role', { tag: '@slow' }, async ({ page }) => {
     const { title, clusters } = settingsOf(page);
     await openAs(page, 'ben', '/settings');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Settings require the operator role');

@@ -52,7 +52,7 @@ test('[ and ] switch members and keep the tab', async ({ board, page }) => {
 });
 
 test(
-  'the filter takes letters for itself, and Escape clears it before it leaves',
+  'typing in the filter triggers no shortcut, and Escape clears it, then blurs it',
   { tag: '@slow' },
   async ({ board, page }) => {
     await board.open();
@@ -135,7 +135,7 @@ test.describe('a thousand members', () => {
   test.use({ plans: { prod: { members: 1000, speed: 1 } }, beatMs: 4000 });
 
   test(
-    'can be gone through from the first to the last, and from what is in sight',
+    'are navigable with j, k, Home and End, starting from a visible row',
     { tag: '@slow' },
     async ({ board, page }) => {
       await board.open('/clusters/prod?sort=name');

@@ -5,7 +5,7 @@ test.use({ plans: { prod: { members: 3, speed: 10 } }, beatMs: 500 });
 const SLOW_MS = 1300;
 
 test(
-  'a member that has become slow is marked against its own usual time, everywhere',
+  'a member slower than its baseline is flagged on the overview, timeline and wall',
   { tag: '@slow' },
   async ({ board, page, rollcall, sim }) => {
     await board.open('/clusters/prod');

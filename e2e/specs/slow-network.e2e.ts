@@ -40,7 +40,7 @@ test(
 );
 
 test(
-  'other pages can be read before any script is there, and do not say that they have not started while their data come',
+  'the timeline shows the status before scripts load, then a loading notice',
   { tag: '@slow' },
   async ({ board, page, rollcall }) => {
     await board.open();
@@ -70,7 +70,7 @@ for (const [button, tag] of [
   ['Choose time zone', ['@slow']],
 ] as const) {
   test(
-    `the first press on "${button}" acts, however late its code comes`,
+    `the first click on "${button}" opens the dialog even if its code loads late`,
     { tag: [...tag] },
     async ({ board, page }) => {
       const loadKeyboard = await delayChunk(page, 'common');
@@ -145,11 +145,11 @@ test('a menu click gives feedback while the page loads', { tag: '@slow' }, async
   await expect(loadingOn(page)).toHaveCount(0);
 });
 
-test.describe('more members than are drawn at once', () => {
+test.describe('with enough members to virtualize the table', () => {
   test.use({ plans: { prod: { members: 61, speed: 10 } } });
 
   test(
-    'the focus stays in its row when the rest of a long table comes',
+    'a row keeps the focus when the virtualization code loads',
     { tag: '@slow' },
     async ({ board, page, rollcall }) => {
       await expect.poll(async () => (await rollcall.cluster('prod')).snapshot.members).toHaveLength(61);
@@ -169,7 +169,7 @@ test.describe('more members than are drawn at once', () => {
 });
 
 // The next two tests cause console errors on purpose, so they use pages that are not checked for errors.
-test('a page whose scripts are not there says what may be wrong, and is not to be translated', async ({
+test('a page whose scripts fail to load shows likely causes and disables translation', async ({
   browser,
   rollcall,
 }) => {
@@ -192,14 +192,10 @@ test('an outdated browser shows the supported browsers and no script notice', as
   await expect(page.getByText('Its scripts could not be loaded.')).toBeHidden();
 });
 
-test(
-  'on a narrow timeline the name of the leader goes before its role',
-  { tag: '@slow' },
-  async ({ page }) => {
-    await page.setViewportSize({ width: 640, height: 900 });
-    await page.goto('/clusters/prod/timeline');
-    const name = page.getByRole('application').getByRole('link', { name: 'node-1', exact: true });
-    await expect(name).toBeVisible();
-    expect(await name.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true);
-  },
-);
+test("a narrow timeline does not truncate the leader's name", { tag: '@slow' }, async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 900 });
+  await page.goto('/clusters/prod/timeline');
+  const name = page.getByRole('application').getByRole('link', { name: 'node-1', exact: true });
+  await expect(name).toBeVisible();
+  expect(await name.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true);
+});

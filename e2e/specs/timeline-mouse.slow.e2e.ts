@@ -108,10 +108,7 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
   });
 });
 
-test('dragging with Shift, with the middle button or by choice moves, without drawing anything anew', async ({
-  page,
-  rollcall,
-}) => {
+test('Shift-drag pans without rerendering; middle-drag and Pan mode also pan', async ({ page, rollcall }) => {
   const before = await halfADay(rollcall);
   const { lanes, members } = await openTimeline(page, stretchQuery(before));
   const place = await placeOn(page, lanes);

@@ -20,10 +20,10 @@ const VIEWPORTS = [
   { width: 390, height: 844 },
 ];
 
-test.describe('a month of sixty members', () => {
+test.describe('30 days of history for 60 members', () => {
   test.use({ past: { members: 60, days: 30 }, plans: { prod: { members: 60, speed: 10 } }, beatMs: 2000 });
 
-  test('can be gone through and read', async ({ page }) => {
+  test('is virtualized, navigable by keyboard and fits every screen', async ({ page }) => {
     await checkedStep(page, 'is there at once, and only what is in sight is in the document', async () => {
       const { lanes, cursorDetails, ranges } = await openTimeline(page, '?range=30d');
       await expect(ranges.getByRole('link', { name: '30 d' })).toHaveAttribute('aria-current', 'true');
@@ -62,10 +62,15 @@ test.describe('a month of sixty members', () => {
   });
 });
 
-test.describe('a past that is known', () => {
+test.describe('recorded history', () => {
   test.use({ past: { members: 3, days: 12 }, beatMs: 2000 });
 
-  test('says what is missing from it', async ({ page, rollcall, sim, dataDir }) => {
+  test('marks data gaps, removed members and unreadable records', async ({
+    page,
+    rollcall,
+    sim,
+    dataDir,
+  }) => {
     await checkedStep(page, 'says where nobody looked and why, and where there is no record', async () => {
       const { snapshot } = await rollcall.cluster('prod');
       const firstMs = snapshot.recording.firstMs ?? NaN;

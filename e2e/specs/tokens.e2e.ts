@@ -13,7 +13,7 @@ test.use({
   failedRequestsExpected: true,
 });
 
-test('a token is shown once, lets a program in, and ends when it is revoked', async ({ page, request }) => {
+test('an API token is shown once and grants access until it is revoked', async ({ page, request }) => {
   await openAs(page, 'ana', '/settings/tokens');
   const panel = page.getByRole('region', { name: 'API tokens' });
   await expect(panel).toContainText('No tokens yet');

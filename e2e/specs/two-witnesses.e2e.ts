@@ -1,7 +1,7 @@
 import { expect, expectAccessible, expectNoSlips, test } from '../fixtures.ts';
 
 test(
-  'a member that LXD blocks asks for attention, and one in maintenance does not, even when it is powered off',
+  'a blocked member is a problem, but an evacuated one is OK even when down',
   { tag: '@slow' },
   async ({ board, sim }) => {
     await board.open();

@@ -126,7 +126,7 @@ test.describe('a cluster that is down from the start', () => {
     },
   });
 
-  downTest('is waited for, and becomes live', { tag: '@slow' }, async ({ board, sim }) => {
+  downTest('is retried until it becomes live', { tag: '@slow' }, async ({ board, sim }) => {
     await board.page.goto('/');
     await expect(board.title).toHaveText('No member of the cluster is responding.');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
@@ -143,7 +143,7 @@ test.describe('a cluster that is down from the start', () => {
 });
 
 test(
-  'a proxy that hangs before the scripts of a page are there: it is said that nobody answers',
+  'warns that Rollcall is not responding if it hangs before the scripts load',
   { tag: '@slow' },
   async ({ page, rollcall }) => {
     const warning = page.getByText('Rollcall is not responding. This page is out of date.');

@@ -87,7 +87,7 @@ test.describe('a user in Tokyo', () => {
 });
 
 test(
-  'goes back and forward between pages, not between the steps of a view',
+  'Back and Forward move between pages and skip sort and theme changes',
   { tag: '@slow' },
   async ({ board }) => {
     await board.open();

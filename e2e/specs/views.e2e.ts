@@ -45,26 +45,32 @@ test(
   },
 );
 
-test.describe('no member to take the place of a voter', () => {
+test.describe('with no spare member to replace a voter', () => {
   test.use({ plans: { prod: { members: 3, speed: 10, failureDomains: 3 } } });
 
-  test('makes the other domains ones that must not be lost', { tag: '@slow' }, async ({ board, sim }) => {
-    const { page } = board;
-    await page.goto('/clusters/prod?view=domains');
-    const members = page.getByRole('region', { name: 'Members' });
-    await expect(members).toContainText('The cluster database survives the loss of any one failure domain.');
-    await sim.control.kill('node-3');
-    await expect(members).toContainText(
-      'While voters are missing, the loss of rack-1 or rack-2 stops the cluster database.',
-    );
-    await expect(lane(board, 'Failure domains', 'rack-1')).toContainText('currently, losing it stops');
-    await expect(lane(board, 'Failure domains', 'rack-3')).toContainText('the database survives losing it');
-    await expectAccessible(page, 'a failure domain that lost its voter');
-  });
+  test(
+    'warns after a voter fails that losing another domain stops the database',
+    { tag: '@slow' },
+    async ({ board, sim }) => {
+      const { page } = board;
+      await page.goto('/clusters/prod?view=domains');
+      const members = page.getByRole('region', { name: 'Members' });
+      await expect(members).toContainText(
+        'The cluster database survives the loss of any one failure domain.',
+      );
+      await sim.control.kill('node-3');
+      await expect(members).toContainText(
+        'While voters are missing, the loss of rack-1 or rack-2 stops the cluster database.',
+      );
+      await expect(lane(board, 'Failure domains', 'rack-1')).toContainText('currently, losing it stops');
+      await expect(lane(board, 'Failure domains', 'rack-3')).toContainText('the database survives losing it');
+      await expectAccessible(page, 'a failure domain that lost its voter');
+    },
+  );
 });
 
 test(
-  'members stand in each of their groups, and the filter holds there, too',
+  'the groups view lists members in each of their groups and applies the filter',
   { tag: '@slow' },
   async ({ board, sim }) => {
     await sim.control.setGroups('node-2', ['default', 'gpu']);

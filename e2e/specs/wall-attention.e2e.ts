@@ -7,7 +7,7 @@ const WELL = 'All 3 members are online and reachable. Instances are not monitore
 const tileOf = (page: Page, name: string) => wallOf(page).tiles.filter({ hasText: name });
 
 test(
-  'what has changed stands out, and stays marked, after a reload, too',
+  'a changed tile stays highlighted across a reload until it recovers',
   { tag: '@slow' },
   async ({ page, sim }) => {
     const { title, changes } = wallOf(page);
@@ -44,31 +44,35 @@ test(
   },
 );
 
-test('flapping is named as flapping, in one line', { tag: '@slow' }, async ({ page, sim }) => {
-  const { title, changes } = wallOf(page);
-  await page.goto('/wall');
-  await expect(title).toHaveText(WELL);
-  const tile = tileOf(page, 'node-3');
-  for (let time = 1; time <= 3; time += 1) {
-    await sim.control.kill('node-3');
-    await expect(tile).toContainText('unreachable');
-    await sim.control.start('node-3');
-    await expect(tile).not.toContainText('unreachable');
-    // An outage ends only when both the reported status and the probe have recovered.
-    await expect(tile).toContainText('Online');
-  }
-  // Late responses on a busy machine can raise the count.
-  await expect(tile).toContainText(/Online, flapped [3-9]x/);
-  await expect(changes.getByRole('listitem').filter({ hasText: 'node-3' })).toHaveText(
-    /node-3 flapped [3-9]x in 10 min$/,
-  );
-  await expect(tile).toHaveClass(/tone-attention/);
-  await page.setViewportSize({ width: 1920, height: 1080 });
-  await expectAccessible(page, 'flapping');
-});
+test(
+  'a flapping member is labeled, with its changes in one line',
+  { tag: '@slow' },
+  async ({ page, sim }) => {
+    const { title, changes } = wallOf(page);
+    await page.goto('/wall');
+    await expect(title).toHaveText(WELL);
+    const tile = tileOf(page, 'node-3');
+    for (let time = 1; time <= 3; time += 1) {
+      await sim.control.kill('node-3');
+      await expect(tile).toContainText('unreachable');
+      await sim.control.start('node-3');
+      await expect(tile).not.toContainText('unreachable');
+      // An outage ends only when both the reported status and the probe have recovered.
+      await expect(tile).toContainText('Online');
+    }
+    // Late responses on a busy machine can raise the count.
+    await expect(tile).toContainText(/Online, flapped [3-9]x/);
+    await expect(changes.getByRole('listitem').filter({ hasText: 'node-3' })).toHaveText(
+      /node-3 flapped [3-9]x in 10 min$/,
+    );
+    await expect(tile).toHaveClass(/tone-attention/);
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await expectAccessible(page, 'flapping');
+  },
+);
 
 fakeClustersTest(
-  'many that flap are named as that, each on its tile, and all in one line',
+  'many flapping members are labeled per tile and grouped in one line',
   { tag: '@slow' },
   async ({ page, serve }) => {
     // Six outages per member produce far more changes than the page's list of recent changes contains.
@@ -95,11 +99,11 @@ fakeClustersTest(
   },
 );
 
-test.describe('a tab on a desk', () => {
+test.describe('the browser tab', () => {
   test.use({ failedRequestsExpected: true });
 
   test(
-    'has the level in its name and its icon',
+    'shows the status in its title and icon',
     { tag: '@slow' },
     async ({ page, request, sim, rollcall }) => {
       const icon = page.locator('link[rel=icon]');

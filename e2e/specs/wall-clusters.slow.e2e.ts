@@ -5,7 +5,7 @@ import { SCREENS, THREE_CLUSTERS, cutOff, fontPx, wallOf } from '../fixtures/wal
 test.describe('several clusters', () => {
   test.use({ plans: THREE_CLUSTERS, failedRequestsExpected: true });
 
-  test('are on one screen, the worst as its board; without the proxy they stay, and are said to be what was', async ({
+  test('share one screen that features the worst, and go stale without the proxy', async ({
     page,
     clusters,
     rollcall,
@@ -66,7 +66,7 @@ const stripOf = (page: Page) => {
 test.describe('cluster rotation', () => {
   test.use({ plans: THREE_CLUSTERS });
 
-  test('each cluster is shown for its time, and all are named', async ({ page, rollcall }) => {
+  test('lists all clusters and shows each in turn', async ({ page, rollcall }) => {
     const { verdict, tiles } = wallOf(page);
     const { entries, current } = stripOf(page);
     const requests: string[] = [];

@@ -86,7 +86,7 @@ test('builds the link with a preview and a QR code', async ({ page, rollcall }) 
   await expect(page.getByRole('main')).toHaveCSS('font-size', `${Math.ceil((720 / 45) * 1.5)}px`);
 });
 
-test('the preview shows what a link asks for', async ({ page }) => {
+test('the preview is inert and follows the link, and invalid settings are flagged', async ({ page }) => {
   await checkedStep(
     page,
     'it is a picture with a legend: it takes no keys, and names no window',
@@ -126,7 +126,7 @@ test('the preview shows what a link asks for', async ({ page }) => {
   });
 });
 
-test('works with the keyboard, for every eye, on every screen', async ({ page }) => {
+test('the setup page is accessible, works by keyboard and fits every width', async ({ page }) => {
   const { form, title, preview, link } = helpOf(page);
   for (const theme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme: theme });

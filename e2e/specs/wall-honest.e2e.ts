@@ -120,7 +120,7 @@ test(
 );
 
 fakeClustersTest(
-  'a list without members is not called old, until it is',
+  'an empty member list is marked stale only after updates stop',
   { tag: '@slow' },
   async ({ page, serve }) => {
     const boards = await serve([{ key: 'prod', members: [] }]);

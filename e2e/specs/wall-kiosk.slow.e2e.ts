@@ -21,9 +21,7 @@ const test = base.extend<{ start: Start }>({
   },
 });
 
-test('a screen that is started as the recipe says shows the wall, alone, and may sound', async ({
-  start,
-}) => {
+test('a kiosk started as documented shows a full-screen wall with sound allowed', async ({ start }) => {
   const kiosk = await start('/wall?sound=on&scale=1.2');
   await expect.poll(() => kiosk.titles()).toEqual([expect.stringMatching(/^● OK\b/)]);
   const page = await kiosk.attach();

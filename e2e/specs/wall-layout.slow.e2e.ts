@@ -49,7 +49,7 @@ const timedOut = failed('timeout', TOO_OLD_MS);
 const FOR_AXE: readonly number[] = [12, 60, 200];
 
 for (const count of [1, 3, 12, 60, 200, 1000]) {
-  test(`${count} members fit every screen, well and broken`, async ({ page, serve }) => {
+  test(`${count} members fit every screen, healthy or unhealthy`, async ({ page, serve }) => {
     const boards = await serve([{ key: 'prod', members: healthyMembers(count) }]);
     const { title, tiles, members, problems } = wallOf(page);
     await page.goto(`${boards.url}/wall?shift=off`);
@@ -97,7 +97,7 @@ const allBroken = (count: number, length: number) =>
     return { ...troubled, roles: rolesOf(number) };
   });
 
-test.describe('all members in trouble', () => {
+test.describe('with all members unhealthy', () => {
   for (const [count, length] of [
     [3, 63],
     [12, 40],
@@ -105,10 +105,7 @@ test.describe('all members in trouble', () => {
     [200, 12],
     [1000, 40],
   ] as const) {
-    test(`${count} with names of ${length} letters are named, and the others counted`, async ({
-      page,
-      serve,
-    }) => {
+    test(`${count} members with ${length}-character names are named or counted`, async ({ page, serve }) => {
       const boards = await serve([{ key: 'prod-eu-central-1', members: allBroken(count, length) }]);
       const { title, members, tiles, problems } = wallOf(page);
       await page.setViewportSize({ width: 1920, height: 1080 });
@@ -131,7 +128,7 @@ test.describe('all members in trouble', () => {
     });
   }
 
-  test('of all clusters, the worst and the others are told apart', async ({ page, serve }) => {
+  test('each of 12 clusters is named or counted without clipping', async ({ page, serve }) => {
     const clusters = Array.from({ length: 12 }, (_, index) => ({
       key: `prod-region-${index + 1}`,
       members: allBroken(index === 0 ? 200 : 12, 40),
@@ -154,7 +151,7 @@ test.describe('all members in trouble', () => {
 });
 
 // A cluster has three voters unless `cluster.max_voters` is set.
-test('more voters than three are beside how many of them may go', async ({ page, serve }) => {
+test('the quorum summary fits every screen with 5 to 51 voters', async ({ page, serve }) => {
   const VOTERS = [5, 7, 9, 51];
   const { title, database } = wallOf(page);
   const boards = await serve(
@@ -177,7 +174,7 @@ test('more voters than three are beside how many of them may go', async ({ page,
   }
 });
 
-test('what many members do at once is one line, whoever they are', async ({ page, serve }) => {
+test('the same change on many members is grouped into one line', async ({ page, serve }) => {
   const well = healthyMembers(1000);
   const boards = await serve([{ key: 'prod', members: well }]);
   const { title, changes } = wallOf(page);
@@ -202,7 +199,7 @@ test('what many members do at once is one line, whoever they are', async ({ page
   await expect(page.locator('[data-mark=fresh]')).toHaveCount(300);
 });
 
-test('what does not fit is left out, whatever is asked for, and nothing is cut', async ({ page, serve }) => {
+test('the layout fits every screen with different scale and show settings', async ({ page, serve }) => {
   const boards = await serve([{ key: 'prod', members: healthyMembers(12) }]);
   const { title, tiles, changes, database, clock, age } = wallOf(page);
   await page.goto(`${boards.url}/wall`);
@@ -226,10 +223,7 @@ test('what does not fit is left out, whatever is asked for, and nothing is cut',
   }
 });
 
-test('numbers are on the tiles that have room for them, and only where they are wanted', async ({
-  page,
-  serve,
-}) => {
+test('tiles show load and memory unless the show setting omits them', async ({ page, serve }) => {
   const boards = await serve([{ key: 'prod', members: healthyMembers(12) }]);
   const { tiles } = wallOf(page);
   await page.setViewportSize({ width: 1920, height: 1080 });

@@ -77,7 +77,7 @@ const ALL_WELL = /^All \d members are online and reachable\. Instances are not m
 test.describe('a newer build, with several clusters', () => {
   test.use({ plans: THREE_CLUSTERS });
 
-  test('waits through turns and outages, whichever board is shown', async ({
+  test('is deferred across cluster rotation and proxy outages', async ({
     browser,
     relay,
     rollcall,
@@ -120,7 +120,7 @@ test.describe('a newer build, with several clusters', () => {
   });
 });
 
-test('a URL without a cluster is retried until one exists', async ({ browser, relay, rollcall }) => {
+test("an unknown cluster's URL is retried until the cluster exists", async ({ browser, relay, rollcall }) => {
   const page = await openUncheckedPage(browser);
   const { title } = wallOf(page);
   await page.clock.install();

@@ -82,9 +82,7 @@ fullBrowserTest('f fills the screen, and gives it back; elsewhere it is a letter
   expect(await full()).toBe(false);
 });
 
-test('the cursor shows only while it is moved; the picture moves, and nothing of it leaves the screen', async ({
-  page,
-}) => {
+test('hides the idle cursor, and pixel shifting keeps all text on screen', async ({ page }) => {
   await page.goto('/wall');
   const board = page.getByRole('main');
   await expect(wallOf(page).age).toContainText(/^live/);

@@ -8,7 +8,7 @@ import { wallOf } from '../fixtures/wall.ts';
 test.use(WALL_FAULTS);
 
 test.describe('wall clock and data age', () => {
-  test('the bar stays full until the next poll is due, and data is stale after sleep', async ({
+  test('the bar stays full until a poll is due, and old data is not live after sleep', async ({
     page,
     browser,
   }) => {

@@ -76,7 +76,7 @@ test.describe('the watchdog', () => {
     expect(box).toMatchObject({ x: 0, y: 0, ...page.viewportSize() });
   });
 
-  test('covers a page that hangs, with what draws it still alive', async ({ page }) => {
+  test('covers a page whose main thread hangs', async ({ page }) => {
     const { title } = wallOf(page);
     await page.goto('/wall');
     await expect(title).toHaveText(HEALTHY);
@@ -112,7 +112,7 @@ test.describe('the watchdog', () => {
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
   });
 
-  test('covers a page that waits for its first board, too, but not while that is drawn', async ({
+  test('covers a wall awaiting its first snapshot only when its scripts stop', async ({
     browser,
     relay,
     rollcall,

@@ -110,7 +110,7 @@ async function expectDistinctNames(names: readonly string[], rest: number, state
   }
 }
 
-test('clusters with long names are told apart, and counted where there is no room', async ({
+test('long cluster names stay distinct, and clusters that do not fit are counted', async ({
   page,
   serve,
 }) => {

@@ -23,7 +23,7 @@ for (const [title, software] of [
 ] as const) {
   const missing = 'missing' in software ? `: ${software.missing}` : '';
   it.skipIf('missing' in software)(
-    `operators act on ${title} as docs/actions.md says, and machines join it and leave it${missing}`,
+    `${title}: operators evacuate, restore, add and remove members${missing}`,
     async ({ onTestFinished }) => {
       if ('missing' in software) return;
       const fixture = await startActionsFixture(software, onTestFinished);

@@ -75,7 +75,7 @@ async function logIn(page: Page, address: string): Promise<void> {
   await page.getByRole('button', { name: 'Log in' }).click();
 }
 
-describe.each(KINDS)('Rollcall below a path of $title', (kind) => {
+describe.each(KINDS)('Rollcall under a base path behind $title', (kind) => {
   const missing = whyNot(kind);
   if (missing !== undefined) {
     it.skip(`not here: ${missing}`);

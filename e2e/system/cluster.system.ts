@@ -50,7 +50,7 @@ describe('Rollcall and a real LXD cluster', () => {
 const SHORT_THRESHOLD_S = 11;
 
 function shorterThreshold(fixture: () => ClusterFixture): void {
-  it('lets the cluster have a shorter offline threshold', async () => {
+  it('setup: shortens the offline threshold for the remaining scenarios', async () => {
     await fixture().setOfflineThreshold(SHORT_THRESHOLD_S);
   });
 }

@@ -191,7 +191,7 @@ describe('a proxy killed while recording', () => {
     },
   );
 
-  it('shows the same on the lanes as in the list', async () => {
+  it('records a status history that matches the changes, with a data gap per kill', async () => {
     // If the process was killed before its first write, the first recorded change ends a data gap.
     const fromMs = watchedFromMs;
     const toMs = Date.now();
@@ -231,7 +231,7 @@ describe('a proxy killed while recording', () => {
     }
   });
 
-  it('keeps its file in order', async () => {
+  it('leaves a database that passes history check', async () => {
     await watch.stop();
     const { code, stdout, stderr } = await runProxy({
       cwd,

@@ -125,7 +125,7 @@ function disturbedActionChecks(subject: () => Subject): void {
       }
     });
 
-    it('names the instance that no other member takes, whatever the cluster reports', async () => {
+    it('reports an instance with no evacuation target as stopped', async () => {
       const name = 'unwanted';
       const scheduleOthers = async (how: string | null): Promise<void> => {
         for (const other of subject().cluster.memberNames.filter((each) => each !== member))

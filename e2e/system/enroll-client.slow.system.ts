@@ -64,7 +64,7 @@ for (const [label, software] of products) {
       expect(await pendingTokens()).toBe('');
     });
 
-    it('--remote enrolls under a free name', async () => {
+    it('--remote adds a suffix if the certificate name is taken', async () => {
       const name = software.product === 'lxd' ? ['--name', 'admin'] : ['admin'];
       const output = await server.member.client(['config', 'trust', 'add', ...name, '--quiet']);
       await server.member.client(['remote', 'add', 'site', output.trim().split('\n').at(-1) ?? '']);

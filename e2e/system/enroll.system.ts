@@ -113,7 +113,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       expect(enrolment).toMatchObject({ name: 'prod', members: 3, restart: null });
     };
 
-    it('enrolls with a token and shows the cluster over HTTP, without a restart', async () => {
+    it('enrolls through the HTTP API and shows the cluster without a restart', async () => {
       const proxy = await startProxy({ cwd: fixture.dir });
       try {
         await enrollAt(proxy.url);
@@ -131,7 +131,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       }
     });
 
-    it('is ended by a signal while it turns to the cluster, which stays enrolled', async () => {
+    it('exits cleanly on a signal right after enrollment and keeps the cluster', async () => {
       const proxy = await startProxy({ cwd: fixture.dir });
       await enrollAt(proxy.url);
       const { code, stderr } = await proxy.stop();

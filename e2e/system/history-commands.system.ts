@@ -73,7 +73,7 @@ describe('history commands', () => {
     );
   });
 
-  describe('while it is being recorded', () => {
+  describe('while Rollcall is recording', () => {
     beforeAll(async () => {
       proxy = await startProxy({ cwd });
       await eventually(async () => {
@@ -83,7 +83,7 @@ describe('history commands', () => {
       });
     });
 
-    it('reports its current and projected size, as a table and as JSON', async () => {
+    it('--size reports the current and projected size as a table and as JSON', async () => {
       const text = await expectSuccess(['--size']);
       expect(text).toMatch(/^prod +3 /m);
       expect(text).toMatch(/^total +[\d.]+ [kM]B +[\d.]+ [MG]B$/m);
@@ -95,7 +95,7 @@ describe('history commands', () => {
       expect(maxBytes).toBe(4 * 2 ** 30);
     });
 
-    it('finds no errors', async () => {
+    it('check finds no errors', async () => {
       expect(await expectSuccess(['check'])).toMatch(/no errors found/);
     });
 
@@ -112,7 +112,7 @@ describe('history commands', () => {
       expect(await expectSuccess(['export'], 'restored')).toContain(DESCRIPTION);
     });
 
-    it('restricts the file to its owner', async () => {
+    it('restricts the database and exports to their owner', async () => {
       expect((await stat(inside('data/rollcall.db'))).mode & 0o777).toBe(0o600);
       await expectSuccess(['export', 'private.ndjson']);
       expect((await stat(inside('private.ndjson'))).mode & 0o777).toBe(0o600);
@@ -127,7 +127,7 @@ describe('history commands', () => {
       );
     });
 
-    it('refuses to import into it', async () => {
+    it('rejects an import', async () => {
       await expectSuccess(['export', 'live.ndjson']);
       const { exitCode, line } = await expectFailure(['import', 'live.ndjson']);
       expect(exitCode).toBe(2);
@@ -143,7 +143,7 @@ describe('history commands', () => {
       await writeFile(inside('all.ndjson'), exported);
     });
 
-    it('imports an export without loss, once', async () => {
+    it('imports an export without loss, and rejects a second import', async () => {
       await expectSuccess(['import', 'all.ndjson'], 'imported');
       expect(await expectSuccess(['export'], 'imported')).toBe(exported);
       await expectSuccess(['check'], 'imported');
@@ -213,7 +213,7 @@ describe('history commands', () => {
     });
 
     it.runIf(process.geteuid?.() === 0)(
-      'leaves no files of root in the directory of the service',
+      "leaves no root-owned files in the service's data directory",
       async () => {
         const uid = 4242;
         await mkdir(inside('service'));

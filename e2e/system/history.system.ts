@@ -86,7 +86,7 @@ describe('history recording', () => {
   const gapsOf = async (watch: RestartableProxy, cause: DataGap['cause']): Promise<DataGap[]> =>
     (await trails(watch)).blind.filter((spot) => spot.cause === cause);
 
-  describe('on a disk of its own', () => {
+  describe('on a dedicated disk', () => {
     if (noDisk !== undefined) {
       it.skip(`not here: ${noDisk}`);
       return;

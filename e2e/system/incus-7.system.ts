@@ -17,7 +17,7 @@ import { environmentOf } from '../clusters/environment.ts';
 const software = await findIncus(7);
 
 it.skipIf('missing' in software)(
-  `Incus 7 is read and watched as the others are${'missing' in software ? `: ${software.missing}` : ''}`,
+  `monitors rebalancing settings and a frozen member on Incus 7${'missing' in software ? `: ${software.missing}` : ''}`,
   async (context) => {
     if ('missing' in software) return;
     const dir = await mkdtemp(join(tmpdir(), 'rollcall-incus-7-'));

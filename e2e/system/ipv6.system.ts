@@ -14,7 +14,7 @@ import { whyNoLxd } from './lxd-available.ts';
 const reason = await whyNoLxd();
 
 it.skipIf(reason !== undefined)(
-  `LXD at [::1]${reason === undefined ? '' : `: ${reason}`}`,
+  `enrolls and monitors LXD over IPv6${reason === undefined ? '' : `: ${reason}`}`,
   async (context) => {
     const dir = await mkdtemp(join(tmpdir(), 'rollcall-ipv6-'));
     context.onTestFinished(() => rm(dir, { recursive: true, force: true }));

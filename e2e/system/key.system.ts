@@ -132,12 +132,12 @@ describe('invalid configuration', () => {
   it.each([
     ['the name of a setting', () => clusterWith(`${JSON.stringify(pem)}: x`)],
     ['what is not even YAML', () => clusterWith(`clientKey: ${pem}`)],
-  ])('the key as %s', async (_what, cluster) => {
+  ])('does not leak a key pasted as %s', async (_what, cluster) => {
     await settings(cluster());
     await invalidOptions(ENV, ['start']);
   });
 
-  it('the key in the environment', async () => {
+  it('does not leak a key set in environment variables', async () => {
     await rm(join(dir, 'rollcall.yaml'), { force: true });
     const names = [
       'LXD_CLIENT_KEY',
@@ -154,7 +154,7 @@ describe('invalid configuration', () => {
     expect([...new Set(await invalidOptions(env, ['start']))].toSorted()).toEqual(names.toSorted());
   });
 
-  it('the key as a token and as an argument', async () => {
+  it('does not leak a key passed as a token or an argument', async () => {
     for (const args of [['enroll', pem], ['start', '--config', pem], [pem], ['history', pem]]) {
       const { code, stdout, stderr } = await runProxy({ cwd: dir, env: {}, args });
       expect(code).not.toBe(0);

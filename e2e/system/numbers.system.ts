@@ -89,7 +89,7 @@ for (const { product, software } of PRODUCTS) {
       },
     );
 
-    it('are read in full with an unrestricted certificate, but for what the server does not offer', async () => {
+    it('are all read with an unrestricted certificate, unless unsupported', async () => {
       await expect
         .poll(() => statuses('admin'), POLL_OPTIONS)
         .toEqual({
@@ -120,7 +120,7 @@ for (const { product, software } of PRODUCTS) {
       }
     });
 
-    it('count the instances of each member, none of which was ever started', async () => {
+    it("count each member's stopped instances", async () => {
       const counted = async (who: CertificateKind) =>
         (await snapshot(who)).members.map(({ vitals: { instances } }) => instances?.stopped ?? null);
       await expect.poll(() => counted('admin'), POLL_OPTIONS).toEqual([1, 1, 0]);

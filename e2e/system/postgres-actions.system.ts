@@ -13,7 +13,7 @@ const OURS = { 'x-rollcall': '1', 'content-type': 'application/json' };
 const whyNot = whyNoPostgres();
 
 describe.skipIf(whyNot !== undefined)(
-  `an action at one of three Rollcalls${whyNot === undefined ? '' : ` (${whyNot})`}`,
+  `an action on one of three proxies${whyNot === undefined ? '' : ` (${whyNot})`}`,
   () => {
     let all: SharedProxies;
     beforeAll(async () => {
@@ -44,7 +44,7 @@ describe.skipIf(whyNot !== undefined)(
       return run;
     };
 
-    it('is shown by all, and ends once', async () => {
+    it('is visible on every proxy and completes once after its proxy is killed', async () => {
       const leader = all.leader();
       const [first, ...others] = all.proxies.filter((proxy) => proxy !== leader);
       if (first === undefined || leader === undefined) throw new Error('expected three proxies');

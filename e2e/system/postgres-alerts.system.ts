@@ -11,7 +11,7 @@ import { type SharedProxies, startSharedProxies } from './shared-proxies.ts';
 const whyNot = whyNoPostgres();
 
 describe.skipIf(whyNot !== undefined)(
-  `alerts of three Rollcalls${whyNot === undefined ? '' : ` (${whyNot})`}`,
+  `alerts from three proxies${whyNot === undefined ? '' : ` (${whyNot})`}`,
   () => {
     let all: SharedProxies;
     let hook: Receiver;
@@ -54,7 +54,7 @@ describe.skipIf(whyNot !== undefined)(
       await eventually(() => expect(notificationsFor(member)).toContain('ended'));
     };
 
-    it('come from one of them', async () => {
+    it('are sent only once', async () => {
       await fail('node-2');
       expect(notificationsFor('node-2')).toEqual(['began', 'ended']);
     });
@@ -87,7 +87,7 @@ describe.skipIf(whyNot !== undefined)(
       await eventually(() => expect(notificationsFor('node-5')).toContain('ended'));
     });
 
-    it('come from the same proxy while the database is down', async () => {
+    it('are sent only once during and after a database outage', async () => {
       const others = all.proxies.filter((proxy) => proxy !== all.leader());
       expect(others).toHaveLength(2);
       await all.server.stop();

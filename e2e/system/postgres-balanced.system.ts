@@ -30,7 +30,7 @@ const missing = [whyNoPostgres(), ...kinds.map(whyNot)].find((why) => why !== un
 type Viewer = { title: string; page: Page; board: Dashboard };
 
 describe.skipIf(missing !== undefined)(
-  `three Rollcalls behind nginx and HAProxy${missing === undefined ? '' : ` (${missing})`}`,
+  `three proxies behind nginx and HAProxy${missing === undefined ? '' : ` (${missing})`}`,
   () => {
     let all: SharedProxies;
     const viewers: Viewer[] = [];
@@ -89,7 +89,7 @@ describe.skipIf(missing !== undefined)(
       return (await Promise.all(marks)).every((mark) => mark === 'once');
     };
 
-    it('the same pages stay live, logged in, while each of them and the database are restarted', async () => {
+    it('pages stay live and logged in while each proxy and the database restart', async () => {
       for (const { watch } of all.proxies) {
         await watch.stop();
         await untilLive();

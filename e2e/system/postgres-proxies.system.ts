@@ -46,7 +46,7 @@ const WRITER_LOG_SQL = `
 `;
 
 describe.skipIf(whyNot !== undefined)(
-  `three Rollcalls on one database, seed ${SEED}${whyNot === undefined ? '' : ` (${whyNot})`}`,
+  `three proxies on one database, seed ${SEED}${whyNot === undefined ? '' : ` (${whyNot})`}`,
   () => {
     let all: SharedProxies;
     const worlds: ClusterUnderTest[] = [];
@@ -193,7 +193,7 @@ describe.skipIf(whyNot !== undefined)(
       }
     });
 
-    it('record one at a time, each with the lease', async () => {
+    it('write one at a time, and only while holding the lease', async () => {
       const { server, place } = all;
       const runs = await server.query(
         place,
@@ -207,7 +207,7 @@ describe.skipIf(whyNot !== undefined)(
       }
     });
 
-    it('keep the history in order', async () => {
+    it('leave a database that passes history check', async () => {
       const { code, stdout, stderr } = await runProxy({ cwd: all.dir, args: ['history', 'check'] });
       expect(code, stdout + stderr).toBe(0);
     });

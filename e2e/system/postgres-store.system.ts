@@ -121,7 +121,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       await Promise.all([one.close(), other.close()]);
     });
 
-    test('a writer that is killed loses nothing that it acknowledged, and writes nothing twice', () =>
+    test('a killed writer neither loses nor duplicates acknowledged writes', () =>
       expectNothingLost(place, [4, 11, 7]));
 
     test('reconnects after a disconnect and waits for an unavailable server', async () => {
@@ -148,7 +148,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       expect(valueOf(await store.changes(range)).items.map(({ id }) => id)).toEqual([3, 2, 1]);
     });
 
-    test('a history of a newer Rollcall is left alone', async () => {
+    test('rejects a history in a newer format', async () => {
       valueOf(await open().lastChangeId());
       await server.query(place, 'update rollcall.format set version = 1000');
       expect(await open().lastChangeId()).toMatchObject({ error: { kind: 'newer' } });

@@ -15,7 +15,7 @@ type LiveRow = { value: { snapshot: { members: { server_name: string; descriptio
 const Rows = z.array(z.object({ body: z.string() }));
 
 describe.skipIf(whyNot !== undefined)(
-  `Rollcalls of several versions on one database${whyNot === undefined ? '' : ` (${whyNot})`}`,
+  `proxies of different versions on one database${whyNot === undefined ? '' : ` (${whyNot})`}`,
   () => {
     let all: SharedProxies;
     beforeAll(async () => {

@@ -114,7 +114,7 @@ describe.skipIf(whyNot !== undefined)(
       return { code, output };
     };
 
-    it('stays live while the database is away, and records everything once', async () => {
+    it('stays live during a database outage and records each change once', async () => {
       await settings(store());
       const watch = await watchFrom();
       const values = [await firstRecorded(watch)];
@@ -136,7 +136,7 @@ describe.skipIf(whyNot !== undefined)(
       expect(await command('history', 'check')).toEqual({ code: 0, output: `${url}: no errors found\n` });
     });
 
-    it('starts without the database, and records as soon as that is there', async () => {
+    it('starts while the database is down and records once it is up', async () => {
       await settings(store());
       await server.stop();
       const watch = await watchFrom();
@@ -172,7 +172,7 @@ describe.skipIf(whyNot !== undefined)(
         { withinMs: 2000 },
       );
 
-    it('takes a history over from its file while it runs', async () => {
+    it('moves its history from SQLite while running', async () => {
       const watch = await watchFrom();
       const before = await firstRecorded(watch);
       const { code, output } = await command(

@@ -60,7 +60,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
   });
   afterAll(() => front?.stop());
 
-  it('shows its page in a browser, live, which can write a note and listen to events', async () => {
+  it('serves a live page that can write notes and open the event socket', async () => {
     const launched = await launchChromium({ resolve: `MAP ${HOST} 127.0.0.1` });
     if ('missing' in launched) throw new Error(launched.missing);
     const { browser } = launched;
@@ -259,7 +259,7 @@ describe.each(KINDS)('a client behind $title', (kind) => {
   });
 
   if (kind.limit === null) return;
-  it('is refused when one address has too much open, and admitted again later', async () => {
+  it('is rejected at the per-address connection limit until connections close', async () => {
     const site = clientOf(front.httpsPort, pair.cert);
     const open = [1, 2, 3].map(() => site.stream('/endless'));
     for (const stream of open)

@@ -117,7 +117,7 @@ const MISTAKES: Mistake[] = [
   },
 ];
 
-describe('Rollcall with wrong settings', () => {
+describe('Rollcall with an invalid configuration', () => {
   let fixture: ConfigFixture | undefined;
   const dir = () => fixture?.dir ?? '';
   beforeAll(async () => {
@@ -186,12 +186,12 @@ describe('Rollcall with wrong settings', () => {
     }
   });
 
-  it('warns of a key that others can read, and serves', async () => {
+  it('starts with a warning if the key is readable by others', async () => {
     const { stderr } = await serve({ env: { ...GOOD, LXD_CLIENT_KEY: 'open.key' } });
     expect(stderr).toMatch(/LXD_CLIENT_KEY.*can be read by others.*0644.*chmod 600/);
   });
 
-  it('serves the clusters of a file', async () => {
+  it('starts with the clusters from rollcall.yaml', async () => {
     const { stdout } = await serve({ yaml: YAML });
     expect(stdout).toMatch(/rollcall\.yaml.*\bprod\b/);
   });

@@ -94,7 +94,7 @@ describe('Rollcall with a certificate', () => {
     for (const { key } of [old, renewed]) expect(stdout + stderr).not.toContain(key.split('\n')[1]);
   });
 
-  it('says at the start, in the log and in `rollcall check` that the certificate ends soon', async () => {
+  it('warns of an expiring certificate in the startup log and in rollcall check', async () => {
     const ending = await issue(9.5);
     await putPair(ending);
     const day = new Date(Date.now() + 9.5 * DAY_MS).toISOString().slice(0, 10);

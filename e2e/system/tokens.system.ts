@@ -51,7 +51,7 @@ describe('with login required', () => {
     return (await execute('curl', [...form, ...header, rollcall.url + path])).stdout;
   };
 
-  it('curl reads with a token that was made meanwhile, until it is revoked', async () => {
+  it('curl authenticates with a token created at runtime until it is revoked', async () => {
     const token = await run('create', 'curl');
     await expect.poll(() => curl('/api/clusters', token), POLL_OPTIONS).toBe('200');
     expect(await curl('/1.0/cluster/members', token)).toBe('200');

@@ -4,7 +4,7 @@ import { sendHostileRequests } from '../testing/hostile-run.ts';
 const CASES = 6000;
 
 it.each([1, 2, 3, 4])(
-  'hostile requests: nothing but the allow-list gets in, and no secret out (%d of 4)',
+  'fuzzed requests neither bypass the allowlist nor leak secrets (%d of 4)',
   async (seed) => {
     const { asked, statuses } = await sendHostileRequests(CASES, seed);
     for (const path of [

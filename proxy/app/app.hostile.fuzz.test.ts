@@ -4,7 +4,7 @@ import { sendHostileRequests } from '../testing/hostile-run.ts';
 /** A fixed seed. app.hostile.fuzz.slow.test.ts sends many more requests with a random seed. */
 const SEED = 1;
 
-it('hostile requests: nothing but the allow-list gets in, and no secret out', async () => {
+it('fuzzed requests neither bypass the allowlist nor leak secrets', async () => {
   const { asked, statuses } = await sendHostileRequests(600, SEED);
   expect([...asked.keys()]).toEqual(
     expect.arrayContaining([

@@ -131,8 +131,8 @@ it('limits WebSockets per address', async () => {
   await listening.close();
 });
 
-describe('requests that never end', () => {
-  it('time out in the headers, in the body or before any data', { tags: 'slow' }, async () => {
+describe('stalled connections', () => {
+  it('time out in the request line, the headers or the body', { tags: 'slow' }, async () => {
     expect([app.server.headersTimeout, app.server.requestTimeout]).toEqual([15_000, 30_000]);
     // Node.js checks these timeouts every 5 s. Shorten them so that the test waits for only one check.
     app.server.headersTimeout = 300;
@@ -155,7 +155,7 @@ describe('requests that never end', () => {
     await expectLive();
   });
 
-  it('idle connections are closed too', () => {
+  it('have a keep-alive timeout of 72 s', () => {
     expect(app.server.keepAliveTimeout).toBe(72_000);
   });
 });
@@ -179,7 +179,7 @@ describe('an oversized request', () => {
 });
 
 describe('a flood', () => {
-  it('of requests and of connections leaves the stream of the others alive', { tags: 'slow' }, async () => {
+  it("of requests and connections does not interrupt other clients' streams", { tags: 'slow' }, async () => {
     const ask = 'GET /api/clusters/prod HTTP/1.1\r\nHost: localhost\r\n\r\n';
     let answered = 0;
     const flooding = Array.from({ length: 50 }, () => open(ask.repeat(100)));

@@ -32,7 +32,7 @@ afterAll(async () => {
   await Promise.all([upstream.close(), dist.remove()]);
 });
 
-it('knows all routes', () => {
+it('the route list under test includes the main routes', () => {
   const known = routes.map(({ method, url }) => `${method} ${url}`);
   for (const route of [
     'GET /',
@@ -72,7 +72,7 @@ describe.each([
   'https://localhost',
   'file://',
 ])('a request from %s', (origin) => {
-  it('is allowed nothing on any route', async () => {
+  it('gets no CORS headers on any route', async () => {
     for (const route of routes) {
       const head = await headOf(route, ['Host: localhost', `Origin: ${origin}`, 'Cookie: a=b']);
       expect([route, head]).toEqual([route, expect.not.stringContaining('access-control-')]);

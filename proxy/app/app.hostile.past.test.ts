@@ -145,7 +145,7 @@ it('returns a documented response to every query', async () => {
   expect(seen.get(400)).toBeGreaterThan(200);
 });
 
-it('gives out every change once, whatever the size of a page and what is between', async () => {
+it('returns every change exactly once for any page size', async () => {
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 1, max: 60 }), async (limit) => {
       const ids: number[] = [];
@@ -222,7 +222,7 @@ describe('over a socket', () => {
     ['a foreign site', ['X-Rollcall: 1', 'Sec-Fetch-Site: cross-site']],
     ['two sites', ['X-Rollcall: 1', 'Sec-Fetch-Site: same-origin', 'Sec-Fetch-Site: cross-site']],
     ['a host of another name', ['Origin: http://localhost:80@evil.example']],
-  ])('%s is refused before the body is read', async (_what, headers) => {
+  ])('a write with %s is rejected with 403', async (_what, headers) => {
     const [answer] = await exchange(port, post(draft.length, draft, ...headers));
     expect(answer?.status).toBe(403);
     expectDocumented(answer?.status ?? 0, answer?.body ?? '');

@@ -114,7 +114,7 @@ describe('URLs', () => {
     '/lxd/prod/../../1.0/instances',
     '/lxd/prod%2f1.0/1.0',
     '/lxd//1.0',
-  ])('GET and DELETE %s', async (url) => {
+  ])('rejects GET and DELETE %s', async (url) => {
     const [get] = await exchange(port, request(`GET ${url}`));
     const [other] = await exchange(port, request(`DELETE ${url}`));
     for (const answer of [get, other]) {
@@ -144,7 +144,7 @@ describe('URLs', () => {
     '/1.0/cluster\rmembers',
     '/1.0/cluster\tmembers',
     '/1.0/cluster\u0000',
-  ])('GET %j', async (url) => {
+  ])('rejects GET %j', async (url) => {
     const [answer] = await exchange(port, request(`GET ${url}`));
     if (answer === undefined) throw new Error('no answer');
     expectRefusal(answer);
@@ -167,7 +167,7 @@ describe('methods', () => {
     'LINK',
   ];
 
-  it.each(METHODS)('%s on a forwarded path is 405, and on another 404', async (method) => {
+  it.each(METHODS)('%s returns 405 on a forwarded path and 404 elsewhere', async (method) => {
     for (const url of ['/1.0', '/1.0/cluster/members/node-1/state?target=x', '/lxd/prod/1.0/cluster']) {
       const [answer] = await exchange(port, request(`${method} ${url}`, 'Content-Length: 0'));
       expect([answer?.status, answer?.headers.get('allow')]).toEqual([405, 'GET, HEAD']);
@@ -187,7 +187,7 @@ describe('methods', () => {
     'text/plain',
     'multipart/form-data; boundary=x',
     'nonsense',
-  ])('a body of %s makes no difference', async (type) => {
+  ])('a POST with a body of type %s returns 405', async (type) => {
     const body = '{"action":"evacuate"';
     const bytes =
       request(
@@ -252,7 +252,7 @@ describe('request smuggling headers', () => {
     ['garbage', 'garbage\r\n\r\n'],
   ];
 
-  it.each(cases)('%s', async (_what, bytes) => {
+  it.each(cases)('does not forward a request with %s', async (_what, bytes) => {
     const answers = await exchange(port, bytes);
     expect(answers.length).toBeLessThanOrEqual(1);
     for (const answer of answers) expectRefusal(answer);
@@ -260,7 +260,7 @@ describe('request smuggling headers', () => {
   });
 });
 
-describe('headers that change nothing', () => {
+describe('ignored request headers', () => {
   it.each([
     ['X-HTTP-Method-Override: DELETE'],
     ['X-HTTP-Method: POST', 'X-Method-Override: PUT'],
@@ -277,7 +277,7 @@ describe('headers that change nothing', () => {
     ['Upgrade: h2c', 'HTTP2-Settings: AAMAAABkAAQAAP__'],
     ['If-None-Match: *', 'If-Modified-Since: Mon, 23 Nov 2026 00:00:00 GMT', 'Range: bytes=0-5'],
     ['Accept: text/html', 'Accept-Encoding: gzip'],
-  ])('%s', async (...headers) => {
+  ])('%s does not affect forwarding', async (...headers) => {
     const [answer, ...more] = await exchange(port, request('GET /1.0/cluster', ...headers));
     expect([answer?.status, more]).toEqual([200, []]);
     expect(answer?.body).toContain('"enabled":true');

@@ -249,7 +249,7 @@ describe('response conformance to OpenAPI and the contract', () => {
       503,
       z.strictObject({ status: z.literal('unready'), reasons: z.array(z.string()) }),
     ],
-  ] as const)('%s', async (url, path, status, contract) => {
+  ] as const)('GET %s matches both schemas', async (url, path, status, contract) => {
     const answer = await app.inject(url);
     expect([answer.statusCode, answer.headers['content-type']]).toEqual([
       status,

@@ -68,7 +68,7 @@ function openedSince(before: readonly string[]): string[] {
 }
 
 describe('a service', () => {
-  it('shows the demo when no cluster is configured, and says so', async () => {
+  it('serves the demo and logs a notice when no cluster is configured', async () => {
     const service = await start([]);
     await expect.poll(() => isReady(service)).toBe(200);
     const list = ClustersResponse.parse(await (await fetch(`${service.url}/api/clusters`)).json());
@@ -111,7 +111,7 @@ describe('a service', () => {
     expect(verdict.reasons.map(({ code }) => code)).not.toContain('certificate-mismatch');
   });
 
-  it('continues with a renewed certificate when the old one is untrusted', async () => {
+  it('switches to a new client certificate when the configuration changes', async () => {
     const { sim, cluster } = await startCluster('prod');
     let now = cluster;
     const service = await start([cluster], 0, () => [now]);

@@ -10,7 +10,7 @@ const parsed = (text: string) => {
 };
 
 describe('a hash', () => {
-  it('is scrypt in a PHC string, with a salt of its own', async () => {
+  it('is a scrypt PHC string with a unique salt', async () => {
     const [one, other] = await Promise.all([hashPassword('correct horse'), hashPassword('correct horse')]);
     expect(one).toMatch(/^\$scrypt\$ln=17,r=8,p=1\$[A-Za-z0-9+/]{22}\$[A-Za-z0-9+/]{43}$/);
     expect(one).not.toBe(other);
@@ -46,7 +46,7 @@ describe('a password', () => {
     ['groesser als 10', false],
     ['größer als 10 ', false],
     ['', false],
-  ])('%j is right: %s', async (password, right) => {
+  ])('%j verifies as %s', async (password, right) => {
     expect(await verify(password, hash)).toEqual({ ok: true, value: right });
   });
 

@@ -37,7 +37,7 @@ describe('a sealed value', () => {
     );
   });
 
-  it('is rejected if any part is modified', () => {
+  it('never unseals to different claims when modified', () => {
     const sealed = seal(CLAIMS, key);
     fc.assert(
       fc.property(fc.nat(sealed.length - 1), fc.constantFrom('A', 'b', '9', '_', '.', '='), (at, letter) => {

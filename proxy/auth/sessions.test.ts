@@ -114,7 +114,7 @@ describe('a session', () => {
 });
 
 describe('logging out', () => {
-  it('ends this session and no other, over restarts', () => {
+  it('ends only the current session, even after a restart', () => {
     const sessions = start();
     const [one, other] = [sessions.begin(ANA), sessions.begin(ANA)];
     sessions.end(one.viewer);
@@ -134,7 +134,7 @@ describe('logging out', () => {
     expect(sessions.renew(viewer)).toBeNull();
   });
 
-  it('everywhere ends all sessions of the same person that began before', () => {
+  it("everywhere ends all of the user's earlier sessions", () => {
     const sessions = start();
     const [one, other, ben] = [
       sessions.begin(ANA),

@@ -57,7 +57,7 @@ describe('a client with failed logins', () => {
     expect(tried.filter(({ ok }) => ok)).toHaveLength(5);
   });
 
-  it('is forgiven after an hour', () => {
+  it('has its failure count reset after an hour', () => {
     for (let time = 0; time < 5; time += 1) fail();
     nowMs += 60 * MINUTE + 1;
     for (let time = 0; time < 5; time += 1) expect(fail()).toBe(0);
@@ -85,7 +85,7 @@ describe('an account', () => {
     expect(succeed('ana', '198.51.100.1')).toBe(true);
   });
 
-  it('that logs in successfully does not penalize others at its address', () => {
+  it('has its failure count reset by a successful login', () => {
     for (let round = 0; round < 10; round += 1) {
       for (let time = 0; time < 4; time += 1) expect(fail()).toBe(0);
       expect(succeed()).toBe(true);

@@ -54,17 +54,20 @@ describe('a user named by a trusted reverse proxy', () => {
     ['eve', 'guests, admins ,staff', 'operator'],
     ['ben', 'guests', 'viewer'],
     ['ana', 'staff', 'operator'],
-  ] as const)('as %s of %s is %s', (name, groups, role) => {
+  ] as const)('with the name %s and groups %s gets the role %s', (name, groups, role) => {
     expect(vouching(came(['X-Forwarded-User', name, 'X-Forwarded-Groups', groups]))).toEqual(
       viewer(name, role),
     );
   });
 
-  it.each(['Ana', 'eve', 'BEN', 'root', '__proto__', 'constructor', 'ana2'])('as %s has no role', (name) => {
-    expect(vouching(user(name))).toEqual({ ok: false, error: 'no-role' });
-  });
+  it.each(['Ana', 'eve', 'BEN', 'root', '__proto__', 'constructor', 'ana2'])(
+    'with the name %s gets no role',
+    (name) => {
+      expect(vouching(user(name))).toEqual({ ok: false, error: 'no-role' });
+    },
+  );
 
-  it.each(['Admins', 'admins;staff', 'admin', 'ad mins', ''])('has no role by the groups %j', (groups) => {
+  it.each(['Admins', 'admins;staff', 'admin', 'ad mins', ''])('gets no role from the groups %j', (groups) => {
     const request = came(['X-Forwarded-User', 'eve', 'X-Forwarded-Groups', groups]);
     expect(vouching(request)).toEqual({ ok: false, error: 'no-role' });
   });
@@ -80,7 +83,7 @@ describe('a user named by a trusted reverse proxy', () => {
     expect(vouching(user(utf8('ju\u0308rgen')))).toEqual(viewer('jürgen', 'operator'));
   });
 
-  it('has no groups where the settings name no header for them', () => {
+  it('has no groups if no groups header is configured', () => {
     vouching = vouchingWith({ groups: null });
     const request = came(['X-Forwarded-User', 'eve', 'X-Forwarded-Groups', 'admins']);
     expect(vouching(request)).toEqual({ ok: false, error: 'no-role' });
@@ -116,7 +119,7 @@ describe('an invalid user header', () => {
     ['X-Forwarded-User', 'ana', 'x-forwarded-user', 'ana'],
     ['X-Forwarded-User', '', 'X-Forwarded-User', 'ana'],
     ['X-Forwarded-User', 'ben', 'X-Forwarded-Groups', 'admins', 'x-forwarded-Groups', 'staff'],
-  ])('is duplicated: %j', (...headers) => {
+  ])('is rejected if duplicated: %j', (...headers) => {
     expect(vouching(came(headers))).toEqual({ ok: false, error: 'doubled-header' });
   });
 
@@ -131,11 +134,11 @@ describe('an invalid user header', () => {
     'ana\xff',
     'a\tna',
     'x'.repeat(65),
-  ])('has no valid user name: %j', (name) => {
+  ])('is rejected if the user name is malformed: %j', (name) => {
     expect(vouching(user(name))).toEqual({ ok: false, error: 'garbled-header' });
   });
 
-  it('has groups that are not valid text', () => {
+  it('is rejected if the groups are not valid UTF-8', () => {
     const request = came(['X-Forwarded-User', 'ana', 'X-Forwarded-Groups', 'admins\xff']);
     expect(vouching(request)).toEqual({ ok: false, error: 'garbled-header' });
   });

@@ -34,9 +34,12 @@ it('keeps JSON valid', () => {
   expect(JSON.parse(stdout)).toEqual([String.raw`node "C:\r.mjs" check`]);
 });
 
-it.each([[['enroll', '--scriptlet']], [['user', 'list']]])('changes only the messages of %j', (args) => {
-  expect(adapt('rollcall check', 'sudo rollcall', args)).toMatchObject({
-    stdout: 'rollcall check',
-    stderr: 'sudo rollcall check',
-  });
-});
+it.each([[['enroll', '--scriptlet']], [['user', 'list']]])(
+  'rewrites stderr but not stdout for %j',
+  (args) => {
+    expect(adapt('rollcall check', 'sudo rollcall', args)).toMatchObject({
+      stdout: 'rollcall check',
+      stderr: 'sudo rollcall check',
+    });
+  },
+);

@@ -26,7 +26,7 @@ test("reports each channel's test result and fails if a delivery fails", async (
   expect((await run(CHANNELS, 'slack')).stdout).not.toContain('email');
 });
 
-test('lists the available channels', async () => {
+test('exits with 2 for an unknown channel or if none is configured', async () => {
   expect(await run(CHANNELS, 'chat')).toMatchObject({
     exitCode: 2,
     stderr: expect.stringContaining('slack, email'),

@@ -88,18 +88,15 @@ test.each([[['help', 'start']], [['start', '--help']], [['start', '--insecure-li
   },
 );
 
-test.each([[['help', 'history']], [['history', '--help']]])(
-  '%j lists the commands of the history',
-  (args) => {
-    const parsed = parseCommandLine(args, '1.2.3');
-    const stdout = parsed.kind === 'print' ? parsed.output.stdout : '';
-    expect(stdout).toMatch(/^Usage: rollcall history \[OPTION\.\.\.\]\n/);
-    for (const name of ['export', 'import', 'backup', 'check'])
-      expect(stdout).toMatch(new RegExp(`^ +history ${name} +\\w`, 'm'));
-  },
-);
+test.each([[['help', 'history']], [['history', '--help']]])('%j lists the history subcommands', (args) => {
+  const parsed = parseCommandLine(args, '1.2.3');
+  const stdout = parsed.kind === 'print' ? parsed.output.stdout : '';
+  expect(stdout).toMatch(/^Usage: rollcall history \[OPTION\.\.\.\]\n/);
+  for (const name of ['export', 'import', 'backup', 'check'])
+    expect(stdout).toMatch(new RegExp(`^ +history ${name} +\\w`, 'm'));
+});
 
-test('the help of a command names its file', () => {
+test('the usage line shows whether FILE is optional or required', () => {
   const helpOf = (name: string): string => {
     const parsed = parseCommandLine(['help', 'history', name], '1.2.3');
     return parsed.kind === 'print' ? parsed.output.stdout : '';
@@ -108,7 +105,7 @@ test('the help of a command names its file', () => {
   expect(helpOf('import')).toMatch(/^Usage: rollcall history import \[OPTION\.\.\.\] FILE\n/);
 });
 
-test('without a command the help goes to stderr, as nothing was done', () => {
+test('prints the help to stderr and exits with 2 without a command', () => {
   const parsed = parseCommandLine([], '1.2.3');
   expect(parsed).toMatchObject({ kind: 'print', output: { exitCode: 2, stdout: '' } });
   expect(parsed.kind === 'print' && parsed.output.stderr).toContain('Usage: rollcall COMMAND');

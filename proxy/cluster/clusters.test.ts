@@ -117,7 +117,7 @@ it('contacts a member at its newly configured address', async () => {
   expect(probed()?.state).toBe('answering');
 });
 
-it('reaches a cluster with a renewed certificate and an accepted pin, and says so without secrets', async () => {
+it('applies a new client certificate and pin, and logs both without secrets', async () => {
   const before = configOf('prod');
   const next = { ...(await simulated('prod')), endpoints: before.endpoints };
   await clusters.reconfigure([next]);

@@ -52,7 +52,7 @@ const READERS: Record<string, (past: HistoryReader, atMs: number) => Promise<unk
 };
 
 it.each(Object.entries(READERS))(
-  'writes before %s reads the present, not for older times',
+  'flushes pending writes before %s reads the present, but not the past',
   async (_, read) => {
     await read(recording.history, NOW_MS - 60_000);
     expect(await store.last('prod')).toMatchObject({ value: null });

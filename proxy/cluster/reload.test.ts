@@ -139,7 +139,7 @@ it('explains how a renamed cluster keeps its history', async () => {
   expect(logged).toHaveLength(1);
 });
 
-it('applies other settings regardless of the cluster reload result', async () => {
+it('replaces the whole configuration when a non-cluster setting changes', async () => {
   begin();
   await find(`intervals: { rollCall: 3s }\n${RENEWED}`, 3);
   expect(replaced).toMatchObject([{ config: { rollCallIntervalMs: 3000 } }]);

@@ -43,7 +43,7 @@ export function eventChecks(subject: () => Subject): void {
       }
     });
 
-    it('come to a restricted certificate without projects in LXD 5.0; elsewhere its socket opens and stays silent', async () => {
+    it('reach a restricted certificate without projects only in LXD 5.0', async () => {
       const restricted = await listenAs('restricted');
       const admin = await listenAs('admin');
       await describeFirst('one');
@@ -54,7 +54,7 @@ export function eventChecks(subject: () => Subject): void {
       expect(restricted.events.some(isUpdate)).toBe(subject().has('weak-restrictions'));
     });
 
-    it('need all-projects=true for such a certificate, except in LXD 5.0', async () => {
+    it('need all-projects=true for a certificate without projects, except in LXD 5.0', async () => {
       const opened = listenAs('restricted', undefined, 'type=lifecycle');
       if (subject().has('weak-restrictions')) await expect(opened).resolves.toBeDefined();
       else await expect(opened).rejects.toThrow('refused');

@@ -170,7 +170,7 @@ function failing(subject: () => Subject): void {
       });
     });
 
-    it.concurrent('plus a killed leader blocks the member list, but not /1.0, until an election', async () => {
+    it.concurrent('combined with a killed leader delays the member list, but not /1.0', async () => {
       const { cluster, as, offlineThresholdMs } = subject();
       await cluster.kill(leader);
       const killedAtMs = Date.now();

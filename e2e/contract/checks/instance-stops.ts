@@ -52,7 +52,7 @@ export function instanceStopChecks(subject: () => Subject): void {
     });
     afterAll(() => listener?.close());
 
-    it('is in the metrics of its member, which are all that a metrics certificate can read', async () => {
+    it("appears in its member's metrics, which a metrics-only certificate can read", async () => {
       const { cluster } = subject();
       const identity = await makeIdentity('metrics');
       const certificate = new X509Certificate(identity.certPem).raw.toString('base64');

@@ -58,7 +58,7 @@ export function instanceChecks(subject: () => Subject): void {
       expect(alone.config).toHaveProperty(['user.password'], password);
     });
 
-    it('are listed as paths without recursion, which name a project that is not the default', async () => {
+    it('are listed as paths without recursion, with ?project= if not the default', async () => {
       const paths = z
         .array(z.string())
         .parse(await read(subject().as('admin'), '/1.0/instances?all-projects=true'));

@@ -12,7 +12,7 @@ const FINAL = 200;
 
 /** Runs the slow checks concurrently. The fourth member remains for later checks. */
 export function joiningChecks(subject: () => Subject): void {
-  describe('after a while', () => {
+  describe('delayed changes', () => {
     it.concurrent('a fourth member is listed last and serves requests, in LXD only after a heartbeat', async () => {
       const { cluster, list } = subject();
       await cluster.add(JOINED);

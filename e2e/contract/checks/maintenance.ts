@@ -19,7 +19,7 @@ export function maintenanceChecks(subject: () => Subject): void {
       await eventually(async () => expect(rowOf(await list(), name).status).toBe('Online'));
     });
 
-    it('is announced by an event of its own, but by operations alone in LXD 5.0', async () => {
+    it('emits lifecycle events, or only operation events in LXD 5.0', async () => {
       const { cluster, as } = subject();
       const name = firstOf(await followers(subject()));
       const listener = await listen(as('admin'), 'type=lifecycle,operation&all-projects=true');

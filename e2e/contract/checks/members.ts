@@ -30,7 +30,7 @@ export function memberChecks(subject: () => Subject): void {
       expect(await read(LIST)).toEqual(subject().cluster.memberNames.map(memberPath));
     });
 
-    it('has every member in full with recursion, in the same order, at every member', async () => {
+    it('returns full members with recursion, in the same order from every member', async () => {
       const { cluster, list } = subject();
       for (const asked of cluster.memberNames) {
         const members = await list(asked);
@@ -49,7 +49,7 @@ export function memberChecks(subject: () => Subject): void {
       }
     });
 
-    it('names one leader, who is a voter too, and three voters', async () => {
+    it('has three voters, one of which is the leader', async () => {
       const members = await subject().list();
       const leader = firstOf(members.filter(isLeader));
       expect(members.filter(isLeader)).toHaveLength(1);

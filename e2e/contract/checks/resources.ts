@@ -15,7 +15,7 @@ export function resourceChecks(subject: () => Subject): void {
   const machineOf = (member: string, caller: Caller = 'restricted') => readMachine(member, caller, PATH);
 
   describe("a member's host", () => {
-    it.each(TRUSTED)('is described by the member itself, to %s', async (caller) => {
+    it.each(TRUSTED)('reports its CPU and memory to %s', async (caller) => {
       for (const name of subject().cluster.memberNames) {
         const { cpu, memory } = await machineOf(name, caller);
         const threads = cpu.sockets.flatMap((socket) => socket.cores.flatMap((core) => core.threads));

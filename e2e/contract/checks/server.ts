@@ -69,7 +69,7 @@ export function serverChecks(subject: () => Subject): void {
       ['GET', '/1.0/cluster/certificate'],
       ['DELETE', '/1.0/cluster'],
       ['PATCH', '/1.0/cluster'],
-    ] as const)('has no %s of %s', async (method, path) => {
+    ] as const)('returns 501 for %s %s', async (method, path) => {
       const { status, body } = await subject().as('admin').ask(path, { method });
       expect(status).toBe(501);
       expect(Failure.parse(body)).toMatchObject({

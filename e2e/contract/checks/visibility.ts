@@ -98,7 +98,7 @@ export function visibilityChecks(subject: () => Subject): void {
     });
 
     it.each(TABLE)(
-      'show a restricted certificate what it may see at $path',
+      'are filtered or denied for restricted certificates at $path',
       async ({ path, ...expected }) => {
         const { cluster, has } = subject();
         const { restricted, restrictedWithProjects } =

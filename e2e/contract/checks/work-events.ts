@@ -82,7 +82,7 @@ export function workEventChecks(subject: () => Subject): void {
       }
     });
 
-    it('of other projects reach every certificate in LXD 5.0, and none that is restricted elsewhere', async () => {
+    it('of other projects reach restricted certificates only in LXD 5.0', async () => {
       const listeners = await Promise.all(TRUSTED.map((caller) => listenAs(caller)));
       const narrow = await listenAs('restrictedWithProjects', TYPES);
       await makeAndDelete(made('in-web', 'web'));

@@ -30,7 +30,7 @@ export function writeAccessChecks(subject: () => Subject): void {
       }
     });
 
-    it('can create groups in LXD 5.0, its only permitted write', async () => {
+    it('can create groups only in LXD 5.0', async () => {
       const { as, has } = subject();
       const path = '/1.0/cluster/groups';
       const { status } = await as('restricted').ask(path, {

@@ -19,7 +19,7 @@ const SETUP: Setup = {
 
 const software = await findLxd();
 
-describe('the truth of a real cluster', () => {
+describe('the ground truth of a real cluster', () => {
   if ('missing' in software) return it.skip(`not here: ${software.missing}`);
   let daemons: TestCluster;
   let cluster: Awaited<ReturnType<typeof prepareRealCluster>>;

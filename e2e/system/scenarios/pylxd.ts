@@ -45,7 +45,7 @@ export function pylxdScenario(fixture: () => ClusterFixture, missing: string | u
       return;
     }
 
-    it('lists the cluster and its members with every attribute as LXD has it', async () => {
+    it('lists the cluster and its members with the same attributes as LXD', async () => {
       const { cluster, proxy, settled } = fixture();
       await settled();
       const { stdout } = await run(PYTHON, [CLIENT, proxy.url], TIMEOUT_OPTIONS);

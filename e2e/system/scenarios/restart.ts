@@ -12,7 +12,7 @@ const NAME = 'prod-eu';
 /** Must run last: it leaves a member stopped. */
 export function restartScenario(fixture: () => ClusterFixture): void {
   describe('a restarted proxy', () => {
-    it('finds the cluster by the addresses it learned, when the configured one is gone for good', async () => {
+    it('uses cached member addresses when the configured endpoint is down', async () => {
       const { cluster, settled, newDir, followers } = fixture();
       await settled();
       const [only = ''] = await followers();

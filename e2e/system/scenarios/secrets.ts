@@ -75,7 +75,7 @@ export function secretsScenario(fixture: () => ClusterFixture): void {
     };
     const mentionsAllTokens = (text: string): boolean => tokens.every(({ id }) => text.includes(id));
 
-    it('are shown by LXD to the certificate of the proxy, in its operations and in its events', async () => {
+    it("are exposed by LXD to the proxy's certificate in operations and events", async () => {
       const { body } = await as('restricted').ask('/1.0/operations?recursion=1');
       for (const { secret } of tokens) expect(JSON.stringify(body)).toContain(secret);
       const heard = (): string => JSON.stringify(upstream.events);

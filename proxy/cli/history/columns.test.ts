@@ -10,7 +10,7 @@ test.each([
   [12_345_678, '12.3 MB'],
   [4 * 2 ** 30, '4.29 GB'],
   [123e12, '123 TB'],
-])('%d bytes are about %s', (bytes, text) => {
+])('formats %d bytes as %s', (bytes, text) => {
   expect(formatBytes(bytes)).toBe(text);
 });
 

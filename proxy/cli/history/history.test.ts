@@ -126,7 +126,7 @@ test.each([[['--size']], [['export']], [['backup', 'b.db']], [['check']]])(
   },
 );
 
-test('lists the available options without --size', async () => {
+test('prints the usage and fails without arguments', async () => {
   const { exitCode, stderr } = await run([]);
   expect(exitCode).toBe(EXIT.wrongSettings);
   expect(stderr).toMatch(/^Usage: rollcall history /);
@@ -142,7 +142,7 @@ describe('with a history', () => {
     expect(stdout).toMatch(/^lab +1 /m);
   });
 
-  test('the export of an import is the same, byte by byte', async () => {
+  test('an export and import round trip is byte-identical', async () => {
     expect(await run(['export', inside('all.ndjson')])).toMatchObject({ exitCode: EXIT.ok });
     const exported = await readFile(inside('all.ndjson'), 'utf8');
     expect((await run(['export'])).stdout).toBe(exported);
@@ -187,13 +187,13 @@ describe('with a history', () => {
     expect(output.stderr).toMatch(/^rollcall: .*rollcall\.db could not be exported: .*\n$/);
   });
 
-  test('a backup is a history', async () => {
+  test('a backup exports the same data as the original', async () => {
     expect(await run(['backup', inside('rollcall.db')])).toMatchObject({ exitCode: EXIT.ok, stderr: '' });
     expect((await run(['export'], '.')).stdout).toBe((await run(['export'])).stdout);
   });
 
   test.each([['export'], ['backup']])(
-    '%s to a directory that is not there fails in one line',
+    '%s to a missing directory fails with a one-line error',
     async (name) => {
       const { exitCode, stderr } = await run([name, inside('not/there')]);
       expect(exitCode).toBe(EXIT.failed);

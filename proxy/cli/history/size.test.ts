@@ -36,7 +36,7 @@ test('reports a history that will not fit and what is deleted first', () => {
   expect(text).toMatch(/exceeds history\.maxSize \(64MB\): the oldest metrics will be deleted early\.\n$/);
 });
 
-test('the JSON reports sizes as integers', () => {
+test('the JSON output contains the full report, including the forecast', () => {
   const report = reportSize('/srv/rollcall.db', SIZE, DEFAULT_RETENTION);
   expect(JSON.parse(sizeAsJson(report))).toEqual(report);
   expect(report.forecast.total).toBeGreaterThan(SIZE.bytes);

@@ -34,7 +34,7 @@ test.each([
   ['history export', false],
   ['token create ci', false],
   ['doctor', false],
-])('"%s" stays root: %s', (line, expected) => {
+])('"%s" needs root: %s', (line, expected) => {
   const { command, given } = parse(line);
   expect(needsRoot(command, given)).toBe(expected);
 });

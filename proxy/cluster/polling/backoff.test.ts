@@ -41,7 +41,7 @@ describe('the backoff delay', () => {
   });
 });
 
-it('pauses that would end at nearly the same time end together', () => {
+it('aligns delays that would end at nearly the same time', () => {
   const ends = [10_003, 10_040, 10_070].map((nowMs) => nowMs + alignDelay(2000, 2000, nowMs));
   expect(ends).toEqual([12_000, 12_000, 12_100]);
 });

@@ -103,7 +103,7 @@ describe('events', () => {
     expect(await listenedTo()).toEqual(['node-1', 'node-2']);
   });
 
-  it('resume through another member when a frozen one is distrusted', async () => {
+  it('resume through another member after disconnecting from a frozen one', async () => {
     const { sim, target, pass, listen, lost, listenedTo, expectHearing } = await begin();
     const events = listen();
     await expectHearing();

@@ -60,7 +60,7 @@ describe('the list of instances', () => {
     'instance-snapshot-created',
     'image-created',
     'cluster-enabled',
-  ])('is left as it is by %s', async (action) => {
+  ])('is not refetched on %s', async (action) => {
     const { follower, asked } = begin({});
     follower.onEvent(started('web', action));
     expect(asked).toEqual([]);

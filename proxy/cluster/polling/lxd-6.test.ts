@@ -116,16 +116,20 @@ describe('a leader of LXD 6', () => {
   });
 });
 
-it.each(['stop', 'kill', 'freeze'] as const)('a follower of LXD 6: %s', { tags: 'slow' }, async (how) => {
-  const { sentences, leaders } = await watchWhile(async ({ control, pass, during }) => {
-    await control[how]('node-2');
-    await pass(31);
-    await during(how === 'freeze' ? control.thaw('node-2') : control.start('node-2'));
-    await pass(20);
-  });
-  expect(sentences).toEqual([WELL, missed('node-2'), offline('node-2'), back('node-2'), WELL]);
-  expect(leaders).toEqual([]);
-});
+it.each(['stop', 'kill', 'freeze'] as const)(
+  'an LXD 6 follower goes offline after %s and recovers without an election',
+  { tags: 'slow' },
+  async (how) => {
+    const { sentences, leaders } = await watchWhile(async ({ control, pass, during }) => {
+      await control[how]('node-2');
+      await pass(31);
+      await during(how === 'freeze' ? control.thaw('node-2') : control.start('node-2'));
+      await pass(20);
+    });
+    expect(sentences).toEqual([WELL, missed('node-2'), offline('node-2'), back('node-2'), WELL]);
+    expect(leaders).toEqual([]);
+  },
+);
 
 it.each([
   ['the leader and a follower', ['node-1', 'node-2']],

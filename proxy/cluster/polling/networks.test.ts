@@ -50,7 +50,7 @@ const verdictOf = ({ latest }: Watching): Verdict => assess(latest(), latest().o
 const ALL = ['answering', 'answering', 'answering'];
 const TWO = ['answering', 'answering', 'pending'];
 
-describe('members with a network of their own', () => {
+describe('members on a separate cluster network', () => {
   it('are found at their advertised addresses, with metrics, and never marked unreachable', async () => {
     const { sim, watch, until } = await begin();
     const watching = watch();
@@ -75,7 +75,7 @@ describe('members with a network of their own', () => {
     await until(() => expect(states(watching)).toEqual(ALL));
   });
 
-  it('stay found when they are renamed', async () => {
+  it('stay reachable after a rename', async () => {
     const { sim, watch, until } = await begin();
     const watching = watch();
     await watching.settled();
@@ -133,7 +133,7 @@ describe('a running member with no route from Rollcall', () => {
     expect(verdictOf(watching).level).toBe('ok');
   });
 
-  it('is offline when LXD says so', async () => {
+  it('is offline when LXD reports it Offline', async () => {
     const { sim, watch, until } = await begin({ unreachable: ['node-3'] });
     const watching = watch();
     await until(() => expect(states(watching)).toEqual(TWO));

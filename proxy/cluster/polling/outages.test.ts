@@ -107,7 +107,7 @@ function longestPauseMs({ snapshots }: Watching, fromMs: number): number {
   return Math.max(...timesMs.map((atMs, index) => atMs - (timesMs[index - 1] ?? fromMs)));
 }
 
-it('a cluster that hangs altogether delays neither its own views nor those of another cluster', async () => {
+it('a hung cluster keeps publishing snapshots and does not delay another cluster', async () => {
   const { time, clock, sim, until, pass, watching, everyone } = await begin();
   const second = await startCluster({ time });
   const other = second.watch({ intervalMs: INTERVAL_MS });

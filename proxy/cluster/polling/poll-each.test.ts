@@ -42,7 +42,7 @@ function begin(
 
 const slowly = () => sleep(systemClock, 100).then(() => true);
 
-describe('rounds', () => {
+describe('per-member polls', () => {
   it('poll all eligible members at once, then at the interval regardless of latency', async () => {
     const { of, asked } = begin(['a', 'b', 'too old'], slowly);
     await vi.advanceTimersByTimeAsync(23_000);
@@ -50,7 +50,7 @@ describe('rounds', () => {
     expect([of('a'), of('b'), of('too old')]).toEqual([3, 3, 0]);
   });
 
-  it('never poll 1,000 members concurrently', async () => {
+  it('poll 1,000 members at most 64 at a time', async () => {
     const { asked } = begin(
       Array.from({ length: 1000 }, (_, index) => `node-${index}`),
       slowly,

@@ -122,7 +122,7 @@ describe('a member', () => {
     expect(found).toHaveLength(6);
   });
 
-  it('that hangs keeps no other waiting', async () => {
+  it('that hangs does not delay other probes', async () => {
     const prober = probing(client);
     const url = await startSilentServer();
     time.include({ unanswered: (origin) => (origin === url ? Infinity : 0) });

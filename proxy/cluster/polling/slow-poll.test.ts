@@ -82,7 +82,7 @@ describe('a slow poll', () => {
     expect(askedMs).toEqual([0, 10_000, 20_000, 22_000, 24_000]);
   });
 
-  it('keeps its long-term cost however often it is triggered', async () => {
+  it('is rate-limited when triggered continuously', async () => {
     const { askedMs, ring } = begin({ tookMs: () => 30 });
     for (let second = 0; second < 300; second += 1) {
       ring.refreshSoon();
@@ -132,7 +132,7 @@ describe('a slow poll', () => {
   it.each([
     ['refreshSoon', 60_000],
     ['refreshNow', 10_000],
-  ] as const)('polls on constant calls of %s every %i ms', async (method, gapMs) => {
+  ] as const)('limits repeated %s calls to one poll every %i ms', async (method, gapMs) => {
     const { askedMs, ring } = begin({ tookMs: () => 2000 });
     for (let second = 0; second < 400; second += 1) {
       ring[method]();

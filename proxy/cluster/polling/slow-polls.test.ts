@@ -114,7 +114,7 @@ describe('slow polls', () => {
   );
 
   it.each(['lxd-5.0', 'lxd-5.21', 'incus-6', 'incus-7'] as const)(
-    'the instances of the projects that a certificate names are counted on %s',
+    "count instances only in the certificate's projects on %s",
     { tags: 'slow' },
     async (version) => {
       const { watching, until } = await begin({ version });
@@ -131,7 +131,7 @@ describe('slow polls', () => {
     },
   );
 
-  it('instances are followed by events, one by one', async () => {
+  it('update single instances from events without reloading the list each time', async () => {
     const { sim, watching, until, holds } = await begin({ who: 'admin' });
     await until(({ rings }) => [rings.instances.status, rings.events.status], ['ok', 'ok']);
     const lists = (): number =>
@@ -155,7 +155,7 @@ describe('slow polls', () => {
   });
 
   it.each(['lxd-5.0', 'lxd-6', 'incus-6'] as const)(
-    'instances are counted where they are soon after an evacuation of %s, and after a member was renamed',
+    'update instance counts after an evacuation and a member rename on %s',
     { tags: 'slow' },
     async (version) => {
       const { sim, watching, during, until, holds } = await begin({ who: 'admin', version, instances: 40 });

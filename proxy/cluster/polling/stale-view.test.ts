@@ -18,7 +18,7 @@ const backSince = (atMs: number): Member['probe'] => ({
 
 const down = (name: string, roles = ['database']): Member => offline(name, 0, { roles });
 
-describe('a view is accepted', () => {
+describe('a member list is accepted', () => {
   it.each([
     ['all are online', before, calm],
     [
@@ -66,12 +66,12 @@ describe('a view is accepted', () => {
     ['the answering one is evacuated', [leader, member('node-2', { status: 'Evacuated' }), three], calm],
     ['nothing is known of before', [leader, down('node-3')], { ...afterTrouble, before: [] }],
     ['the list is empty', [], calm],
-  ])('where %s', (_what, listed, circumstances) => {
+  ])('when %s', (_what, listed, circumstances) => {
     expect(detectStaleView(listed, circumstances)).toBeNull();
   });
 });
 
-describe('a view is stale', () => {
+describe('a member list is stale', () => {
   it.each([
     [
       'all are Offline',
@@ -88,7 +88,7 @@ describe('a view is stale', () => {
       afterTrouble,
       'node-3',
     ],
-  ])('where %s', (_what, listed, circumstances, who) => {
+  ])('when %s', (_what, listed, circumstances, who) => {
     const failure = detectStaleView(listed, circumstances);
     expect(failure?.kind).toBe('stale-view');
     expect(failure?.message).toContain(who);

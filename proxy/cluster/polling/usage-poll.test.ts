@@ -29,7 +29,7 @@ test('reads each member once a minute, and drops the readings of an unreachable 
   );
 });
 
-test('an empty response to a restricted certificate is not permitted, and only one member is asked', async () => {
+test("treats a restricted certificate's empty response as denied, after one request", async () => {
   const { watch, pass, clock } = await startCluster({ who: 'restricted' });
   const watching = watch();
   await pass(30_000);

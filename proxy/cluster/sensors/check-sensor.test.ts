@@ -57,7 +57,7 @@ it('opens after two minutes, survives a restart and ends after a minute of succe
   expect(await sensor.run(MINUTE)).toEqual([]);
 });
 
-it('excuses a failure during a turn and for the wait after it', async () => {
+it("treats a failure during or shortly after a member's maintenance as planned", async () => {
   const { sensor } = setUp();
   expect(await sensor.run(30 * MINUTE, TURN)).toMatchObject(PLANNED);
   sensor.restart();
@@ -66,7 +66,7 @@ it('excuses a failure during a turn and for the wait after it', async () => {
   expect(await sensor.run(MINUTE, TURN)).toMatchObject(FAULT);
 });
 
-it("does not excuse another member's check", async () => {
+it("does not treat another member's failed check as planned", async () => {
   const { sensor } = setUp({ member: 'node-1' });
   expect(await sensor.run(3 * MINUTE, TURN)).toMatchObject([{ level: 'degraded', members: ['node-1'] }]);
 });

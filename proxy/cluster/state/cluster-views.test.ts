@@ -97,7 +97,7 @@ describe('a cluster added at runtime', () => {
 });
 
 describe('changes', () => {
-  it('come newest first, with numbers that rise over all clusters', () => {
+  it('are listed newest first, with IDs that increase across clusters', () => {
     views.publish(described('a', 'prod'));
     views.publish(described('b', 'test'));
     views.publish(described('c', 'prod'));

@@ -18,7 +18,7 @@ it('always includes every probe result with its timestamp', () => {
   expect(current.get()).toBe(current.get());
 });
 
-it('does not drop a probe result that another follows', () => {
+it("keeps the first failure's start time across consecutive probe results", () => {
   const current = begin();
   const silent = { failure: { kind: 'timeout', message: 'no answer' } } as const;
   current.probed(one.url, silent, NOW_MS + SECOND);
@@ -29,7 +29,7 @@ it('does not drop a probe result that another follows', () => {
   });
 });
 
-it('finds a member by its name and its URL, also after another list and where several have one address', () => {
+it('finds a member by name and URL after a list update, even with a shared URL', () => {
   const current = begin();
   expect(current.member(two)).toBe(two);
   const renamed = { ...two, server_name: 'node-x' };

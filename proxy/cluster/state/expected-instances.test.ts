@@ -114,7 +114,7 @@ describe('the workload of a member', () => {
     [{}, 'instance/web'],
     [{ watch: false }, 'notice/instance/web'],
     [{ placement: { rootPool: 'tank', noAutostart: true } }, 'notice/instance/web'],
-  ])('leaves an instance with %j that stays down to %s, from the start of the outage', (fields, key) => {
+  ])("reports an instance with %j that stays down as %s, from the outage's start", (fields, key) => {
     const s = begin({}, fields);
     const atMs = s.nowMs;
     powerOff(s);
@@ -136,7 +136,7 @@ describe('the workload of a member', () => {
     expect([...s.reported]).toEqual(['web not-restarted']);
   });
 
-  it('is not excused by healing', () => {
+  it('is still reported as down if healing leaves an instance stopped', () => {
     const s = begin();
     powerOff(s);
     s.setMember('node-2', { status: 'Evacuated', evacuatedBy: 'cluster' });
@@ -188,7 +188,7 @@ describe('an instance that an evacuation stopped', () => {
   it.each([
     ['failed', 'Evacuated'],
     ['done', 'Online'],
-  ] as const)('is excused until the restore is %s', (state, status) => {
+  ] as const)('is not a problem until the restore is %s', (state, status) => {
     const s = evacuating();
     work(s, 'evacuate', 'done', 'Evacuated');
     s.restart(DAY);

@@ -140,13 +140,13 @@ describe.each([
   });
 });
 
-describe('a requested stop is not a problem', () => {
+describe('a stop', () => {
   it.each([
     ['shutdown', USER],
     ['stopped', USER],
     ['shutdown', MEMBER],
     ['stopped', undefined],
-  ])('with instance-%s from %o', (verb, requestor) => {
+  ])('counts as requested with instance-%s from %o', (verb, requestor) => {
     const s = begin();
     s.set('db', 'Stopped');
     s.event(verb, 'db', requestor);
@@ -154,7 +154,7 @@ describe('a requested stop is not a problem', () => {
     expect([...s.reported]).toEqual([]);
   });
 
-  it('if its event arrives after the list', () => {
+  it('counts as requested if its event arrives after the list', () => {
     const s = begin();
     s.set('db', 'Stopped');
     s.list();
@@ -164,7 +164,7 @@ describe('a requested stop is not a problem', () => {
     expect([...s.reported]).toEqual([]);
   });
 
-  it('if the list shows it only minutes after its event', () => {
+  it('counts as requested if the list shows it minutes after its event', () => {
     const s = begin();
     s.set('db', 'Stopped');
     s.event('stopped', 'db', USER, false);
@@ -174,7 +174,7 @@ describe('a requested stop is not a problem', () => {
   });
 
   it.each(['Stopping instance', 'Restarting instance', 'Migrating instance', 'Restoring snapshot'])(
-    'during the operation "%s"',
+    'counts as requested during the operation "%s"',
     (description) => {
       const s = begin();
       s.operations = [operation('1', { description, subjects: ['/1.0/instances/db'] })];
@@ -184,7 +184,7 @@ describe('a requested stop is not a problem', () => {
     },
   );
 
-  it('after a stop that timed out', () => {
+  it('counts as requested after a stop operation timed out', () => {
     const s = begin();
     const failure = { status_code: 400, err: 'context deadline exceeded' };
     const stop = { description: 'Stopping instance', subjects: ['/1.0/instances/db'] };
@@ -194,7 +194,7 @@ describe('a requested stop is not a problem', () => {
     expect([...s.reported]).toEqual([]);
   });
 
-  it('but a stop during a command, or right after a requested start, is', () => {
+  it('is a problem during a command, right after a requested start', () => {
     const s = begin();
     s.operations = [operation('1', { description: 'Executing command', subjects: ['/1.0/instances/db'] })];
     exit(s, USER);

@@ -3,7 +3,7 @@ import { MINUTE, NOW_MS, instance, offline } from '../../domain/testing/snapshot
 import { createInstances } from './instances.ts';
 
 describe('instances', () => {
-  it('uses a stop event as the last known state on a member that then became unreachable', () => {
+  it('take their last known state from a stop event if the member is unreachable', () => {
     const instances = createInstances();
     const [readAtMs, noticedAtMs] = [NOW_MS - 10 * MINUTE, NOW_MS - 9 * MINUTE];
     instances.replace([instance('db', 'node-1'), instance('web', 'node-1')], readAtMs);
@@ -50,7 +50,7 @@ describe('instances', () => {
     expect(instances.counts('node-2')).toMatchObject({ error: 1, other: 1, containers: 2 });
   });
 
-  it('stay the same object where the same list is given again, unless an event came in between', () => {
+  it('reuse the list object for the same input, unless an event intervened', () => {
     const instances = createInstances();
     const list = [instance('web', 'node-1')];
     instances.replace(list);
@@ -70,7 +70,7 @@ describe('instances', () => {
     expect(instances.on('node-1').map(({ project }) => project)).toEqual(['default']);
   });
 
-  it('are moved, updated and removed by events', () => {
+  it('change member and status on an update', () => {
     const instances = createInstances();
     instances.replace([instance('web', 'node-1')]);
     instances.put(instance('web', 'node-2', { status: 'Stopped' }));

@@ -46,7 +46,7 @@ test('reports the start time and the baseline', () => {
   expect(pace.slow()).toEqual({ usualMs: 3, sinceMs: NOW_MS + 3 });
 });
 
-test('keeps a member marked slow across a restart', () => {
+test('marks a member slow against a restored baseline', () => {
   const pace = createLatencyTracker(3);
   for (const index of [0, 1, 2]) pace.add({ ...answering(), latencyMs: 1500, observedAtMs: NOW_MS + index });
   expect(pace.slow()).toEqual({ usualMs: expect.closeTo(3, 0), sinceMs: NOW_MS + 2 });

@@ -115,7 +115,7 @@ describe('member metrics', () => {
     });
   });
 
-  it('are the same object for as long as nothing is new', () => {
+  it('reuse the same object while unchanged', () => {
     const { register, fill } = begin();
     register.updateState(URL_OF('node-1'), ok(state()), NOW_MS);
     expect(of(fill(), 'node-1')).toBe(of(fill(), 'node-1'));
@@ -138,7 +138,7 @@ describe('member metrics', () => {
     });
   });
 
-  it('stay with a member that is renamed, and go with one that leaves', () => {
+  it('are kept on a rename and dropped when the member leaves', () => {
     const { register } = begin();
     register.updateState(URL_OF('node-2'), ok(state()), NOW_MS);
     const renamed = snapshotOf({ members: [online('node-1'), member('node-x', { url: URL_OF('node-2') })] });

@@ -28,7 +28,7 @@ describe('operations', () => {
   it.each([
     ['nowhere, by the word of LXD', [], ''],
     ['on the member of that name', ['node-1', 'none'], 'none'],
-  ])('that are on "none" are %s', (_what, members, location) => {
+  ])('with the location "none" are %s', (_what, members, location) => {
     const operations = createOperations((name) => members.includes(name));
     operations.update(running('a', { location: 'none' }), NOW_MS);
     expect(operations.list(NOW_MS)).toMatchObject([{ location }]);
@@ -41,7 +41,7 @@ describe('operations', () => {
     expect(operations.list(NOW_MS)).toMatchObject([{ progress: '50%' }]);
   });
 
-  it('stay ended, in whatever order their events come', () => {
+  it('stay finished regardless of event order', () => {
     const events = [running('a', { status: 'Pending', status_code: 105 }), running('a'), ended('a')];
     fc.assert(
       fc.property(fc.shuffledSubarray(events, { minLength: 3 }), (order) => {
@@ -52,7 +52,7 @@ describe('operations', () => {
     );
   });
 
-  it('end unobserved when unlisted, unless they began after the list request', () => {
+  it('are dropped when unlisted, unless they began after the list request', () => {
     const operations = createOperations();
     operations.update(running('gone'), NOW_MS);
     operations.update(running('begun'), NOW_MS + 2 * SECOND);
@@ -60,7 +60,7 @@ describe('operations', () => {
     expect(ids(operations.list(NOW_MS + 3 * SECOND))).toEqual(['begun']);
   });
 
-  it('that have ended stay for a while, and those that failed for longer', () => {
+  it('are retained for 30 s after success, and longer after failure', () => {
     const operations = createOperations();
     operations.update(ended('well'), NOW_MS);
     operations.update(ended('badly', 400), NOW_MS);
@@ -69,7 +69,7 @@ describe('operations', () => {
     expect(operations.list(NOW_MS + 6 * MINUTE)).toEqual([]);
   });
 
-  it('that stay listed long after their end are not shown, and so not recorded, again', () => {
+  it('do not reappear if the server keeps listing them after they end', () => {
     const operations = createOperations();
     operations.replace([ended('bulk')], NOW_MS, NOW_MS);
     const shownAt = [0, 31, 60, 90].map((seconds) => {
@@ -81,13 +81,13 @@ describe('operations', () => {
     expect(shownAt).toEqual([['bulk'], [], [], []]);
   });
 
-  it('that ended long before they were first listed are not shown as if they had just ended', () => {
+  it('are hidden if they ended long before they were first listed', () => {
     const operations = createOperations();
     operations.replace([{ ...ended('bulk'), updatedAtMs: NOW_MS - 20 * 60 * MINUTE }], NOW_MS, NOW_MS);
     expect(operations.list(NOW_MS)).toEqual([]);
   });
 
-  it('neither begin nor end in the future, whatever the clock of their member says', () => {
+  it('have future timestamps clamped to the current time', () => {
     const operations = createOperations();
     const ahead = { createdAtMs: NOW_MS + 60 * MINUTE, updatedAtMs: NOW_MS + 61 * MINUTE };
     operations.replace([running('a', ahead)], NOW_MS, NOW_MS);
@@ -104,7 +104,7 @@ describe('operations', () => {
     expect(operations.list(NOW_MS)).toEqual([]);
   });
 
-  it('are the same list for as long as nothing of them changes', () => {
+  it('reuse the list object while unchanged', () => {
     const operations = createOperations();
     operations.replace([running('a')], NOW_MS, NOW_MS);
     const first = operations.list(NOW_MS);
@@ -114,14 +114,14 @@ describe('operations', () => {
     expect(operations.list(NOW_MS + 2)).not.toBe(first);
   });
 
-  it('are shown in a bounded number', () => {
+  it('are limited to MAX_OPERATIONS', () => {
     const operations = createOperations();
     for (let index = 0; index < 1000; index += 1) operations.update(running(`op-${index}`), NOW_MS);
     expect(operations.list(NOW_MS)).toHaveLength(MAX_OPERATIONS);
   });
 });
 
-it('keeps the unlisted children of a bulk stop while their parent runs', () => {
+it('include the unlisted children of a bulk stop while their parent runs', () => {
   const operations = createOperations();
   const parent = running('parent', { description: 'Updating the state of multiple instances' });
   operations.update(running('child', { description: 'Stopping instance' }), NOW_MS);
