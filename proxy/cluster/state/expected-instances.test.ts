@@ -92,6 +92,17 @@ describe('the workload of a member', () => {
     });
   });
 
+  it('is still awaited after an upgrade from store format 4 during the outage', () => {
+    const s = begin();
+    powerOff(s);
+    s.instances.setAbsences([]);
+    s.restart(SECOND);
+    expect(s.instances.absences()).toMatchObject([
+      { name: 'db', outage: { member: 'node-2' } },
+      { name: 'web', outage: { member: 'node-2' } },
+    ]);
+  });
+
   it('is down after a reboot that Rollcall missed', () => {
     const s = begin();
     s.set('db', 'Stopped', { stoppedWithMember: true });

@@ -111,7 +111,8 @@ export function applyList(
   for (const [id, instance] of state.instances) {
     const { project, name, location, status } = instance;
     let old = previous.get(id);
-    if (old === instance) continue;
+    // Store format 4 has no absence for an instance that was already Unknown.
+    if (old === instance && status !== UNKNOWN) continue;
     if (old !== undefined && isReplaced(old, instance)) {
       release(state, id, { outcome: 'removed' });
       old = undefined;
