@@ -38,8 +38,10 @@ export function problemTable(
   return table(['Description', 'Severity', 'Start', 'End', 'Duration'], rows) + omitted;
 }
 
-function acknowledgment({ acknowledgment: given }: IncidentResponse, clock: Clock): string {
-  if (given === null) return 'The incident was not acknowledged.';
+function acknowledgment({ history, acknowledgment: given }: IncidentResponse, clock: Clock): string {
+  // The updates list an acknowledgment that a later problem cleared.
+  if (given === null)
+    return history.some(({ kind }) => kind === 'acknowledged') ? '' : 'The incident was not acknowledged.';
   const comment = given.comment === '' ? '.' : `: ${markdownText(given.comment)}`;
   return `${clock.both(given.atMs)}, by ${markdownText(given.by ?? 'an operator')}${comment}`;
 }

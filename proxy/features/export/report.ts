@@ -14,6 +14,7 @@ import { markdownQuote, markdownText } from './markdown-text.ts';
 import { type RangeHistory, summarize } from '../../domain/summary/summary.ts';
 import { type EventCategory, categoryOf } from '../../domain/summary/event-counts.ts';
 import { summaryList } from '../../domain/summary/rank.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { productName } from '../../domain/members/member-status.ts';
 import { plainMessage } from '../../domain/text/plain-message.ts';
@@ -22,7 +23,7 @@ import type { Passage, SummaryEntry } from '../../wire/review.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
 import { openingParagraph } from './opening/paragraph.ts';
-import { isReported, occurrenceId, problemsWithin } from '../../domain/problems/interval.ts';
+import { endOf, isReported, overlaps, problemsWithin } from '../../domain/problems/interval.ts';
 import type { Report } from './report-data.ts';
 
 export function incidentReport(report: Report): string {
@@ -83,8 +84,13 @@ function problemSections(report: Report, clock: Clock): string[] {
   const all = problemsWithin(happenings.trails, fromMs, toMs);
   const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
   const work = all.filter(({ planned }) => planned);
-  const listed = new Set([...problems, ...work].map(occurrenceId));
-  const trails = { ...happenings.trails, problems: all.filter((each) => !listed.has(occurrenceId(each))) };
+  const listed = Map.groupBy([...problems, ...work], ({ key }) => key);
+  // An incident has its own times for a problem and joins its recurrences, so their IDs can differ.
+  const isListed = (problem: ProblemRecord): boolean =>
+    (listed.get(problem.key) ?? []).some(
+      (row) => row === problem || overlaps(problem, row.since.atMs, endOf(row)),
+    );
+  const trails = { ...happenings.trails, problems: all.filter((each) => !isListed(each)) };
   const lines = summaryOf({ ...report, happenings: { ...happenings, trails } });
   const empty = incident === null && listed.size === 0 ? 'Nothing happened, and no data is missing.' : '';
   return [

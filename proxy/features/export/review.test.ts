@@ -263,6 +263,35 @@ it('reports only the changes of the incident, with its problems, acknowledgment 
   expect(body).toContain('| pager | prod: node-2 is offline | failed: connection refused |');
 });
 
+it('reports an acknowledgment that a later problem cleared', async () => {
+  const entry = { atMs: at(20), kind: 'acknowledged', text: 'Acknowledged by ana.' } as const;
+  await start({ incident: { ...INCIDENT, acknowledgment: null, history: [entry] } });
+  const { body } = await app.inject('/api/clusters/prod/export?incident=abc');
+  expect(body).toContain('Acknowledged by ana.');
+  expect(body).not.toContain('not acknowledged');
+});
+
+it("lists an incident's instance problem once, although it was confirmed after its start", async () => {
+  const subject = { kind: 'instance', name: 'db', project: 'default', member: 'node-2' } as const;
+  const record = {
+    ...problemInterval('instance-stopped', 'node-2', at(0), at(150)),
+    subject,
+    seenAtMs: at(2),
+  };
+  await start({
+    incident: {
+      ...INCIDENT,
+      problems: [{ ...down('node-2', 0, 150), key: record.key, subject, cause: 'instance-stopped' }],
+    },
+    reader: {
+      trails: async (fromMs, toMs, nowMs) =>
+        ok(statusHistoryOf({ fromMs, toMs, nowMs, firstMs: FIRST_MS, problems: [record] })),
+    },
+  });
+  const { body } = await app.inject('/api/clusters/prod/export?incident=abc');
+  expect(body.match(/^[|-] Instance db was stopped/gm)).toEqual(['| Instance db was stopped']);
+});
+
 it('counts the events that the capped list omits', async () => {
   const old = [
     operationEnded(at(0), 400),
