@@ -189,7 +189,7 @@ describe('closing', () => {
   it('can be called twice', async () => {
     const { cluster } = await startCluster('prod');
     const service = await start([cluster]);
-    await Promise.all([service.close(), service.close()]);
+    await expect(Promise.all([service.close(), service.close()])).resolves.toEqual([undefined, undefined]);
   });
 });
 
