@@ -247,6 +247,15 @@ it('keeps a problem when the instance is renamed and moved', () => {
   expect(s.problems).toEqual([{ ...problem, name: 'pg', member: 'node-3' }]);
 });
 
+it('reports an instance that exits just before an evacuation starts', () => {
+  const s = begin();
+  s.set('db', 'Stopped');
+  s.event('shutdown', 'db');
+  s.advance(300);
+  work(s, 'evacuate', 'running', 'Evacuated');
+  expect(s.problems).toMatchObject([{ name: 'db', kind: 'stopped' }]);
+});
+
 describe('an evacuation that fails after it deleted the original instance', () => {
   const COPY = 'lxd-move-of-0b6f3c1e-52a4-4d0b-9c57-3e1f7a8d2b90';
 

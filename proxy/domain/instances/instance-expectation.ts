@@ -85,9 +85,15 @@ export function missingResource({ instance, member }: InstanceObservation): Inst
 export const bootedAtMs = ({ vitals: { stateAtMs, uptimeS } }: Member): number | null =>
   stateAtMs === null || uptimeS === null ? null : Math.round(stateAtMs - uptimeS * 1000);
 
-/** The latest time at which the member's daemon may have started. */
-const returnedAtMs = (member: Member): number =>
-  Math.max(member.probe.since.atMs, member.statusSince.atMs, bootedAtMs(member) ?? 0);
+/** The latest time at which the member's daemon may have started. An evacuation changes the status without a restart. */
+function returnedAtMs(member: Member): number {
+  const isEvacuation = member.status !== 'Online' && member.maintenance?.kind === 'evacuate';
+  return Math.max(
+    member.probe.since.atMs,
+    isEvacuation ? 0 : member.statusSince.atMs,
+    bootedAtMs(member) ?? 0,
+  );
+}
 
 const stoppedSince = ({ cause, noticedAtMs, lastRunningAtMs }: Absence): Since =>
   cause === 'unobserved'
@@ -107,11 +113,13 @@ function findWork(absence: Absence, { instance, members }: InstanceObservation):
   const lost = absence.outage?.since;
   const workAtMs = home.maintenance?.startedAtMs ?? home.statusSince.atMs;
   if (lost !== undefined && lost.atMs + (lost.witnessed ? 0 : SAME_POLL_MS) < workAtMs) return undefined;
+  // Nor does it explain an earlier exit. Only an operation's start is exact and has the event's clock.
+  const isExact = home.maintenance !== undefined && home.maintenance.id === home.maintenance.operation;
+  const hasExited = absence.cause === 'exit' && !instance.stoppedWithMember;
+  if (isExact && hasExited && (absence.lastRunningAtMs ?? Infinity) < workAtMs) return undefined;
   // An instance that an evacuation left running can still fail later, which only its event can show.
   const isLater =
-    absence.cause === 'exit' &&
-    !instance.stoppedWithMember &&
-    absence.noticedAtMs > (home.maintenance?.endedAtMs ?? home.statusSince.atMs + SHUTDOWN_MS);
+    hasExited && absence.noticedAtMs > (home.maintenance?.endedAtMs ?? home.statusSince.atMs + SHUTDOWN_MS);
   const isEvacuation = home.maintenance?.kind === 'evacuate' || isEvacuatedByOperator(home);
   return runningMaintenance(home) === 'evacuate' || (isEvacuation && !isLater)
     ? { member: absence.member, kind: 'evacuate' }
