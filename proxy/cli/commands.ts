@@ -381,7 +381,7 @@ export const COMMANDS = [
     name: 'service status',
     summary: 'show the URL of the service, or why it is not serving',
     details:
-      'Waits up to 30 s for a starting service and prints its URL. If the service is not serving, prints the end of its\n' +
+      'Waits up to 90 s for a starting service and prints its URL. If the service is not serving, prints the end of its\n' +
       'log and exits with code 1.',
     options: [],
   },

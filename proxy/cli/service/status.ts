@@ -6,7 +6,8 @@ import { probeHealth } from '../health.ts';
 import { listeningAddresses } from './listening.ts';
 import { run } from './run-program.ts';
 
-const TIMEOUT_MS = 30_000;
+/** The same as systemd's default. The first start creates the demo's history, which is slow on a busy host. */
+const TIMEOUT_MS = 90_000;
 const CHECK_INTERVAL_MS = 250;
 const LOG_LINES = 15;
 
