@@ -1,3 +1,4 @@
+import { SENSED_CODES } from '../../../proxy/domain/problems/sensed.ts';
 import { type Assert, type Evidence, isFlapping } from '../evidence.ts';
 import { type Frame, isHostDown, receivesEvents } from '../observability.ts';
 import { downtimeMs, spanOf } from '../records.ts';
@@ -50,8 +51,17 @@ function incidentsMatchVerdict({ incidents, frames }: Evidence, assert: Assert):
           code === 'down-for-maintenance' && members.includes(problem.subject.name ?? ''),
       );
     const green = spansWhere(frames, ({ view }) => view?.verdict.level === 'ok' && !isPlanned(view));
+    // A sensed problem is dated from its first symptom, minutes before it is confirmed. `quiet-failures-are-reported`
+    // limits that delay.
+    const confirmed = SENSED_CODES.some((code) => code === problem.cause)
+      ? spansWhere(
+          frames,
+          ({ view }) => view?.verdict.reasons.some(({ code }) => code === problem.cause) === true,
+        ).find((span) => span.toMs > fromMs && span.fromMs < toMs)
+      : undefined;
+    const shownAtMs = Math.max(fromMs, confirmed?.fromMs ?? fromMs);
     const clash = green.find(
-      (span) => span.fromMs > fromMs && Math.min(span.toMs, toMs) - span.fromMs > ALERT_MS,
+      (span) => span.fromMs > shownAtMs && Math.min(span.toMs, toMs) - span.fromMs > ALERT_MS,
     );
     assert(!clash, `ok-during/${problem.cause}`, clash?.fromMs ?? 0, `OK while ${problem.key} is open`);
   }
