@@ -223,7 +223,7 @@ describe('an outage of two members of a real LXD cluster', () => {
       ['ended', 'degraded', ['lxd-2']],
     ]);
     expect(webhooks.map(({ title }) => /resolved/i.test(title))).toEqual([false, false, false, true]);
-    expect(webhooks[2]?.text).toContain('lxd-2 is offline');
+    expect(webhooks[2]?.text).toContain('lxd-2 has been offline');
   });
 
   it('opens the report with the trigger, impact, duration and resolution', () => {

@@ -28,7 +28,13 @@ export function healthyScenario(fixture: () => ClusterFixture): void {
     it("shows LXD's members, each reachable and with its version", async () => {
       const { proxy, settled, cluster } = fixture();
       await settled();
-      const response = ClusterResponse.parse((await getJson(`${proxy.url}/api/clusters/${KEY}`)).body);
+      const read = async () =>
+        ClusterResponse.parse((await getJson(`${proxy.url}/api/clusters/${KEY}`)).body);
+      // The instances are read after the members.
+      await expect
+        .poll(async () => (await read()).snapshot.rings.instances.status, { timeout: 60_000 })
+        .toBe('refused');
+      const response = await read();
       const listed = await queryLxd('/1.0/cluster/members?recursion=1');
       const { cluster: identity, members, parts, leadership } = response.snapshot;
       expect(listed.body).toMatchObject({
