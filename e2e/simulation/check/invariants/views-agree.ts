@@ -1,4 +1,4 @@
-import { SENSED_CODES } from '../../../proxy/domain/problems/sensed.ts';
+import { SENSED_CODES } from '../../../../proxy/domain/problems/sensed.ts';
 import { type Assert, type Evidence, isFlapping } from '../evidence.ts';
 import { type Frame, isHostDown, receivesEvents } from '../observability.ts';
 import { downtimeMs, spanOf } from '../records.ts';
