@@ -103,6 +103,18 @@ describe('the workload of a member', () => {
     ]);
   });
 
+  it('includes an instance whose rename is first seen during the outage', () => {
+    const s = begin();
+    powerOff(s);
+    s.server.delete('db');
+    s.set('db-new', 'Stopped', { createdAtMs: 7, stoppedWithMember: true });
+    s.list();
+    wait(s, 10 * SECOND);
+    boot(s);
+    start(s, 'web');
+    expect(sentences(s)).toContain('node-2 is back. Still down: db-new.');
+  });
+
   it('is down after a reboot that Rollcall missed', () => {
     const s = begin();
     s.set('db', 'Stopped', { stoppedWithMember: true });

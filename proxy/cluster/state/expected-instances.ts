@@ -78,7 +78,14 @@ function followRenames(state: ExpectedInstances, previous: ReadonlyMap<string, I
     ({ createdAtMs }) => createdAtMs,
   );
   for (const old of gone) {
-    const [renamed, other] = added.get(old.createdAtMs) ?? [];
+    // An offline member's instances are listed without a creation time, so only their place can match.
+    const isNeighbor = ({ project, location }: Instance): boolean =>
+      project === old.project && location === old.location;
+    const unread =
+      added.has(null) && gone.filter(isNeighbor).length === 1
+        ? added.get(null)?.filter(isNeighbor)
+        : undefined;
+    const [renamed, other] = added.get(old.createdAtMs) ?? unread ?? [];
     if (old.createdAtMs !== null && renamed && !other) rename(state, instanceId(old), renamed);
   }
 }
