@@ -1,4 +1,3 @@
-import { SENSED_CODES } from '../../../../proxy/domain/problems/sensed.ts';
 import { type Assert, type Evidence, isFlapping } from '../evidence.ts';
 import { type Frame, isHostDown, receivesEvents } from '../observability.ts';
 import { downtimeMs, spanOf } from '../records.ts';
@@ -40,7 +39,7 @@ function pastMatchesLive({ replays, report }: Evidence, assert: Assert): void {
 }
 
 /** A problem can span recoveries that are shorter than `alerts.after`, or any recovery while it flaps. */
-function incidentsMatchVerdict({ incidents, frames }: Evidence, assert: Assert): void {
+function incidentsMatchVerdict({ incidents, frames, log }: Evidence, assert: Assert): void {
   for (const problem of incidents.filter((each) => !isFlapping(each)).flatMap(({ problems }) => problems)) {
     const { fromMs, toMs } = spanOf(problem);
     // Planned downtime that becomes an outage counts from the time that the member went down.
@@ -51,9 +50,9 @@ function incidentsMatchVerdict({ incidents, frames }: Evidence, assert: Assert):
           code === 'down-for-maintenance' && members.includes(problem.subject.name ?? ''),
       );
     const green = spansWhere(frames, ({ view }) => view?.verdict.level === 'ok' && !isPlanned(view));
-    // A sensed problem is dated from its first symptom, minutes before it is confirmed. `quiet-failures-are-reported`
+    // A quiet failure is dated from its first symptom, minutes before it is confirmed. `quiet-failures-are-reported`
     // limits that delay.
-    const confirmed = SENSED_CODES.some((code) => code === problem.cause)
+    const confirmed = log.steps.some(({ step }) => step.kind === 'quiet' && step.code === problem.cause)
       ? spansWhere(
           frames,
           ({ view }) => view?.verdict.reasons.some(({ code }) => code === problem.cause) === true,
