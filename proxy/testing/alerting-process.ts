@@ -4,6 +4,7 @@
  */
 import { flushCompileCache } from 'node:module';
 import { offline, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
+import { trackProblems } from '../cluster/problems/tracker.ts';
 import { DEFAULT_ALERTS } from '../config/alerts.ts';
 import { startAlerting } from '../features/alerts/alerting.ts';
 import { resendOpenAlerts, send } from '../features/alerts/send.ts';
@@ -20,18 +21,22 @@ const [file = '', url = '', state = ''] = process.argv.slice(2);
 const store = await openSqlite(file);
 if (!store.ok) throw new Error(store.error.message);
 
+let latest: ClusterSnapshot | undefined;
+
 function snapshot(): ClusterSnapshot {
   const turn = Math.floor(Date.now() / TURN_MS);
   const isDown = state !== 'well' && turn % 2 === 0;
   // A different member fails each time, because repeated failures of one member are damped.
   const failing = isDown ? [offline(`spare-${turn}`, 0, { roles: [], probe: silent() })] : [];
   const members = [...threeHealthy(), ...failing];
-  return snapshotOf({
+  const observed = snapshotOf({
     members,
     observedAtMs: Date.now(),
     rollCallIntervalMs: 1e9,
     probeIntervalMs: 1e9,
   });
+  latest = trackProblems(latest ?? observed, observed);
+  return latest;
 }
 
 const alerting = await startAlerting({
