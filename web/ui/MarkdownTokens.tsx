@@ -1,7 +1,7 @@
 import type { MarkedToken, Token } from 'marked';
 import { Fragment, type ReactNode } from 'react';
 
-/** What differs between kinds of documents, such as notes and the manual. */
+/** The styles and rendering rules for one kind of document, such as notes or the manual. */
 export type MarkdownRules = {
   classNames: Partial<Record<'blockquote' | 'list' | 'item', string>>;
   /** Renders everything except text, emphasis, quotes and lists. In particular, it decides which links are safe. */

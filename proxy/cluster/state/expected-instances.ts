@@ -78,7 +78,7 @@ function followRenames(state: ExpectedInstances, previous: ReadonlyMap<string, I
     ({ createdAtMs }) => createdAtMs,
   );
   for (const old of gone) {
-    // An offline member's instances are listed without a creation time, so only their place can match.
+    // An offline member's instances are listed without a creation time, so match by project and member.
     const isNeighbor = ({ project, location }: Instance): boolean =>
       project === old.project && location === old.location;
     const unread =

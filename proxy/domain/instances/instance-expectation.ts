@@ -113,7 +113,7 @@ function findWork(absence: Absence, { instance, members }: InstanceObservation):
   const lost = absence.outage?.since;
   const workAtMs = home.maintenance?.startedAtMs ?? home.statusSince.atMs;
   if (lost !== undefined && lost.atMs + (lost.witnessed ? 0 : SAME_POLL_MS) < workAtMs) return undefined;
-  // Nor does it explain an earlier exit. Only an operation's start is exact and has the event's clock.
+  // An exit before the evacuation is unplanned. Only an operation's start time uses the same clock as the event.
   const isExact = home.maintenance !== undefined && home.maintenance.id === home.maintenance.operation;
   const hasExited = absence.cause === 'exit' && !instance.stoppedWithMember;
   if (isExact && hasExited && (absence.lastRunningAtMs ?? Infinity) < workAtMs) return undefined;

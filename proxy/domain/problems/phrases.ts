@@ -91,7 +91,7 @@ export function durationSuffix(
 
 export const instanceCount = (count: number): string => `${count} ${count === 1 ? 'instance' : 'instances'}`;
 
-/** Names what left an instance down, such as `after the failed evacuation of node-2`. */
+/** Describes why an instance is down, such as `after the failed evacuation of node-2`. */
 export const afterCause = (cause: string, member: string, hasFailed: boolean): string =>
   cause === 'healing'
     ? `after the cluster evacuated ${member}`

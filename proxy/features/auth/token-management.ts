@@ -20,7 +20,7 @@ export type TokenRoutesDeps = {
   now(): number;
 };
 
-/** What differs between display links and API tokens. */
+/** Configures the shared handlers for display links or for API tokens. */
 export type TokenKind = {
   name: 'display' | 'token';
   auditPrefix: 'display-link' | 'token';

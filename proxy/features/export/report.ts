@@ -78,7 +78,7 @@ export function summaryOf({ happenings, fromMs, toMs, incident }: Report): Summa
   return summarize({ ...happenings, trails: { ...trails, problems } }, fromMs, toMs);
 }
 
-/** The summary covers only what the two tables do not list. */
+/** The summary omits the problems that the two tables list. */
 function problemSections(report: Report, clock: Clock): string[] {
   const { happenings, fromMs, toMs, madeAtMs, incident, findings } = report;
   const all = problemsWithin(happenings.trails, fromMs, toMs);
