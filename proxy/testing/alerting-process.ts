@@ -3,7 +3,7 @@
  * repeatedly go offline and disappear, unless the next argument is `well`.
  */
 import { flushCompileCache } from 'node:module';
-import { offline, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
+import { offline, ok, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
 import { trackProblems } from '../cluster/problems/tracker.ts';
 import { DEFAULT_ALERTS } from '../config/alerts.ts';
 import { startAlerting } from '../features/alerts/alerting.ts';
@@ -24,14 +24,17 @@ if (!store.ok) throw new Error(store.error.message);
 let latest: ClusterSnapshot | undefined;
 
 function snapshot(): ClusterSnapshot {
-  const turn = Math.floor(Date.now() / TURN_MS);
+  const nowMs = Date.now();
+  const turn = Math.floor(nowMs / TURN_MS);
   const isDown = state !== 'well' && turn % 2 === 0;
   // A different member fails each time, because repeated failures of one member are damped.
   const failing = isDown ? [offline(`spare-${turn}`, 0, { roles: [], probe: silent() })] : [];
   const members = [...threeHealthy(), ...failing];
   const observed = snapshotOf({
     members,
-    observedAtMs: Date.now(),
+    observedAtMs: nowMs,
+    // Only a current member list shows that a member was removed.
+    parts: { members: { ...ok(), observedAtMs: nowMs } },
     rollCallIntervalMs: 1e9,
     probeIntervalMs: 1e9,
   });
