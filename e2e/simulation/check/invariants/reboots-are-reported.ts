@@ -78,12 +78,19 @@ function powerLossIsMeasured({ frames, incidents, uptime }: Evidence, reboot: Re
   const down = between(frames, fromMs, toMs);
   if (!before.truth.members.every(isHealthy) || down.some(({ view }) => view !== null)) return;
   const problems = incidents.flatMap((incident) => incident.problems);
+  // The server can still report a member that has just returned as offline. That problem then covers the reboot.
+  const hasJustReturned = between(frames, fromMs - SERVER_STATUS_MS, before.atMs).some(({ truth }) =>
+    truth.members.some((each) => each.name === member && !isHealthy(each)),
+  );
   const check = (cause: string, name: string | null, endMs: number): void => {
+    const hasStart = (problem: RecordedProblem): boolean =>
+      problem.cause === cause
+        ? Math.abs(problem.startedAtMs - fromMs) <= LAST_RECORD_MS
+        : name !== null && hasJustReturned && problem.startedAtMs < fromMs;
     const isBounded = problems.some(
       (problem) =>
-        problem.cause === cause &&
         (name === null || problem.subject.name === name) &&
-        Math.abs(problem.startedAtMs - fromMs) <= LAST_RECORD_MS &&
+        hasStart(problem) &&
         (problem.endedAfterMs ?? spanOf(problem).toMs) <= endMs + FRESH_MS &&
         spanOf(problem).toMs >= endMs - FRESH_MS,
     );
