@@ -21,13 +21,13 @@ it('reports no error for a working Node', () => {
 });
 
 it.skipIf(process.platform === 'win32').each([
-  ['of another C library, as on Alpine', '#!/lib/ld-musl-missing\n', 'ENOENT'],
+  ['built for another C library, as on Alpine', '#!/lib/ld-musl-missing\n', 'ENOENT'],
   [
-    'of a newer one',
+    'built for a newer glibc',
     '#!/bin/sh\necho "version GLIBC_2.38 not found" >&2; exit 1',
     'version GLIBC_2.38 not found',
   ],
-  ['that says nothing itself', '#!/bin/sh\nexit 3', 'exit code 3'],
+  ['that exits without output', '#!/bin/sh\nexit 3', 'exit code 3'],
 ])('reports the startup error of a Node binary %s', (_what, text, why) => {
   expect(failureOf(fakeNode(text))).toBe(why);
 });

@@ -65,11 +65,14 @@ async function install(source: string): Promise<string[]> {
 
 describe.skipIf('missing' in lxd)('installation with npm', () => {
   test.each<[string, () => Promise<string[]>]>([
-    ['from a file', async () => installed],
-    ['from a git address', async () => install(await commitClone(join(home, 'rollcall.git')))],
+    ['a package installed from a file', async () => installed],
+    [
+      'a package installed from a Git URL',
+      async () => install(await commitClone(join(home, 'rollcall.git'))),
+    ],
     // npx signals only its shell, so exec replaces that shell with Rollcall.
     [
-      'by npx alone',
+      'a package run with npx',
       async () => ['sh', '-c', `exec npx --yes --package ${file} --call "exec rollcall $*"`, ''],
     ],
   ])('%s serves from any directory without a build step', async (_method, prepare) => {

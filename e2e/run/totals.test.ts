@@ -16,20 +16,20 @@ test('sums totals and formats them as one line', () => {
 });
 
 test.each([
-  ['a good run is taken as it is', { exitCode: 0, report: report() }, false, 0],
+  ['a successful run passes', { exitCode: 0, report: report() }, false, 0],
   ['failed tests are not counted twice', { exitCode: 1, report: report({ ...some, failed: 2 }) }, false, 2],
   ['a crash that left no report fails', { exitCode: 0, report: null }, false, 1],
-  ['a bad end after good tests fails', { exitCode: 1, report: report() }, false, 1],
-  ['a run of nothing fails', { exitCode: 0, report: report(nothing) }, false, 1],
+  ['a nonzero exit code fails even if all tests passed', { exitCode: 1, report: report() }, false, 1],
+  ['a run without tests fails', { exitCode: 0, report: report(nothing) }, false, 1],
+  ['a run without tests fails even if skips are expected', { exitCode: 0, report: report(nothing) }, true, 1],
   [
-    'nothing found at all fails also where things are missing',
-    { exitCode: 0, report: report(nothing) },
-    true,
+    'a run with only skipped tests fails',
+    { exitCode: 0, report: report({ ...nothing, skipped: 9 }) },
+    false,
     1,
   ],
-  ['all skipped fails', { exitCode: 0, report: report({ ...nothing, skipped: 9 }) }, false, 1],
   [
-    'all skipped passes where that was announced',
+    'a run with only skipped tests passes if skips are expected',
     { exitCode: 0, report: report({ ...nothing, skipped: 9 }) },
     true,
     0,

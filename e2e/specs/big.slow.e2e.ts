@@ -15,7 +15,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
 
-  await test.step('come in few requests', async () => {
+  await test.step('the page loads within the request and size budgets', async () => {
     await board.open('/clusters/prod?sort=name');
     await page.waitForLoadState('load');
     expect(responses.length).toBeLessThanOrEqual(8);
@@ -27,13 +27,13 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
     expect(bytes).toBeLessThanOrEqual(ENTRY_LIMIT_BYTES);
   });
 
-  await test.step('are not all in the document', async () => {
+  await test.step('the member table is virtualized', async () => {
     await expect(board.table).toHaveAttribute('aria-rowcount', String(MEMBERS + 1));
     expect(await board.rows.count()).toBeLessThan(100);
     await expectAccessible(page, 'a thousand members');
   });
 
-  await test.step('can all be reached by the keyboard', async () => {
+  await test.step('Tab moves focus through the rows', async () => {
     await board.started();
     await board.row('node-1').getByRole('link').focus();
     for (let next = 2; next <= 40; next += 1) {
@@ -44,7 +44,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
     await expect(board.row('node-40')).toBeInViewport();
   });
 
-  await test.step('are there for the keyboard before a frame is drawn', async () => {
+  await test.step('the next row is focusable before the next frame', async () => {
     const reached = await page.evaluate<string>(`{
       for (let index = 42; index <= 141; index += 1)
         document.querySelector('[aria-rowindex="' + index + '"] a[href]')?.focus();
@@ -53,7 +53,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
     expect(reached).toBe('141');
   });
 
-  await test.step('stay where they are when something changes', async () => {
+  await test.step('an update keeps the scroll position', async () => {
     const before = await scrollTopOf(board.scroller);
     expect(before).toBeGreaterThan(0);
     await sim.control.setDescription('node-140', 'changed');
@@ -62,7 +62,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
     expect(await scrollTopOf(board.scroller)).toBe(before);
   });
 
-  await test.step('can be scrolled through to the last', async () => {
+  await test.step('the table scrolls to the last member', async () => {
     await board.table.hover();
     await page.mouse.wheel(0, 10_000_000);
     await expect(board.row(`node-${MEMBERS}`)).toBeInViewport();
@@ -71,7 +71,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
     await expect(board.rows.filter({ hasNotText: 'Online' })).toHaveCount(0);
   });
 
-  await test.step('can be searched for one', async () => {
+  await test.step('the filter finds a member by name', async () => {
     await board.textFilter.fill('node-777');
     await expect(board.names).toHaveText(['node-777']);
     await expect(page.getByRole('region', { name: 'Members' })).toContainText(`1 of ${MEMBERS}`);

@@ -76,12 +76,12 @@ test(
     await board.open();
     const atMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
 
-    await checkedStep(page, 'a moment is compared with itself, and nothing differs', async () => {
+    await checkedStep(page, 'comparing a time with itself shows no differences', async () => {
       await page.goto(`/clusters/prod/compare?from=${iso(atMs)}&to=${iso(atMs)}`);
       await expect(compareOf(page).differs).toContainText('No differences.');
     });
 
-    await checkedStep(page, 'a moment is compared with now, from where it is looked at', async () => {
+    await checkedStep(page, '"Compare with now" shows live differences', async () => {
       await sim.control.setDescription('node-2', 'rack B2');
       await page.goto(`/clusters/prod?at=${iso(atMs)}`);
       await page.getByRole('link', { name: 'Compare with now' }).click();
@@ -92,14 +92,14 @@ test(
       await expect(row('node-2', 'description')).toContainText('rack C4');
     });
 
-    await checkedStep(page, 'a moment before the first record is no moment to compare with', async () => {
+    await checkedStep(page, 'a time before the first record cannot be compared', async () => {
       await page.goto('/clusters/prod/compare?from=2020-01-01T00:00:00Z&to=now');
       await expect(page.getByRole('main')).toContainText('so they cannot be compared');
       await expect(compareOf(page).before).toContainText('No data before');
       await expect(compareOf(page).differs).toBeHidden();
     });
 
-    await checkedStep(page, 'without a moment the page asks for one', async () => {
+    await checkedStep(page, 'the page asks for a time if the URL has none', async () => {
       await page.goto('/clusters/prod/compare');
       const field = page.getByRole('textbox', { name: /^Go to time/ });
       await field.fill(iso(atMs));
@@ -108,7 +108,7 @@ test(
       await expect(compareOf(page).before).toBeVisible();
     });
 
-    await checkedStep(page, 'both ends of what is in view are compared', async () => {
+    await checkedStep(page, 'the timeline links to a comparison of its start and end', async () => {
       await page.goto('/clusters/prod/timeline?range=all');
       await page.getByRole('link', { name: 'Compare start and end' }).click();
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Compare two times');

@@ -43,7 +43,7 @@ test(
   'a copy button confirms, works without the Clipboard API and reports failure',
   { tag: '@slow' },
   async ({ board, page, context }) => {
-    await checkedStep(page, 'says what came of it, and for how long it has to be read', async () => {
+    await checkedStep(page, 'copies and shows a temporary confirmation', async () => {
       await context.grantPermissions(['clipboard-write']);
       await page.goto('/clusters/prod/members/node-2');
       await expect(board.title).toHaveText('node-2');
@@ -55,7 +55,7 @@ test(
       await expect(copied).toHaveCount(0);
     });
 
-    await checkedStep(page, 'copies without a clipboard proper', async () => {
+    await checkedStep(page, 'copies without the Clipboard API', async () => {
       await page.addInitScript(NO_CLIPBOARD);
       // Use a name that is not already in the clipboard.
       await page.goto('/clusters/prod/members/node-3');
@@ -70,7 +70,7 @@ test(
       await expect(field).toHaveValue('node-3');
     });
 
-    await checkedStep(page, 'says so where the browser does not allow it', async () => {
+    await checkedStep(page, 'reports blocked clipboard access', async () => {
       await page.addInitScript(NO_COPYING);
       await page.goto('/clusters/prod/members/node-2');
       await expect(board.title).toHaveText('node-2');

@@ -8,7 +8,7 @@ test(
   'demo mode is labeled on every page, in exports and on the wall',
   { tag: '@slow' },
   async ({ board, page }) => {
-    await checkedStep(page, 'on every page', async () => {
+    await checkedStep(page, 'every page shows the DEMO label', async () => {
       await board.open();
       await expect(page).toHaveURL(/\/clusters\/demo$/);
       await expect(board.rows).toHaveCount(5);
@@ -38,7 +38,7 @@ test(
       }
     });
 
-    await checkedStep(page, 'in what is taken along, and there is something to take', async () => {
+    await checkedStep(page, 'exports contain sample events and the DEMO label', async () => {
       await page.context().grantPermissions(['clipboard-write']);
       await page.goto('/clusters/demo/timeline?range=all');
       const summary = page.getByRole('list', { name: 'Summary of events' });
@@ -62,7 +62,7 @@ test(
       expect(text).toContain('Quorum');
     });
 
-    await checkedStep(page, 'on a wall, however small it is', async () => {
+    await checkedStep(page, 'the wall shows the DEMO label on a small screen', async () => {
       await page.setViewportSize({ width: 390, height: 844 });
       for (const address of ['/wall', '/wall?scale=2']) {
         await page.goto(address);

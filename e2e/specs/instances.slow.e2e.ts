@@ -23,7 +23,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
   const all = await sim.control.instances();
   expect(all).toHaveLength(INSTANCES);
 
-  await test.step('are all in the list, and only those in sight in the document', async () => {
+  await test.step('the table counts all instances and is virtualized', async () => {
     await page.goto('/clusters/prod/instances');
     await expect(panel).toContainText('10,000');
     await expect(table).toHaveAttribute('aria-rowcount', String(INSTANCES + 1));
@@ -32,14 +32,14 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     await expectAccessible(page, 'ten thousand instances');
   });
 
-  await test.step('are sorted by a press on a head', async () => {
+  await test.step('clicking a column header sorts the rows', async () => {
     await table.getByRole('button', { name: 'Member' }).click();
     await expect(rows.first()).toContainText('node-1');
     await table.getByRole('button', { name: 'Member' }).click();
     await expect(rows.first()).toContainText('node-5');
   });
 
-  await test.step('tell of which project and type they are, and their address', async () => {
+  await test.step('a row shows the project, type and address', async () => {
     const head = table.getByRole('button', { name: 'Address' });
     await head.click();
     await head.click();
@@ -53,7 +53,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     expect(matches.map((each) => each.type.replace('-', ' '))).toContain(await type?.innerText());
   });
 
-  await test.step('can be scrolled through to the last', async () => {
+  await test.step('the table scrolls to the last instance', async () => {
     await table.hover();
     await page.mouse.wheel(0, 10_000_000);
     await expect(rows.last()).toHaveAttribute('aria-rowindex', String(INSTANCES + 1));
@@ -64,7 +64,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
   if (one === undefined) throw new Error('nothing runs on node-5');
   const healthyMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
 
-  await test.step('are found by name, and by state', async () => {
+  await test.step('filters match by name, member and status', async () => {
     await filter.fill(one.name);
     await expect(names.filter({ hasText: one.name }).first()).toBeVisible();
     await expect(panel).toContainText(/\d+ of 10,000/);
@@ -74,7 +74,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     await expect(panel).toContainText(`${running.toLocaleString('en')} of 10,000`);
   });
 
-  await test.step('are those of then', async () => {
+  await test.step('a past time shows the instances at that time', async () => {
     await sim.control.evacuate('node-5');
     await page.goto(`/clusters/prod/instances?q=${one.name}`);
     const found = rows.filter({ has: page.getByRole('rowheader', { name: one.name, exact: true }) }).first();

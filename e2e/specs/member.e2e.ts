@@ -161,57 +161,57 @@ test(
   'charts share a crosshair, offer a table and follow the range and theme',
   { tag: '@slow' },
   async ({ page }) => {
-    await checkedStep(page, 'they share one crosshair, which keys move, and each has its table', async () => {
-      await page.goto(member('node-1'));
-      const sliderOf = (title: string): Locator => chartOf(page, title).getByRole('slider');
-      const valueText = async (title: string): Promise<string> =>
-        (await sliderOf(title).getAttribute('aria-valuetext')) ?? '';
-      for (const title of ['Load', 'Memory', 'Storage used', 'Latency']) {
-        await expect(chartOf(page, title).locator('canvas')).toBeVisible();
-        expect(await valueText(title), title).toMatch(/^latest, /);
-      }
-      await sliderOf('Latency').focus();
-      await page.keyboard.press('End');
-      await page.keyboard.press('ArrowLeft');
-      await expect.poll(() => valueText('Latency')).toMatch(/^\S+ UTC, mean .*, max /);
-      const [time = ''] = (await valueText('Latency')).split(',');
-      expect(await valueText('Load')).toContain(time);
-      expect(await valueText('Memory')).toContain(time);
-      await page.keyboard.press('Home');
-      await expect(sliderOf('Load')).toHaveValue('0');
-      expect(await valueText('Latency')).toMatch(/mean –, max –$/);
-
-      await page.getByRole('button', { name: 'Show as table: Latency' }).click();
-      const rows = chartOf(page, 'Latency').getByRole('row');
-      await expect(rows.first()).toHaveText(/Time.*mean.*max/);
-      await expect(rows.filter({ hasText: ' ms' })).not.toHaveCount(0);
-      await expectAccessible(page, 'a chart as a table');
-    });
-
     await checkedStep(
       page,
-      'they go back as far as their address says, in the colours that are chosen',
+      'charts share a keyboard-controlled crosshair, and each has a table',
       async () => {
         await page.goto(member('node-1'));
-        const picture = chartOf(page, 'Latency').locator('canvas');
-        await expect(picture).toBeVisible();
-        const range = page.getByRole('navigation', { name: 'Chart time range' });
-        await range.getByRole('link', { name: '24h' }).click();
-        await expect(page).toHaveURL(/\?range=24h$/);
-        await page.getByRole('link', { name: /^Next member/ }).click();
-        await expect(page).toHaveURL(/\/node-2\?range=24h$/);
-        await expect(range.getByRole('link', { name: '24h' })).toHaveAttribute('aria-current', 'true');
-        await range.getByRole('link', { name: '1h' }).click();
-        await expect(page).toHaveURL(/\/node-2$/);
+        const sliderOf = (title: string): Locator => chartOf(page, title).getByRole('slider');
+        const valueText = async (title: string): Promise<string> =>
+          (await sliderOf(title).getAttribute('aria-valuetext')) ?? '';
+        for (const title of ['Load', 'Memory', 'Storage used', 'Latency']) {
+          await expect(chartOf(page, title).locator('canvas')).toBeVisible();
+          expect(await valueText(title), title).toMatch(/^latest, /);
+        }
+        await sliderOf('Latency').focus();
+        await page.keyboard.press('End');
+        await page.keyboard.press('ArrowLeft');
+        await expect.poll(() => valueText('Latency')).toMatch(/^\S+ UTC, mean .*, max /);
+        const [time = ''] = (await valueText('Latency')).split(',');
+        expect(await valueText('Load')).toContain(time);
+        expect(await valueText('Memory')).toContain(time);
+        await page.keyboard.press('Home');
+        await expect(sliderOf('Load')).toHaveValue('0');
+        expect(await valueText('Latency')).toMatch(/mean –, max –$/);
 
-        const ink = (): Promise<string> =>
-          picture.evaluate((canvas: { toDataURL(): string }) => canvas.toDataURL());
-        await page.emulateMedia({ colorScheme: 'light' });
-        await expect(picture).toBeVisible();
-        const light = await ink();
-        await chooseDisplay(page, 'Dark');
-        await expect.poll(ink).not.toBe(light);
+        await page.getByRole('button', { name: 'Show as table: Latency' }).click();
+        const rows = chartOf(page, 'Latency').getByRole('row');
+        await expect(rows.first()).toHaveText(/Time.*mean.*max/);
+        await expect(rows.filter({ hasText: ' ms' })).not.toHaveCount(0);
+        await expectAccessible(page, 'a chart as a table');
       },
     );
+
+    await checkedStep(page, 'charts follow the time range in the URL and the selected colors', async () => {
+      await page.goto(member('node-1'));
+      const picture = chartOf(page, 'Latency').locator('canvas');
+      await expect(picture).toBeVisible();
+      const range = page.getByRole('navigation', { name: 'Chart time range' });
+      await range.getByRole('link', { name: '24h' }).click();
+      await expect(page).toHaveURL(/\?range=24h$/);
+      await page.getByRole('link', { name: /^Next member/ }).click();
+      await expect(page).toHaveURL(/\/node-2\?range=24h$/);
+      await expect(range.getByRole('link', { name: '24h' })).toHaveAttribute('aria-current', 'true');
+      await range.getByRole('link', { name: '1h' }).click();
+      await expect(page).toHaveURL(/\/node-2$/);
+
+      const ink = (): Promise<string> =>
+        picture.evaluate((canvas: { toDataURL(): string }) => canvas.toDataURL());
+      await page.emulateMedia({ colorScheme: 'light' });
+      await expect(picture).toBeVisible();
+      const light = await ink();
+      await chooseDisplay(page, 'Dark');
+      await expect.poll(ink).not.toBe(light);
+    });
   },
 );

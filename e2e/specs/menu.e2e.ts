@@ -43,7 +43,7 @@ test(
     const menu = menuOf(page);
     await board.open();
 
-    await test.step('the keyboard gets past the menu with one key', async () => {
+    await test.step('"Skip to content" focuses the main region', async () => {
       await page.keyboard.press('Tab');
       const skip = page.getByRole('button', { name: 'Skip to content' });
       await expect(skip).toBeFocused();
@@ -76,7 +76,7 @@ test(
     await page.setViewportSize({ width: 1920, height: 1080 });
     for (const place of await menu.getByRole('link').all()) await place.click({ trial: true });
 
-    await test.step('the help lists every page, and leads to it', async () => {
+    await test.step('the help links to every page', async () => {
       await menu.getByRole('link', { name: 'Help' }).click();
       const links = page.getByRole('region', { name: 'Pages' }).getByRole('link');
       await expect(links).toHaveText(Object.keys(HELP_LINKS));

@@ -48,7 +48,7 @@ test(
     expect(linkToThen).toMatch(/\/clusters\/prod\?at=/);
     await loseMember(board, () => sim.control.freeze('node-3'));
 
-    await test.step('the link shows others all that was there to see, and nothing that came after', async () => {
+    await test.step('a shared link shows the state at that time, without later changes', async () => {
       const other = await newVisitor();
       await other.page.goto(linkToThen);
       await expect(timeBanner(other)).toContainText(/Viewing \d+ \w+ \d{4}/);
@@ -69,7 +69,7 @@ test(
     await expect(board.header).toContainText(/now\s*(Degraded|Critical)/);
     await expectAccessible(page, 'the overview of a moment');
 
-    await test.step('the next change is one step away, and the one before it, too', async () => {
+    await test.step('links step to the next and previous change', async () => {
       const step = (name: RegExp) => steps(board).getByRole('link', { name });
       await step(/^Next change: node-2 description none → first, /).click();
       await expect(board.activity.getByRole('listitem').first()).toContainText(FIRST);
@@ -80,7 +80,7 @@ test(
       await expect(board.title).toHaveText(HEALTHY);
     });
 
-    await test.step('durations are those of then, and stay', async () => {
+    await test.step('durations are fixed at the selected time', async () => {
       const { snapshot } = await rollcall.cluster('prod');
       const lost = snapshot.members.find(({ server_name }) => server_name === 'node-3');
       // The duration starts at `statusSince`, which is slightly earlier than the change event.
@@ -90,7 +90,7 @@ test(
       await expect(board.statusCell('node-3')).toHaveText(/Offline\s*0 s/);
     });
 
-    await test.step('the present is where it was', async () => {
+    await test.step('"Return to live" shows the current state', async () => {
       await timeBanner(board).getByRole('link', { name: 'Return to live' }).click();
       await expect(page).toHaveURL('/clusters/prod');
       await expect(timeBanner(board)).toBeHidden();
@@ -98,7 +98,7 @@ test(
       await expect(board.header).toContainText(/live · \d s ago/);
     });
 
-    await test.step('a report links to both its ends, as they were', async () => {
+    await test.step('a report links to the state at its start and end', async () => {
       await expect(board.probeCell('node-3')).toContainText('no response');
       const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
       const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;

@@ -6,7 +6,7 @@ test.use({ failedRequestsExpected: true });
 /** `linkName` is the link that leads back to the overview. */
 const NOT_FOUND_CASES = [
   {
-    what: 'a path',
+    what: 'an unknown path',
     path: '/nowhere/at/all',
     status: 404,
     title: 'Page not found',
@@ -14,7 +14,7 @@ const NOT_FOUND_CASES = [
     linkName: 'prod',
   },
   {
-    what: 'a path of a cluster',
+    what: 'an unknown path of a cluster',
     path: '/clusters/prod/nonsense',
     status: 404,
     title: 'Page not found',
@@ -22,7 +22,7 @@ const NOT_FOUND_CASES = [
     linkName: 'prod',
   },
   {
-    what: 'a cluster',
+    what: 'an unknown cluster',
     path: '/clusters/nosuch',
     status: 200,
     title: 'Cluster not found',
@@ -30,7 +30,7 @@ const NOT_FOUND_CASES = [
     linkName: 'prod',
   },
   {
-    what: 'a member',
+    what: 'an unknown member',
     path: '/clusters/prod/members/nosuch',
     status: 200,
     title: 'Member not found',
@@ -56,7 +56,7 @@ test('unknown URLs show a not-found page with links', async ({ board, page, sim 
     });
   }
 
-  await test.step('a member that leaves while it is looked at', async () => {
+  await test.step('an open member page reports that the member has left', async () => {
     await board.row('node-3').getByRole('link').click();
     await expect(board.title).toHaveText('node-3');
     await sim.control.remove('node-3');

@@ -89,7 +89,7 @@ test(
   'notes support undoing a delete, saved drafts and pinning to a selection',
   { tag: '@slow' },
   async ({ page, rollcall }) => {
-    await checkedStep(page, 'a note is deleted, and taken back', async () => {
+    await checkedStep(page, 'deleting a note can be undone', async () => {
       const notes = await open(page);
       await write(notes, 'not so sure');
       await act(notes.items, 'Delete');
@@ -103,7 +103,7 @@ test(
       await expectAccessible(page, 'a deleted note');
     });
 
-    await checkedStep(page, 'what was begun is there again after the page was loaded anew', async () => {
+    await checkedStep(page, 'a draft survives a reload', async () => {
       const notes = await open(page);
       await notes.write.click();
       await notes.text.fill('half a th');
@@ -115,7 +115,7 @@ test(
       await expect(notes.text).toBeHidden();
     });
 
-    await checkedStep(page, 'a note is pinned to what is marked, and leads back to it', async () => {
+    await checkedStep(page, 'a note is attached to the selection and links back to it', async () => {
       const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
       const [from, to] = [observedAtMs - 60_000, observedAtMs - 30_000].map((atMs) =>
         new Date(atMs).toISOString(),

@@ -43,7 +43,7 @@ test('shows the verdict, voters, member status from both sources and missing acc
   await expect(board.totals).toContainText(/Running instances\s*–/);
   await expectNoSlips(page);
 
-  await test.step('a row leads to the page of its member, by mouse and by keyboard', async () => {
+  await test.step('a row opens the member page by mouse and by keyboard', async () => {
     // The whole row is clickable, not only the name.
     await board.row('node-2').click();
     await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-2$/);

@@ -12,7 +12,7 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
   await expect(board.title).toHaveText(WELL);
   for (const name of [follower, survivor]) await expect(board.probeCell(name)).toContainText(/\d\sm?s/);
 
-  await test.step('a dead leader is missed long before LXD says so; its successor is elected meanwhile, and our probes are live', async () => {
+  await test.step('probes detect a dead leader before LXD does and stay live during the election', async () => {
     const titles = await recordText(board.title);
     const rows = await Promise.all([follower, survivor].map((name) => recordText(board.row(name))));
     const leaders = await recordText(board.row(leader));
@@ -31,7 +31,7 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
     }
   });
 
-  await test.step('with a frozen follower the quorum is lost: it is critical, each member by our own word', async () => {
+  await test.step('freezing a follower shows lost quorum and the probe result of each member', async () => {
     await real.freeze(follower);
     await expect(board.title).toContainText('Quorum is lost: 1 of 3 voters reachable, 2 needed.');
     await expect(board.probeCell(leader)).toContainText('connection refused');
@@ -40,7 +40,7 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
     await expect(board.statusCell(survivor)).toContainText('Unknown');
   });
 
-  await test.step('it is back by itself', async () => {
+  await test.step('the page recovers without a reload', async () => {
     await Promise.all([real.start(leader), real.thaw(follower)]);
     await expect(board.title).toHaveText(WELL);
     await expect(board.header).toContainText('live');

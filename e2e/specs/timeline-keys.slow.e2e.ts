@@ -34,7 +34,7 @@ async function openByKeys(
 const TIME = /\d\d:\d\d:\d\d UTC/;
 
 test('the lanes respond to the keyboard', async ({ page, rollcall }) => {
-  await checkedStep(page, 'go from change to change, in a lane and in all of them', async () => {
+  await checkedStep(page, 'keys step through changes in one lane and across lanes', async () => {
     const { cursorDetails } = await openByKeys(page, rollcall);
     await expect(cursorDetails).toContainText(/Cluster status/);
     const read = async (): Promise<string> => (await cursorDetails.innerText()).match(TIME)?.[0] ?? '';
@@ -58,7 +58,7 @@ test('the lanes respond to the keyboard', async ({ page, rollcall }) => {
     await expect.poll(read).toBe(there);
   });
 
-  await checkedStep(page, 'look closer and wider, and move', async () => {
+  await checkedStep(page, 'keys zoom and pan', async () => {
     const { before } = await openByKeys(page, rollcall);
     await page.keyboard.press('Home');
     const length = async (): Promise<number> => {
@@ -86,32 +86,36 @@ test('the lanes respond to the keyboard', async ({ page, rollcall }) => {
     }
   });
 
-  await checkedStep(page, 'choose a moment, mark, go there, and let go of one after the other', async () => {
-    const { selectedTime, selection, cursorDetails } = await openByKeys(page, rollcall);
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('Enter');
-    await expect(selectedTime).toBeVisible();
-    await page.keyboard.press('s');
-    await expect(cursorDetails).toContainText('selecting');
-    await page.keyboard.press('Home');
-    await page.keyboard.press('s');
-    await expect(selection).toBeVisible();
-    await expect(cursorDetails).not.toContainText('selecting');
-    await page.keyboard.press('z');
-    const [from = '', to = ''] = (new URL(page.url()).searchParams.get('sel') ?? '').split('..');
-    await expect.poll(() => stretchIn(page)).toEqual({ fromMs: Date.parse(from), toMs: Date.parse(to) });
+  await checkedStep(
+    page,
+    'keys select a time and a range, zoom to the range and clear each in turn',
+    async () => {
+      const { selectedTime, selection, cursorDetails } = await openByKeys(page, rollcall);
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('Enter');
+      await expect(selectedTime).toBeVisible();
+      await page.keyboard.press('s');
+      await expect(cursorDetails).toContainText('selecting');
+      await page.keyboard.press('Home');
+      await page.keyboard.press('s');
+      await expect(selection).toBeVisible();
+      await expect(cursorDetails).not.toContainText('selecting');
+      await page.keyboard.press('z');
+      const [from = '', to = ''] = (new URL(page.url()).searchParams.get('sel') ?? '').split('..');
+      await expect.poll(() => stretchIn(page)).toEqual({ fromMs: Date.parse(from), toMs: Date.parse(to) });
 
-    await page.keyboard.press('Escape');
-    await expect(selection).toBeHidden();
-    await expect(selectedTime).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(selectedTime).toBeHidden();
-    expect(momentIn(page)).toBeNaN();
-    await page.keyboard.press('Escape');
-    await expect(cursorDetails).toContainText('Hover for details');
-  });
+      await page.keyboard.press('Escape');
+      await expect(selection).toBeHidden();
+      await expect(selectedTime).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(selectedTime).toBeHidden();
+      expect(momentIn(page)).toBeNaN();
+      await page.keyboard.press('Escape');
+      await expect(cursorDetails).toContainText('Hover for details');
+    },
+  );
 
-  await checkedStep(page, 'open the member, and are all in the help', async () => {
+  await checkedStep(page, 'the help lists the keys, and a key opens the member', async () => {
     const { cursorDetails } = await openByKeys(page, rollcall);
     await awaitKeyboard(page);
     await page.keyboard.press('?');

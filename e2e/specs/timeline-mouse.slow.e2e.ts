@@ -27,7 +27,7 @@ async function halfADay(rollcall: {
 const lengthOf = ({ fromMs, toMs }: Stretch): number => toMs - fromMs;
 
 test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) => {
-  await checkedStep(page, 'the wheel looks closer and wider at what is under the pointer', async () => {
+  await checkedStep(page, 'the wheel zooms around the pointer', async () => {
     const before = await halfADay(rollcall);
     const { lanes } = await openTimeline(page, stretchQuery(before));
     const place = await placeOn(page, lanes);
@@ -49,7 +49,7 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
     await expect(page).toHaveURL(url);
   });
 
-  await checkedStep(page, 'the wheel goes along sideways, and with Shift', async () => {
+  await checkedStep(page, 'horizontal scrolling and Shift+wheel pan', async () => {
     const before = await halfADay(rollcall);
     const { lanes } = await openTimeline(page, stretchQuery(before));
     const { x, y } = (await placeOn(page, lanes))(0.5);
@@ -64,7 +64,7 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
     await expect.poll(() => stretchIn(page).fromMs).toBeLessThan(before.fromMs);
   });
 
-  await checkedStep(page, 'dragging marks a stretch of time, which can be gone to and let go', async () => {
+  await checkedStep(page, 'dragging selects a range that can be zoomed to and cleared', async () => {
     const before = await halfADay(rollcall);
     const { lanes, selection } = await openTimeline(page, stretchQuery(before));
     const place = await placeOn(page, lanes);
@@ -86,7 +86,7 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
     expect(new URL(page.url()).searchParams.has('sel')).toBe(false);
   });
 
-  await checkedStep(page, 'a press chooses the moment, of which the other pages then are', async () => {
+  await checkedStep(page, 'a click selects a time that carries over to other pages', async () => {
     const before = await halfADay(rollcall);
     const { lanes, selectedTime } = await openTimeline(page, stretchQuery(before));
     const { x, y } = (await placeOn(page, lanes))(0.5);

@@ -24,7 +24,7 @@ test.describe('30 days of history for 60 members', () => {
   test.use({ past: { members: 60, days: 30 }, plans: { prod: { members: 60, speed: 10 } }, beatMs: 2000 });
 
   test('is virtualized, navigable by keyboard and fits every screen', async ({ page }) => {
-    await checkedStep(page, 'is there at once, and only what is in sight is in the document', async () => {
+    await checkedStep(page, 'loads the history and virtualizes the lanes', async () => {
       const { lanes, cursorDetails, ranges } = await openTimeline(page, '?range=30d');
       await expect(ranges.getByRole('link', { name: '30 d' })).toHaveAttribute('aria-current', 'true');
       await expect(page.getByText('Loading history…')).toBeHidden();
@@ -40,7 +40,7 @@ test.describe('30 days of history for 60 members', () => {
       await expectAccessible(page, 'a month');
     });
 
-    await checkedStep(page, 'fits every screen, light and dark', async () => {
+    await checkedStep(page, 'fits every viewport in light and dark mode', async () => {
       await openTimeline(page, '?range=7d');
       for (const form of ['Lanes', 'Table']) {
         // The first pass ends at the phone's size.
@@ -71,7 +71,7 @@ test.describe('recorded history', () => {
     sim,
     dataDir,
   }) => {
-    await checkedStep(page, 'says where nobody looked and why, and where there is no record', async () => {
+    await checkedStep(page, 'shows data gaps with their cause, and periods without history', async () => {
       const { snapshot } = await rollcall.cluster('prod');
       const firstMs = snapshot.recording.firstMs ?? NaN;
       const { lanes, cursorDetails } = await openTimeline(page);
@@ -116,7 +116,7 @@ test.describe('recorded history', () => {
       await expect(cursorDetails).toContainText(/node-3/);
     });
 
-    await checkedStep(page, 'says how much of it cannot be read', async () => {
+    await checkedStep(page, 'reports the number of unreadable records', async () => {
       storeUnreadableEvent(dataDir);
       await openTimeline(page, '?range=7d');
       await expect(
@@ -131,7 +131,7 @@ test.describe('recorded history', () => {
   });
 
   test('can be filtered', async ({ page, newVisitor }) => {
-    await checkedStep(page, 'keeps a choice when the next one is made before it is drawn', async () => {
+    await checkedStep(page, 'keeps both options when two are selected within one frame', async () => {
       const { members } = await openTimeline(page, '?range=7d');
       await expect(members.getByRole('button', { name: 'With problems' })).toBeVisible();
       await members.evaluate(async (panel) => {
@@ -150,7 +150,7 @@ test.describe('recorded history', () => {
 
     await checkedStep(
       page,
-      'shows of it what is wanted, in both forms, and keeps that in the address',
+      'filters the lanes and the table, and stores the filters in the URL',
       async () => {
         const { lanes, entries, filter, members } = await openTimeline(page, '?range=7d');
         await filter.getByRole('searchbox', { name: 'Filter by member' }).fill('node-2');
@@ -184,7 +184,7 @@ test.describe('recorded history', () => {
       },
     );
 
-    await checkedStep(page, 'tells of operations and warnings for how long they went on', async () => {
+    await checkedStep(page, 'shows operations and warnings with their duration', async () => {
       const { entries } = await openTimeline(page, '?range=7d&as=table&kind=operations,warnings');
       const failed = entries.filter({ hasText: 'Failure, No space left on device' });
       await expect(failed.first()).toContainText(/Creating instance web-\d+/);

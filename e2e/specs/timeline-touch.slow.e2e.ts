@@ -37,7 +37,7 @@ async function openHalfADay(
 }
 
 test('the lanes respond to touch', async ({ page, rollcall }) => {
-  await checkedStep(page, 'a tap chooses the moment', async () => {
+  await checkedStep(page, 'a tap selects a time', async () => {
     const { before, place } = await openHalfADay(page, rollcall);
     const { x, y } = place(0.5, 1);
     await page.touchscreen.tap(x, y);
@@ -46,7 +46,7 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
       .toBeLessThan(HOUR_MS / 4);
   });
 
-  await checkedStep(page, 'one finger moves', async () => {
+  await checkedStep(page, 'a one-finger drag pans', async () => {
     const { before, place, fingers } = await openHalfADay(page, rollcall);
     await fingers.down(place(0.6, 1));
     await fingers.move(place(0.2, 1));
@@ -58,7 +58,7 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
     expect(Math.abs(lengthOf(stretchIn(page)) - lengthOf(before))).toBeLessThan(2);
   });
 
-  await checkedStep(page, 'two fingers look closer', async () => {
+  await checkedStep(page, 'spreading two fingers zooms in', async () => {
     const { before, place, fingers } = await openHalfADay(page, rollcall);
     await fingers.down(place(0.4, 1), place(0.6, 1));
     await fingers.move(place(0.2, 1), place(0.8, 1));
@@ -69,7 +69,7 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
     expect(Math.abs(middle(closer) - middle(before))).toBeLessThan(0.05 * lengthOf(before));
   });
 
-  await checkedStep(page, 'a finger that stays marks', async () => {
+  await checkedStep(page, 'a long press and drag selects a range', async () => {
     const { before, place, fingers } = await openHalfADay(page, rollcall);
     const { selection } = timelineOf(page);
     await expect(async () => {
@@ -83,7 +83,7 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
     expect(stretchIn(page)).toEqual(before);
   });
 
-  await checkedStep(page, 'a finger that goes up and down scrolls', async () => {
+  await checkedStep(page, 'a vertical swipe scrolls the lanes', async () => {
     const { before, lanes, place, fingers } = await openHalfADay(page, rollcall);
     const was = await scrollTopOf(lanes);
     const { x, y } = place(0.5, 3);

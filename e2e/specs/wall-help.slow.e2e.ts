@@ -87,30 +87,26 @@ test('builds the link with a preview and a QR code', async ({ page, rollcall }) 
 });
 
 test('the preview is inert and follows the link, and invalid settings are flagged', async ({ page }) => {
-  await checkedStep(
-    page,
-    'it is a picture with a legend: it takes no keys, and names no window',
-    async () => {
-      const { title, preview, tiles } = helpOf(page);
-      await page.addInitScript(`{
+  await checkedStep(page, 'the preview has a legend, ignores keys and keeps the page title', async () => {
+    const { title, preview, tiles } = helpOf(page);
+    await page.addInitScript(`{
     window.locks = 0;
     const request = navigator.wakeLock.request.bind(navigator.wakeLock);
     navigator.wakeLock.request = (type) => { window.locks += 1; return request(type); };
   }`);
-      await page.goto('/help/wall');
-      await expect(title).toBeVisible();
-      await expect(tiles).toHaveCount(5);
-      await expect(page).toHaveTitle('Set up a wall display · Rollcall');
-      await expect(preview).toHaveAttribute('inert');
-      await expect(
-        page.getByRole('region', { name: 'Preview' }).getByText(/\boutline\b.*\bbar\b/s),
-      ).toBeVisible();
-      expect(await page.evaluate('locks')).toBe(0);
-      await expect(page.locator('[data-watchdog]')).toHaveCount(0);
-    },
-  );
+    await page.goto('/help/wall');
+    await expect(title).toBeVisible();
+    await expect(tiles).toHaveCount(5);
+    await expect(page).toHaveTitle('Set up a wall display · Rollcall');
+    await expect(preview).toHaveAttribute('inert');
+    await expect(
+      page.getByRole('region', { name: 'Preview' }).getByText(/\boutline\b.*\bbar\b/s),
+    ).toBeVisible();
+    expect(await page.evaluate('locks')).toBe(0);
+    await expect(page.locator('[data-watchdog]')).toHaveCount(0);
+  });
 
-  await checkedStep(page, 'turns, and what cannot be read, are shown where they are set', async () => {
+  await checkedStep(page, 'the form shows the rotation and marks invalid values', async () => {
     const { form, preview, link } = helpOf(page);
     await page.goto('/help/wall?link=%2Fwall%3Frotate%3D45s%26scale%3D9%26night%3Dx');
     await expect(preview.locator('ul[aria-label=Clusters] > li')).toHaveText([/lab/, /prod/]);

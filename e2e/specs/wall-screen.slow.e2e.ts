@@ -23,7 +23,7 @@ const clockIn = (minutes: number): string =>
   new Date(Date.now() + minutes * 60_000).toISOString().slice(11, 16);
 
 fullBrowserTest('the screen is kept awake', async ({ page }) => {
-  await checkedStep(page, 'and again when the browser took that back', async () => {
+  await checkedStep(page, 'reacquires the wake lock after the browser releases it', async () => {
     // Record the wake locks that the browser grants.
     await page.addInitScript(`{
       const request = navigator.wakeLock.request.bind(navigator.wakeLock);
@@ -45,7 +45,7 @@ fullBrowserTest('the screen is kept awake', async ({ page }) => {
     await expect.poll(held).toEqual([]);
   });
 
-  await checkedStep(page, 'or not yet, where it refuses', async () => {
+  await checkedStep(page, 'retries a denied wake lock request', async () => {
     await page.addInitScript(`{
       window.asked = 0;
       navigator.wakeLock.request = () => { window.asked += 1; return Promise.reject(new DOMException('low battery', 'NotAllowedError')); };
@@ -57,7 +57,7 @@ fullBrowserTest('the screen is kept awake', async ({ page }) => {
     await expect.poll(() => page.evaluate('asked')).toBe(2);
   });
 
-  await checkedStep(page, 'or not, where the browser cannot do so', async () => {
+  await checkedStep(page, 'renders without the Wake Lock API', async () => {
     await page.addInitScript('delete Navigator.prototype.wakeLock');
     await page.goto('/wall');
     await expect(wallOf(page).title).toHaveText(/online and reachable/);

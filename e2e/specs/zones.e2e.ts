@@ -48,12 +48,12 @@ test('a time zone is found by city and applies to every page', { tag: '@slow' },
 });
 
 test('the URL sets the time zone of all timestamps', { tag: '@slow' }, async ({ board, page }) => {
-  await checkedStep(page, 'a zone that there is not is UTC', async () => {
+  await checkedStep(page, 'an unknown time zone falls back to UTC', async () => {
     await board.open('/clusters/prod?zone=Mars/Olympus');
     await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);
   });
 
-  await checkedStep(page, 'a typed time is one of the zone, also where its clocks were changed', async () => {
+  await checkedStep(page, 'a typed time uses the selected zone, including at DST changes', async () => {
     await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
     const band = page.getByRole('region', { name: 'Selected time' });
     const field = band.getByRole('textbox', { name: 'Go to time, in CEST' });
@@ -86,7 +86,7 @@ test('the URL sets the time zone of all timestamps', { tag: '@slow' }, async ({ 
     await expect(band.getByRole('status')).toHaveText('This time is in the future.');
   });
 
-  await checkedStep(page, 'summer and winter have their own offsets', async () => {
+  await checkedStep(page, 'the offset follows daylight saving time', async () => {
     const band = page.getByRole('region', { name: 'Selected time' });
     await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
     await expect(band).toContainText('Viewing 1 Jul 2026, 14:00:00 CEST');

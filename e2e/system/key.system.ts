@@ -131,7 +131,7 @@ describe('invalid configuration', () => {
 
   it.each([
     ['the name of a setting', () => clusterWith(`${JSON.stringify(pem)}: x`)],
-    ['what is not even YAML', () => clusterWith(`clientKey: ${pem}`)],
+    ['invalid YAML', () => clusterWith(`clientKey: ${pem}`)],
   ])('does not leak a key pasted as %s', async (_what, cluster) => {
     await settings(cluster());
     await invalidOptions(ENV, ['start']);

@@ -214,14 +214,17 @@ describe('over a socket', () => {
     ].join('\r\n');
 
   it.each([
-    ['no proof', []],
+    ['no Origin or X-Rollcall header', []],
     ['a foreign origin', ['Origin: http://evil.example']],
     ['two origins', ['Origin: http://localhost', 'Origin: http://evil.example']],
-    ['a proof and a foreign origin', ['X-Rollcall: 1', 'Origin: http://evil.example']],
-    ['two proofs', ['X-Rollcall: 1', 'X-Rollcall: 1']],
-    ['a foreign site', ['X-Rollcall: 1', 'Sec-Fetch-Site: cross-site']],
-    ['two sites', ['X-Rollcall: 1', 'Sec-Fetch-Site: same-origin', 'Sec-Fetch-Site: cross-site']],
-    ['a host of another name', ['Origin: http://localhost:80@evil.example']],
+    ['X-Rollcall and a foreign origin', ['X-Rollcall: 1', 'Origin: http://evil.example']],
+    ['two X-Rollcall headers', ['X-Rollcall: 1', 'X-Rollcall: 1']],
+    ['Sec-Fetch-Site: cross-site', ['X-Rollcall: 1', 'Sec-Fetch-Site: cross-site']],
+    [
+      'two Sec-Fetch-Site headers',
+      ['X-Rollcall: 1', 'Sec-Fetch-Site: same-origin', 'Sec-Fetch-Site: cross-site'],
+    ],
+    ['a foreign origin with localhost as its userinfo', ['Origin: http://localhost:80@evil.example']],
   ])('a write with %s is rejected with 403', async (_what, headers) => {
     const [answer] = await exchange(port, post(draft.length, draft, ...headers));
     expect(answer?.status).toBe(403);

@@ -18,17 +18,13 @@ describe('changed settings', () => {
   });
 
   it.each([
+    ['are invalid', parse(fileWith({ clientKey: '' })), /^the configuration is invalid: rollcall\.yaml:\d+/],
     [
-      'can not be used',
-      parse(fileWith({ clientKey: '' })),
-      /^the configuration is invalid: rollcall\.yaml:\d+/,
-    ],
-    [
-      'listen elsewhere',
+      'change the listen address',
       parse(`listen: 127.0.0.1:9999\n${fileWith()}`),
       /^listen is now 127\.0\.0\.1:9999 .* started with 127\.0\.0\.1:8484$/,
     ],
-    ['speak https', parse(`tls:\n  cert: own.crt\n  key: own.key\n${fileWith()}`), /^tls has changed/],
+    ['enable TLS', parse(`tls:\n  cert: own.crt\n  key: own.key\n${fileWith()}`), /^tls has changed/],
   ])('are not applied when they %s', (_, read, why) => {
     expect(checkConfigChange(demo(null), read)).toEqual({ ok: false, error: expect.stringMatching(why) });
   });

@@ -32,13 +32,13 @@ async function expectRead(savePem: Save, saveSettings: Save = savePem): Promise<
 }
 
 it.each<[string, Save]>([
-  ['UTF-8 with a mark', (text) => `\ufeff${text}`],
+  ['UTF-8 with a BOM', (text) => `\ufeff${text}`],
   ['UTF-16, as PowerShell writes it', utf16],
-  ['UTF-16 the other way round', (text) => utf16(text).swap16()],
-  ['UTF-16 without a mark', (text) => utf16(text).subarray(2)],
-  ['UTF-16 without a mark, the other way round', (text) => utf16(text).swap16().subarray(2)],
-  ['lines that end as those of Windows', (text) => text.replaceAll('\n', '\r\n')],
-  ['lines that end as those of old Macs', (text) => text.replaceAll('\n', '\r')],
+  ['UTF-16BE with a BOM', (text) => utf16(text).swap16()],
+  ['UTF-16LE without a BOM', (text) => utf16(text).subarray(2)],
+  ['UTF-16BE without a BOM', (text) => utf16(text).swap16().subarray(2)],
+  ['CRLF line endings', (text) => text.replaceAll('\n', '\r\n')],
+  ['CR line endings', (text) => text.replaceAll('\n', '\r')],
 ])('reads %s', async (_how, save) => {
   await expectRead(save);
 });

@@ -292,7 +292,7 @@ describe('warnings', () => {
       "environment: LXD_SERVER_CERT: is not valid until 2036-01-01; check this machine's clock",
     ],
     [
-      'an address open to others, insisted upon',
+      'a public listen address with the insecure override',
       parse(null, { ROLLCALL_LISTEN: '0.0.0.0:80' }, { insecureListen: true }),
       'environment: ROLLCALL_LISTEN: INSECURE: "0.0.0.0:80" is open to other machines, without login; anyone who can reach this address can see all data',
     ],

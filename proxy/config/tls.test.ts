@@ -54,17 +54,17 @@ test.each([
     'rollcall.yaml:1: tls.chian: unknown option; use cert, key',
   ],
   [
-    'a value that is no map',
+    'a value that is not a map',
     `tls: own.crt\n`,
     'rollcall.yaml:1: tls: is the single value "own.crt"; use a map (lines of "key: value")',
   ],
   [
-    'a file that is not there',
+    'a missing file',
     tls('nope.crt', 'own.key'),
     `rollcall.yaml:2: tls.cert: cannot read "nope.crt": no such file; use the path of a PEM file, relative to /etc/rollcall`,
   ],
   [
-    'a file that may not be read',
+    'an unreadable file',
     tls('locked.crt', 'own.key'),
     `rollcall.yaml:2: tls.cert: cannot read "locked.crt": permission denied; use the path of a PEM file, relative to /etc/rollcall`,
   ],
@@ -74,7 +74,7 @@ test.each([
     `rollcall.yaml:2: tls.cert: contains a private key, not a certificate; ${CERT_REMEDY}`,
   ],
   [
-    'what is no certificate',
+    'an invalid certificate',
     tls('notes.txt', 'own.key'),
     `rollcall.yaml:2: tls.cert: is not a PEM certificate; ${CERT_REMEDY}`,
   ],
@@ -124,22 +124,22 @@ test.each([
     'rollcall.yaml:3: tls.key: the key can be read by others (mode 0644); chmod 640 the file',
   ],
   [
-    'an end that is near',
+    'a certificate that expires soon',
     tls('soon.crt', 'soon.key'),
     'rollcall.yaml:2: tls.cert: expires on 2026-11-26, in 3 days; renew the certificate',
   ],
   [
-    'a host that it is not for',
+    'a host that the certificate does not cover',
     tls('own.crt', 'own.key', 'hosts: [board]\n'),
     'rollcall.yaml:2: tls.cert: does not cover "board", which is listed in hosts, so browsers will show a warning; reissue the certificate with this name, or remove the name',
   ],
   [
-    'an e-mail address for a name',
+    'a certificate with only an email address',
     tls('for-mail.crt', 'for-mail.key'),
     'rollcall.yaml:2: tls.cert: has no host name or IP address (subjectAltName), so browsers reject it; get a certificate for the host name that browsers use',
   ],
   [
-    'no names at all',
+    'a certificate without subjectAltName',
     tls('nameless.crt', 'nameless.key'),
     'rollcall.yaml:2: tls.cert: has no host name or IP address (subjectAltName), so browsers reject it; get a certificate for the host name that browsers use',
   ],

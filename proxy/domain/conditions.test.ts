@@ -27,31 +27,35 @@ const outOfReach = {
 it.each<[string, SnapshotOverrides, string[]]>([
   ['Offline', { members: [one, two, offline('node-3')] }, ['node-3']],
   [
-    'Offline, and out of our reach',
+    'Offline and unreachable from Rollcall',
     { members: [one, two, offline('node-3', MINUTE, { probe: outOfReach })] },
     ['node-3'],
   ],
   [
-    'Offline, and somebody else answers there',
+    'Offline, with a different member at its address',
     { members: [one, two, offline('node-3', MINUTE, { probe: wrong('other-member') })] },
     ['node-3'],
   ],
   [
-    'silent and evacuated by healing',
+    'unreachable and evacuated by healing',
     { members: [one, two, evacuated('node-3', DAY, { probe: silent(), evacuatedBy: 'cluster' })] },
     ['node-3'],
   ],
   ['powered off for maintenance', { members: [one, two, evacuated('node-3', DAY, { probe: silent() })] }, []],
-  ['silent while quorum is lost', listFailing('lxd-error', 1, 30 * SECOND), ['node-2', 'node-3']],
-  ['silent, though LXD calls it Online', { members: [one, two, { ...three, probe: silent() }] }, []],
-  ['silent for an upgrade', { members: [one, two, blocked('node-3', 'Newer', { probe: silent() })] }, []],
-  ['Offline, and answers us', { members: [one, two, offline('node-3', MINUTE, { probe: answering() })] }, []],
+  ['unreachable while quorum is lost', listFailing('lxd-error', 1, 30 * SECOND), ['node-2', 'node-3']],
+  ['unreachable but Online', { members: [one, two, { ...three, probe: silent() }] }, []],
   [
-    'Offline as every member is',
+    'unreachable during an upgrade',
+    { members: [one, two, blocked('node-3', 'Newer', { probe: silent() })] },
+    [],
+  ],
+  ['Offline but reachable', { members: [one, two, offline('node-3', MINUTE, { probe: answering() })] }, []],
+  [
+    'Offline along with all others',
     { members: threeHealthy().map((each) => ({ ...each, status: 'Offline' })) },
     [],
   ],
-  ['silent as every member is', cutOff, []],
+  ['unreachable along with all others', cutOff, []],
 ])('isDown classifies a member that is %s', (_what, scene, down) => {
   const snapshot = snapshotOf(scene);
   const found = snapshot.members.filter((member) => isDown(member, snapshot, NOW_MS));

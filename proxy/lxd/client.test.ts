@@ -261,7 +261,7 @@ describe('a response', () => {
       ['reset', 'garbage'],
     ],
     ['invalid HTTP response', 'SSH-2.0-OpenSSH_9.2p1\r\n', ['garbage']],
-    ['has a chunk of no length', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n', ['garbage']],
+    ['has an invalid chunk size', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n', ['garbage']],
   ])('is rejected if malformed: %s', async (_why, bytes, kinds) => {
     const { origin } = await startSaying(bytes, 'ends');
     const answer = await connect().get(origin, '/1.0', DEADLINE);

@@ -56,16 +56,12 @@ describe('toFailure', () => {
 
 describe('mostRelevantFailure', () => {
   it.each([
-    ['a wrong certificate rather than anything', 'pin-mismatch', kinds],
-    ["the database's own error rather than waiting for it", 'lxd-error', ['timeout', 'blocked', 'lxd-error']],
-    ['that all wait rather than that one is away', 'blocked', ['refused', 'tls-timeout', 'blocked']],
-    ['an outdated view rather than that one is away', 'stale-view', ['refused', 'stale-view', 'timeout']],
-    [
-      'that the members are away rather than what one says that left',
-      'refused',
-      ['not-clustered', 'refused'],
-    ],
-    ['what one says that left where nobody else was asked', 'not-clustered', ['not-clustered']],
+    ['a pin mismatch over any other failure', 'pin-mismatch', kinds],
+    ['a database error over a timeout or a blocked member', 'lxd-error', ['timeout', 'blocked', 'lxd-error']],
+    ['a blocked member over a connection failure', 'blocked', ['refused', 'tls-timeout', 'blocked']],
+    ['a stale view over a connection failure', 'stale-view', ['refused', 'stale-view', 'timeout']],
+    ['a refused connection over a response from a removed member', 'refused', ['not-clustered', 'refused']],
+    ['a response from a removed member if it is the only failure', 'not-clustered', ['not-clustered']],
   ] satisfies [string, FailureKind, readonly FailureKind[]][])('reports %s', (_what, expected, of) => {
     expect(mostRelevantFailure(of.map(failure)).kind).toBe(expected);
   });

@@ -13,19 +13,19 @@ const Members = z.array(Member);
 const good = { name: 'a', status: 'Online' };
 
 it.each<[string, unknown, unknown, string | null]>([
-  ['nothing where all is well', [good], [good], null],
-  ['a field that can be missing', [{ name: 'a', status: 5 }], [{ name: 'a' }], 'metadata.0.status: '],
+  ['nothing from valid input', [good], [good], null],
+  ['an invalid optional field', [{ name: 'a', status: 5 }], [{ name: 'a' }], 'metadata.0.status: '],
   ['an entry without its name', [good, { status: 'Online' }], [good], 'metadata.1.name: '],
-  ['an entry that is none', [null, good, 'b'], [good], 'metadata.0: '],
+  ['an entry that is not an object', [null, good, 'b'], [good], 'metadata.0: '],
   [
-    'a pool that does not tell its size, not the others',
+    'only the pool that has no total size',
     [{ name: 'a', pools: { odd: { used: 1 }, well: { used: 1, total: 2 } } }],
     [{ name: 'a', pools: { well: { used: 1, total: 2 } } }],
     'metadata.0.pools.odd.total: ',
   ],
-  ['all of what needs each of its parts', [{ name: 'a', loads: [1, 'x'] }], [{ name: 'a' }], 'loads.1'],
+  ['a whole tuple if one element is invalid', [{ name: 'a', loads: [1, 'x'] }], [{ name: 'a' }], 'loads.1'],
   [
-    'several at once, and tells of the first',
+    'several invalid values, and reports the first',
     [{ name: 1 }, { name: 'a', status: 1 }, good, { name: 2 }],
     [{ name: 'a' }, good],
     'metadata.0.name: ',
@@ -39,8 +39,8 @@ it.each<[string, unknown, unknown, string | null]>([
 });
 
 it.each([
-  ['no list', {}],
-  ['nothing', null],
+  ['not a list', {}],
+  ['null', null],
 ])('fails if the top-level value is %s', (_what, input) => {
   expect(parseLenient(Members, input)).toMatchObject({ ok: false });
 });

@@ -64,7 +64,12 @@ describe('an HTTP response', () => {
       200,
       '0123456789',
     ],
-    ['follows a hint', `HTTP/1.1 103 Early\r\nETag: x\r\n\r\n${OK}Content-Length: 1\r\n\r\na`, 200, 'a'],
+    [
+      'follows 103 Early Hints',
+      `HTTP/1.1 103 Early\r\nETag: x\r\n\r\n${OK}Content-Length: 1\r\n\r\na`,
+      200,
+      'a',
+    ],
     ['has no content', 'HTTP/1.1 204\r\n\r\n', 204, ''],
     ['is not modified', 'HTTP/1.1 304 Not Modified\r\nContent-Length: 9\r\n\r\n', 304, ''],
   ])('is complete when it %s', (_how, text, status, body) => {
@@ -79,10 +84,10 @@ describe('an HTTP response', () => {
   });
 
   it.each([
-    ['says so', `${OK}Connection: Close\r\nContent-Length: 1\r\n\r\na`, 'nothing'],
-    ['is of HTTP/1.0', 'HTTP/1.0 200 OK\r\nContent-Length: 1\r\n\r\na', 'nothing'],
-    ['is followed by more', `${OK}Content-Length: 1\r\n\r\na${OK}`, 'nothing'],
-    ['tells no length', `${OK}\r\na`, 'until-closed'],
+    ['has Connection: Close', `${OK}Connection: Close\r\nContent-Length: 1\r\n\r\na`, 'nothing'],
+    ['uses HTTP/1.0', 'HTTP/1.0 200 OK\r\nContent-Length: 1\r\n\r\na', 'nothing'],
+    ['is followed by extra bytes', `${OK}Content-Length: 1\r\n\r\na${OK}`, 'nothing'],
+    ['has no Content-Length', `${OK}\r\na`, 'until-closed'],
   ])('disables keep-alive when it %s', (_why, text, next) => {
     expect(read(text)).toMatchObject({ body: 'a', fault: null, next, keepAlive: false });
   });
@@ -111,9 +116,9 @@ describe('an HTTP response', () => {
   });
 
   it.each([
-    ['one header', `${OK}A: ${'a'.repeat(20_000)}`],
-    ['headers', OK + 'A: a\r\n'.repeat(4000)],
-    ['hints', 'HTTP/1.1 100 Continue\r\n\r\n'.repeat(1000)],
+    ['one long header', `${OK}A: ${'a'.repeat(20_000)}`],
+    ['many headers', OK + 'A: a\r\n'.repeat(4000)],
+    ['many 1xx responses', 'HTTP/1.1 100 Continue\r\n\r\n'.repeat(1000)],
     ['trailers', `${CHUNKED}0\r\n${'A: a\r\n'.repeat(4000)}`],
   ])('is rejected for exceeding the header limit with %s', (_what, text) => {
     expect(read(text, [100]).fault).toBe('the headers are too long');

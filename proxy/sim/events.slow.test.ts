@@ -78,7 +78,7 @@ describe('cluster events', () => {
     ['no certificate', '?type=lifecycle', false, 403],
     ['a privileged type for a restricted client', '?type=lifecycle,logging', true, 403],
     ['an unknown type', '?type=weather&all-projects=true', true, 400],
-    ['a project and all of them', '?project=default&all-projects=true', true, 400],
+    ['both project and all-projects', '?project=default&all-projects=true', true, 400],
   ])('are denied for %s', async (_why, query, trusted, status) => {
     await expect(opened(connect(query, trusted ? sim.restricted : undefined))).rejects.toThrow(
       String(status),

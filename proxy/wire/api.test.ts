@@ -80,9 +80,9 @@ describe('ClusterView validation', () => {
 
   it.each<[string, unknown]>([
     ['no members', { ...view, snapshot: { ...view.snapshot, members: undefined } }],
-    ['a time in words', { ...view, snapshot: { ...view.snapshot, observedAtMs: '2026-11-23' } }],
+    ['a string timestamp', { ...view, snapshot: { ...view.snapshot, observedAtMs: '2026-11-23' } }],
     [
-      'a probe in a state of its own',
+      'an unknown probe state',
       {
         ...view,
         snapshot: {
@@ -91,8 +91,8 @@ describe('ClusterView validation', () => {
         },
       },
     ],
-    ['a part without its failure', { ...view, snapshot: { ...view.snapshot, parts: {} } }],
-    ['nothing', null],
+    ['an empty parts object', { ...view, snapshot: { ...view.snapshot, parts: {} } }],
+    ['null', null],
   ])('rejects %s', (_what, value) => {
     expect(ClusterView.safeParse(value).success).toBe(false);
   });

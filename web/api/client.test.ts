@@ -23,7 +23,7 @@ describe('an API request', () => {
 
   it.each([
     ['another shape', '{"nowMs":"soon"}'],
-    ['no JSON', '<html>'],
+    ['invalid JSON', '<html>'],
   ])('fails as garbled for %s', async (_what, body) => {
     answer(body);
     await expect(ask()).rejects.toMatchObject({ kind: 'garbled' });

@@ -41,7 +41,7 @@ it('emits the frames of each response, and resumes from the last event ID', asyn
 
 it.each([
   ['no answer', () => Promise.reject(new TypeError('failed'))],
-  ['a refusal', () => Promise.resolve(new Response('', { status: 401 }))],
+  ['a 401 response', () => Promise.resolve(new Response('', { status: 401 }))],
 ])('stops polling and rejects after %s', async (_what, answer) => {
   fetched.mockImplementation(answer);
   await expect(begin()).rejects.toThrow();

@@ -44,18 +44,34 @@ describe('mergeActivity', () => {
 describe('a repeated event', () => {
   const root = { username: 'root', protocol: 'unix', address: '@' };
   it.each<[string, RecordedEvent[], number[][]]>([
-    ['is one line', [event(3, 0), event(2, 20 * SECOND), event(1, MINUTE)], [[3, 2, 1]]],
+    ['is merged into one line', [event(3, 0), event(2, 20 * SECOND), event(1, MINUTE)], [[3, 2, 1]]],
     [
-      'after a minute is another',
+      'is not merged after a minute',
       [event(3, 0), event(2, 50 * SECOND), event(1, MINUTE + SECOND)],
       [[3], [2, 1]],
     ],
-    ['by another actor is another', [event(2, 0, { requestor: root }), event(1, SECOND)], [[2], [1]]],
-    ['by nobody is another', [event(2, 0, { requestor: null }), event(1, SECOND)], [[2], [1]]],
-    ['on another member is another', [event(2, 0, { location: 'node-2' }), event(1, SECOND)], [[2], [1]]],
-    ['is another action', [event(2, 0, { action: 'instance-stopped' }), event(1, SECOND)], [[2], [1]]],
     [
-      'is one line also between others',
+      'is not merged if the requestor differs',
+      [event(2, 0, { requestor: root }), event(1, SECOND)],
+      [[2], [1]],
+    ],
+    [
+      'is not merged if one has no requestor',
+      [event(2, 0, { requestor: null }), event(1, SECOND)],
+      [[2], [1]],
+    ],
+    [
+      'is not merged if the member differs',
+      [event(2, 0, { location: 'node-2' }), event(1, SECOND)],
+      [[2], [1]],
+    ],
+    [
+      'is not merged if the action differs',
+      [event(2, 0, { action: 'instance-stopped' }), event(1, SECOND)],
+      [[2], [1]],
+    ],
+    [
+      'is merged across other events',
       [event(3, 0), event(2, SECOND, { action: 'instance-stopped' }), event(1, 2 * SECOND)],
       [[3, 1], [2]],
     ],

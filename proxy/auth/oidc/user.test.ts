@@ -16,10 +16,10 @@ const reasonOf = (claims: Record<string, unknown>): string | null => {
 };
 
 it.each([
-  ['the groups are elsewhere', { _claim_names: { groups: 'src1' } }, /omitted groups.*rolesClaim/],
-  ['there are only said to be some', { hasgroups: true }, /omitted groups/],
-  ['none of them has a role', { groups: ['staff'] }, /^no value of groups/],
-  ['they have another name', { roles: ['ops'] }, /sent no groups claim, only sub, roles$/],
+  ['groups is a distributed claim', { _claim_names: { groups: 'src1' } }, /omitted groups.*rolesClaim/],
+  ['only hasgroups is sent', { hasgroups: true }, /omitted groups/],
+  ['no group maps to a role', { groups: ['staff'] }, /^no value of groups/],
+  ['the claim has another name', { roles: ['ops'] }, /sent no groups claim, only sub, roles$/],
 ])('explains a missing role when %s', (_what, claims, reason) => {
   expect(reasonOf(claims)).toMatch(reason);
 });

@@ -7,13 +7,13 @@ import { readReleased } from '../../testing/released.ts';
 import { readLines } from './lines.ts';
 
 test.each([
-  ['with an end to each', 'a\nb\n', ['a', 'b']],
-  ['without one to the last', 'a\nb', ['a', 'b']],
-  ['empty ones too', '\n\na\n', ['', '', 'a']],
+  ['with a final newline', 'a\nb\n', ['a', 'b']],
+  ['without a final newline', 'a\nb', ['a', 'b']],
+  ['that are empty', '\n\na\n', ['', '', 'a']],
   ['with a BOM and CRLF', '\uFEFFa\r\nb\r\n', ['a', 'b']],
-  ['none', '', []],
-  ['with what ends a line elsewhere', 'a\u2028b\rc\u0085\nd\n', ['a\u2028b\rc\u0085', 'd']],
-  ['longer than what is read at a time', `${'é'.repeat(200_000)}\nb\n`, ['é'.repeat(200_000), 'b']],
+  ['of an empty input', '', []],
+  ['containing other Unicode line separators', 'a\u2028b\rc\u0085\nd\n', ['a\u2028b\rc\u0085', 'd']],
+  ['longer than the read buffer', `${'é'.repeat(200_000)}\nb\n`, ['é'.repeat(200_000), 'b']],
 ])('lines %s', async (_title, text, lines) => {
   expect(await linesOf(text)).toEqual(lines);
 });

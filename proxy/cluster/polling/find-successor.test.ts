@@ -18,10 +18,10 @@ it('accepts a certificate announced before the last connection closed', async ()
 });
 
 it.each([
-  ['nobody announced', { announced: null }],
+  ['was not announced', { announced: null }],
   ['is not the one that was announced', { announced: 'c'.repeat(64) }],
-  ['not all present', { seen: presenting(NEXT, PINNED) }],
-  ['nobody presents', { seen: presenting() }],
+  ['only some members present', { seen: presenting(NEXT, PINNED) }],
+  ['no member presents', { seen: presenting() }],
 ])('rejects a certificate that %s', async (_which, differs) => {
   expect(await findRotatedCertificate({ ...found, ...differs })).toBeNull();
 });

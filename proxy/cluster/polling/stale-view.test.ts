@@ -22,7 +22,7 @@ describe('a member list is accepted', () => {
   it.each([
     ['all are online', before, calm],
     [
-      'one that is silent is Offline',
+      'an unreachable member is Offline',
       [leader, two, down('node-3')],
       {
         ...calm,
@@ -33,9 +33,9 @@ describe('a member list is accepted', () => {
         ],
       },
     ],
-    ['one that answers us has become Offline in quiet times', [leader, two, down('node-3')], calm],
+    ['a reachable member goes Offline without a recent failure', [leader, two, down('node-3')], calm],
     [
-      'one that answers us was Offline before',
+      'a reachable member was already Offline',
       [leader, two, down('node-3')],
       {
         ...afterTrouble,
@@ -47,7 +47,7 @@ describe('a member list is accepted', () => {
       },
     ],
     [
-      'one that was away answers us again, and is Offline until its first heartbeat',
+      'a recovered member is Offline until its first heartbeat',
       [leader, two, down('node-3')],
       {
         ...afterTrouble,
@@ -55,16 +55,16 @@ describe('a member list is accepted', () => {
       },
     ],
     [
-      'a leader that is silent is Offline',
+      'an unreachable leader is Offline',
       [down('node-1', LEADER), two, three],
       {
         ...afterTrouble,
         before: [online('node-1', LEADER, { probe: silent() }), online('node-2'), online('node-3')],
       },
     ],
-    ['the answering one is not known', [leader, two, down('node-3')], { ...calm, answeringMember: null }],
-    ['the answering one is evacuated', [leader, member('node-2', { status: 'Evacuated' }), three], calm],
-    ['nothing is known of before', [leader, down('node-3')], { ...afterTrouble, before: [] }],
+    ['the responding member is unknown', [leader, two, down('node-3')], { ...calm, answeringMember: null }],
+    ['the responding member is evacuated', [leader, member('node-2', { status: 'Evacuated' }), three], calm],
+    ['there is no previous list', [leader, down('node-3')], { ...afterTrouble, before: [] }],
     ['the list is empty', [], calm],
   ])('when %s', (_what, listed, circumstances) => {
     expect(detectStaleView(listed, circumstances)).toBeNull();
@@ -79,11 +79,11 @@ describe('a member list is stale', () => {
       calm,
       'every member',
     ],
-    ['the only one is Offline', [down('node-1')], { ...calm, answeringMember: null }, 'every member'],
-    ['the one that gave it is Offline', [leader, down('node-2'), three], calm, 'node-2, which returned it,'],
-    ['a leader that answers us is Offline', [down('node-1', LEADER), two, three], calm, 'the leader node-1'],
+    ['the only member is Offline', [down('node-1')], { ...calm, answeringMember: null }, 'every member'],
+    ['the responding member is Offline', [leader, down('node-2'), three], calm, 'node-2, which returned it,'],
+    ['a reachable leader is Offline', [down('node-1', LEADER), two, three], calm, 'the leader node-1'],
     [
-      'one that answers us has become Offline after trouble',
+      'a reachable member goes Offline after a recent failure',
       [leader, two, down('node-3')],
       afterTrouble,
       'node-3',

@@ -93,7 +93,7 @@ describe('member metrics', () => {
     ['more memory used than there is', { memory: { used: 65 * GIB } }, { memory: { usedBytes: null } }],
     ['no memory at all', { memory: { used: 16 * GIB, total: 0 } }, { memory: { usedBytes: 16 * GIB } }],
     ['no CPU', { cpu: { total: 0 } }, { cpuThreads: 16 }],
-    ['fewer CPUs than none', { cpu: { total: -4 } }, { cpuThreads: 16 }],
+    ['a negative CPU count', { cpu: { total: -4 } }, { cpuThreads: 16 }],
   ])('come from its state when its resources report %s', (_what, told, expected) => {
     const { register, fill } = begin();
     register.updateState(URL_OF('node-1'), ok(state()), NOW_MS);

@@ -26,8 +26,8 @@ describe('operations', () => {
   });
 
   it.each([
-    ['nowhere, by the word of LXD', [], ''],
-    ['on the member of that name', ['node-1', 'none'], 'none'],
+    ['assigned to no member by default', [], ''],
+    ['assigned to a member named "none"', ['node-1', 'none'], 'none'],
   ])('with the location "none" are %s', (_what, members, location) => {
     const operations = createOperations((name) => members.includes(name));
     operations.update(running('a', { location: 'none' }), NOW_MS);

@@ -24,7 +24,7 @@ describe('createTimeSeriesBuffer', () => {
   it.each([
     ['forward', 1000],
     ['back', -6],
-    ['by nothing', 0],
+    ['by 0 ms', 0],
   ])('shifts %s with the clock and accepts new values', (_way, steps) => {
     const track = createTimeSeriesBuffer(STEP_MS, LENGTH);
     track.put('load', at(7), 1.5);

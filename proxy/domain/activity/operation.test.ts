@@ -28,10 +28,13 @@ it('does not attribute a later move to a finished operation', () => {
 });
 
 it.each([
-  ['nobody makes it', [evacuation, sending]],
-  ['nobody sends it', [evacuation, making]],
-  ['another one is made', [evacuation, sending, { ...making, subjects: ['/1.0/instances/c5'] }]],
-  ['it is made later', [evacuation, { ...sending, status_code: 200, updatedAtMs: NOW_MS + SECOND }, making]],
+  ['no operation creates the instance', [evacuation, sending]],
+  ['no operation sends the instance', [evacuation, making]],
+  ['a different instance is created', [evacuation, sending, { ...making, subjects: ['/1.0/instances/c5'] }]],
+  [
+    'the instance is created after the transfer ended',
+    [evacuation, { ...sending, status_code: 200, updatedAtMs: NOW_MS + SECOND }, making],
+  ],
 ])('finds no move target if %s', (_what, known) => {
   expect(moveTarget(evacuation, known)).toBeNull();
 });
@@ -40,17 +43,17 @@ it.each([
   ['LXD 6, by the operations of the instance', {}, { instance: 'c4', project: 'default', to: 'node-3' }],
   ['LXD 6, in another project', { project: 'web' }, { instance: 'c4', project: 'web', to: 'node-3' }],
   [
-    'others, in words',
+    'the progress text of an evacuation',
     { subjects: [], progress: 'Migrating "c5" in project "web" to "node-2"' },
     { instance: 'c5', project: 'web', to: 'node-2' },
   ],
   [
-    'others, of a restoration',
+    'the progress text of a restore',
     { subjects: [], progress: 'Migrating "c5" in project "web" from "node-2"' },
     { instance: 'c5', project: 'web', to: 'node-1' },
   ],
   [
-    'nobody, while an instance is stopped',
+    'no source (null) while an instance is stopping',
     { subjects: [], progress: 'Stopping "c5" in project "web"' },
     null,
   ],

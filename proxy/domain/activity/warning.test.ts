@@ -13,9 +13,9 @@ const heartbeat = (host: string): string =>
 it.each([
   ['its address', { last_message: heartbeat('10.0.0.11') }, 'node-11'],
   ['the entity', { entity_url: '/1.0/cluster/members/b%C3%BCro%205' }, 'büro 5'],
-  ['nothing but who noticed', { last_message: 'no space left' }, 'node-1'],
-  ['the address of somebody else', { last_message: heartbeat('10.0.0.9') }, 'node-1'],
-  ['nobody', { location: '' }, null],
+  ['only the reporting member', { last_message: 'no space left' }, 'node-1'],
+  ['an unknown address', { last_message: heartbeat('10.0.0.9') }, 'node-1'],
+  ['no member', { location: '' }, null],
 ])('memberOfWarning handles a warning that names %s', (_by, differs, member) => {
   expect(memberOfWarning(warning('w', { location: 'node-1', last_message: '', ...differs }), members)).toBe(
     member,

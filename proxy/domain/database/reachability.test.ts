@@ -30,22 +30,22 @@ const ofAge = (ageMs: number): SnapshotOverrides => ({
 
 describe('cluster reachability', () => {
   it.each<[string, SnapshotOverrides, { answers: boolean; lists: boolean }]>([
-    ['a cluster that is well', {}, { answers: true, lists: true }],
-    ['one of three beats ago', ofAge(STILL_FRESH_MS), { answers: true, lists: true }],
-    ['one of longer ago', ofAge(TOO_OLD_MS), { answers: false, lists: false }],
-    ['one that is cut off, though its list is 5 s old', cutOff, { answers: false, lists: false }],
+    ['a healthy cluster', {}, { answers: true, lists: true }],
+    ['data at the freshness limit', ofAge(STILL_FRESH_MS), { answers: true, lists: true }],
+    ['stale data', ofAge(TOO_OLD_MS), { answers: false, lists: false }],
+    ['an unreachable cluster with a 5 s old list', cutOff, { answers: false, lists: false }],
     [
-      'one that only its members’ probes reach',
+      'a cluster that responds only to member probes',
       { ...ofAge(0), parts: { server: failed('timeout', SECOND), members: failed('refused', SECOND) } },
       { answers: true, lists: true },
     ],
     [
-      'one that only another address reaches',
+      'a cluster reachable only at another address',
       { members: cutOff.members, parts: { server: failed('timeout', null) } },
       { answers: true, lists: true },
     ],
     [
-      'one whose /1.0 alone answers',
+      'a cluster where only /1.0 responds',
       { members: cutOff.members, parts: { members: failed('garbage', TOO_OLD_MS) } },
       { answers: true, lists: false },
     ],

@@ -67,15 +67,25 @@ describe('reportedStatusOf', () => {
 
 describe('probe status', () => {
   it.each<[string, Probe, string, string]>([
-    ['a latency', answering(), 'answering', '2.4 ms'],
-    ['none yet', notProbed(), 'pending', 'not probed yet'],
-    ['none yet for three beats', notProbed(STILL_FRESH_MS), 'pending', 'not probed yet'],
-    ['none for longer', notProbed(TOO_OLD_MS), 'unknown', 'unknown'],
-    ['too old', answering({ ageMs: TOO_OLD_MS }), 'unknown', 'unknown'],
-    ['too old also when it was bad', silent({ ageMs: TOO_OLD_MS }), 'unknown', 'unknown'],
-    ['a failure', silent({}, 'refused'), 'silent', 'connection refused'],
-    ['a failure of which nothing is known', { ...silent(), failure: null }, 'silent', 'no response'],
-    ['a stranger', wrong('other-member'), 'wrong', 'a different member responded'],
+    ['shows the latency of a successful probe', answering(), 'answering', '2.4 ms'],
+    ['is pending before the first probe', notProbed(), 'pending', 'not probed yet'],
+    ['stays pending up to the freshness limit', notProbed(STILL_FRESH_MS), 'pending', 'not probed yet'],
+    ['is unknown if the first probe is overdue', notProbed(TOO_OLD_MS), 'unknown', 'unknown'],
+    ['is unknown after a stale success', answering({ ageMs: TOO_OLD_MS }), 'unknown', 'unknown'],
+    ['is unknown after a stale failure', silent({ ageMs: TOO_OLD_MS }), 'unknown', 'unknown'],
+    ['shows the cause of a failure', silent({}, 'refused'), 'silent', 'connection refused'],
+    [
+      'shows "no response" for a failure without a cause',
+      { ...silent(), failure: null },
+      'silent',
+      'no response',
+    ],
+    [
+      'reports a response from a different member',
+      wrong('other-member'),
+      'wrong',
+      'a different member responded',
+    ],
   ])('%s', (_what, probe, state, word) => {
     expect(probeStatusOf(probe, live, NOW_MS)).toEqual({ state, word });
   });
@@ -112,41 +122,41 @@ it.each([
 describe('describeStatusConflict', () => {
   const quiet = silent({ forMs: 12 * SECOND }, 'refused');
   it.each<[string, Member, string | null]>([
-    ['online and answering', online('a'), null],
-    ['offline and silent', offline('a'), null],
-    ['evacuated and answering', evacuated('a'), null],
+    ['online and reachable', online('a'), null],
+    ['offline and unreachable', offline('a'), null],
+    ['evacuated and reachable', evacuated('a'), null],
     [
-      'online and silent',
+      'online and unreachable',
       online('a', [], { probe: quiet }),
       'LXD reports Online; unreachable for 12 s (connection refused).',
     ],
     [
-      'evacuated and silent since before we looked',
+      'evacuated and unreachable since before monitoring began',
       evacuated('a', MINUTE, { probe: silent({ forMs: 12 * SECOND, witnessed: false }) }),
       'LXD reports Evacuated; unreachable for at least 12 s (no response).',
     ],
     [
-      'offline and answering',
+      'offline and reachable',
       offline('a', MINUTE, { probe: answering() }),
       'LXD reports Offline, but it is reachable: its heartbeats do not arrive, or a clock is wrong.',
     ],
     [
-      'offline and back for as long as a heartbeat may take',
+      'offline and reachable for 30 s',
       offline('a', MINUTE, { probe: answering({ forMs: 30 * SECOND }) }),
       'LXD reports Offline; it is back, waiting for its next heartbeat.',
     ],
     [
-      'offline and back for longer',
+      'offline and reachable for more than 30 s',
       offline('a', MINUTE, { probe: answering({ forMs: 30 * SECOND + 1 }) }),
       'LXD reports Offline, but it is reachable: its heartbeats do not arrive, or a clock is wrong.',
     ],
     [
-      'online and wrong',
+      'online with an unexpected response',
       online('a', [], { probe: wrong('pin-mismatch') }),
       'LXD reports Online; unexpected response: not the pinned certificate.',
     ],
     [
-      'offline and wrong',
+      'offline with an unexpected response',
       offline('a', MINUTE, { probe: wrong('not-clustered') }),
       'LXD reports Offline; unexpected response: not part of a cluster.',
     ],
@@ -157,7 +167,7 @@ describe('describeStatusConflict', () => {
     ],
     ['unknown and blocked', member('a', { status: 'Blocked' }), null],
     ['online and not probed', online('a', [], { probe: notProbed() }), null],
-    ['online and not probed lately', online('a', [], { probe: silent({ ageMs: MINUTE }) }), null],
+    ['online with a stale probe', online('a', [], { probe: silent({ ageMs: MINUTE }) }), null],
   ])('%s', (_what, each, words) => {
     expect(describeStatusConflict(each, live, NOW_MS)).toBe(words);
   });

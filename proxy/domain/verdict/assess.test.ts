@@ -26,15 +26,15 @@ import type { SensedCode } from '../problems/sensed.ts';
 describe('the verdict', () => {
   it.each<[string, SnapshotOverrides, string]>([
     ['one member', { members: [one] }, 'The only member is online and reachable.'],
-    ['two', { members: [one, spare('node-2')] }, 'Both members are online and reachable.'],
-    ['three', {}, 'All 3 members are online and reachable.'],
+    ['two members', { members: [one, spare('node-2')] }, 'Both members are online and reachable.'],
+    ['three members', {}, 'All 3 members are online and reachable.'],
     [
-      'one away',
+      'one member evacuated',
       { members: [one, two, evacuated('node-3')] },
       '2 of 3 members are online and reachable; node-3 is in maintenance.',
     ],
     [
-      'all but one away',
+      'all but one member evacuated',
       { members: [one, evacuated('node-2'), evacuated('node-3')] },
       '1 of 3 members is online and reachable; node-2 and node-3 are in maintenance.',
     ],
@@ -55,7 +55,7 @@ describe('the verdict', () => {
       'All 4 members are online; node-4 has not been probed yet.',
     ],
     [
-      'one away and not probed yet',
+      'one member evacuated and not probed yet',
       { members: [one, two, evacuated('node-3', MINUTE, { probe: notProbed() })] },
       '2 of 3 members are online; node-3 is in maintenance; node-3 has not been probed yet.',
     ],

@@ -37,7 +37,7 @@ const memory = (usedGib: number) => ({
 
 describe('a healthy member', () => {
   it.each([
-    ['with no numbers', online('node-3'), 'node-3 is online and responds in 2.4 ms.'],
+    ['without metrics', online('node-3'), 'node-3 is online and responds in 2.4 ms.'],
     ['that idles', used({}), 'node-3 is online and responds in 2.4 ms. Load 6%, memory 25%.'],
     [
       'with some memory used',
@@ -89,18 +89,18 @@ describe('an unhealthy member', () => {
       'node-3 has been offline for 4 min. It is unreachable (no response, TLS handshake timed out).',
     ],
     [
-      'silent though listed',
+      'unreachable but listed as Online',
       online('node-3', undefined, { probe: silent({ forMs: 12 * SECOND }) }),
       'node-3 unreachable for 12 s; LXD reports Online.',
     ],
     [
-      'somebody else',
+      'with a different member at its address',
       online('node-3', undefined, { probe: wrong('other-member') }),
       'Unexpected response from node-3: a different member responded.',
     ],
     ['blocked', blocked('node-3', 'Too old'), 'node-3 is blocked: Too old.'],
     [
-      'blocked and silent',
+      'blocked and unreachable',
       blocked('node-3', 'Too old', { probe: silent({ forMs: 12 * SECOND }) }),
       'node-3 unreachable for 12 s; LXD reports Blocked. node-3 is blocked: Too old.',
     ],

@@ -28,11 +28,11 @@ const MOVE: Action = {
 
 it.each([
   ['evacuated, and its instance is elsewhere', EVACUATE, 'Evacuated', at('node-1'), true],
-  ['evacuated, as most say from the beginning on', EVACUATE, 'Evacuated', at('node-3'), false],
+  ['Evacuated while its instance still runs on it', EVACUATE, 'Evacuated', at('node-3'), false],
   ['evacuated and down with its instance', EVACUATE, 'Evacuated', at('node-3', 'Error'), false],
-  ['evacuated, and its instance stands still there', EVACUATE, 'Evacuated', at('node-3', 'Stopped'), null],
+  ['evacuated, with its instance stopped in place', EVACUATE, 'Evacuated', at('node-3', 'Stopped'), null],
   ['not evacuated', EVACUATE, 'Online', at('node-3'), false],
-  ['evacuated still', RESTORE, 'Evacuated', at('node-1'), false],
+  ['still evacuated after a restore', RESTORE, 'Evacuated', at('node-1'), false],
   ['gone', EVACUATE, null, at('node-1'), null],
 ])('isDoneByNow handles a member that is %s', (_how, action, status, instance, done) => {
   const plan: TrackedInstance[] = [{ ...at('node-3'), outcome: 'restarts', moves: true }];
@@ -43,11 +43,11 @@ it.each([
 it.each([
   ['Stopped after a stop', change('stop'), at('node-3', 'Stopped'), true],
   ['Running after a stop', change('stop'), at('node-3'), false],
-  ['gone after a stop, for it was ephemeral', change('stop'), undefined, true],
+  ['ephemeral and deleted after a stop', change('stop'), undefined, true],
   ['Running after a restart', change('restart'), at('node-3'), null],
   ['on a member that is down', change('start'), at('node-3', 'Error'), null],
-  ['where it was to be', MOVE, at('node-1', 'Stopped'), true],
-  ['where it was', MOVE, at('node-3', 'Stopped'), false],
+  ['on the target after a move', MOVE, at('node-1', 'Stopped'), true],
+  ['still on the source after a move', MOVE, at('node-3', 'Stopped'), false],
 ])('isDoneByNow handles an instance that is %s', (_how, action, instance, done) => {
   const step = action.kind === 'change-instances' ? 1 : 0;
   const states = indexStates(instance === undefined ? [] : [instance]);

@@ -89,10 +89,10 @@ describe('an invalid callback', () => {
     ['has no state', (answer) => answer.delete('state'), 'expired'],
     ['has two states', (answer) => answer.append('state', 'x'), 'expired'],
     ['comes from another provider', (answer) => answer.set('iss', 'https://evil.example'), 'wrong-answer'],
-    ['does not say from whom it comes', (answer) => answer.delete('iss'), 'wrong-answer'],
+    ['has no iss parameter', (answer) => answer.delete('iss'), 'wrong-answer'],
     ['has two codes', (answer) => answer.append('code', 'other'), 'wrong-answer'],
     ['has no code', (answer) => answer.delete('code'), 'wrong-answer'],
-    ['brings a token of its own', (answer) => answer.set('id_token', 'a.b.c'), 'not-set-up'],
+    ['includes an id_token parameter', (answer) => answer.set('id_token', 'a.b.c'), 'not-set-up'],
   ])('is rejected if it %s', async (_what, bend, problem) => {
     expect(await outcome(bend)).toBe(problem);
     expect(provider.asked.map(({ path }) => path)).not.toContain('/token');
@@ -143,15 +143,19 @@ describe('an invalid callback', () => {
 
 describe('an ID token', () => {
   it.each<[string, Record<string, unknown>, string]>([
-    ['of another log-in', { nonce: 'x'.repeat(43) }, 'wrong-answer'],
-    ['of no log-in', { nonce: undefined }, 'wrong-answer'],
+    ['with the wrong nonce', { nonce: 'x'.repeat(43) }, 'wrong-answer'],
+    ['without a nonce', { nonce: undefined }, 'wrong-answer'],
     ['for another client', { aud: 'other' }, 'wrong-answer'],
-    ['for us and another, on behalf of that', { aud: [clientId, 'other'], azp: 'other' }, 'wrong-answer'],
-    ['of another provider', { iss: 'https://evil.example' }, 'wrong-answer'],
-    ['of nobody', { sub: undefined }, 'wrong-answer'],
+    [
+      'with another client as the authorized party',
+      { aud: [clientId, 'other'], azp: 'other' },
+      'wrong-answer',
+    ],
+    ['from another issuer', { iss: 'https://evil.example' }, 'wrong-answer'],
+    ['without a subject', { sub: undefined }, 'wrong-answer'],
     ['that has expired', { exp: SECONDS() - 600 }, 'clock'],
     ['that is not valid yet', { nbf: SECONDS() + 600 }, 'clock'],
-    ['that ends never', { exp: undefined }, 'wrong-answer'],
+    ['without an expiry', { exp: undefined }, 'wrong-answer'],
   ])('%s is rejected', async (_what, claims, problem) => {
     provider.bent.claims = claims;
     expect(await outcome()).toBe(problem);
@@ -251,11 +255,11 @@ describe('provider requests', () => {
   const begin = async () => problemOf((await createBrowser(app.app).go(OIDC_PATH)).headers.location);
 
   it.each<[string, HostileProvider['bent']['answers'][string]]>([
-    ['is broken', { status: 502, body: '<h1>Bad Gateway</h1>', type: 'text/html' }],
-    ['talks nonsense', { status: 200, body: '{"iss', type: 'application/json' }],
-    ['shows a page', { status: 200, body: '<h1>Wi-Fi</h1>', type: 'text/html' }],
-    ['never ends', { status: 200, body: `"${'x'.repeat(2 ** 21)}"` }],
-    ['leads elsewhere', { status: 302, body: '' }],
+    ['returns 502', { status: 502, body: '<h1>Bad Gateway</h1>', type: 'text/html' }],
+    ['returns invalid JSON', { status: 200, body: '{"iss', type: 'application/json' }],
+    ['returns HTML', { status: 200, body: '<h1>Wi-Fi</h1>', type: 'text/html' }],
+    ['returns an oversized body', { status: 200, body: `"${'x'.repeat(2 ** 21)}"` }],
+    ['redirects', { status: 302, body: '' }],
   ])('reports provider-away while an endpoint %s, then recovers', async (_what, instead) => {
     provider.bent.answers = { [DISCOVERY]: instead };
     expect(await begin()).toBe('provider-away');
@@ -300,9 +304,9 @@ describe('provider requests', () => {
   });
 
   it.each<[string, Record<string, unknown>]>([
-    ['names itself otherwise', { issuer: 'https://evil.example' }],
-    ['lacks where to send people', { authorization_endpoint: undefined }],
-    ['sends people nowhere', { authorization_endpoint: 'javascript:alert(1)' }],
+    ['reports a different issuer', { issuer: 'https://evil.example' }],
+    ['has no authorization endpoint', { authorization_endpoint: undefined }],
+    ['has a non-HTTP authorization endpoint', { authorization_endpoint: 'javascript:alert(1)' }],
   ])('reports not-set-up if the provider %s', async (_what, metadata) => {
     provider.bent.metadata = metadata;
     expect(await begin()).toBe('not-set-up');

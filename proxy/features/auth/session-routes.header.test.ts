@@ -96,12 +96,8 @@ it('requires the header on every request', async () => {
 describe('header authentication', () => {
   it.each([
     ['from another address', {}, BROWSER],
-    ['from another address that says to be the proxy', { 'x-forwarded-for': PROXY }, BROWSER],
-    [
-      'from a proxy whose word is taken for where a request comes from alone',
-      { 'x-forwarded-for': PROXY },
-      '10.0.0.2',
-    ],
+    ['from another address with a spoofed X-Forwarded-For', { 'x-forwarded-for': PROXY }, BROWSER],
+    ['from a proxy trusted only for X-Forwarded-For', { 'x-forwarded-for': PROXY }, '10.0.0.2'],
   ])('rejects the header %s', async (_what, headers, from) => {
     const answer = await ask('/api/clusters', { ...as('ana'), ...headers }, from);
     expect([answer.statusCode, codeOf(answer)]).toEqual([401, 'not-logged-in']);

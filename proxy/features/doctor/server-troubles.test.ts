@@ -149,7 +149,11 @@ describe('the endpoint check', () => {
   test.each([
     ['that speaks plain HTTP', 'plain', 'the server uses plain HTTP$'],
     ['that is another service', 'other', 'not a valid TLS response'],
-    ['that is deaf', 'deaf', 'the server accepted the connection but sent no data'],
+    [
+      'that accepts the connection but sends nothing',
+      'deaf',
+      'the server accepted the connection but sent no data',
+    ],
   ])('reports a TLS failure for a server %s', (_what, cluster, words) => {
     expect(saidOf(cluster)).toEqual([
       expect.stringMatching(/^ok .*connects in/),

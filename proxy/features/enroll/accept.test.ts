@@ -75,14 +75,14 @@ it('lists unreachable members', { tags: 'slow' }, async () => {
 
 it.each([
   [
-    'another than the members present',
+    'not the one that the members present',
     () => 'ab'.repeat(32),
     'server',
     /does not present the specified certificate/,
   ],
-  ['half of one', () => 'ab'.repeat(16), 'settings', /^--accept is not a SHA-256 fingerprint/],
+  ['truncated', () => 'ab'.repeat(16), 'settings', /^--accept is not a SHA-256 fingerprint/],
   [
-    'what it is known by already',
+    'already pinned',
     () => here.sim.serverFingerprint,
     'settings',
     /^this certificate of prod is already pinned/,

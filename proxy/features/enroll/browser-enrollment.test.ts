@@ -45,8 +45,8 @@ describe('enrollment in a running process', () => {
   });
 
   it.each([
-    ['the settings can not be used', { after: 'clusters: 7\n' }, /^The settings can't be used\.$/],
-    ['another process has the data', { claimed: 'that is in use' }, /^That is in use\.$/],
+    ['the configuration is invalid', { after: 'clusters: 7\n' }, /^The settings can't be used\.$/],
+    ['another process has locked the data', { claimed: 'that is in use' }, /^That is in use\.$/],
   ])('keeps the demo and reports the reason when %s', async (_, world, why) => {
     const { outcome, served } = await begin(world);
     expect(outcome).toMatchObject({ ok: true, value: { restart: expect.stringMatching(why) } });

@@ -6,35 +6,35 @@ const forIdentity = { ...token, forIdentity: true };
 
 test.each([
   [
-    'LXD 5.0 takes it for the trust password',
+    'sends the token as password to LXD 5.0',
     token,
     [],
     '/1.0/certificates',
     { type: 'client', password: 'TOKEN' },
   ],
   [
-    'LXD 5.21 and later have a field for it',
+    'sends trust_token to LXD 5.21 and later',
     token,
     ['explicit_trust_token'],
     '/1.0/certificates',
     { type: 'client', trust_token: 'TOKEN' },
   ],
   [
-    'so does Incus, without an extension for it',
+    'sends trust_token to Incus without explicit_trust_token',
     token,
     ['certificate_description'],
     '/1.0/certificates',
     { type: 'client', trust_token: 'TOKEN' },
   ],
   [
-    'an identity is made elsewhere',
+    'sends an identity token to the TLS identities endpoint',
     forIdentity,
     ['explicit_trust_token', 'access_management_tls'],
     '/1.0/auth/identities/tls',
     { trust_token: 'TOKEN' },
   ],
   [
-    'but where there are none, with the certificates',
+    'falls back to the certificates endpoint without TLS identities',
     forIdentity,
     ['explicit_trust_token'],
     '/1.0/certificates',

@@ -36,8 +36,8 @@ const files = () => [...here.place.files.keys()].toSorted();
 describe.each(versionNames)('renewal on the simulated %s', (version) => {
   it.each([
     ['a restricted certificate', []],
-    ['one that names projects', ['default']],
-    ['an unrestricted one', null],
+    ['a certificate restricted to named projects', ['default']],
+    ['an unrestricted certificate', null],
   ])('replaces %s and keeps its permissions', async (_, projects) => {
     here = await scene(version);
     await enrol(await here.token(projects));

@@ -81,12 +81,12 @@ describe('browser enrollment', () => {
   });
 
   it.each([
-    ['a page of another site', DRAFT, { origin: 'https://evil.example' }, 403],
-    ['a form, which proves nothing', DRAFT, {}, 403],
-    ['what is no JSON', `token=${TOKEN}`, { 'x-rollcall': '1', 'content-type': 'text/plain' }, 415],
+    ['a cross-site request', DRAFT, { origin: 'https://evil.example' }, 403],
+    ['a request without X-Rollcall', DRAFT, {}, 403],
+    ['a body that is not JSON', `token=${TOKEN}`, { 'x-rollcall': '1', 'content-type': 'text/plain' }, 415],
     ['no token', { name: null }, { 'x-rollcall': '1' }, 400],
     ['a token that is far too long', { token: 'A'.repeat(10_001), name: null }, { 'x-rollcall': '1' }, 400],
-    ['more than any token', { token: 'A'.repeat(20_000), name: null }, { 'x-rollcall': '1' }, 413],
+    ['an oversized body', { token: 'A'.repeat(20_000), name: null }, { 'x-rollcall': '1' }, 413],
   ])('rejects %s', async (_, payload, headers, status) => {
     const { post, drafts, lines } = await begin(async () => ok(DONE));
     const answer = await post(payload, headers);

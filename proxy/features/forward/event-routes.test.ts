@@ -174,7 +174,7 @@ describe('errors in the LXD envelope', () => {
 
   it.each([
     ['no key', HANDSHAKE.filter((line) => !line.startsWith('Sec-WebSocket-Key'))],
-    ['a key that is none', HANDSHAKE.map((line) => line.replace('AAAA==', '=='))],
+    ['an invalid key', HANDSHAKE.map((line) => line.replace('AAAA==', '=='))],
     ['another version', HANDSHAKE.map((line) => line.replace('13', '99'))],
     ['another protocol', HANDSHAKE.map((line) => line.replace('websocket', 'h2c'))],
     ['two hosts', [...HANDSHAKE, 'Host: evil.example']],

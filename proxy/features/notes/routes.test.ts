@@ -126,24 +126,24 @@ describe('a note', () => {
 
 describe('a request body', () => {
   it.each([
-    ['nothing', ''],
-    ['no JSON', '{"fromMs":1,'],
+    ['an empty body', ''],
+    ['invalid JSON', '{"fromMs":1,'],
     ['null', 'null'],
     ['a list', '[]'],
-    ['a text', '"x"'],
-    ['too little', '{"fromMs":1,"toMs":null}'],
-    ['another type', { ...DRAFT, text: 5 }],
-    ['no text', { ...DRAFT, text: '' }],
+    ['a string', '"x"'],
+    ['a missing text field', '{"fromMs":1,"toMs":null}'],
+    ['non-string text', { ...DRAFT, text: 5 }],
+    ['empty text', { ...DRAFT, text: '' }],
     ['a blank text', { ...DRAFT, text: ' \n\t' }],
     ['too long a text', { ...DRAFT, text: 'x'.repeat(MAX_NOTE_LENGTH + 1) }],
-    ['part of a ms', { ...DRAFT, fromMs: 0.5 }],
-    ['a time before all', { ...DRAFT, fromMs: -1 }],
-    ['a time beyond all', { ...DRAFT, toMs: 1e18 }],
-    ['no time', { ...DRAFT, toMs: undefined }],
-    ['an end before the beginning', { ...DRAFT, toMs: DRAFT.fromMs }],
+    ['a fractional timestamp', { ...DRAFT, fromMs: 0.5 }],
+    ['a negative timestamp', { ...DRAFT, fromMs: -1 }],
+    ['an out-of-range timestamp', { ...DRAFT, toMs: 1e18 }],
+    ['a missing end time', { ...DRAFT, toMs: undefined }],
+    ['an end equal to the start', { ...DRAFT, toMs: DRAFT.fromMs }],
     ['infinity', '{"fromMs":1e999,"toMs":null,"text":"x"}'],
-    ['a prototype', '{"__proto__":{"fromMs":1},"fromMs":1,"toMs":null,"text":"x"}'],
-    ['a constructor', '{"constructor":{"prototype":{"x":1}},"fromMs":1,"toMs":null,"text":"x"}'],
+    ['a __proto__ key', '{"__proto__":{"fromMs":1},"fromMs":1,"toMs":null,"text":"x"}'],
+    ['a constructor key', '{"constructor":{"prototype":{"x":1}},"fromMs":1,"toMs":null,"text":"x"}'],
   ])('with %s is rejected', async (_what, body) => {
     const answer = await send('POST', BASE, body);
     expect(answer.statusCode).toBe(400);

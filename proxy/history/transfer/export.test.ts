@@ -130,9 +130,9 @@ test('rejects an import into a non-empty history', async () => {
 
 const FIRST_FACT = '{"table":"facts","row":{"id":1,';
 test.each([
-  ['no JSON', (text: string) => text.replace(FIRST_FACT, '{'), /^line \d+: invalid JSON$/],
-  ['no export', () => '{"some":"file"}\n', /^line 1: not a history export/],
-  ['nothing', () => '', /^the file is empty; /],
+  ['invalid JSON', (text: string) => text.replace(FIRST_FACT, '{'), /^line \d+: invalid JSON$/],
+  ['not an export', () => '{"some":"file"}\n', /^line 1: not a history export/],
+  ['an empty file', () => '', /^the file is empty; /],
   [
     'a comment before the header',
     (text: string) => `// prod\n${text}`,

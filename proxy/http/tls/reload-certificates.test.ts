@@ -146,8 +146,8 @@ describe('certificate reloading', () => {
 describe('invalid certificate files', () => {
   it.each([
     ['half a certificate', 'tls.crt', renewed.certPem.slice(0, 200), /tls\.cert: is not a PEM certificate/],
-    ['nothing', 'tls.key', '', /tls\.key: is not a PEM private key/],
-    ['the key of another', 'tls.key', renewed.keyPem, /tls\.key: does not match the certificate/],
+    ['an empty file', 'tls.key', '', /tls\.key: is not a PEM private key/],
+    ['a mismatched key', 'tls.key', renewed.keyPem, /tls\.key: does not match the certificate/],
     ['a file that is gone', 'tls.crt', null, /tls\.cert: cannot read "tls\.crt": no such file/],
   ])('keep the old certificate in use, warn once and are retried: %s', async (_title, name, text, reason) => {
     await write(old);

@@ -159,7 +159,7 @@ describe('a member', () => {
 
   it.each([
     ['without a name', { ...oldest, server_name: '' }],
-    ['that is none', null],
+    ['that is not an object', null],
   ])('%s invalidates the list, and the error names the endpoint', async (_what, nameless) => {
     const { client, origin } = await serverSaying([oldest, nameless]);
     const members = await fetchMembers(client, origin, DEADLINE);
@@ -172,7 +172,7 @@ describe('a member', () => {
   it.each([
     ['a status', { status: undefined }, { status: 'Unknown' }, null],
     ['a url', { url: 42 }, { url: '' }, 'metadata.1.url'],
-    ['roles that are words', { roles: ['database', 1] }, { roles: ['database'] }, 'metadata.1.roles.1'],
+    ['valid roles', { roles: ['database', 1] }, { roles: ['database'] }, 'metadata.1.roles.1'],
   ])('is still listed, with the others, if it lacks %s', async (_what, odd, read, where) => {
     const { client, origin } = await serverSaying([oldest, { ...oldest, server_name: 'odd', ...odd }]);
     const members = await fetchMembers(client, origin, DEADLINE);

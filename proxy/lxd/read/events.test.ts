@@ -151,10 +151,10 @@ describe('an operation event', () => {
 
 it.each([
   ['nothing', null],
-  ['a text', 'lifecycle'],
+  ['a string', 'lifecycle'],
   ['another type', { type: 'logging', metadata: { message: SECRET } }],
   ['no action', { type: 'lifecycle', metadata: { source: '/1.0' } }],
-  ['an endless action', lifecycle({ action: 'x'.repeat(10_000) })],
+  ['an oversized action', lifecycle({ action: 'x'.repeat(10_000) })],
   ['an operation without a status', { type: 'operation', metadata: { id: 'a' } }],
 ])('toEvent returns null for %s', (_what, raw) => {
   expect(toEvent(raw, NOW_MS)).toBeNull();

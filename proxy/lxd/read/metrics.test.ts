@@ -56,7 +56,7 @@ test.each([
   ['a denied request', JSON.stringify(errorEnvelope(403, 'not authorized')), 403, 'forbidden'],
   ['an error page', 'Bad gateway', 502, 'garbage'],
   ['another format', '<html></html>', 200, 'garbage'],
-  ['an endless line', `# ${'x'.repeat(20_000)}`, 200, 'garbage'],
+  ['an oversized line', `# ${'x'.repeat(20_000)}`, 200, 'garbage'],
 ])('fails for %s', async (_title, body, status, kind) => {
   expect(await fetchBody(body, status)).toMatchObject({ ok: false, error: { kind } });
 });

@@ -20,7 +20,7 @@ describe('progressOf', () => {
     ['a list', ['download_progress']],
     ['another key', { secret: '45%' }],
     ['a number', { download_progress: 45 }],
-    ['what does not look like one', { download_progress: 'hello <b>world</b>' }],
+    ['text in an unknown format', { download_progress: 'hello <b>world</b>' }],
     ['a token as LXD makes them', { download_progress: 'ab12'.repeat(16) }],
   ])('returns null for %s', (_what, metadata) => {
     expect(progressOf(metadata)).toBeNull();

@@ -271,9 +271,9 @@ describe('impossible values from a member', () => {
     ['a pool without numbers', {}, { odd: null }, {}, {}],
     ['more free than there is', { free_ram: BELOW_ZERO }, {}, { free_ram: null }, {}],
     ['no loads', { load_averages: [1, null, 1] }, {}, { load_averages: null }, {}],
-    ['an endless load', { load_averages: [1, 1.8e19, 1] }, {}, { load_averages: null }, {}],
-    ['an endless uptime', { uptime: 2 ** 64 }, {}, { uptime: null }, {}],
-    ['an endless pool', {}, { odd: { space: { used: 1e11, total: 2 ** 64 } } }, {}, {}],
+    ['an out-of-range load', { load_averages: [1, 1.8e19, 1] }, {}, { load_averages: null }, {}],
+    ['an out-of-range uptime', { uptime: 2 ** 64 }, {}, { uptime: null }, {}],
+    ['an out-of-range pool size', {}, { odd: { space: { used: 1e11, total: 2 ** 64 } } }, {}, {}],
   ])('do not affect other state fields: %s', async (_what, oddSysinfo, oddPools, readSysinfo, readPools) => {
     const raw = { sysinfo: { ...sysinfo, ...oddSysinfo }, storage_pools: { ...oddPools, well } };
     const answer = await fetchMemberState(answering(raw).client, ORIGIN, 'a', OPTIONS);

@@ -51,12 +51,12 @@ it.each<[string, SnapshotOverrides, string]>([
     'Degradedsince 03:02:07 UTC',
   ],
   [
-    'nobody saw it begin',
+    'the start was not observed',
     { members: [...threeHealthy().slice(0, 2), full], began: fullSince(MINUTE, false) },
     'Degradedsince before 03:11:07 UTC',
   ],
   [
-    'nobody answers',
+    'no member responds',
     {
       members: [online('node-1', undefined, { probe: silent({ forMs: MINUTE }) })],
       parts: { members: failed('timeout', MINUTE), server: failed('timeout', MINUTE) },

@@ -46,47 +46,47 @@ testReasons(
   {
     'pool-full': [
       [
-        'of one member, at nine tenths',
+        'one member at 90%',
         with3(pool(900)),
         'notice',
         'Storage pool local is 90% full on node-1.',
         ['node-1'],
       ],
       [
-        'of one member, with next to nothing left',
+        'one member at 95%',
         with3({}, pool(950)),
         'degraded',
         'Storage pool local is 95% full on node-2.',
         ['node-2'],
       ],
       [
-        'of several members, each its own',
+        'local pools on several members',
         with3(pool(910), pool(944), pool(200)),
         'notice',
         'Storage pool local is 91% to 94% full on node-1 and node-2.',
         ['node-1', 'node-2'],
       ],
       [
-        'that is kept outside of the members',
+        'a remote pool',
         { ...with3(pool(920, 'ceph'), pool(930, 'ceph'), {}), pools: [total({})] },
         'notice',
         'Storage pool ceph is 93% full.',
       ],
       [
-        'that all report alike, where nothing else tells that it is one',
+        'a pool assumed to be shared because all members report similar usage',
         with3(pool(960, 'ceph'), pool(960.5, 'ceph'), pool(960, 'ceph')),
         'degraded',
         'Storage pool ceph is 96% full.',
       ],
       [
-        'of members that have alike ones, where it is known that each has its own',
+        'known local pools with equal usage',
         { ...with3(pool(960), pool(960)), pools: [total({ name: 'local', remote: false })] },
         'degraded',
         'Storage pool local is 96% full on node-1 and node-2.',
         ['node-1', 'node-2'],
       ],
       [
-        'read as lately as it ever is',
+        'an old reading within a slow polling interval',
         {
           ...with3({ ...pool(910), poolsAtMs: old }),
           rings: { pools: { ...ring(), everyMs: MINUTE } },
@@ -97,9 +97,9 @@ testReasons(
       ],
     ],
     'memory-full': [
-      ['at nine tenths', with3(memory(90)), 'notice', 'Memory is 90% used on node-1.', ['node-1']],
+      ['at 90%', with3(memory(90)), 'notice', 'Memory is 90% used on node-1.', ['node-1']],
       [
-        'with next to nothing left',
+        'at 97% and above',
         with3(memory(97), memory(99.9), memory(40)),
         'degraded',
         'Memory is 97% to 99% used on node-1 and node-2.',
@@ -108,12 +108,12 @@ testReasons(
     ],
   },
   [
-    ['pool-full', 'below nine tenths', with3(pool(899.9))],
-    ['pool-full', 'of what was read too long ago', with3({ ...pool(990), poolsAtMs: old })],
-    ['pool-full', 'of what was never read', with3({ fullestPool: null, poolsAtMs: null })],
-    ['pool-full', 'of a pool of no size', with3(pool(0, 'local', 0))],
-    ['memory-full', 'below nine tenths', with3(memory(89.9))],
-    ['memory-full', 'of what was read too long ago', with3({ ...memory(99), resourcesAtMs: old })],
+    ['pool-full', 'below 90%', with3(pool(899.9))],
+    ['pool-full', 'for a stale reading', with3({ ...pool(990), poolsAtMs: old })],
+    ['pool-full', 'before the first reading', with3({ fullestPool: null, poolsAtMs: null })],
+    ['pool-full', 'for a pool of size 0', with3(pool(0, 'local', 0))],
+    ['memory-full', 'below 90%', with3(memory(89.9))],
+    ['memory-full', 'for a stale reading', with3({ ...memory(99), resourcesAtMs: old })],
     [
       'memory-full',
       'where only free memory is known, which counts the page cache as used',

@@ -27,7 +27,7 @@ testReasons(
     ],
     unreachable: [
       [
-        'not counted from when we began to find them silent',
+        'not counted from the first failed probe if the start was not observed',
         {
           members: threeHealthy().map((each) => ({
             ...each,
@@ -64,7 +64,7 @@ testReasons(
         'No member of the cluster has responded for 20 s.',
       ],
       [
-        'when the snapshot itself has grown old, of which the members are not to blame',
+        'when the snapshot itself is stale',
         {
           observedAtMs: NOW_MS - 30 * SECOND,
           members: threeHealthy().map((each) => ({ ...each, probe: answering({ ageMs: 30 * SECOND }) })),
@@ -85,7 +85,7 @@ testReasons(
         'The server presents a different certificate than the pinned one, so Rollcall sends it no requests.',
       ],
       [
-        'with both fingerprints, once most members present another',
+        'with both fingerprints, once most members present a different certificate',
         {
           parts: { members: failed('pin-mismatch', MINUTE), server: failed('pin-mismatch', MINUTE) },
           trust: presentedBy('node-1', 'node-2'),
@@ -94,7 +94,7 @@ testReasons(
         'The members present a different certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa), so Rollcall sends them no requests.',
       ],
       [
-        'before any member is known, by the server that is asked',
+        'for the configured server, before any member is known',
         {
           members: [],
           parts: { members: failed('pin-mismatch', null), server: failed('pin-mismatch', null) },
@@ -104,7 +104,7 @@ testReasons(
         'The server presents a different certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa), so Rollcall sends it no requests.',
       ],
       [
-        'while connections from before go on',
+        'while existing connections still work',
         { trust: presentedBy('node-1', 'node-2', 'node-3') },
         'degraded',
         'The members present a different certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa); only existing connections still work.',
@@ -112,7 +112,7 @@ testReasons(
     ],
     'not-trusted': [
       [
-        'when our certificate is unknown there',
+        'when the client certificate is not trusted',
         { members: [], parts: { members: failed('untrusted', null) } },
         'unknown',
         "The cluster does not trust Rollcall's certificate.",
@@ -126,7 +126,7 @@ testReasons(
     ],
     'not-clustered': [
       [
-        'when the server stands alone',
+        'when the server is not clustered',
         { members: [], parts: { members: failed('not-clustered', null) } },
         'unknown',
         'The server responds but is not part of a cluster.',
@@ -155,37 +155,37 @@ testReasons(
     ],
     'certificate-expiring': [
       [
-        'ours in a month',
+        'the client certificate expires in 30 days',
         { certificates: { clientNotAfterMs: NOW_MS + 30 * DAY, serverNotAfterMs: null } },
         'notice',
         "Rollcall's certificate expires in 30 d.",
       ],
       [
-        'at the limit of trouble',
+        'the client certificate expires in 7 days',
         { certificates: { clientNotAfterMs: NOW_MS + 7 * DAY, serverNotAfterMs: null } },
         'degraded',
         "Rollcall's certificate expires in 7 d.",
       ],
       [
-        'at its end',
+        'the client certificate expires now',
         { certificates: { clientNotAfterMs: NOW_MS, serverNotAfterMs: null } },
         'degraded',
         "Rollcall's certificate expired 0 s ago.",
       ],
       [
-        'ours within a month',
+        'the client certificate expires in 12 days',
         { certificates: { clientNotAfterMs: NOW_MS + 12 * DAY, serverNotAfterMs: null } },
         'notice',
         "Rollcall's certificate expires in 12 d.",
       ],
       [
-        'the cluster’s within a week',
+        'the cluster certificate expires in 3 days',
         { certificates: { clientNotAfterMs: NOW_MS + 31 * DAY, serverNotAfterMs: NOW_MS + 3 * DAY } },
         'degraded',
         'The cluster certificate expires in 3 d.',
       ],
       [
-        'ours that has ended',
+        'the client certificate has expired',
         { certificates: { clientNotAfterMs: NOW_MS - 2 * DAY, serverNotAfterMs: null } },
         'degraded',
         "Rollcall's certificate expired 2 d ago.",
@@ -193,7 +193,7 @@ testReasons(
     ],
     'groups-failing': [
       [
-        'while the list is read',
+        'while the member list is readable',
         { parts: { groups: failed('lxd-error', 12 * SECOND) } },
         'notice',
         'Cluster groups could not be read: the server returned an error.',
@@ -201,14 +201,22 @@ testReasons(
     ],
   },
   [
-    ['groups-failing', 'for three beats', { parts: { groups: failed('lxd-error', STILL_FRESH_MS) } }],
+    [
+      'groups-failing',
+      'within the freshness limit',
+      { parts: { groups: failed('lxd-error', STILL_FRESH_MS) } },
+    ],
     [
       'unreachable',
       'while a single member answers',
       { ...cutOff, members: [one, ...cutOff.members.slice(1)] },
     ],
-    ['certificate-mismatch', 'where one member alone presents another', { trust: presentedBy('node-1') }],
-    ['list-failing', 'for three beats', { parts: { members: failed('garbage', STILL_FRESH_MS) } }],
+    [
+      'certificate-mismatch',
+      'if only one member presents a different certificate',
+      { trust: presentedBy('node-1') },
+    ],
+    ['list-failing', 'within the freshness limit', { parts: { members: failed('garbage', STILL_FRESH_MS) } }],
     [
       'certificate-expiring',
       'more than a month ahead',

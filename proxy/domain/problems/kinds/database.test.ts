@@ -32,7 +32,7 @@ testReasons(
         'Quorum is lost: 1 of 3 voters reachable, 2 needed.',
       ],
       [
-        'with none of them left, while a spare answers',
+        'with no reachable voter while a spare responds',
         {
           members: [one, two, three].map((each) => ({ ...each, ...silentNow })).concat(spare('node-4')),
           parts: { members: failed('blocked', SECOND) },
@@ -43,7 +43,7 @@ testReasons(
     ],
     electing: [
       [
-        'while the list is kept waiting',
+        'while the member list request is blocked',
         listFailing('blocked', 2, 4 * SECOND),
         'degraded',
         "The cluster database is electing a leader; until then only Rollcall's probes are live.",
@@ -63,7 +63,7 @@ testReasons(
         'The cluster database has not responded for 2 min, with 2 of 3 voters reachable.',
       ],
       [
-        'with voters of whom nothing is known',
+        'with voters that were not probed yet',
         {
           members: [one, ...[two, three].map((each) => ({ ...each, probe: notProbed() }))],
           parts: { members: failed('lxd-error', 2 * MINUTE) },
@@ -72,7 +72,7 @@ testReasons(
         'The cluster database has not responded for 2 min.',
       ],
       [
-        'when no election takes that long',
+        'with all voters reachable, after too long for an election',
         listFailing('lxd-error', 3, 2 * MINUTE),
         'critical',
         'The cluster database has not responded for 2 min, with 3 of 3 voters reachable.',
@@ -92,7 +92,7 @@ testReasons(
         'LXD shows every member as Offline, even the responding one. No heartbeats are recorded.',
       ],
       [
-        'when outdated lists do not end',
+        'when the list stays outdated',
         listFailing('stale-view', 3, 2 * MINUTE),
         'degraded',
         'The member list is outdated: it shows even the responding member as Offline. No heartbeats are recorded.',
@@ -100,7 +100,7 @@ testReasons(
     ],
     'no-leader': [
       [
-        'when cutOff leads',
+        'when no member is the leader',
         { members: [online('node-1'), two, three] },
         'degraded',
         'LXD lists no leader of the cluster database.',
@@ -114,33 +114,33 @@ testReasons(
         'Only 1 voter: losing it stops the cluster database.',
       ],
       [
-        'of two members',
+        'one voter among two members',
         { members: [one, spare('node-2')] },
         'notice',
         'Only 1 voter: losing it stops the cluster database.',
       ],
       [
-        'of three members',
+        'two voters among three members',
         { members: [one, two, spare('node-3')] },
         'degraded',
         'Only 2 voters: losing either stops the cluster database. node-3 is available but does not vote.',
       ],
       [
-        'of which none may be lost while one is evacuated',
+        'an evacuation leaves no fault tolerance',
         { members: [one, two, evacuated('node-3', MINUTE, { roles: [] })] },
         'degraded',
         'node-3 is evacuated and does not vote: losing one more voter stops the cluster database.',
         ['node-3'],
       ],
       [
-        'of which one may be lost while one is evacuated',
+        'an evacuation leaves a tolerance of one voter',
         { members: [one, two, three, online('node-4'), evacuated('node-5', MINUTE, { roles: [] })] },
         'notice',
         'node-5 is evacuated and does not vote: the cluster database can lose 1 more voter.',
         ['node-5'],
       ],
       [
-        'none at all',
+        'no voters',
         { members: [spare('node-1'), spare('node-2')] },
         'degraded',
         'LXD lists no voter of the cluster database.',
@@ -178,7 +178,7 @@ testReasons(
       'during an election',
       { members: everyone, parts: { members: failed('blocked', SECOND) } },
     ],
-    ['quorum-lost', 'when it is we who are cut off', cutOff],
+    ['quorum-lost', 'when Rollcall cannot reach any member', cutOff],
     ['quorum-lost', 'when the list is outdated', listFailing('stale-view', 1, 10 * SECOND)],
     [
       'quorum-lost',

@@ -52,7 +52,7 @@ testReasons(
         memberRow(7, (name) => offline(name)).map(({ server_name }) => server_name.replace('node', 'rack')),
       ],
       [
-        'a member that was so before we looked',
+        'a member that was offline before monitoring began',
         third(offline('node-3', MINUTE, { statusSince: { atMs: NOW_MS - MINUTE, witnessed: false } })),
         'degraded',
         'node-3 has been offline for at least 1 min.',
@@ -120,7 +120,7 @@ testReasons(
         ['node-3'],
       ],
       [
-        'two of them, one since before we looked',
+        'two members, one unreachable before monitoring began',
         {
           members: [
             one,
@@ -133,7 +133,7 @@ testReasons(
         ['node-2', 'node-3'],
       ],
       [
-        'a member of which LXD has nothing new to say',
+        'a member whose LXD status is stale',
         {
           members: [one, two, { ...three, ...silentNow }],
           parts: { members: failed('blocked', 12 * SECOND) },
@@ -232,7 +232,7 @@ testReasons(
     ],
     'unknown-status': [
       [
-        'in its own words',
+        'with the status and message from LXD',
         third(member('node-3', { status: 'Hibernating', message: 'Back at 04:00.' })),
         'degraded',
         'LXD reports that node-3 is "Hibernating": Back at 04:00.',
@@ -293,7 +293,7 @@ testReasons(
     ],
     'mixed-versions': [
       [
-        'two of them',
+        'two versions',
         third(online('node-3', [], { probe: { ...answering(), version: '6.2' } })),
         'notice',
         'Members run different versions: 6.1 on node-1 and node-2; 6.2 on node-3.',
@@ -321,7 +321,7 @@ testReasons(
         trust: presentedBy('node-1', 'node-2', 'node-3'),
       },
     ],
-    ['silent', 'when nothing answers: that is said already', cutOff],
+    ['silent', 'when the whole cluster is unreachable', cutOff],
     [
       'probe-stale',
       'when nothing answers',
@@ -330,7 +330,7 @@ testReasons(
         members: threeHealthy().map((each) => ({ ...each, probe: answering({ ageMs: MINUTE }) })),
       },
     ],
-    ['offline', 'when everyone is', { members: memberRow(3, (name) => offline(name)) }],
+    ['offline', 'when every member is listed as Offline', { members: memberRow(3, (name) => offline(name)) }],
     [
       'offline',
       'on an old list',
@@ -343,7 +343,7 @@ testReasons(
     ],
     [
       'mixed-versions',
-      'of a member that is just back: another may not have told its own yet',
+      'for a member that just returned, while other versions may be stale',
       third(online('node-3', [], { probe: { ...answering({ forMs: 2 * SECOND }), version: '6.2' } })),
     ],
     [

@@ -9,15 +9,15 @@ const apart = third(online('node-3', undefined, { probe }));
 const told = 'No route from here to node-3: only LXD reports its status.';
 
 testReasons(
-  { 'out-of-reach': [['a member that nobody can probe from here', apart, 'notice', told, ['node-3']]] },
+  { 'out-of-reach': [['a member that Rollcall cannot probe', apart, 'notice', told, ['node-3']]] },
   [
     [
       'out-of-reach',
-      'of one that was not probed yet',
+      'for a member that was not probed yet',
       third(online('node-3', undefined, { probe: notProbed() })),
     ],
-    ['probe-stale', 'of one that is out of reach', apart],
-    ['silent', 'of one that is out of reach', apart],
+    ['probe-stale', 'for a member that Rollcall cannot probe', apart],
+    ['silent', 'for a member that Rollcall cannot probe', apart],
   ],
 );
 

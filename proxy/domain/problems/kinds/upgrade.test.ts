@@ -28,21 +28,21 @@ testReasons(
   {
     blocked: [
       [
-        'one has the newer version',
+        'one member is upgraded',
         { members: [leader, newer('node-2', 4 * MINUTE), older('node-3')] },
         'degraded',
         progress,
         ['node-1', 'node-2', 'node-3'],
       ],
       [
-        'all but one have it',
+        'all but one member are upgraded',
         { members: [leader, newer('node-2', 4 * MINUTE), newer('node-3', MINUTE)] },
         'degraded',
         'Upgrade in progress: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.',
         ['node-1', 'node-2', 'node-3'],
       ],
       [
-        'the one that has it was evacuated before',
+        'the upgraded member was evacuated first',
         {
           members: [
             leader,
@@ -55,28 +55,28 @@ testReasons(
         ['node-1', 'node-2', 'node-3'],
       ],
       [
-        'the one that has it still lacks a heartbeat',
+        'the upgraded member has no heartbeat yet',
         { members: [leader, offline('node-2', MINUTE, { roles: [] }), older('node-3')] },
         'degraded',
         progress,
         ['node-1', 'node-2', 'node-3'],
       ],
       [
-        'one has it since a moment ago, and its last answer is of before',
+        'the last probe of a member predates its upgrade',
         { members: [leader, { ...newer('node-2', 0), probe: answering() }, older('node-3')] },
         'degraded',
         progress,
         ['node-1', 'node-2', 'node-3'],
       ],
       [
-        'one that is evacuated has it, and its last answer is of before',
+        'the last probe of an evacuated member predates its upgrade',
         { members: [leader, evacuated('node-2', MINUTE, { roles: [] }), older('node-3')] },
         'degraded',
         progress,
         ['node-1', 'node-2', 'node-3'],
       ],
       [
-        'one of two that are away has it',
+        'one of two evacuated members is upgraded',
         {
           members: [
             leader,
@@ -89,7 +89,7 @@ testReasons(
         ['node-1', 'node-2', 'node-3'],
       ],
       [
-        'LXD says of nobody who is behind',
+        'LXD does not say which members are outdated',
         { members: ['node-1', 'node-2', 'node-3'].map((name) => blocked(name, 'Needs updating')) },
         'degraded',
         'Upgrade in progress: the members run different versions.',
@@ -100,12 +100,12 @@ testReasons(
   [
     [
       'offline',
-      'of one that waits for the others',
+      'for an upgraded member that waits for the others',
       { members: [leader, offline('node-2', MINUTE, { roles: [] }), older('node-3')] },
     ],
     [
       'silent',
-      'of one that waits for the others',
+      'for an upgraded member that waits for the others',
       { members: [leader, newer('node-2', MINUTE), older('node-3')] },
     ],
   ],

@@ -71,12 +71,12 @@ describe('a lifecycle event', () => {
 
   it.each([
     ['no event', null],
-    ['no object', SECRET],
+    ['not an object', SECRET],
     ['no type', { ...LIFECYCLE_FRAME, type: undefined }],
     ['a type for administrators', { ...LIFECYCLE_FRAME, type: 'logging' }],
     ['no metadata', { ...LIFECYCLE_FRAME, metadata: null }],
     ['no action', lifecycle({ action: undefined })],
-    ['an action that is none', lifecycle({ action: `see ${SECRET}` })],
+    ['a malformed action', lifecycle({ action: `see ${SECRET}` })],
     ['no time', { ...LIFECYCLE_FRAME, timestamp: 5 }],
   ])('is dropped if invalid: %s', (_what, raw) => {
     expect(redactFrame(raw)).toBeNull();

@@ -50,12 +50,12 @@ describe('redactOperation', () => {
   it.each([
     ['the sockets of a command', { fds: { '0': SECRET, control: SECRET }, command: ['sh', '-c', SECRET] }],
     ['the sockets of a migration', { control: SECRET, criu: SECRET, fs: SECRET }],
-    ['a progress that is no text', { download_progress: { secret: SECRET } }],
+    ['a non-string progress value', { download_progress: { secret: SECRET } }],
     ['a key that only looks like progress', { [`${SECRET} _progress`]: 'x', my_progress_secret: SECRET }],
-    ['other parts of a progress', { progress: { secret: SECRET, percent: 5 } }],
-    ['a progress in one piece', { progress: SECRET }],
+    ['unknown fields of a progress object', { progress: { secret: SECRET, percent: 5 } }],
+    ['a string in place of a progress object', { progress: SECRET }],
     ['a list', [SECRET]],
-    ['a text', SECRET],
+    ['a string', SECRET],
   ])('removes metadata that is %s', (_what, metadata) => {
     expect(redactOperation({ ...UNPACKING, class: 'websocket', metadata })).toMatchObject({ metadata: null });
   });

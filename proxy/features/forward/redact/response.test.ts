@@ -106,8 +106,8 @@ describe('envelope redaction', () => {
     ['a string', 'sync'],
     ['an object', { config: { secret: 'x' } }],
     ['another type', { ...envelope({ config: { secret: 'x' } }), type: 'async' }],
-    ['an operation that was begun', { ...envelope({}), operation: `/1.0/operations/${JOIN_TOKEN.id}` }],
-    ['a list in it', envelope([{ config: {} }])],
+    ['an operation URL', { ...envelope({}), operation: `/1.0/operations/${JOIN_TOKEN.id}` }],
+    ['a list as metadata', envelope([{ config: {} }])],
     ['no metadata', { ...envelope(null), metadata: undefined }],
   ])('rejects an invalid envelope: %s', (_what, json) => {
     expect(redact('server', json)).toBeNull();

@@ -55,14 +55,22 @@ const away = offline('node-3', MINUTE);
 const third = (member: ReturnType<typeof online>) => ({ members: [one, two, member] });
 
 it.each<[string, SnapshotOverrides & { at?: At }, string[]]>([
-  ['well', third(online('node-3')), [EVACUATE, LIST]],
+  ['healthy', third(online('node-3')), [EVACUATE, LIST]],
   ['in maintenance', third(evacuated('node-3')), [RESTORE, LIST]],
   ['Offline', third(away), [...MENDING, LIST]],
-  ['Offline, and out of our reach', third({ ...away, probe: outOfReach }), [...MENDING, LIST]],
-  ['Offline, and answers wrongly', third({ ...away, probe: wrong('other-member') }), [...MENDING, LIST]],
-  ['silent to us alone', third(online('node-3', undefined, { probe: silent({ forMs: MINUTE }) })), [LIST]],
-  ['silent, and quorum is lost', listFailing('lxd-error', 1, 30 * SECOND), MENDING],
-  ['Offline then', { ...third(away), at: NOW_MS }, []],
+  ['Offline and unreachable from Rollcall', third({ ...away, probe: outOfReach }), [...MENDING, LIST]],
+  [
+    'Offline with an unexpected response',
+    third({ ...away, probe: wrong('other-member') }),
+    [...MENDING, LIST],
+  ],
+  [
+    'Online but unreachable from Rollcall',
+    third(online('node-3', undefined, { probe: silent({ forMs: MINUTE }) })),
+    [LIST],
+  ],
+  ['unreachable while quorum is lost', listFailing('lxd-error', 1, 30 * SECOND), MENDING],
+  ['Offline at a past time', { ...third(away), at: NOW_MS }, []],
 ])('offers only applicable commands for a member that is %s', (_what, scene, commands) => {
   const all = [...MENDING, EVACUATE, RESTORE, LIST];
   expect(offered(scene).filter((command) => all.includes(command))).toEqual(commands);
