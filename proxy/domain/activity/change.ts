@@ -3,6 +3,9 @@ import { instancePhrase } from './problem-changes.ts';
 import { shortFingerprint } from '../access/trust.ts';
 import type { Change } from '../../wire/change.ts';
 
+/** The value of `after` when a part can be read again. It is stored, and the API returns it. */
+export const PART_RECOVERED = 'answered again';
+
 const or = (value: string | null, otherwise: string): string =>
   value === null || value === '' ? otherwise : value;
 
@@ -41,7 +44,7 @@ export function describeChange(
     case 'pin':
       return `pinned certificate changed: ${shortStep(before, after)}`;
     case 'part':
-      return `${or(before, '?')}: ${or(after, '?')}`;
+      return `${or(before, '?')}: ${after === PART_RECOVERED ? 'readable again' : or(after, '?')}`;
     case 'reboot':
       return 'rebooted';
     case 'daemon-restart':

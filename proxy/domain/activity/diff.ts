@@ -1,4 +1,5 @@
 /** Compares two cluster snapshots. The resulting changes feed both the history and the activity list. */
+import { PART_RECOVERED } from './change.ts';
 import { assess } from '../verdict/assess.ts';
 import type { Change, ChangeKind } from '../../wire/change.ts';
 import { formatDuration } from '../text/duration.ts';
@@ -300,7 +301,7 @@ function diffPart(
   emit: EmitChange,
 ): void {
   if (old.status === now.status || old.status === 'pending') return;
-  emit('part', null, PART_NAMES[part], now.status === 'ok' ? 'answered again' : now.status, {
+  emit('part', null, PART_NAMES[part], now.status === 'ok' ? PART_RECOVERED : now.status, {
     note: now.failure?.message ?? null,
     sinceMs,
   });
