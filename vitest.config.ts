@@ -68,8 +68,8 @@ export default defineConfig({
           name: 'system',
           include: ['e2e/**/*.system.ts'],
           globalSetup: './e2e/fixtures/build.ts',
-          // These tests mostly wait for their clusters.
-          maxWorkers: 5,
+          // These tests mostly wait for their clusters. With more workers, builds time out on two cores.
+          maxWorkers: 4,
           testTimeout: CLUSTER_TIMEOUT_MS,
           hookTimeout: CLUSTER_TIMEOUT_MS,
         },

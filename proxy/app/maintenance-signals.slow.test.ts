@@ -23,7 +23,9 @@ async function start(options: SimOptions) {
     testChannel('alertmanager', pager.url),
   ];
   const alerts = { ...DEFAULT_ALERTS, channels, afterMs: DEFAULT_ALERTS.afterMs / SPEED };
-  const startProxy = () => serve(undefined, null, sim.admin, { alerts, publicUrl: 'https://rollcall.test' });
+  // At the usual test interval, a pause of 600 ms makes the member list stale, which withdraws "ready".
+  const settings = { alerts, publicUrl: 'https://rollcall.test', rollCallIntervalMs: 1000 };
+  const startProxy = () => serve(undefined, null, sim.admin, settings);
   await startProxy();
   const messages = (): AlertMessage[] =>
     webhook.requests.map(({ body }) => AlertMessage.parse(JSON.parse(body)));
@@ -72,7 +74,7 @@ it.each(['lxd-5.0', 'lxd-6', 'incus-7'] as const)(
       expect(observedAtMs - watchedSinceMs).toBeGreaterThan(4000);
     });
 
-    expect(titles()).toEqual([
+    expect(titles(), JSON.stringify(messages())).toEqual([
       'prod: node-2 is ready for maintenance',
       'prod: node-1 is ready for maintenance',
       'prod: maintenance finished',
