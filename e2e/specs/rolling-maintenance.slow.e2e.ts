@@ -117,6 +117,35 @@ test('explains a failed gate and confirms an override and an abort', async ({ pa
   await expect(status.getByRole('button')).toHaveCount(0);
 });
 
+test('loads older runs on request', async ({ page, sim }) => {
+  // A page size of one makes two runs enough.
+  await page.route('**/api/clusters/prod/maintenance?*', (route) =>
+    route.continue({
+      url: route
+        .request()
+        .url()
+        .replace(/limit=\d+/, 'limit=1'),
+    }),
+  );
+  await openAs(page, 'ana', '/clusters/prod/maintenance');
+  await sim.control.kill('node-3');
+  for (const name of ['node-1', 'node-2']) {
+    await expect(page.getByRole('checkbox', { name: 'node-3 Offline' })).toBeVisible(STEP);
+    await page.getByRole('checkbox', { name }).check();
+    await startRun(page);
+    await press(page, 'Abort');
+    await page.getByRole('dialog').getByRole('button', { name: 'Abort run' }).click();
+    await expect(statusOf(page)).toContainText('Maintenance was aborted');
+    await page.goto('/clusters/prod/maintenance');
+  }
+  const rows = page.getByRole('table', { name: 'Runs' }).getByRole('row', { name: /Aborted/ });
+  const showOlder = page.getByRole('button', { name: 'Show older runs' });
+  await expect(rows).toHaveText([/node-2/]);
+  await showOlder.click();
+  await expect(rows).toHaveText([/node-2/, /node-1/]);
+  await expect(showOlder).toBeHidden();
+});
+
 test('shows a viewer why a run cannot be started', async ({ page }) => {
   await openAs(page, 'ben', '/clusters/prod/maintenance');
   await expect(page.getByRole('region', { name: 'Plan' })).toContainText(/You cannot start a run.*operator/i);

@@ -141,6 +141,7 @@ describe('a request body', () => {
     ['an out-of-range timestamp', { ...DRAFT, toMs: 1e18 }],
     ['a missing end time', { ...DRAFT, toMs: undefined }],
     ['an end equal to the start', { ...DRAFT, toMs: DRAFT.fromMs }],
+    ['an end before the start', { ...DRAFT, toMs: DRAFT.fromMs - 1 }],
     ['infinity', '{"fromMs":1e999,"toMs":null,"text":"x"}'],
     ['a __proto__ key', '{"__proto__":{"fromMs":1},"fromMs":1,"toMs":null,"text":"x"}'],
     ['a constructor key', '{"constructor":{"prototype":{"x":1}},"fromMs":1,"toMs":null,"text":"x"}'],
