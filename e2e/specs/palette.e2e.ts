@@ -128,7 +128,7 @@ test(
   'the palette opens, closes, restores the focus and runs global commands',
   { tag: '@slow' },
   async ({ board, page, context, browser }) => {
-    await checkedStep(page, 'it gives the focus back to where it was', async () => {
+    await checkedStep(page, 'restores focus when it closes', async () => {
       await board.open();
       await awaitKeyboard(page);
       await page.keyboard.press('/');
@@ -139,7 +139,7 @@ test(
       await expect(board.textFilter).toBeFocused();
     });
 
-    await checkedStep(page, 'it is open to those who have no keyboard, and closes in every way', async () => {
+    await checkedStep(page, 'opens with a click and closes by keyboard or mouse', async () => {
       await board.open();
       await awaitKeyboard(page);
       const find = page.getByRole('button', { name: 'Find' });
@@ -172,7 +172,7 @@ test(
       for (const { targetId } of await memberTabs()) await session.send('Target.closeTarget', { targetId });
     });
 
-    await checkedStep(page, 'it does what can be done anywhere', async () => {
+    await checkedStep(page, 'runs global commands', async () => {
       await context.grantPermissions(['clipboard-write']);
       await board.open('/clusters/prod?q=node-1');
       await openPalette(page);

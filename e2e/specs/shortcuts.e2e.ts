@@ -78,7 +78,7 @@ test(
   'the help lists the shortcuts, and other keys reach the browser',
   { tag: '@slow' },
   async ({ board, page }) => {
-    await checkedStep(page, 'what is not ours is left to the browser', async () => {
+    await checkedStep(page, 'other key combinations are ignored', async () => {
       await board.open();
       await awaitKeyboard(page);
       await page.keyboard.press('j');
@@ -97,7 +97,7 @@ test(
       await expect(page.getByRole('checkbox', { name: 'Status' })).toBeFocused();
     });
 
-    await checkedStep(page, 'the help tells every key, and gives the focus back', async () => {
+    await checkedStep(page, 'the help dialog lists the shortcuts and restores focus', async () => {
       await board.open();
       await awaitKeyboard(page);
       await page.keyboard.press('j');
