@@ -10,7 +10,7 @@ import { loadScenario } from './scenario-file.ts';
 const runner = new Runner();
 afterAll(() => runner.close());
 
-test.each(seedRange(7, 50))('seed %i violates no invariant', async (seed) => {
+test.each(seedRange(5, 50))('seed %i violates no invariant', async (seed) => {
   expect(allViolations(seed, await runner.run(scenarioOf(seed)))).toEqual([]);
 });
 

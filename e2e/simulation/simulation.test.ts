@@ -41,10 +41,10 @@ test('gives the same result in a new thread and in a used one', { tags: 'slow' }
   expect(await runner.run(scenario)).toEqual(first);
 });
 
-test.each(seedRange(1, 6))('seed %i violates no invariant', async (seed) => {
+test.each(seedRange(1, 4))('seed %i violates no invariant', async (seed) => {
   expect(allViolations(seed, await runner.run(scenarioOf(seed)))).toEqual([]);
 });
 
-test.each(filesIn('regressions'))('%s no longer violates its invariant', async (file) => {
+test.each(filesIn('regressions'))('%s no longer violates its invariant', { tags: 'slow' }, async (file) => {
   expect(await replay(file)).toEqual([]);
 });

@@ -154,26 +154,30 @@ test.describe('with accounts', () => {
     },
   );
 
-  test("an operator's notes show their author and are readable by a viewer", async ({ page, newVisitor }) => {
-    await openAs(page, 'ana', '/clusters/prod/timeline?range=all');
-    const panel = page.getByRole('region', { name: 'Notes', exact: true });
-    await panel.getByRole('button', { name: 'Add note' }).click();
-    await panel.getByRole('textbox', { name: 'Note text (Markdown)' }).fill('the cable');
-    await panel.getByRole('button', { name: 'Save' }).click();
-    await expect(panel.getByRole('listitem')).toContainText('ana');
-    const ben = await newVisitor();
-    await openAs(ben.page, 'ben', '/clusters/prod/timeline?range=all');
-    await expect(sessionOf(ben.page).button).toContainText('ben');
-    const theirs = ben.page.getByRole('region', { name: 'Notes', exact: true });
-    await expect(theirs.getByRole('listitem')).toContainText('the cable');
-    await expect(theirs.getByRole('button', { name: 'Add note' })).toBeDisabled();
-    await expect(theirs.getByRole('button', { name: /^(Edit|Delete)$/ })).toHaveCount(0);
-    const refused = await ben.page.request.post('/api/clusters/prod/notes', {
-      headers: { 'X-Rollcall': '1' },
-      data: { fromMs: 1, toMs: null, text: 'mine' },
-    });
-    expect(refused.status()).toBe(403);
-  });
+  test(
+    "an operator's notes show their author and are readable by a viewer",
+    { tag: '@slow' },
+    async ({ page, newVisitor }) => {
+      await openAs(page, 'ana', '/clusters/prod/timeline?range=all');
+      const panel = page.getByRole('region', { name: 'Notes', exact: true });
+      await panel.getByRole('button', { name: 'Add note' }).click();
+      await panel.getByRole('textbox', { name: 'Note text (Markdown)' }).fill('the cable');
+      await panel.getByRole('button', { name: 'Save' }).click();
+      await expect(panel.getByRole('listitem')).toContainText('ana');
+      const ben = await newVisitor();
+      await openAs(ben.page, 'ben', '/clusters/prod/timeline?range=all');
+      await expect(sessionOf(ben.page).button).toContainText('ben');
+      const theirs = ben.page.getByRole('region', { name: 'Notes', exact: true });
+      await expect(theirs.getByRole('listitem')).toContainText('the cable');
+      await expect(theirs.getByRole('button', { name: 'Add note' })).toBeDisabled();
+      await expect(theirs.getByRole('button', { name: /^(Edit|Delete)$/ })).toHaveCount(0);
+      const refused = await ben.page.request.post('/api/clusters/prod/notes', {
+        headers: { 'X-Rollcall': '1' },
+        data: { fromMs: 1, toMs: null, text: 'mine' },
+      });
+      expect(refused.status()).toBe(403);
+    },
+  );
 
   test('a wall shows that it is logged out and recovers after login', { tag: '@slow' }, async ({ page }) => {
     await page.goto('/wall/prod');

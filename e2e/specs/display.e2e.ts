@@ -55,72 +55,72 @@ async function revoke(page: Page): Promise<void> {
   await expect(dialog).toBeHidden();
 }
 
-test('a display link opens a live wall until revoked, without leaking its token', async ({
-  page,
-  rollcall,
-  newVisitor,
-}) => {
-  const link = await makeLink(page);
-  const [address = '', token = ''] = link.split('#display=');
-  expect(address).toBe(`${rollcall.url}/wall`);
-  expect(token).toMatch(/^[\w-]{43}$/);
+test(
+  'a display link opens a live wall until revoked, without leaking its token',
+  { tag: '@slow' },
+  async ({ page, rollcall, newVisitor }) => {
+    const link = await makeLink(page);
+    const [address = '', token = ''] = link.split('#display=');
+    expect(address).toBe(`${rollcall.url}/wall`);
+    expect(token).toMatch(/^[\w-]{43}$/);
 
-  const { page: screen } = await newVisitor({ viewport: { width: 1280, height: 720 } });
-  const urls: string[] = [];
-  const requests: string[] = [];
-  screen.on('request', (request) => {
-    urls.push(request.url(), ...Object.values(request.headers()));
-    requests.push(`${request.method()} ${new URL(request.url()).pathname}`);
-  });
-  screen.on('console', (message) => urls.push(message.text(), message.location().url));
-  await screen.goto(`${address}?rotate=5s#display=${token}`);
-  await expect(wallOf(screen).title).toHaveText(HEALTHY);
-  await expect(screen).toHaveURL(`${address}?rotate=5s`);
-  expect(await screen.evaluate('location.hash + document.referrer + history.length')).toBe('2');
-  expect(await screen.evaluate('JSON.stringify({ ...sessionStorage, ...localStorage })')).toBe('{}');
-  expect(await screen.evaluate('document.cookie')).toBe('');
-  // The display authenticates before it requests any cluster data.
-  const data = requests.filter((each) => each.includes(' /api/'));
-  expect(data.slice(0, 2)).toEqual(['POST /api/displays/session', 'GET /api/clusters']);
-  expect(urls.join('\n')).not.toContain(token);
+    const { page: screen } = await newVisitor({ viewport: { width: 1280, height: 720 } });
+    const urls: string[] = [];
+    const requests: string[] = [];
+    screen.on('request', (request) => {
+      urls.push(request.url(), ...Object.values(request.headers()));
+      requests.push(`${request.method()} ${new URL(request.url()).pathname}`);
+    });
+    screen.on('console', (message) => urls.push(message.text(), message.location().url));
+    await screen.goto(`${address}?rotate=5s#display=${token}`);
+    await expect(wallOf(screen).title).toHaveText(HEALTHY);
+    await expect(screen).toHaveURL(`${address}?rotate=5s`);
+    expect(await screen.evaluate('location.hash + document.referrer + history.length')).toBe('2');
+    expect(await screen.evaluate('JSON.stringify({ ...sessionStorage, ...localStorage })')).toBe('{}');
+    expect(await screen.evaluate('document.cookie')).toBe('');
+    // The display authenticates before it requests any cluster data.
+    const data = requests.filter((each) => each.includes(' /api/'));
+    expect(data.slice(0, 2)).toEqual(['POST /api/displays/session', 'GET /api/clusters']);
+    expect(urls.join('\n')).not.toContain(token);
 
-  // The session survives a page reload and a proxy restart.
-  await screen.reload();
-  await expect(wallOf(screen).title).toHaveText(HEALTHY);
-  // Wait for lazy-loaded scripts before stopping the proxy.
-  await awaitKeyboard(screen);
-  await rollcall.kill();
-  await expect(wallOf(screen).title).not.toHaveText(HEALTHY);
-  await rollcall.start();
-  await expect(wallOf(screen).title).toHaveText(HEALTHY);
-  // The wall shows no links, because a display cannot open other pages.
-  await expect(screen.getByRole('main')).toHaveCSS('cursor', 'none');
-  await screen.mouse.move(200, 200);
-  await expect(screen.getByRole('main')).not.toHaveCSS('cursor', 'none');
-  await expect(screen.getByRole('link')).toHaveCount(0);
-  for (const path of ['/wall/prod', '/wall/lab']) {
-    await screen.goto(path);
-    await expect(wallOf(screen).tiles.first()).toBeVisible();
-  }
-  // Pages other than the wall are denied.
-  await screen.goto('/clusters/prod/members/node-1');
-  await expect(screen.getByText('Your role does not allow this.').first()).toBeVisible();
-  await screen.goto('/wall?theme=light');
-  await expect(wallOf(screen).title).toHaveText(HEALTHY);
+    // The session survives a page reload and a proxy restart.
+    await screen.reload();
+    await expect(wallOf(screen).title).toHaveText(HEALTHY);
+    // Wait for lazy-loaded scripts before stopping the proxy.
+    await awaitKeyboard(screen);
+    await rollcall.kill();
+    await expect(wallOf(screen).title).not.toHaveText(HEALTHY);
+    await rollcall.start();
+    await expect(wallOf(screen).title).toHaveText(HEALTHY);
+    // The wall shows no links, because a display cannot open other pages.
+    await expect(screen.getByRole('main')).toHaveCSS('cursor', 'none');
+    await screen.mouse.move(200, 200);
+    await expect(screen.getByRole('main')).not.toHaveCSS('cursor', 'none');
+    await expect(screen.getByRole('link')).toHaveCount(0);
+    for (const path of ['/wall/prod', '/wall/lab']) {
+      await screen.goto(path);
+      await expect(wallOf(screen).tiles.first()).toBeVisible();
+    }
+    // Pages other than the wall are denied.
+    await screen.goto('/clusters/prod/members/node-1');
+    await expect(screen.getByText('Your role does not allow this.').first()).toBeVisible();
+    await screen.goto('/wall?theme=light');
+    await expect(wallOf(screen).title).toHaveText(HEALTHY);
 
-  const { rows } = displaysOf(page);
-  await expect(rows).toHaveText([/Hall, left.*all clusters.*by ana.*seen in the last hour/]);
-  await revoke(page);
-  const refusal = screen.getByRole('heading', { name: 'This display link was revoked' });
-  await expect(refusal).toBeVisible();
-  await expect(screen.getByText('/help/wall')).toBeVisible();
-  await expect(screen.getByRole('list', { name: 'Members' })).toHaveCount(0);
-  await expectAccessible(screen, 'a wall that was revoked');
-  await screen.goto(`${address}#display=${token}`);
-  await expect(refusal).toBeVisible();
-  await expect(screen).toHaveURL(address);
-  expect(urls.join('\n')).not.toContain(token);
-});
+    const { rows } = displaysOf(page);
+    await expect(rows).toHaveText([/Hall, left.*all clusters.*by ana.*seen in the last hour/]);
+    await revoke(page);
+    const refusal = screen.getByRole('heading', { name: 'This display link was revoked' });
+    await expect(refusal).toBeVisible();
+    await expect(screen.getByText('/help/wall')).toBeVisible();
+    await expect(screen.getByRole('list', { name: 'Members' })).toHaveCount(0);
+    await expectAccessible(screen, 'a wall that was revoked');
+    await screen.goto(`${address}#display=${token}`);
+    await expect(refusal).toBeVisible();
+    await expect(screen).toHaveURL(address);
+    expect(urls.join('\n')).not.toContain(token);
+  },
+);
 
 test(
   'a link opens only its cluster, and an open tab accepts a replacement',

@@ -54,57 +54,57 @@ test.describe('with no cluster configured', () => {
   // The browser logs rejected requests as console errors.
   test.use({ plans: {}, failedRequestsExpected: true });
 
-  test('tokens replace the demo with two live clusters without a restart', async ({
-    board,
-    newVisitor,
-    strange,
-  }) => {
-    const { page } = board;
-    await board.open();
-    const [other, wall] = [await newVisitor(), await newVisitor()];
-    // The URL changes from / only after hydration.
-    await expect(page).toHaveURL(/\/clusters\/demo$/);
-    const demo = page.url();
-    await other.open(demo);
-    await wall.page.goto(demo.replace('/clusters/', '/wall/'));
-    await expect(wall.page.getByText('DEMO').first()).toBeVisible();
+  test(
+    'tokens replace the demo with two live clusters without a restart',
+    { tag: '@slow' },
+    async ({ board, newVisitor, strange }) => {
+      const { page } = board;
+      await board.open();
+      const [other, wall] = [await newVisitor(), await newVisitor()];
+      // The URL changes from / only after hydration.
+      await expect(page).toHaveURL(/\/clusters\/demo$/);
+      const demo = page.url();
+      await other.open(demo);
+      await wall.page.goto(demo.replace('/clusters/', '/wall/'));
+      await expect(wall.page.getByText('DEMO').first()).toBeVisible();
 
-    await page.getByRole('link', { name: 'Add your own' }).click();
-    await expect(page.getByRole('heading', { level: 1, name: 'Add a cluster' })).toBeVisible();
-    await expect(page).toHaveTitle(/Add a cluster/);
-    const commands = page
-      .getByRole('main')
-      .locator('code')
-      .filter({ hasText: /auth identity create|trust add/ });
-    await expect(commands.first(), 'an identity that may only view').toContainText(
-      'lxc auth identity create tls/rollcall --group viewers',
-    );
-    await expect(commands.filter({ hasText: '--restricted' }).first()).toBeVisible();
-    await expect(enrollButton(page)).toBeDisabled();
+      await page.getByRole('link', { name: 'Add your own' }).click();
+      await expect(page.getByRole('heading', { level: 1, name: 'Add a cluster' })).toBeVisible();
+      await expect(page).toHaveTitle(/Add a cluster/);
+      const commands = page
+        .getByRole('main')
+        .locator('code')
+        .filter({ hasText: /auth identity create|trust add/ });
+      await expect(commands.first(), 'an identity that may only view').toContainText(
+        'lxc auth identity create tls/rollcall --group viewers',
+      );
+      await expect(commands.filter({ hasText: '--restricted' }).first()).toBeVisible();
+      await expect(enrollButton(page)).toBeDisabled();
 
-    await tokenField(page).fill('bm90IGEgdG9rZW4=');
-    await enrollButton(page).click();
-    await expect(page.getByRole('alert')).toContainText('This is not a trust token.');
-    await expect(tokenField(page)).toBeFocused();
-    await expectAccessible(page, 'a refusal');
+      await tokenField(page).fill('bm90IGEgdG9rZW4=');
+      await enrollButton(page).click();
+      await expect(page.getByRole('alert')).toContainText('This is not a trust token.');
+      await expect(tokenField(page)).toBeFocused();
+      await expectAccessible(page, 'a refusal');
 
-    // The name is not URL-safe, so the cluster key is derived from it.
-    await enroll(page, await strange.token([]), 'Büro Süd');
-    await expectLiveDashboard(board, 'buro-sud');
-    await expect(board.header).toContainText('Büro Süd');
-    // Open demo pages switch to the new cluster automatically.
-    await expectLiveDashboard(other, 'buro-sud');
-    await expect(wall.page).toHaveURL(/\/wall$/);
-    await expect(wall.page.getByText('DEMO')).toHaveCount(0);
+      // The name is not URL-safe, so the cluster key is derived from it.
+      await enroll(page, await strange.token([]), 'Büro Süd');
+      await expectLiveDashboard(board, 'buro-sud');
+      await expect(board.header).toContainText('Büro Süd');
+      // Open demo pages switch to the new cluster automatically.
+      await expectLiveDashboard(other, 'buro-sud');
+      await expect(wall.page).toHaveURL(/\/wall$/);
+      await expect(wall.page.getByText('DEMO')).toHaveCount(0);
 
-    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();
-    await enroll(page, await strange.token([]), 'Prod EU');
-    await expectLiveDashboard(board);
-    await page.getByRole('button', { name: /Prod EU/ }).click();
-    const clusters = page.getByRole('navigation', { name: 'Clusters' });
-    await clusters.getByRole('link', { name: /^Büro Süd / }).click();
-    await expectLiveDashboard(board, 'buro-sud');
-  });
+      await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();
+      await enroll(page, await strange.token([]), 'Prod EU');
+      await expectLiveDashboard(board);
+      await page.getByRole('button', { name: /Prod EU/ }).click();
+      const clusters = page.getByRole('navigation', { name: 'Clusters' });
+      await clusters.getByRole('link', { name: /^Büro Süd / }).click();
+      await expectLiveDashboard(board, 'buro-sud');
+    },
+  );
 
   test(
     'a certificate with write access is flagged before the overview opens',
@@ -184,7 +184,7 @@ test.describe('with no cluster configured', () => {
   );
 });
 
-test('adds a cluster alongside an already configured one', { tag: '@slow' }, async ({ board, strange }) => {
+test('adds a cluster alongside an already configured one', async ({ board, strange }) => {
   const { page } = board;
   await board.open();
   await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();

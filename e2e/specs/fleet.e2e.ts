@@ -39,28 +39,32 @@ fakeClustersTest(
 test.describe('two clusters', () => {
   test.use({ plans: { lab: { members: 1, speed: 10 }, prod: { members: 3, speed: 10 } } });
 
-  test('share one timeline that labels and filters changes by cluster', async ({ board, page, clusters }) => {
-    await page.goto('/');
-    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
-    await expect(page).toHaveURL(/\/timeline$/);
-    await expect(board.title).toHaveText('Timeline');
-    const lines = page.getByRole('list', { name: 'Activity, newest first' }).getByRole('listitem');
-    await clusters.get('prod')?.control.kill('node-3');
-    await clusters.get('lab')?.control.setDescription('node-1', 'a new one');
-    await expect(lines.filter({ hasText: 'prod' }).filter({ hasText: 'Online → Offline' })).toHaveCount(1);
-    await expect(lines.filter({ hasText: 'lab' }).filter({ hasText: 'a new one' })).toHaveCount(1);
-    await expectAccessible(page, 'the timeline of all clusters');
+  test(
+    'share one timeline that labels and filters changes by cluster',
+    { tag: '@slow' },
+    async ({ board, page, clusters }) => {
+      await page.goto('/');
+      await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
+      await expect(page).toHaveURL(/\/timeline$/);
+      await expect(board.title).toHaveText('Timeline');
+      const lines = page.getByRole('list', { name: 'Activity, newest first' }).getByRole('listitem');
+      await clusters.get('prod')?.control.kill('node-3');
+      await clusters.get('lab')?.control.setDescription('node-1', 'a new one');
+      await expect(lines.filter({ hasText: 'prod' }).filter({ hasText: 'Online → Offline' })).toHaveCount(1);
+      await expect(lines.filter({ hasText: 'lab' }).filter({ hasText: 'a new one' })).toHaveCount(1);
+      await expectAccessible(page, 'the timeline of all clusters');
 
-    await page.getByRole('combobox', { name: 'Changes' }).selectOption('Status changed to Degraded');
-    await expect(lines.filter({ hasText: 'lab' })).toHaveCount(0);
-    await expect(lines.first()).toContainText(/prod.*ok → degraded/);
-    await page.getByRole('combobox', { name: 'Cluster' }).selectOption('lab');
-    await expect(page).toHaveURL(/\/timeline\?level=degraded&cluster=lab$/);
-    await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
+      await page.getByRole('combobox', { name: 'Changes' }).selectOption('Status changed to Degraded');
+      await expect(lines.filter({ hasText: 'lab' })).toHaveCount(0);
+      await expect(lines.first()).toContainText(/prod.*ok → degraded/);
+      await page.getByRole('combobox', { name: 'Cluster' }).selectOption('lab');
+      await expect(page).toHaveURL(/\/timeline\?level=degraded&cluster=lab$/);
+      await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
 
-    // A time before any changes were recorded.
-    await page.goto(`/timeline?at=${new Date(Date.now() - 3_600_000).toISOString()}`);
-    await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
-    await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
-  });
+      // A time before any changes were recorded.
+      await page.goto(`/timeline?at=${new Date(Date.now() - 3_600_000).toISOString()}`);
+      await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
+      await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
+    },
+  );
 });

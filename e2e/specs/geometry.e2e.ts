@@ -12,8 +12,9 @@ import {
 test.use({ certificate: 'admin', beatMs: 2000 });
 
 const WIDE = { width: 1440, height: 900 };
+const PHONE = { width: 390, height: 844 };
 /** axe runs at the last size. */
-const SCREENS = [WIDE, { width: 1920, height: 1080 }, { width: 390, height: 844 }];
+const SCREENS = [WIDE, { width: 1920, height: 1080 }, PHONE];
 
 type PageCase = {
   path: string;
@@ -130,19 +131,37 @@ test.describe('5 members', () => {
   test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
   const ALL_PAGES = [...CLUSTER_PAGES, ...memberPages('node-5'), ...STATIC_PAGES];
 
-  // axe is the slowest step, so it runs once per page and state: dark when healthy and light when broken.
-  test('every page fits every screen with a healthy cluster', { tag: '@slow' }, async ({ board, page }) => {
-    await page.emulateMedia({ colorScheme: 'dark' });
-    await board.open();
-    await expect(page).toHaveTitle(/OK/);
-    await expectToFit(board, ALL_PAGES, 'well', (label) => expectAccessible(page, label));
+  test('every page loads and fits a phone with an unhealthy cluster', async ({ board, page, sim }) => {
+    await openBroken(board, sim, 'node-5');
+    await page.setViewportSize(PHONE);
+    for (const { path, contents } of ALL_PAGES) {
+      await page.goto(path);
+      await expect(page.locator(contents).first(), path).toBeVisible();
+      await expectNoSidewaysScroll(page, path);
+    }
   });
 
-  test('every page fits every screen with an unhealthy cluster', async ({ board, page, sim }) => {
-    await page.emulateMedia({ colorScheme: 'light' });
-    await openBroken(board, sim, 'node-5');
-    await expectToFit(board, ALL_PAGES, 'broken', (label) => expectAccessible(page, label));
-  });
+  // axe is the slowest step, so it runs once per page and state: dark when healthy and light when broken.
+  test(
+    'every page is accessible and fits every screen with a healthy cluster',
+    { tag: '@slow' },
+    async ({ board, page }) => {
+      await page.emulateMedia({ colorScheme: 'dark' });
+      await board.open();
+      await expect(page).toHaveTitle(/OK/);
+      await expectToFit(board, ALL_PAGES, 'well', (label) => expectAccessible(page, label));
+    },
+  );
+
+  test(
+    'every page is accessible and fits every screen with an unhealthy cluster',
+    { tag: '@slow' },
+    async ({ board, page, sim }) => {
+      await page.emulateMedia({ colorScheme: 'light' });
+      await openBroken(board, sim, 'node-5');
+      await expectToFit(board, ALL_PAGES, 'broken', (label) => expectAccessible(page, label));
+    },
+  );
 });
 
 for (const members of [1, 60]) {

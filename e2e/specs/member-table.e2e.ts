@@ -6,6 +6,8 @@ test.describe('on LXD 5.0', () => {
   test('hides empty columns with a reason, unless the URL selects them', async ({ board, page }) => {
     await board.open();
     await expect(board.columnHeader('Memory')).toBeVisible();
+    await expect(board.cell('node-1', 'Memory')).toHaveText(/^\d+%$/);
+    await expect(board.totals).toContainText(/CPU\s*\d+ threads/);
     await expect(board.columnHeader('Load')).toHaveCount(0);
     await page.getByRole('button', { name: 'Columns' }).click();
     const menu = page.getByRole('group', { name: 'Columns' });

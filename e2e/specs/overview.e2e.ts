@@ -130,21 +130,6 @@ test.describe('metrics', () => {
   });
 });
 
-test.describe('an old server', () => {
-  test.use({ plans: { prod: { members: 3, speed: 10, version: 'lxd-5.0' } } });
-
-  test('shows a notice in place of the Load column', { tag: '@slow' }, async ({ board }) => {
-    await board.open();
-    await board.page.getByRole('button', { name: 'Columns' }).click();
-    await expect(board.page.getByRole('region', { name: 'Members' })).toContainText(
-      'LXD 5.0 does not report load, uptime and free memory: requires the API extension cluster_member_state.',
-    );
-    await expect(board.cell('node-1', 'Memory')).toHaveText(/^\d+%$/);
-    await expect(board.columnHeader('Load')).toHaveCount(0);
-    await expect(board.totals).toContainText(/CPU\s*\d+ threads/);
-  });
-});
-
 historyTest.describe('a cluster with 95 days of history', () => {
   historyTest.use({ past: { members: 3, days: 95 } });
 

@@ -33,13 +33,17 @@ test(
   },
 );
 
-test('a URL with a fragment opens at its heading, whatever the previous position', async ({ page }) => {
-  await openAndScroll(page, '/docs/configuration');
-  // Only the first of these loads a page.
-  for (const anchor of ['sessions', 'roles', 'limits']) {
-    await page.goto(`/docs/access#${anchor}`);
-    await expect(page.locator(`#${anchor}`)).toBeInViewport();
-  }
-  await page.goBack();
-  await expect(page.locator('#roles')).toBeInViewport();
-});
+test(
+  'a URL with a fragment opens at its heading, whatever the previous position',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await openAndScroll(page, '/docs/configuration');
+    // Only the first of these loads a page.
+    for (const anchor of ['sessions', 'roles', 'limits']) {
+      await page.goto(`/docs/access#${anchor}`);
+      await expect(page.locator(`#${anchor}`)).toBeInViewport();
+    }
+    await page.goBack();
+    await expect(page.locator('#roles')).toBeInViewport();
+  },
+);

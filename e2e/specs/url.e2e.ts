@@ -110,7 +110,7 @@ test(
   },
 );
 
-test('tolerates invalid URL parameters', async ({ board }) => {
+test('tolerates invalid URL parameters', { tag: '@slow' }, async ({ board }) => {
   const { page } = board;
   await board.open(
     '/clusters/prod?sort=nope&theme=constructor&zone=toString&q=%20&columns=__proto__,name,seen,nope',

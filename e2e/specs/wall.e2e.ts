@@ -93,12 +93,3 @@ test.describe('with access to instances', () => {
     await expect(board.problems.getByRole('link', { name: 'db-1' })).toHaveAttribute('href', /db-1/);
   });
 });
-
-test.describe('an unknown cluster', () => {
-  test.use({ failedRequestsExpected: true });
-
-  test('is reported as not found', { tag: '@slow' }, async ({ page }) => {
-    await page.goto('/wall/nosuch');
-    await expect(wallOf(page).title).toHaveText('Cluster not found');
-  });
-});

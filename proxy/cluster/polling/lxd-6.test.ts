@@ -151,7 +151,7 @@ it.each([
   expect(summary.join('\n')).not.toContain('no data');
 });
 
-it('evacuated LXD 6 members do not vote, and the impact is reported', async () => {
+it('evacuated LXD 6 members do not vote, and the impact is reported', { tags: 'slow' }, async () => {
   const { sentences } = await watchWhile(async ({ control, pass, during }) => {
     for (const name of ['node-2', 'node-3']) {
       await during(control.evacuate(name));
@@ -180,7 +180,7 @@ it('evacuated LXD 6 members do not vote, and the impact is reported', async () =
   ]);
 });
 
-it('distinguishes healing of a dead member from a manual evacuation', async () => {
+it('distinguishes healing of a dead member from a manual evacuation', { tags: 'slow' }, async () => {
   const { sentences } = await watchWhile(async ({ control, pass, during }) => {
     await control.kill('node-3');
     await pass(35);

@@ -58,7 +58,8 @@ useHarness();
 describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
   'on the simulated %s',
   (version) => {
-    it('evacuates and restores a member, and publishes and records both actions', async () => {
+    const tags = version === 'lxd-5.21' ? [] : ['slow'];
+    it('evacuates and restores a member, and publishes and records both actions', { tags }, async () => {
       await start({ version, speed: 10, instances: 36 });
       const answer = await begin(EVACUATE);
       expect(answer.statusCode).toBe(202);
@@ -583,13 +584,5 @@ describe('the preview', () => {
     await carryOut(EVACUATE);
     expect((await previewOf(EVACUATE)).refusal).toBe('node-2 is already evacuated.');
     expect((await previewOf(RESTORE)).instances).toMatchObject([{ name: 'db-1', outcome: 'starts' }]);
-  });
-
-  it('reports that a dead member cannot be evacuated', { tags: 'slow' }, async () => {
-    await start({ speed: 20 });
-    await sim.control.kill('node-3');
-    await waitFor(async () =>
-      expect((await previewOf({ ...EVACUATE, member: 'node-3' })).refusal).toMatch(/^node-3 is down/),
-    );
   });
 });

@@ -141,10 +141,10 @@ const rowsOf = ({ method, path, json }: WriteRequest): string[] =>
     row.method === method && row.path.test(path) && row.body.safeParse(json).success ? [row.title] : [],
   );
 
-it('sends only allowlisted requests for any input', () => {
+function expectOnlyAllowedRequests(inputs: number): void {
   const sent = new Set<string>();
   const used = new Set<string>();
-  for (let asked = 0; asked < 100_000; asked += 1) {
+  for (let asked = 0; asked < inputs; asked += 1) {
     // Round-trip through JSON, like a real request.
     const json = JSON.stringify({ id: ID, action: hostileAction() });
     const request = ActionRequest.safeParse(JSON.parse(json));
@@ -172,7 +172,13 @@ it('sends only allowlisted requests for any input', () => {
   }
   expect([...sent].toSorted()).toEqual([...SHAPES.keys()].toSorted());
   expect([...used].toSorted()).toEqual(Object.keys(ALLOWED).toSorted());
-});
+}
+
+it('sends only allowlisted requests for 10,000 random inputs', () => expectOnlyAllowedRequests(10_000));
+
+it('sends only allowlisted requests for 100,000 random inputs', { tags: 'slow' }, () =>
+  expectOnlyAllowedRequests(100_000),
+);
 
 it('preserves unedited member fields and cluster-assigned roles', () => {
   const action = Action.parse({

@@ -120,7 +120,7 @@ it('allows one active run, rejects conflicting actions unless paused, and valida
   expect((await postTo('', request)).json()).toMatchObject({ id, state: 'aborted' });
 });
 
-it('pages the runs only if a limit or a cursor is set', async () => {
+it('pages the runs only if a limit or a cursor is set', { tags: 'slow' }, async () => {
   await startWithInstances({ version: 'lxd-5.21' });
   const list = async (query: string): Promise<unknown> =>
     (await service.app.inject(MAINTENANCE + query)).json();

@@ -201,22 +201,26 @@ describe('notifications', () => {
     expect([...cluster.incidents.values()]).toMatchObject([{ currentSeverity: null, omittedProblems: 1500 }]);
   });
 
-  it.each(['slack', 'webhook'] as const)('damps flapping for %s and reports the final state', (type) => {
-    const cluster = new Scenario({ channels: [channel(type)] });
-    const flap = (cycles: number): AlertMessage[] =>
-      Array.from({ length: cycles }).flatMap(() => [
-        ...cluster.stop('node-4').run(30),
-        ...cluster.start('node-4').run(30),
+  it.each(['slack', 'webhook'] as const)(
+    'damps flapping for %s and reports the final state',
+    { tags: 'slow' },
+    (type) => {
+      const cluster = new Scenario({ channels: [channel(type)] });
+      const flap = (cycles: number): AlertMessage[] =>
+        Array.from({ length: cycles }).flatMap(() => [
+          ...cluster.stop('node-4').run(30),
+          ...cluster.start('node-4').run(30),
+        ]);
+      expect(kinds(flap(2))).toEqual(['began', 'ended', 'began', 'ended']);
+      expect(titles(flap(20))).toEqual(['prod is degraded: node-4 is flapping']);
+      expect(cluster.state.incident).toMatchObject({ problems: [{ flaps: 21 }], history: [{}] });
+      expect(cluster.run(600)).toMatchObject([
+        { kind: 'ended', text: expect.stringContaining('stable again') },
       ]);
-    expect(kinds(flap(2))).toEqual(['began', 'ended', 'began', 'ended']);
-    expect(titles(flap(20))).toEqual(['prod is degraded: node-4 is flapping']);
-    expect(cluster.state.incident).toMatchObject({ problems: [{ flaps: 21 }], history: [{}] });
-    expect(cluster.run(600)).toMatchObject([
-      { kind: 'ended', text: expect.stringContaining('stable again') },
-    ]);
-    flap(4);
-    expect(titles(cluster.stop('node-4').run(700))).toEqual(['prod is degraded: node-4 is offline']);
-  });
+      flap(4);
+      expect(titles(cluster.stop('node-4').run(700))).toEqual(['prod is degraded: node-4 is offline']);
+    },
+  );
 
   it('sends a total outage to channels that filter on a member or on critical', () => {
     const cluster = new Scenario({
