@@ -1,9 +1,9 @@
 /**
  * A child process for crash tests. It stores alerts in `argv[2]` and sends them to `argv[3]`. Members
- * repeatedly go offline and disappear, unless the next argument is `well`.
+ * repeatedly go offline and disappear, unless `argv[4]` is `well`. `argv[5]` is the start time of the test.
  */
 import { flushCompileCache } from 'node:module';
-import { offline, ok, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
+import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
 import { trackProblems } from '../cluster/problems/tracker.ts';
 import { DEFAULT_ALERTS } from '../config/alerts.ts';
 import { startAlerting } from '../features/alerts/alerting.ts';
@@ -17,14 +17,16 @@ const TURN_MS = 40;
 // Node.js flushes the cache on exit, which a killed process never reaches.
 flushCompileCache();
 
-const [file = '', url = '', state = ''] = process.argv.slice(2);
+const [file = '', url = '', state = '', testStartMs = ''] = process.argv.slice(2);
+/** The test snapshots have a fixed date. On the real clock they are stale, so no recovery would be observed. */
+const now = (): number => NOW_MS + Date.now() - Number(testStartMs);
 const store = await openSqlite(file);
 if (!store.ok) throw new Error(store.error.message);
 
 let latest: ClusterSnapshot | undefined;
 
 function snapshot(): ClusterSnapshot {
-  const nowMs = Date.now();
+  const nowMs = now();
   const turn = Math.floor(nowMs / TURN_MS);
   const isDown = state !== 'well' && turn % 2 === 0;
   // A different member fails each time, because repeated failures of one member are damped.
@@ -33,8 +35,6 @@ function snapshot(): ClusterSnapshot {
   const observed = snapshotOf({
     members,
     observedAtMs: nowMs,
-    // Only a current member list shows that a member was removed.
-    parts: { members: { ...ok(), observedAtMs: nowMs } },
     rollCallIntervalMs: 1e9,
     probeIntervalMs: 1e9,
   });
@@ -50,7 +50,7 @@ const alerting = await startAlerting({
   send,
   resend: resendOpenAlerts,
   log: { error: console.error, warn: console.error },
-  now: Date.now,
+  now,
   checkIntervalMs: 2,
   retryDelayMs: 2,
 });

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { openSqlite } from '../../history/sqlite.ts';
 import { makeScratch } from '../../history/testing/scratch.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';
@@ -32,8 +32,14 @@ test(
     const address = server.address();
     const url = `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}/`;
 
-    const start = (state: string): ChildProcess =>
-      spawn(process.execPath, [PROCESS, file, url, state], { stdio: ['ignore', 'ignore', 'inherit'] });
+    const startMs = String(Date.now());
+    const start = (state: string): ChildProcess => {
+      const child = spawn(process.execPath, [PROCESS, file, url, state, startMs], {
+        stdio: ['ignore', 'ignore', 'inherit'],
+      });
+      onTestFinished(() => void child.kill('SIGKILL'));
+      return child;
+    };
     const kill = async (child: ChildProcess): Promise<void> => {
       const ended = once(child, 'close');
       child.kill('SIGKILL');
