@@ -76,7 +76,7 @@ const gapEntry = (item: DataGap): ChronicleEntry => ({
   kind: item.cause,
   member: null,
   text: isUnrecordedGap(item) ? 'no data' : 'no member list',
-  evidence: DATA_GAP_LABELS[item.cause],
+  evidence: isUnrecordedGap(item) ? DATA_GAP_LABELS[item.cause] : null,
 });
 
 const changeEntry = (item: RecordedChange, untilMs: number | null): ChronicleEntry => ({
