@@ -2,6 +2,7 @@
 import { isIP } from 'node:net';
 import { checkServerIdentity, connect } from 'node:tls';
 import { addressOf } from './address.ts';
+import { atDeadline } from './deadline.ts';
 
 /**
  * `caPem` contains one or more certificates. `name` is the host name that the server certificate must cover.
@@ -33,11 +34,11 @@ export function verifyWithCa(
     minVersion: 'TLSv1.2',
   });
   const end = (fingerprint: string | null): void => {
-    clearTimeout(timer);
+    cancelDeadline();
     resolve(fingerprint);
     socket.destroy();
   };
-  const timer = setTimeout(() => end(null), timeoutMs);
+  const cancelDeadline = atDeadline(timeoutMs, () => end(null));
   socket.on('error', () => end(null));
   socket.once('secureConnect', () =>
     end(socket.getPeerCertificate().fingerprint256.replaceAll(':', '').toLowerCase()),

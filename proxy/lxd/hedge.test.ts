@@ -227,3 +227,28 @@ describe('an aborted hedged request', () => {
     expect(settled()?.ok).toBe(false);
   });
 });
+
+describe('after the process was paused beyond both timers', () => {
+  async function resume() {
+    const onWaiting = vi.fn<() => void>();
+    const request = question(['a'], { onWaiting, deadlineMs: 1010 });
+    vi.setSystemTime(Date.now() + 3000);
+    await request.pass(1010);
+    return { ...request, onWaiting };
+  }
+
+  it('accepts a response that arrived in the meantime, and reports no delay', async () => {
+    const { nth, settled, onWaiting } = await resume();
+    await nth(1).answer();
+    expect(settled()).toEqual(ok('a'));
+    expect(onWaiting).not.toHaveBeenCalled();
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
+  it('still fails if no response has arrived', async () => {
+    const { pass, settled, onWaiting } = await resume();
+    await pass(100);
+    expect(onWaiting).toHaveBeenCalledOnce();
+    expect(settled()).toMatchObject({ error: { kind: 'blocked' } });
+  });
+});

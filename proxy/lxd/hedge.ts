@@ -6,6 +6,7 @@
 import { type Clock, systemClock } from '../util/clock.ts';
 import { type Result, err } from '../util/result.ts';
 import type { Failure } from '../wire/snapshot.ts';
+import { atDeadline } from './deadline.ts';
 import { mostRelevantFailure } from './failure.ts';
 
 export type HedgeOptions = {
@@ -78,18 +79,18 @@ export function hedge<T>(
     };
 
     let waited = false;
-    const hedgeLater = (): (() => void) =>
-      clock.setTimeout(() => {
-        cancelHedge = hedgeLater();
-        if (!waited) onWaiting?.();
-        waited = true;
-        start();
-      }, hedgeAfterMs);
-    let cancelHedge = hedgeLater();
-    const cancelDeadline = clock.setTimeout(() => {
+    const onDelay = (): void => {
+      cancelHedge = atDeadline(hedgeAfterMs, onDelay, clock);
+      if (!waited) onWaiting?.();
+      waited = true;
+      start();
+    };
+    const onDeadline = (): void => {
       failures.push({ kind: 'blocked', message: `no response within ${deadlineMs} ms` });
       finish(err(mostRelevantFailure(failures)));
-    }, deadlineMs);
+    };
+    let cancelHedge = atDeadline(hedgeAfterMs, onDelay, clock);
+    const cancelDeadline = atDeadline(deadlineMs, onDeadline, clock);
     signal?.addEventListener('abort', onAbort);
     if (signal?.aborted === true) onAbort();
     else start();

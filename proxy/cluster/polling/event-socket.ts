@@ -5,6 +5,7 @@
  */
 import type { Clock } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
+import { atDeadline } from '../../lxd/deadline.ts';
 import type { EventSocket } from '../../lxd/event-socket.ts';
 
 /** A timeout is needed because a frozen member never completes the TLS handshake or the WebSocket upgrade. */
@@ -87,7 +88,7 @@ export function listenToEvents({
     let status: number | null = null;
     const { socket } = stream;
     streams.set(scope, { ...stream, origin });
-    let cancelWatch = clock.setTimeout(stream.end, OPEN_TIMEOUT_MS);
+    let cancelWatch = atDeadline(OPEN_TIMEOUT_MS, stream.end, clock);
     const watch = (bytesBefore: number, idleChecks: number): void => {
       cancelWatch = clock.setTimeout(() => {
         const bytes = stream.bytesRead();
