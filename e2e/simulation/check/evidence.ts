@@ -1,5 +1,6 @@
 /** The input of the invariants, and the links between true outages and recorded incidents. */
 import type { RunLog } from '../checker.ts';
+import { QUIET_FAULTS } from '../quiet/faults.ts';
 import type { Setup } from '../scenario.ts';
 import { type Frame, canReadMember, isWatched } from './observability.ts';
 import type { Outage } from './outages.ts';
@@ -25,7 +26,8 @@ export function hasSubject({ subject, cause }: RecordedProblem, { kind, names, m
   if (kind === 'quorum') return cause === 'quorum-lost';
   if (!names.includes(subject.name ?? '')) return false;
   if (kind === 'member') return cause === 'member-down';
-  if (kind === 'instance') return subject.kind === 'instance' && cause !== 'instance-restart-loop';
+  if (kind === 'instance')
+    return subject.kind === 'instance' && cause !== 'instance-restart-loop' && !(cause in QUIET_FAULTS);
   return cause === kind && (subject.member ?? member) === member;
 }
 
