@@ -66,9 +66,20 @@ function detectableReboots({ setup, frames }: Evidence): Reboot[] {
           canReadMember(frame, member) ? SERVER_STATUS_MS : null,
         );
         const isUnplanned = before !== undefined && memberIn(before, member)?.evacuation === 'none';
-        return isUnplanned && readAtMs < Infinity ? { ...span, member, before } : [];
+        const isDetectable = readAtMs < Infinity && !isHealedUnseen(frames, member, span);
+        return isUnplanned && isDetectable ? { ...span, member, before } : [];
       }),
     );
+}
+
+/** dashboard.md, Limits: healing of another host while Rollcall is stopped looks like maintenance. */
+function isHealedUnseen(frames: readonly Frame[], member: string, { fromMs, toMs }: Span): boolean {
+  const down = between(frames, fromMs, toMs);
+  const index = down.findIndex((frame) => memberIn(frame, member)?.evacuation === 'healed');
+  return (
+    index > 0 &&
+    down.slice(0, index).every(({ view, truth }) => view === null && truth.ownHost?.member !== member)
+  );
 }
 
 /** The data gap and the uptimes give the length of the outage, for the host and for the whole cluster. */
