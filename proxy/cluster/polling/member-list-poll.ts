@@ -99,6 +99,8 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
   const screening = createListScreening(deps);
   /** When the list request last blocked or failed. */
   let lastFailureAtMs = Number.NEGATIVE_INFINITY;
+  /** When a list last arrived, even if it was discarded. */
+  let receivedAtMs = Number.NEGATIVE_INFINITY;
   /** True if the last list request blocked and a retry has already been requested. */
   let hasRetried = false;
 
@@ -214,6 +216,7 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     const { deadlineMs } = LIST_HEDGE_OPTIONS;
     const response = await fetchMembers(client, origin, { deadlineMs, signal: attemptSignal });
     if (!response.ok) return attributeFailure(origin, response);
+    receivedAtMs = now();
     const context = {
       answeringMember: nameAt(origin, response.value.value),
       before: snapshot().members,
@@ -319,8 +322,16 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
           now() - lastFailureAtMs < UNSETTLED_MS &&
           members.status === 'ok' &&
           isFresh(members, snapshot(), now());
+        // A stale list proves quorum only until the next member fails. The request then stays reported as blocked.
+        const isOvertaken =
+          list.error.kind === 'stale-view' &&
+          waited &&
+          snapshot().members.some(
+            ({ probe }) => probe.state === 'silent' && probe.since.atMs >= receivedAtMs,
+          );
         lastFailureAtMs = now();
-        if (!isElectionAftermath) update((before) => withFailure(before, 'members', list.error, now()));
+        if (!isElectionAftermath && !isOvertaken)
+          update((before) => withFailure(before, 'members', list.error, now()));
         // A stale list is usually corrected within seconds, so retry soon.
         return list.error.kind === 'stale-view' ? 'doubtful' : 'done';
       }

@@ -39,3 +39,28 @@ it.each([
     await until(() => expect(verdict().level).toBe('ok'));
   },
 );
+
+it('keeps reporting lost quorum when a poll ends with a stale list from before the loss', async () => {
+  const { sim, clock, until, pass, during, watch } = await startCluster({ members: 3, version: 'incus-6' });
+  const failing = ['node-2', 'node-3'];
+  let isArmed = false;
+  const watching = watch({
+    alter(path, body) {
+      if (!isArmed || !path.startsWith('/1.0/cluster/members?')) return body;
+      isArmed = false;
+      for (const name of failing) void sim.control.freeze(name);
+      return body.replaceAll('"Online"', '"Offline"');
+    },
+  });
+  const verdict = () => assess(watching.latest(), clock.nowMs());
+  await watching.settled();
+  await pass(4000);
+  isArmed = true;
+  await until(() => expect(verdict().quorum.state).toBe('lost'));
+  for (let elapsedMs = 0; elapsedMs < 15_000; elapsedMs += 500) {
+    await pass(500);
+    expect(verdict().quorum.state).toBe('lost');
+  }
+  for (const name of failing) await during(sim.control.thaw(name));
+  await until(() => expect(verdict().level).toBe('ok'));
+});
