@@ -11,7 +11,13 @@ test(
   'a run that starts during a scripted fault finishes without a pause',
   { timeout: TIMEOUT_MS },
   async () => {
-    const { app, close } = await startService({ dataDir: tmpdir(), clusters: [] });
+    // At the usual test interval, a busy machine makes the member list stale, which opens an incident.
+    const { app, close } = await startService({
+      dataDir: tmpdir(),
+      clusters: [],
+      rollCallIntervalMs: 2000,
+      probeIntervalMs: 2000,
+    });
     onTestFinished(close);
     const get = async (path: string): Promise<unknown> =>
       (await app.inject(`/api/clusters/demo${path}`)).json();

@@ -133,6 +133,8 @@ export function actionChecks(subject: () => Subject): void {
     it('a member is edited and renamed, and groups are made, changed and removed', async () => {
       const { list } = subject();
       const member = firstOf(await followers(subject()));
+      // On LXD 6, a restored member gets its vote back only with the next heartbeat.
+      await eventually(async () => expect(rowOf(await list(), member).roles).not.toEqual([]));
       const before = rowOf(await list(), member);
       await done({ kind: 'create-group', group: 'acted', description: 'for a check', members: [member] });
       await done({ kind: 'edit-member', member, description: 'acted on', config: { 'user.acted': 'yes' } });
