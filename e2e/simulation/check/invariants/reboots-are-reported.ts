@@ -72,7 +72,7 @@ function detectableReboots({ setup, frames }: Evidence): Reboot[] {
     );
 }
 
-/** dashboard.md, Limits: healing of another host while Rollcall is stopped looks like maintenance. */
+/** dashboard.md, Maintenance: healing of another host while Rollcall is stopped looks like maintenance. */
 function isHealedUnseen(frames: readonly Frame[], member: string, { fromMs, toMs }: Span): boolean {
   const down = between(frames, fromMs, toMs);
   const index = down.findIndex((frame) => memberIn(frame, member)?.evacuation === 'healed');
