@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_UNWATCHED_PROBLEMS, problemId } from '../../domain/instances/instance-problems.ts';
-import { DAY, MINUTE, SECOND, instance, operation } from '../../domain/testing/snapshots.ts';
+import { DAY, MINUTE, SECOND, answering, instance, operation } from '../../domain/testing/snapshots.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { type Requestor, createScenario } from './testing/problem-scenario.ts';
 
@@ -426,4 +426,13 @@ it('has a problem after any sequence of steps exactly if the last stop was not r
     }),
     { seed: 43, numRuns: 60 },
   );
+});
+
+it("does not mistake a member's first probe after a stop for a restart of its host", () => {
+  const s = begin();
+  exit(s);
+  s.advance(300);
+  s.setMember('node-2', { probe: { ...answering(), since: { atMs: s.nowMs, witnessed: false } } });
+  s.advance(2 * SECOND);
+  expect(s.problems).toMatchObject([{ name: 'db', kind: 'stopped' }]);
 });

@@ -204,10 +204,16 @@ function afterHostOutage(
   const { cause, noticedAtMs, outage } = absence;
   const lastRunningAtMs = absence.lastRunningAtMs ?? noticedAtMs;
   const isHealed = members.get(absence.member)?.evacuatedBy !== undefined;
+  // An event can arrive before the member's first probe, which is not a return.
+  const isFirstProbe =
+    outage === undefined &&
+    noticedAtMs >= snapshot.watchedSinceMs &&
+    !member.probe.since.witnessed &&
+    member.probe.since.atMs > noticedAtMs;
   const hasRestarted =
     cause === 'unobserved'
       ? outage !== undefined && (bootedAtMs(member) ?? 0) > lastRunningAtMs
-      : returnedAtMs(member) > noticedAtMs;
+      : (isFirstProbe ? (bootedAtMs(member) ?? 0) : returnedAtMs(member)) > noticedAtMs;
   const wentDownWithHost = instance.stoppedWithMember === true || hasRestarted;
   if (!wentDownWithHost && !isHealed) return null;
   const backAtMs = Math.max(returnedAtMs(member), snapshot.watchedSinceMs);
