@@ -1,6 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest';
 
-afterEach(() => vi.unstubAllEnvs());
+afterEach(() => {
+  vi.unstubAllEnvs();
+  // Other test files share the module cache.
+  vi.resetModules();
+});
 
 it.each([
   ['docker compose exec rollcall rollcall', 'with docker compose exec rollcall rollcall token create NAME'],

@@ -2,24 +2,19 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
 import type { AlertsResponse, ChannelState, Silence } from '~wire/alerts.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { alertsQuery } from '../../api/alerts.ts';
 import { incidentsQuery } from '../../api/incidents.ts';
+import { LiveContext, type LiveSources } from '../../api/live-context.tsx';
+import { type Connection, createLive } from '../../api/live.ts';
+import { createUpdates } from '../../api/updates.ts';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
+import { createProxyClock } from '../../lib/clock.ts';
 import { WallResponder } from '../wall/WallResponder.tsx';
 import { IncidentsPage } from './IncidentsPage.tsx';
-
-const session = vi.hoisted(() => ({ role: 'operator', connection: 'live' }));
-
-vi.mock('../../api/live-context.tsx', () => ({
-  useNow: () => NOW_MS,
-  useReadClock: () => () => NOW_MS,
-  useViewer: () => ({ name: 'ana', role: session.role, by: 'account' }),
-  useConnection: () => ({ state: session.connection }),
-}));
 
 const OPEN: IncidentSummary = {
   id: 'a1',
@@ -46,18 +41,38 @@ const SILENCE: Silence = {
 };
 const CHANNEL: ChannelState = { name: 'ops', type: 'slack', waiting: 0, problem: null };
 
-type Scene = Partial<AlertsResponse & typeof session> & { open?: IncidentSummary[]; next?: string };
+type Scene = Partial<AlertsResponse> & {
+  role?: 'operator' | 'viewer';
+  connection?: 'live' | 'lost';
+  open?: IncidentSummary[];
+  next?: string;
+};
+
+function sourcesOf({ role = 'operator', connection = 'live' }: Scene, queryClient: QueryClient): LiveSources {
+  const clock = createProxyClock(() => ({ monotonicMs: 0, wallMs: NOW_MS }));
+  const live = createLive({
+    queryClient,
+    clock,
+    viewer: { name: 'ana', role, by: 'account' },
+    open: () => expect.unreachable(),
+    random: Math.random,
+    onPossibleLogout() {},
+    onOutdated() {},
+  });
+  const state: Connection =
+    connection === 'live'
+      ? { state: 'live', atMs: NOW_MS }
+      : { state: 'lost', sinceMs: NOW_MS, cause: 'silent' };
+  return {
+    live: { ...live, connection: () => state },
+    clock,
+    updates: createUpdates(() => {}, clock.nowMs),
+    renderedAtMs: NOW_MS,
+  };
+}
 
 function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
-  const {
-    role = 'operator',
-    connection = 'live',
-    open = [],
-    next = null,
-    channels = [],
-    silences = [],
-  } = scene;
-  Object.assign(session, { role, connection });
+  const { open = [], next = null, channels = [], silences = [] } = scene;
   const client = new QueryClient();
   client.setQueryData(alertsQuery().queryKey, { alerts: [], channels, silences });
   const all = { q: null, cluster: null, severity: null, fromMs: null, toMs: null };
@@ -67,7 +82,9 @@ function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
   });
   return renderToStaticMarkup(
     <QueryClientProvider client={client}>
-      <MemoryRouter>{node}</MemoryRouter>
+      <LiveContext value={sourcesOf(scene, client)}>
+        <MemoryRouter>{node}</MemoryRouter>
+      </LiveContext>
     </QueryClientProvider>,
   );
 }
