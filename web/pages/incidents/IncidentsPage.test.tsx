@@ -124,7 +124,7 @@ describe('the incident list', () => {
   });
 
   it('shows a viewer why controls and panels are unavailable', () => {
-    const scene = { open: [OPEN], role: 'viewer' };
+    const scene: Scene = { open: [OPEN], role: 'viewer' };
     expect(render(scene).match(/aria-disabled="true"/g)).toHaveLength(3);
     expect(textOf(scene)).toMatch(/Only operators can acknowledge.*Only operators can see silences/);
   });
