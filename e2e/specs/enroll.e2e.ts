@@ -136,7 +136,11 @@ test.describe('with no cluster configured', () => {
     async ({ board, strange }) => {
       const { page } = board;
       await page.goto('/enrol');
-      await changeConfig(page, accessSettings);
+      // Change the file as late as possible. If the proxy reloads it first, enrollment already needs a login.
+      await page.route('**/api/enrolment', async (route) => {
+        if (route.request().method() === 'POST') await changeConfig(page, accessSettings);
+        await route.continue();
+      });
       await enroll(page, await strange.token([]));
       await expect(page).toHaveURL(/\/login\?next=%2Fclusters%2Fprod-eu$/);
       await logInPageOf(page).fill('ana', 'correct horse');
