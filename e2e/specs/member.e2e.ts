@@ -201,6 +201,7 @@ test(
       await expect(page).toHaveURL(/\?range=24h$/);
       await page.getByRole('link', { name: /^Next member/ }).click();
       await expect(page).toHaveURL(/\/node-2\?range=24h$/);
+      await expect(page.getByRole('heading', { level: 1, name: 'node-2' })).toBeVisible();
       await expect(range.getByRole('link', { name: '24h' })).toHaveAttribute('aria-current', 'true');
       await range.getByRole('link', { name: '1h' }).click();
       await expect(page).toHaveURL(/\/node-2$/);
