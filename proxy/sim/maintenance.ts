@@ -150,12 +150,14 @@ function settle(job: Job, state: Evacuation, result: 'done' | 'failed'): void {
 /** Records which instances the job has left stopped. Those on other evacuated members still await a restore. */
 function markLeftStopped({ queue, run: { context, member } }: Job): void {
   const queued = new Set(queue.map(({ id }) => id));
-  // After the last restore, nothing starts an instance that a user has moved off its evacuated member.
-  const isLast = context.world.members().every((each) => each === member || each.evacuation === 'none');
+  // If no other member is evacuated, no later restore can start the instances that are still stopped.
+  const areOthersInService = context.world
+    .members()
+    .every((each) => each === member || each.evacuation === 'none');
   for (const instance of context.instances.list()) {
     if (instance.stopCause !== 'planned') continue;
     const host = context.world.get(instance.memberId);
-    if (isLast || host === member || (queued.has(instance.id) && host?.evacuation === 'none'))
+    if (areOthersInService || host === member || (queued.has(instance.id) && host?.evacuation === 'none'))
       context.instances.update(instance, { stopCause: 'failed-work' });
   }
 }

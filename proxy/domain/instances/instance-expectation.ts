@@ -167,7 +167,7 @@ export function withCircumstances(absence: Absence, observed: InstanceObservatio
 
 type Diagnosis = Pick<InstanceProblem, 'kind' | 'since' | 'lastRunningAtMs' | 'cause'>;
 
-/** What applies if the instance is still down at `dueAtMs`. Without a problem, the stop was requested. */
+/** The problem to report if the instance is still down at `dueAtMs`. It is null for a requested stop. */
 type Deadline = { dueAtMs: number; problem: Diagnosis | null; isBooting?: boolean };
 
 export type Allowances = {
@@ -204,7 +204,7 @@ function afterHostOutage(
   const { cause, noticedAtMs, outage } = absence;
   const lastRunningAtMs = absence.lastRunningAtMs ?? noticedAtMs;
   const isHealed = members.get(absence.member)?.evacuatedBy !== undefined;
-  // An event can arrive before the member's first probe, which is not a return.
+  // A stop event can precede the member's first probe. That probe is not evidence of a restart.
   const isFirstProbe =
     outage === undefined &&
     noticedAtMs >= snapshot.watchedSinceMs &&
