@@ -90,3 +90,16 @@ describe('from a file', () => {
     },
   );
 });
+
+it('reads a password file in UTF-16, as PowerShell writes it', async () => {
+  const stdin = Readable.from([Buffer.from('\ufeffgrüne Wiese 12\r\n', 'utf16le')]);
+  await expectHashOf(await passwdCommand({ stdin, prompt: new PassThrough(), hash }), 'grüne Wiese 12');
+});
+
+it.each([
+  ['UTF-8', Buffer.from('grüne Wiese 12\r\n', 'latin1')],
+  ['too large', Buffer.alloc(2 ** 21, 'x')],
+])('rejects input with an error that says %s', async (what, bytes) => {
+  const output = await passwdCommand({ stdin: Readable.from([bytes]), prompt: new PassThrough(), hash });
+  expect(output).toMatchObject({ exitCode: 1, stderr: expect.stringContaining(what) });
+});

@@ -1,11 +1,11 @@
 import type { Readable, Writable } from 'node:stream';
-import { text } from 'node:stream/consumers';
 import { MAX_PASSWORD } from '../auth/account.ts';
 import { hashPassword } from '../auth/password-hash.ts';
+import { UNREADABLE } from '../config/files.ts';
 import { type Parsed, invalid } from '../config/values.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
-import { type Terminal, promptHidden, isTerminal } from './secret-prompt.ts';
+import { type Terminal, promptHidden, isTerminal, readPiped } from './secret-prompt.ts';
 
 const MIN_PASSWORD_LENGTH = 10;
 
@@ -28,13 +28,18 @@ export async function readPasswordHash({
   prompt,
   hash = hashPassword,
 }: PasswordInput): Promise<Result<string, string>> {
-  const input = isTerminal(stdin) ? await promptTwice(stdin, prompt) : ok(oneLine(await text(stdin)));
+  const input = isTerminal(stdin) ? await promptTwice(stdin, prompt) : await readPiped(stdin);
   if (!input.ok) return input;
   const password = parsePassword(input.value);
   return password.ok ? ok(await hash(password.value)) : err(`${password.what}; ${password.remedy}`);
 }
 
 export function parsePassword(password: string): Parsed<string> {
+  if (password.includes(UNREADABLE))
+    return invalid(
+      'the encoding of the password is not UTF-8',
+      'save its file as UTF-8, or set the terminal to UTF-8',
+    );
   const length = Array.from(password).length;
   if (length < MIN_PASSWORD_LENGTH)
     return invalid(`the password has ${length} characters`, `choose one of at least ${MIN_PASSWORD_LENGTH}`);
@@ -44,9 +49,6 @@ export function parsePassword(password: string): Parsed<string> {
     ? invalid('the password contains a line break or another control character', 'enter it on one line')
     : { ok: true, value: password };
 }
-
-/** Removes the trailing newline that `echo` and text files add. */
-const oneLine = (input: string): string => input.replace(/\r?\n$/, '');
 
 async function promptTwice(terminal: Terminal, prompt: Writable): Promise<Result<string, string>> {
   const first = await promptHidden(terminal, prompt, 'Password: ');

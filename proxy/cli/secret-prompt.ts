@@ -1,9 +1,23 @@
 import type { Readable, Writable } from 'node:stream';
+import { MAX_FILE_BYTES, TOO_LARGE, decodeText } from '../config/files.ts';
+import { type Result, err, ok } from '../util/result.ts';
 
 export type Terminal = Readable & { setRawMode(raw: boolean): unknown };
 
 export const isTerminal = (input: Readable): input is Terminal =>
   'isTTY' in input && input.isTTY === true && 'setRawMode' in input;
+
+/** Reads a secret from a pipe or a redirected file, without the line breaks that `echo` and editors add. */
+export async function readPiped(input: AsyncIterable<Buffer | string>): Promise<Result<string, string>> {
+  const chunks: Buffer[] = [];
+  let total = 0;
+  for await (const chunk of input) {
+    total += Buffer.byteLength(chunk);
+    if (total > MAX_FILE_BYTES) return err(`cannot read standard input: ${TOO_LARGE}; pass only the secret`);
+    chunks.push(Buffer.from(chunk));
+  }
+  return ok(decodeText(Buffer.concat(chunks)).replace(/[\r\n]+$/, ''));
+}
 
 const ENTER = /^[\r\n]$/;
 const BACKSPACE = /^[\u007f\b]$/;

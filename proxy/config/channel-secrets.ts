@@ -41,7 +41,7 @@ export function readSecret<Shape, T>(
   const remedy = `put only the value of ${key} in the file, as UTF-8 text`;
   if (text === '') return reject('the file is empty', remedy);
   if (/[\r\n]/.test(text)) return reject('the file has more than one line', remedy);
-  if (/[\p{Cc}\ufffd]/u.test(text)) return reject('the file contains unreadable characters', remedy);
+  if (/\p{Cc}/u.test(text)) return reject('the file contains unreadable characters', remedy);
   const parsed = parse(text);
   return parsed.ok ? parsed.value : reject(`the content ${parsed.what}`, parsed.remedy);
 }

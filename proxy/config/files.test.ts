@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Files, systemFiles } from './files.ts';
+import { type Files, MAX_FILE_BYTES, systemFiles } from './files.ts';
 import { parseConfig } from './parse-config.ts';
 import { client, fileWith, NOW_MS, server } from './testing/settings.ts';
 
@@ -109,4 +109,17 @@ it.each(['rollcall.yml', 'rollcall.yaml.txt'])('warns that %s is ignored', async
     config: { clusters: [] },
     warnings: [{ where: name, what: expect.stringContaining('read from rollcall.yaml') }],
   });
+});
+
+const STORE = 'store: { postgres: "postgres://user@localhost/db", passwordFile: password }';
+
+it.each<[string, string | Buffer, string]>([
+  ['rollcall.yaml', '#'.repeat(MAX_FILE_BYTES + 1), 'too large'],
+  ['password', 'x'.repeat(MAX_FILE_BYTES + 1), 'too large'],
+  ['password', Buffer.from('grüne Wiese', 'latin1'), 'UTF-8'],
+])('rejects a huge or undecodable %s, case %#', async (name, content, what) => {
+  await writeFile(join(dir, 'rollcall.yaml'), STORE);
+  await writeFile(join(dir, name), content);
+  const result = parseConfig({ env: {}, flags: {}, cwd: dir, files: systemFiles, nowMs: NOW_MS });
+  expect(result).toMatchObject({ problems: [{ what: expect.stringContaining(what) }] });
 });

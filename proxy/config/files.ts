@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { derToPem } from './der.ts';
 import { type AccessClass, accessClassOf, currentUser } from './key-access.ts';
@@ -8,7 +8,7 @@ import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.t
 export type Files = {
   /**
    * Returns text. A DER certificate or key is converted to PEM.
-   * @throws An error with a `code`, such as ENOENT.
+   * @throws An error with a `code`, such as ENOENT, or EFBIG if the file is too large.
    */
   read(path: string): string;
   /** Returns the permission bits, or null on Windows. Throws like `read`. */
@@ -19,18 +19,44 @@ export type Files = {
 
 export const systemFiles: Files = {
   read(path) {
-    const bytes = readFileSync(path);
+    const bytes = readLimited(path);
     return derToPem(bytes) ?? decodeText(bytes);
   },
   mode: (path) => (process.platform === 'win32' ? null : statSync(path).mode),
   accessClass: (path) => accessClassOf(statSync(path), currentUser()),
 };
 
+/** Several times the size of a system's CA bundle, which is the largest file that a user has reason to name. */
+export const MAX_FILE_BYTES = 2 ** 20;
+export const TOO_LARGE = 'it is too large (more than 1 MiB)';
+const CHUNK_BYTES = 16_384;
+
+/** Counts while reading, because pipes and devices report no size. */
+function readLimited(path: string): Buffer {
+  const descriptor = openSync(path, 'r');
+  try {
+    const chunks: Buffer[] = [];
+    for (let total = 0; total <= MAX_FILE_BYTES;) {
+      const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
+      const length = readSync(descriptor, chunk);
+      if (length === 0) return Buffer.concat(chunks);
+      chunks.push(chunk.subarray(0, length));
+      total += length;
+    }
+    throw Object.assign(new Error(TOO_LARGE), { code: 'EFBIG' });
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** The replacement character, which decoders insert for invalid bytes, such as umlauts in a Windows code page. */
+export const UNREADABLE = '\ufffd';
+
 /**
  * Decodes UTF-8 with or without a BOM and UTF-16 (written by PowerShell's `>`), and converts classic Mac line
  * endings.
  */
-function decodeText(bytes: Uint8Array): string {
+export function decodeText(bytes: Uint8Array): string {
   // TextDecoder strips the BOM.
   const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
@@ -60,7 +86,15 @@ export function readText(
   }
 }
 
-/** Matches `~` and shell variables, which are not expanded in a path that is quoted or read from a file. */
+/** Like `readText`, but rejects other encodings: nothing shows which code page a secret was saved in. */
+export function readSecretText(files: Files, path: string, displayPath: string): ReturnType<typeof readText> {
+  const file = readText(files, path, displayPath);
+  if (!file.ok || !file.text.includes(UNREADABLE)) return file;
+  const what = `cannot read ${quote(displayPath)}: its encoding is not UTF-8, so save it as UTF-8`;
+  return { ok: false, what, missing: false };
+}
+
+/** Matches `~` and variables that are still in a path, because it was quoted or read from a file. */
 const SHELL_EXPANSION = /^~|\$\{?\w|%\w+%/;
 
 const reasonOf = (code: string, path: string): string =>
@@ -72,6 +106,7 @@ const REASONS: Record<string, string> = {
   ENOENT: 'no such file',
   EACCES: 'permission denied',
   EPERM: 'permission denied',
+  EFBIG: TOO_LARGE,
   EISDIR: 'it is a directory',
   ENOTDIR: 'a part of the path is not a directory',
   ENAMETOOLONG: 'the path is too long',
@@ -113,7 +148,7 @@ export function readSecretFile(
   findings: ConfigDiagnostics,
 ): string | null {
   const { path, directory, spot } = configured;
-  const file = readText(files, resolve(directory, path), path);
+  const file = readSecretText(files, resolve(directory, path), path);
   if (file.ok) {
     warnIfKeyExposed(configured, OWNER_AND_GROUP, files, findings, 'secret');
     return file.text;

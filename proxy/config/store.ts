@@ -77,7 +77,7 @@ export function withPassword(
 ): PostgresLocation | null {
   if (passwordFile === undefined) return place;
   const password = readSecretFile(passwordFile, 'password', files, findings);
-  return password === null ? null : { ...place, password: password.replace(/\r?\n$/, '') };
+  return password === null ? null : { ...place, password: password.replace(/[\r\n]+$/, '') };
 }
 
 /** Parses the URL in the `path` field. Error messages never include the password. */
