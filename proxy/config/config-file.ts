@@ -1,6 +1,7 @@
 import {
   type Document,
   type ErrorCode,
+  isAlias,
   isMap,
   isScalar,
   isSeq,
@@ -8,25 +9,29 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
+import type { Environment } from './environment.ts';
+import { UNREADABLE } from './files.ts';
 import { findLookAlike } from './look-alikes.ts';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { ConfigOrigin, SettingPath } from './section.ts';
+import { type VariableUse, expandVariables } from './variables.ts';
 
 /** A configuration file that is well-formed YAML. */
 export type ConfigFile = ConfigOrigin & {
-  /** Plain maps, lists and strings. In YAML's failsafe schema, every scalar is a string. */
+  /** Plain maps, lists and strings. In YAML's failsafe schema, every scalar is a string. Null for a blank file. */
   data: unknown;
+  variables: VariableUse[];
 };
 
-/**
- * The replacement character, which decoders insert for invalid bytes, such as umlauts in a Windows code page.
- */
-const UNREADABLE = '\ufffd';
+/** The failsafe schema keeps values such as `on` or `1e5` as strings. */
+export const YAML_OPTIONS = { schema: 'failsafe', merge: true, prettyErrors: false } as const;
+/** The library's default of 100 would not let 100 clusters share their options. */
+export const ALIAS_LIMIT = { maxAliasCount: 300 };
 
 /** Parses YAML, or reports the problems and returns null. `name` is the file name to use in messages. */
 export function parseConfigFile(
   text: string,
-  { name, directory }: { name: string; directory: string },
+  { name, directory, env }: { name: string; directory: string; env: Environment },
   findings: ConfigDiagnostics,
 ): ConfigFile | null {
   const odd = findLookAlike(text);
@@ -48,8 +53,7 @@ export function parseConfigFile(
     findings.warning({ where: `${name}:${unread + 1}`, key: '' }, what, 'save the file as UTF-8');
   }
   const lines = new LineCounter();
-  // The failsafe schema keeps values such as `on` or `1e5` as strings.
-  const document = parseDocument(text, { schema: 'failsafe', lineCounter: lines, prettyErrors: false });
+  const document = parseDocument(text, { ...YAML_OPTIONS, lineCounter: lines });
   const spotAt = (offset: number): ReturnType<ConfigOrigin['spot']> => {
     const { line, col } = lines.linePos(offset);
     return { where: `${name}:${line}:${col}`, key: '' };
@@ -79,8 +83,13 @@ export function parseConfigFile(
       'quote the value',
     );
 
-  const data = toPlain(document);
-  if (data === undefined) {
+  const misused = findMisusedAlias(document);
+  if (misused !== null) {
+    findings.problem(spotAt(misused.offset), misused.what, misused.remedy);
+    return null;
+  }
+  const plain = toPlain(document);
+  if (plain === undefined) {
     findings.problem(
       { where: name, key: '' },
       'its YAML aliases expand to too much data',
@@ -88,8 +97,11 @@ export function parseConfigFile(
     );
     return null;
   }
+  // A file with only comments has no options, whereas a blank one may have been truncated.
+  const { data, uses } = expandVariables(text.trim() === '' ? null : withoutTemplates(plain || {}), env);
   return {
     data,
+    variables: uses,
     from: 'file',
     directory,
     value: (path) =>
@@ -124,9 +136,38 @@ function findUnquoted(document: Document.Parsed): { aliases: number[]; emptied: 
   return { aliases, emptied };
 }
 
+type MisusedAlias = { offset: number; what: string; remedy: string };
+
+/** Finds an alias inside its own anchor, or a merge key (`<<`) whose value is not a map. */
+function findMisusedAlias(document: Document.Parsed): MisusedAlias | null {
+  const found: MisusedAlias[] = [];
+  const resolved = (node: unknown): unknown => (isAlias(node) ? node.resolve(document) : node);
+  visit(document, {
+    Alias(_key, alias, ancestors) {
+      if (!ancestors.some((node) => node === resolved(alias))) return;
+      const what = 'a YAML alias is inside the value that it refers to';
+      found.push({ offset: alias.range?.[0] ?? 0, what, remedy: 'move the anchor to another value' });
+    },
+    Pair(_key, { key, value }) {
+      if (!isScalar(key) || key.type !== 'PLAIN' || key.source !== '<<') return;
+      const source = resolved(value);
+      if ((isSeq(source) ? source.items : [source]).every((each) => isMap(resolved(each)))) return;
+      const remedy = 'use the alias of a map, as in <<: *defaults';
+      found.push({ offset: key.range?.[0] ?? 0, what: 'the value of << is not a map', remedy });
+    },
+  });
+  return found[0] ?? null;
+}
+
+/** As in Docker Compose, top-level keys that start with `x-` only hold anchors. */
+const withoutTemplates = (data: unknown): unknown =>
+  typeof data === 'object' && data !== null && !Array.isArray(data)
+    ? Object.fromEntries(Object.entries(data).filter(([key]) => !key.startsWith('x-')))
+    : data;
+
 function toPlain(document: Document.Parsed): unknown {
   try {
-    return document.toJS() ?? null;
+    return document.toJS(ALIAS_LIMIT) ?? null;
   } catch (error) {
     if (error instanceof ReferenceError) return undefined;
     throw error;

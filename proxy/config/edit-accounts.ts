@@ -1,8 +1,7 @@
 /** Reads and edits `access.accounts` in the text of a configuration file. */
-import { parseDocument } from 'yaml';
 import { z } from 'zod';
 import { type Result, err, ok } from '../util/result.ts';
-import { type ConfigEdit, contentOf, editConfigText } from './edit-file.ts';
+import { type ConfigEdit, contentOf, editConfigText, valueAt } from './edit-file.ts';
 
 export type AccountEntry = { name: string; password: string; role: string; clusters?: string[] };
 
@@ -33,7 +32,7 @@ export function accountsIn(text: string): Result<ListedAccount[], string> {
 
 /** Whether users can log in without a local account. */
 export const hasOtherLogin = (text: string): boolean =>
-  ['oidc', 'header'].some((method) => parseDocument(text).hasIn(['access', method]));
+  ['oidc', 'header'].some((method) => valueAt(contentOf(text), ['access', method]) !== undefined);
 
 /** The edits return null if the result would differ from the intended one, for example because of an alias. */
 export const withAccount = (text: string, account: AccountEntry): string | null =>

@@ -58,3 +58,16 @@ it.each<[string, (text: string) => Buffer]>([
   expect(readFileSync(link)).toEqual(encode('# ü\na: y\n# ö\n'));
   expect(lstatSync(link).isSymbolicLink()).toBe(true);
 });
+
+it('overrides a merged key in the map that inherits it', () => {
+  const text = 'x-a: &a {b: c, d: e}\na:\n  <<: *a\n';
+  expect(editConfigText(text, [set('e', 'a', 'd'), set('z', 'a', 'b')])).toEqual({
+    ok: true,
+    value: `${text}  b: z\n`,
+  });
+});
+
+it.each(['a: &x {b: c}\nd: {<<: *x}\n', 'a: &x {b: *x}\n', 'a: {<<: x}\n'])(
+  'does not change a.b in %j',
+  (text) => expect(editConfigText(text, [set('z', 'a', 'b')]).ok).toBe(false),
+);

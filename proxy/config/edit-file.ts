@@ -7,8 +7,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { parseDocument, stringify } from 'yaml';
 import { type Result, err, ok } from '../util/result.ts';
 import { followLinks, replaceFile } from '../util/write-file.ts';
+import { ALIAS_LIMIT, YAML_OPTIONS } from './config-file.ts';
 import { encodeLike } from './encoding.ts';
 import { readText, systemFiles } from './files.ts';
+import { expandVariables, unexpand } from './variables.ts';
 import { type KeyPath, spliceRemove, spliceSet } from './yaml-splice.ts';
 
 /** Missing sections are created. Appending to a single value turns it into a list. Removing nothing is allowed. */
@@ -53,26 +55,34 @@ export function editConfigText(text: string, edits: readonly ConfigEdit[]): Resu
   );
 }
 
-/** Returns plain data in which every scalar is a string, or undefined if the text is not valid YAML. */
-export function contentOf(text: string): unknown {
-  const document = parseDocument(text, { schema: 'failsafe', prettyErrors: false });
+/**
+ * Returns plain data in which every scalar is a string, or undefined if the text is not valid YAML. Variables are
+ * expanded. An edit that keeps such a string writes its variables again.
+ */
+export const contentOf = (text: string): unknown => expandVariables(writtenContentOf(text), process.env).data;
+
+function writtenContentOf(text: string): unknown {
+  const document = parseDocument(text, YAML_OPTIONS);
   try {
-    return document.errors.length > 0 ? undefined : document.toJS() || {};
+    // Cloning through JSON rejects an alias that contains itself.
+    return document.errors.length > 0
+      ? undefined
+      : JSON.parse(JSON.stringify(document.toJS(ALIAS_LIMIT) || {}));
   } catch {
-    // An alias is undefined or expands to too much data.
+    // An alias is undefined, cannot be merged or expands to too much data.
     return undefined;
   }
 }
 
 function applyEdit(text: string, edit: ConfigEdit): Result<string, string> {
-  const content = contentOf(text);
+  const content = writtenContentOf(text);
   if (content === undefined) return err('is not valid YAML');
   const { path, value } = assignmentOf(content, edit);
-  const parsedValue = value === undefined ? undefined : valueAt(contentOf(stringify([value])), [0]);
+  const parsedValue = value === undefined ? undefined : valueAt(writtenContentOf(stringify([value])), [0]);
   if (isDeepStrictEqual(valueAt(content, path), parsedValue)) return ok(text);
   const source = text.trim() === '' ? NEW_FILE : text;
   const edited = value === undefined ? spliceRemove(source, path) : spliceSet(source, path, value);
-  return edited !== null && isDeepStrictEqual(contentOf(edited), assign(content, path, parsedValue))
+  return edited !== null && isDeepStrictEqual(writtenContentOf(edited), assign(content, path, parsedValue))
     ? ok(edited)
     : err(`has a YAML anchor, an alias or an unexpected value at ${path.join('.')}; edit it by hand`);
 }
@@ -80,10 +90,12 @@ function applyEdit(text: string, edit: ConfigEdit): Result<string, string> {
 /** An undefined value stands for removal. */
 function assignmentOf(content: unknown, edit: ConfigEdit): { path: KeyPath; value: unknown } {
   if ('remove' in edit) return { path: edit.remove, value: undefined };
-  if ('set' in edit) return { path: edit.set, value: edit.value };
+  if ('set' in edit)
+    return { path: edit.set, value: unexpand(edit.value, valueAt(content, edit.set), process.env) };
+  const value = unexpand(edit.value, undefined, process.env);
   const old = valueAt(content, edit.append) ?? '';
-  if (Array.isArray(old)) return { path: [...edit.append, old.length], value: edit.value };
-  return { path: edit.append, value: old === '' ? [edit.value] : [old, edit.value] };
+  if (Array.isArray(old)) return { path: [...edit.append, old.length], value };
+  return { path: edit.append, value: old === '' ? [value] : [old, value] };
 }
 
 const entriesOf = (data: unknown): Map<string, unknown> =>

@@ -174,6 +174,11 @@ export function reportShape(file: ConfigFile, findings: ConfigDiagnostics): void
 
 function reportIssue(issue: z.core.$ZodIssue, file: ConfigFile, findings: ConfigDiagnostics): void {
   if (issue.code === 'unrecognized_keys') {
+    if (issue.keys.length > MAX_UNKNOWN_OPTIONS) {
+      const what = `has ${issue.keys.length} unknown options`;
+      findings.problem(file.spot(issue.path), what, 'check that this is a configuration file for Rollcall');
+      return;
+    }
     for (const key of issue.keys) {
       const known = keysAt(issue.path);
       const suggestion = suggest(key, known);
@@ -195,6 +200,7 @@ function reportIssue(issue: z.core.$ZodIssue, file: ConfigFile, findings: Config
   else findings.problem(spot, `is ${describe(value, issue.path)}`, `use ${expected}`);
 }
 
+const MAX_UNKNOWN_OPTIONS = 20;
 export const UNKNOWN_OPTION = 'unknown option';
 const NO_CLUSTER = 'add a cluster, or remove the line to run the demo';
 const NO_ENDPOINT = 'list at least one member, such as https://10.0.0.1:8443';

@@ -15,7 +15,7 @@ import { readRetention } from './history.ts';
 import { warnAboutUnusedSecret } from './oidc.ts';
 import { ConfigDiagnostics, type Problem, quote } from './problems.ts';
 import { Section } from './section.ts';
-import { parseConfigFile } from './config-file.ts';
+import { type ConfigFile, parseConfigFile } from './config-file.ts';
 import { readStore } from './store.ts';
 import { readTls, warnOfUncoveredHosts } from './tls.ts';
 import {
@@ -27,6 +27,7 @@ import {
   parseDuration,
   parseListen,
 } from './values.ts';
+import { hideVariables, warnOfUnsetVariables } from './variable-problems.ts';
 
 export type ConfigSources = {
   env: environment.Environment;
@@ -58,7 +59,7 @@ const DEFAULT_INTERVAL_MS = 2_000;
 const MIN_INTERVAL_MS = 500;
 const MAX_INTERVAL_MS = 300_000;
 
-type Source = { settings: Section<Settings>; shown: string; path: string };
+type Source = { settings: Section<Settings>; file: ConfigFile; shown: string; path: string };
 
 /**
  * Builds the configuration from the environment, the file and the command line, or returns all problems. The
@@ -131,7 +132,8 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
     source:
       [source?.shown ?? [], environment.isUsed(env) ? 'environment' : []].flat().join(', ') || 'defaults',
   };
-  const { problems, warnings } = findings;
+  const hide = (found: Problem[]): Problem[] => (source === null ? found : hideVariables(found, source.file));
+  const [problems, warnings] = [hide(findings.problems), hide(findings.warnings)];
   return problems.length > 0
     ? {
         ok: false,
@@ -143,7 +145,7 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
     : { ok: true, config, warnings };
 }
 
-function readSource({ flags, cwd, files }: ConfigSources, findings: ConfigDiagnostics): Source | null {
+function readSource({ env, flags, cwd, files }: ConfigSources, findings: ConfigDiagnostics): Source | null {
   const path = resolve(cwd, flags.config ?? DEFAULT_FILE);
   const near = relative(cwd, path);
   const shown = near.startsWith('..') ? path : near;
@@ -158,10 +160,11 @@ function readSource({ flags, cwd, files }: ConfigSources, findings: ConfigDiagno
     findings.problem(spot, text.what, 'use the path of a readable configuration file');
     return null;
   }
-  const file = parseConfigFile(text.text, { name: shown, directory: dirname(path) }, findings);
+  const file = parseConfigFile(text.text, { name: shown, directory: dirname(path), env }, findings);
   if (file === null) return null;
+  warnOfUnsetVariables(file, findings);
   reportShape(file, findings);
-  return { settings: new Section(file, findings), shown, path };
+  return { settings: new Section(file, findings), file, shown, path };
 }
 
 /**

@@ -36,6 +36,10 @@ export function formatProblem({ where, key, what, remedy }: Problem): string {
   return `${key === '' ? where : `${where}: ${key}`}: ${what}; ${remedy}`;
 }
 
+/** Matches the values that a message quotes. Greedy, because a value can contain quotation marks. */
+export const QUOTED = /".*"/s;
+export const HIDDEN = '(value not shown)';
+
 const MAX_QUOTED_LENGTH = 120;
 const LIKE_KEY_MATERIAL = /-----|^[A-Za-z0-9+/=_-]{48,}$|[^\x20-\x7e\u00a0-\uffff]/;
 
@@ -44,6 +48,6 @@ export const isLikeKeyMaterial = (text: string): boolean => LIKE_KEY_MATERIAL.te
 
 /** Quotes a value for an error message. Hides pasted key material and passwords in URLs. */
 export function quote(value: string): string {
-  if (value.length > MAX_QUOTED_LENGTH || isLikeKeyMaterial(value)) return '(value not shown)';
+  if (value.length > MAX_QUOTED_LENGTH || isLikeKeyMaterial(value)) return HIDDEN;
   return `"${value.replace(/\/\/[^/]*@/, '//***@')}"`;
 }

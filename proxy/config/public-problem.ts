@@ -1,14 +1,11 @@
 /** Formats configuration errors for pages and metrics, which more people can read than the log. */
 import { UNKNOWN_OPTION } from './file-schema.ts';
-import { type Problem, formatProblem } from './problems.ts';
+import { HIDDEN, type Problem, QUOTED, formatProblem } from './problems.ts';
 
 /** Options where a secret can end up by mistake, such as a password in place of the path of its file. */
 const NEAR_SECRETS = /^(?:access|alerts|store|tls)|key|secret|pass|token|url|endpoint|cert/i;
-/** Greedy, because a value can contain quotation marks. */
-const QUOTED = /".*"/s;
 /** Other options only show values that look like a name, a number or an address. */
 const PLAIN_QUOTED = /^[^"]*(?:"[\w .:/[\]-]{0,40}"[^"]*)*$/;
-const HIDDEN = '(value not shown)';
 
 export function formatPublicProblem(problem: Problem): string {
   const { where, what, remedy } = problem;

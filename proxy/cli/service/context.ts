@@ -34,8 +34,8 @@ export function enterServiceContext(
     return err(
       `${CONFIG_FILE} belongs to the service and is not readable by this user; run the command with sudo, or pass --config FILE`,
     );
-  const { configured, pending } = readServiceEnvironment();
-  const env = adoptEnvironment(configured, process);
+  const { configured, pending, referenced } = readServiceEnvironment();
+  const env = adoptEnvironment(configured, process, referenced);
   if (installation.uid === 0 && !needsRoot(command, given)) becomeServiceUser();
   return ok({
     given: { ...given, values: { ...given.values, config: CONFIG_FILE } },

@@ -47,3 +47,13 @@ test("restarts once to load the service's CAs", () => {
   expect(current.execve).toHaveBeenCalledWith('node', ['node', '--flag', 'rollcall.mjs', 'doctor'], ca);
   expect(adoptEnvironment(service, current)).toEqual(service);
 });
+
+test("expands the configuration with the service's variables, not the shell's", () => {
+  const current = processWith({ HOOK: 'shell', ONLY_HERE: 'shell', HOME: '/root' });
+  const env = adoptEnvironment({ HOOK: 'service', UNUSED: 'service' }, current, [
+    'HOOK',
+    'ONLY_HERE',
+    'HOME',
+  ]);
+  expect(env).toEqual({ HOOK: 'service', HOME: '/root' });
+});

@@ -7,7 +7,7 @@ import { EXAMPLE_CONFIG } from './example-config.ts';
 test('the example contains only known options when they are uncommented', () => {
   const findings = new ConfigDiagnostics();
   const text = EXAMPLE_CONFIG.replaceAll(/^# (?=[a-z]+:| )/gm, '');
-  const file = parseConfigFile(text, { name: 'rollcall.yaml', directory: '/' }, findings);
+  const file = parseConfigFile(text, { name: 'rollcall.yaml', directory: '/', env: {} }, findings);
   if (file !== null) reportShape(file, findings);
   expect(findings.problems).toEqual([]);
   expect(Object.keys(file?.data ?? {})).toEqual(['listen', 'hosts', 'tls', 'alerts', 'history', 'data']);
