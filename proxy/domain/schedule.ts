@@ -1,8 +1,22 @@
-/** Interprets the servers' schedules: lists of cron expressions and aliases. Do not import it in the browser. */
-import { Cron } from 'croner';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from './time.ts';
+/** Interprets the servers' schedules: lists of cron expressions and aliases. */
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import { type CronParser, type CronRuns, longestCronGapMs, nextCronRunMs, parseCron } from './cron.ts';
+import { DAY_MS, HOUR_MS } from './time.ts';
 
-/** The server picks the minute, and usually the hour, of an alias from a database ID that it does not expose. */
+export type Schedule = {
+  /**
+   * An upper bound for the time between two runs, which does not depend on the server's time zone. It is
+   * Infinity if the schedule has no run times.
+   */
+  longestGapMs: number;
+  /** Estimates the next run. Cron expressions use UTC, and aliases count from the last run. */
+  nextRunMs(lastRunMs: number | null, nowMs: number): number | null;
+};
+
+type Server = Pick<ClusterSnapshot['cluster'], 'product' | 'serverVersion'>;
+type Entry = { gapMs: number; runs?: CronRuns };
+
+/** For snapshots, the server picks the time of an alias from a database ID that it does not expose. */
 const ALIAS_GAPS_MS: ReadonlyMap<string, number> = new Map([
   ['@hourly', HOUR_MS],
   ['@daily', DAY_MS],
@@ -15,79 +29,77 @@ const ALIAS_GAPS_MS: ReadonlyMap<string, number> = new Map([
   ['@never', Infinity],
 ]);
 
-const SAMPLE_START_MS = Date.UTC(2024, 0, 1);
-/** Includes two leap days. */
-const SAMPLE_MS = 5 * 366 * DAY_MS;
-const WEEKLY_SAMPLE_MS = 14 * DAY_MS;
 const MAX_CACHED = 2000;
+const cache = new Map<string, Schedule | null>();
 
-/** A comma without a space belongs to a cron field. */
-const entriesOf = (schedule: string): string[] =>
-  schedule
-    .trim()
-    .toLowerCase()
-    .split(/,\s+|,(?=@)/);
+/** Incus changed its parser in 6.0.5 and 6.12, without an API extension. Null if the server is unknown. */
+export function cronParserOf({ product, serverVersion }: Server): CronParser | null {
+  if (product === 'lxd') return 'robfig';
+  const [major, minor = 0, patch = 0] = serverVersion?.match(/\d+/g)?.map(Number) ?? [];
+  if (product === null || major === undefined) return null;
+  return major > 6 || (major === 6 && (minor === 0 ? patch >= 5 : minor >= 12)) ? 'gronx' : 'robfig';
+}
 
-const cronOf = (expression: string): Cron => new Cron(expression, { utcOffset: 0, sloppyRanges: true });
+function parseEntry(text: string, parser: CronParser): Entry | null {
+  const gapMs = ALIAS_GAPS_MS.get(text);
+  if (gapMs !== undefined) return { gapMs };
+  const runs = parseCron(text, parser);
+  return runs && { gapMs: longestCronGapMs(runs), runs };
+}
 
-function cached<T>(compute: (text: string) => T): (text: string) => T {
-  const results = new Map<string, T>();
-  return (text) => {
-    const known = results.get(text);
-    if (known !== undefined) return known;
-    if (results.size >= MAX_CACHED) results.clear();
-    const result = compute(text);
-    results.set(text, result);
-    return result;
+function nextRunOf({ gapMs, runs }: Entry, lastRunMs: number | null, nowMs: number): number {
+  if (gapMs === Infinity) return Infinity;
+  if (runs !== undefined) return nextCronRunMs(runs, nowMs);
+  if (lastRunMs === null) return nowMs + gapMs;
+  return lastRunMs + gapMs * Math.max(1, Math.ceil((nowMs - lastRunMs) / gapMs));
+}
+
+function combine(texts: readonly string[], parser: CronParser): Schedule | null {
+  const entries = texts.map((text) => parseEntry(text, parser));
+  if (!entries.every((entry) => entry !== null)) return null;
+  return {
+    longestGapMs: entries.reduce((gapMs, entry) => Math.min(gapMs, entry.gapMs), Infinity),
+    nextRunMs(lastRunMs, nowMs) {
+      const nextMs = entries.reduce(
+        (atMs, each) => Math.min(atMs, nextRunOf(each, lastRunMs, nowMs)),
+        Infinity,
+      );
+      return nextMs === Infinity ? null : nextMs;
+    },
   };
 }
 
-/** Returns the longest gap between the runs in a period, and the time from the first run to the last. */
-function sample(expression: string, periodMs: number): { gapMs: number; spanMs: number } {
-  const cron = cronOf(expression);
-  const after = (atMs: number): number => cron.nextRun(new Date(atMs))?.getTime() ?? Infinity;
-  const firstMs = after(SAMPLE_START_MS - MINUTE_MS);
-  if (firstMs === Infinity) return { gapMs: Infinity, spanMs: 0 };
-  let [lastMs, gapMs] = [firstMs, 0];
-  for (let atMs = after(firstMs); atMs < SAMPLE_START_MS + periodMs; atMs = after(atMs))
-    [lastMs, gapMs] = [atMs, Math.max(gapMs, atMs - lastMs)];
-  return { gapMs, spanMs: lastMs - firstMs };
-}
+/**
+ * The server splits a list at every comma, even within a field, and skips the fragments that this leaves.
+ * See `buildCronSpecs` in snapshot_common.go.
+ */
+const snapshotEntriesOf = (text: string): string[] =>
+  text.includes(', ')
+    ? text
+        .split(',')
+        .map((piece) => piece.trim())
+        .filter((piece) => piece.startsWith('@') || piece.split(/\s+/).length >= 5)
+    : [text];
 
-// Times and days are sampled separately, because `* * * * *` has millions of runs in the period.
-const sampleTimes = cached((fields) => sample(`${fields} * * *`, DAY_MS));
-const sampleDays = cached((fields) =>
-  sample(`0 0 ${fields}`, fields.startsWith('* * ') ? WEEKLY_SAMPLE_MS : SAMPLE_MS),
-);
-
-function cronGapMs(expression: string): number | null {
-  const fields = expression.split(/\s+/);
-  if (fields.length !== 5) return null;
-  try {
-    const times = sampleTimes(fields.slice(0, 2).join(' '));
-    return Math.max(times.gapMs, sampleDays(fields.slice(2).join(' ')).gapMs - times.spanMs);
-  } catch {
-    return null;
-  }
+/** Parses `snapshots.schedule`. Returns null if Rollcall cannot interpret it. */
+export function parseSnapshotSchedule(text: string, parser: CronParser | null): Schedule | null {
+  const key = `${parser} ${text}`;
+  const known = cache.get(key);
+  if (known !== undefined) return known;
+  const entries = snapshotEntriesOf(text.toLowerCase());
+  let schedule = combine(entries, parser ?? 'robfig');
+  if (parser === null && schedule?.longestGapMs !== combine(entries, 'gronx')?.longestGapMs) schedule = null;
+  if (cache.size >= MAX_CACHED) cache.clear();
+  cache.set(key, schedule);
+  return schedule;
 }
 
 /**
- * An upper bound for the time between two runs, which does not depend on the server's time zone. It is
- * Infinity if the schedule has no run times, and null if it cannot be parsed.
+ * Parses the `schedule` of an LXD replicator, which keeps the commas within fields and needs its aliases in
+ * lowercase. See `replicatorIsScheduledNow` in api_replicators.go.
  */
-export const longestGapMs: (schedule: string) => number | null = cached((schedule) => {
-  const gaps = entriesOf(schedule).map((entry) => ALIAS_GAPS_MS.get(entry) ?? cronGapMs(entry));
-  return gaps.every((gap) => gap !== null) ? Math.min(...gaps) : null;
-});
-
-/** Estimates the next run of a valid schedule. Cron expressions use UTC, and aliases count from the last run. */
-export function nextRunMs(schedule: string, lastRunMs: number | null, nowMs: number): number | null {
-  const runs = entriesOf(schedule).map((entry) => {
-    const gapMs = ALIAS_GAPS_MS.get(entry);
-    if (gapMs === undefined) return cronOf(entry).nextRun(new Date(nowMs))?.getTime() ?? Infinity;
-    if (lastRunMs === null) return nowMs + gapMs;
-    return lastRunMs + gapMs * Math.max(1, Math.ceil((nowMs - lastRunMs) / gapMs));
-  });
-  const nextMs = Math.min(...runs);
-  return nextMs === Infinity ? null : nextMs;
-}
+export const parseReplicatorSchedule = (text: string): Schedule | null =>
+  combine(
+    text.split(', ').map((piece) => piece.trim()),
+    'robfig',
+  );

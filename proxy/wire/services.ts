@@ -49,6 +49,8 @@ export const Replicator = z.object({
   lastRunStatus: z.string(),
   /** True if two scheduled runs were missed. */
   overdue: z.boolean(),
+  /** Set if Rollcall finds no run times in the schedule, so that `overdue` is never true. */
+  unmonitored: z.exactOptional(z.literal(true)),
 });
 export type Replicator = z.infer<typeof Replicator>;
 

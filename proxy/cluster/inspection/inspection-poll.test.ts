@@ -143,7 +143,10 @@ it('stops monitoring snapshots that it cannot read', async () => {
   await run(1);
   server.isDenied = true;
   expect(await run(15)).toBe('unobserved');
-  expect(summarizeSnapshots(db(), details.inspections.get(db()), false, NOW_MS)?.unmonitored).toBe('unread');
+  expect(
+    summarizeSnapshots(db(), details.inspections.get(db()), { parser: 'robfig', isIgnored: false }, NOW_MS)
+      ?.unmonitored,
+  ).toBe('unread');
   expect(await run(60)).toBe('unmonitored');
 });
 

@@ -1,9 +1,11 @@
 /** Reads the addresses and snapshots of one instance at a time, at a rate that does not grow with their number. */
 import type { MonitoringConfig } from '../../config/config.ts';
 import { isFinal } from '../../domain/activity/operation.ts';
+import type { CronParser } from '../../domain/cron.ts';
 import { areInstancesLive } from '../../domain/freshness.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import { cronParserOf } from '../../domain/schedule.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchAddresses, fetchNewestSnapshot } from '../../lxd/read/inspection.ts';
@@ -65,6 +67,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
   let latest: ClusterSnapshot;
   /** Null while the instance list is not live. */
   let listed: readonly MonitoredInstance[] | null = null;
+  let parser: CronParser | null = null;
   let version = 0;
   let isRunning = false;
   let reads = 0;
@@ -83,8 +86,9 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     for (const instance of list) {
       const id = instanceId(instance);
       const target = targets.get(id);
-      if (target?.instance.createdAtMs === instance.createdAtMs) applyInstance(target, instance, nowMs);
-      else targets.set(id, createTarget(instance, nowMs));
+      if (target?.instance.createdAtMs === instance.createdAtMs)
+        applyInstance(target, instance, parser, nowMs);
+      else targets.set(id, createTarget(instance, parser, nowMs));
     }
     if (targets.size === list.length) return;
     const present = new Set(list);
@@ -177,8 +181,9 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     onPublish(snapshot, events) {
       latest = snapshot;
       const list = areInstancesLive(snapshot.rings.instances, now()) ? details.instances.list() : null;
-      if (list !== listed) {
-        listed = list;
+      const currentParser = cronParserOf(snapshot.cluster);
+      if (list !== listed || currentParser !== parser) {
+        [listed, parser] = [list, currentParser];
         if (list === null) for (const target of targets.values()) target.pausedSinceMs ??= now();
         else applyList(list);
         onChange();

@@ -1,5 +1,6 @@
 /** What an instance's `snapshots.*` options imply. */
-import { longestGapMs, nextRunMs } from '../../domain/schedule.ts';
+import type { CronParser } from '../../domain/cron.ts';
+import { parseSnapshotSchedule } from '../../domain/schedule.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Inspection, SnapshotSummary } from '../../wire/inspection.ts';
 import type { MonitoredInstance, SnapshotPolicy } from '../../wire/placement.ts';
@@ -26,14 +27,17 @@ export const expiryMsOf = ({ expiry }: SnapshotPolicy): number =>
         .split(' ')
         .reduce((sum, term) => sum + (Number(term.slice(0, -1)) || 0) * (UNITS_MS[term.slice(-1)] ?? 0), 0);
 
-/** Tolerates one missed run for up to a day, which also covers a change to or from daylight saving time. */
-export function allowedAgeMs({ schedule }: SnapshotPolicy): number {
-  const gapMs = longestGapMs(schedule) ?? Infinity;
-  return gapMs + Math.min(gapMs, DAY_MS) + SLACK_MS;
-}
+/** The longest time between two runs. Null if there is no schedule that Rollcall can interpret. */
+export const gapMsOf = ({ snapshotPolicy }: MonitoredInstance, parser: CronParser | null): number | null =>
+  (snapshotPolicy && parseSnapshotSchedule(snapshotPolicy.schedule, parser)?.longestGapMs) ?? null;
 
-export function whyUnmonitorable(policy: SnapshotPolicy): SnapshotSummary['unmonitored'] {
-  const gapMs = longestGapMs(policy.schedule);
+/** Tolerates one missed run for up to a day, which also covers a change to or from daylight saving time. */
+export const allowedAgeMs = (gapMs: number): number => gapMs + Math.min(gapMs, DAY_MS) + SLACK_MS;
+
+export function whyUnmonitorable(
+  policy: SnapshotPolicy,
+  gapMs: number | null,
+): SnapshotSummary['unmonitored'] {
   if (gapMs === null) return 'unparsable';
   if (gapMs === Infinity) return 'untimed';
   return expiryMsOf(policy) < SLACK_MS ? 'expiry' : null;
@@ -48,7 +52,7 @@ export const isScheduleActive = (instance: MonitoredInstance): boolean =>
 export function summarizeSnapshots(
   instance: MonitoredInstance,
   { snapshots }: Inspection,
-  isIgnored: boolean,
+  { parser, isIgnored }: { parser: CronParser | null; isIgnored: boolean },
   nowMs: number,
 ): SnapshotSummary | undefined {
   const { snapshotPolicy: policy } = instance;
@@ -56,12 +60,13 @@ export function summarizeSnapshots(
   const { schedule } = policy;
   const { lastAtMs = null, observedAtMs = null } = snapshots ?? {};
   const isActive = isScheduleActive(instance);
-  const obstacle = whyUnmonitorable(policy) ?? (isActive ? null : 'inactive');
+  const parsed = parseSnapshotSchedule(schedule, parser);
+  const obstacle = whyUnmonitorable(policy, parsed?.longestGapMs ?? null) ?? (isActive ? null : 'inactive');
   return {
     schedule,
     lastAtMs,
     observedAtMs,
-    nextAtMs: isActive && obstacle !== 'unparsable' ? nextRunMs(schedule, lastAtMs, nowMs) : null,
+    nextAtMs: isActive && parsed !== null ? parsed.nextRunMs(lastAtMs, nowMs) : null,
     unmonitored: isIgnored ? 'ignored' : (obstacle ?? (snapshots ? null : 'unread')),
   };
 }

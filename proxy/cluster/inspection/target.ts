@@ -1,8 +1,16 @@
 /** Tracks what has been read about one instance, and when to read it again. */
+import type { CronParser } from '../../domain/cron.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Inspection } from '../../wire/inspection.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
-import { SLACK_MS, allowedAgeMs, expiryMsOf, isScheduleActive, isStarted } from './snapshot-policy.ts';
+import {
+  SLACK_MS,
+  allowedAgeMs,
+  expiryMsOf,
+  gapMsOf,
+  isScheduleActive,
+  isStarted,
+} from './snapshot-policy.ts';
 
 /** Leaves time for a DHCP lease or a quick snapshot. */
 export const SETTLE_MS = 5 * SECOND_MS;
@@ -14,6 +22,8 @@ const RETRY_MS = MINUTE_MS;
 
 export type Target = Inspection & {
   instance: MonitoredInstance;
+  /** The longest time between two scheduled snapshots. Null if it is unknown. */
+  gapMs: number | null;
   addressesDueMs: number;
   snapshotsDueMs: number;
   /** When Rollcall first saw the instance. */
@@ -28,8 +38,13 @@ export type Target = Inspection & {
   progress: 'current' | 'waiting' | 'overdue';
 };
 
-export const createTarget = (instance: MonitoredInstance, nowMs: number): Target => ({
+export const createTarget = (
+  instance: MonitoredInstance,
+  parser: CronParser | null,
+  nowMs: number,
+): Target => ({
   instance,
+  gapMs: gapMsOf(instance, parser),
   addresses: undefined,
   snapshots: undefined,
   addressesDueMs: nowMs + SETTLE_MS,
@@ -42,16 +57,25 @@ export const createTarget = (instance: MonitoredInstance, nowMs: number): Target
   progress: 'waiting',
 });
 
-export function applyInstance(target: Target, instance: MonitoredInstance, nowMs: number): void {
-  const { instance: before, pausedSinceMs } = target;
+export function applyInstance(
+  target: Target,
+  instance: MonitoredInstance,
+  parser: CronParser | null,
+  nowMs: number,
+): void {
+  const { instance: before, gapMs, pausedSinceMs } = target;
   target.instance = instance;
+  target.gapMs = gapMsOf(instance, parser);
   if (!isStarted(before) || before.lastUsedAtMs !== instance.lastUsedAtMs) {
     target.addresses = undefined;
     target.addressesDueMs = nowMs + SETTLE_MS;
   }
   const [was, is] = [before.snapshotPolicy, instance.snapshotPolicy];
   const isNewPolicy =
-    was?.schedule !== is?.schedule || was?.expiry !== is?.expiry || was?.whenStopped !== is?.whenStopped;
+    gapMs !== target.gapMs ||
+    was?.schedule !== is?.schedule ||
+    was?.expiry !== is?.expiry ||
+    was?.whenStopped !== is?.whenStopped;
   const isActive = isScheduleActive(instance);
   // A restart does not reset the count, or a nightly reboot would hide a failing daily schedule.
   const hasResumed =
@@ -90,7 +114,7 @@ export function applySnapshots(target: Target, reading: SnapshotReading | null, 
     target.snapshotsDueMs = nowMs + RETRY_MS;
     return;
   }
-  const [allowedMs, expiryMs] = [allowedAgeMs(policy), expiryMsOf(policy)];
+  const [allowedMs, expiryMs] = [allowedAgeMs(target.gapMs ?? Infinity), expiryMsOf(policy)];
   // Snapshots from before this time have expired, so their absence proves nothing.
   const horizonMs = nowMs - expiryMs;
   if ((before?.observedAtMs ?? 0) < horizonMs)

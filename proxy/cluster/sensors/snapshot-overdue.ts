@@ -17,8 +17,8 @@ const MAX_REPORTED = { degraded: 100, notice: 20 } as const;
 const MAX_UNOBSERVED_MS = HOUR_MS;
 const UNMONITORED: Recovery = { outcome: 'unmonitored' };
 
-const isMonitorable = ({ instance: { snapshotPolicy } }: Target): boolean =>
-  snapshotPolicy !== undefined && whyUnmonitorable(snapshotPolicy) === null;
+const isMonitorable = ({ instance: { snapshotPolicy }, gapMs }: Target): boolean =>
+  snapshotPolicy !== undefined && whyUnmonitorable(snapshotPolicy, gapMs) === null;
 
 const isBehind = (target: Target): boolean =>
   target.progress !== 'current' &&

@@ -16,6 +16,7 @@ import { InstanceHistory } from '../../wire/instance-history.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
 import { summarizeSnapshots } from '../../cluster/inspection/snapshot-policy.ts';
+import { cronParserOf } from '../../domain/schedule.ts';
 import { SeriesRange } from '../../wire/series.ts';
 
 const InstanceParams = z.object({ cluster: z.string(), project: z.string(), instance: z.string() });
@@ -101,7 +102,9 @@ async function liveHistory(
   const { inspections } = cluster.members;
   const value = instance === undefined ? null : inspections.present(instance);
   const isIgnored = cluster.monitoring()?.ignore?.includes('snapshot-overdue') === true;
-  const snapshots = instance && summarizeSnapshots(instance, inspections.get(ref), isIgnored, nowMs);
+  const parser = cronParserOf(cluster.view().snapshot.cluster);
+  const snapshots =
+    instance && summarizeSnapshots(instance, inspections.get(ref), { parser, isIgnored }, nowMs);
   const found = withWatched(cluster, { ...history, part, value, ...(snapshots && { snapshots }) });
   const known = await ifKnown(cluster, found);
   return known.ok ? known.value : found;

@@ -1,5 +1,9 @@
-import { longestGapMs } from '../../domain/schedule.ts';
+import { parseReplicatorSchedule } from '../../domain/schedule.ts';
+
+const gapMsOf = (schedule: string): number => parseReplicatorSchedule(schedule)?.longestGapMs ?? Infinity;
+
+export const hasRunTimes = (schedule: string): boolean => gapMsOf(schedule) !== Infinity;
 
 /** Whether two runs have been missed since `lastRunAtMs`. A schedule without known run times is never overdue. */
 export const isOverdue = (schedule: string, lastRunAtMs: number, nowMs: number): boolean =>
-  nowMs - lastRunAtMs > 2 * (longestGapMs(schedule) ?? Infinity);
+  nowMs - lastRunAtMs > 2 * gapMsOf(schedule);

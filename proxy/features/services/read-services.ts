@@ -10,7 +10,7 @@ import { instant, stringMap, strings, text } from '../../lxd/read/read.ts';
 import { type Result } from '../../util/result.ts';
 import type { ClusterLink, PlacementGroup, Rebalancing, Replicator, Services } from '../../wire/services.ts';
 import type { Failure } from '../../wire/snapshot.ts';
-import { isOverdue } from './overdue.ts';
+import { hasRunTimes, isOverdue } from './overdue.ts';
 import { policyViolation, instancesIn } from './placement.ts';
 
 const LINKS = '/1.0/cluster/links';
@@ -98,6 +98,7 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
           lastRunAtMs,
           lastRunStatus,
           overdue,
+          ...(schedule !== '' && !hasRunTimes(schedule) && { unmonitored: true }),
         };
       }),
     ),

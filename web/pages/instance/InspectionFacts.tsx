@@ -9,8 +9,8 @@ import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 const REASONS: Readonly<Record<NonNullable<SnapshotSummary['unmonitored']>, string>> = {
   ignored: 'turned off in the configuration',
-  unparsable: 'Rollcall cannot parse the schedule',
-  untimed: 'the schedule has no run times',
+  unparsable: 'Rollcall cannot interpret the schedule',
+  untimed: 'the server finds no run times in the schedule',
   expiry: 'snapshots may expire before Rollcall sees them',
   inactive: 'the instance is not known to be running',
   unread: 'Rollcall has not been able to read the snapshots',

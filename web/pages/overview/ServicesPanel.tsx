@@ -84,7 +84,7 @@ function linesOf(services: Services, nowMs: number): Line[] {
       : []),
     ...links.value.map(linkLine),
     ...replicators.value.map((each): Line => {
-      const { name, project, link, schedule, lastRunAtMs, lastRunStatus, overdue } = each;
+      const { name, project, link, schedule, lastRunAtMs, lastRunStatus, overdue, unmonitored } = each;
       const ran =
         lastRunAtMs === null
           ? 'never ran'
@@ -92,11 +92,13 @@ function linesOf(services: Services, nowMs: number): Line[] {
       const when = schedule === '' ? 'manually' : schedule;
       return {
         key: `replicator ${project} ${name}`,
-        shape: overdue || /fail|error/i.test(lastRunStatus) ? 'attention' : 'online',
+        shape:
+          overdue || /fail|error/i.test(lastRunStatus) ? 'attention' : unmonitored ? 'unknown' : 'online',
         words: (
           <>
             <strong className="font-semibold">{overdue && 'Overdue: '}</strong>
             <UntrustedText text={`${name} replicates project ${project} to ${link}, ${when}; ${ran}.`} full />
+            {unmonitored && ' Not monitored: Rollcall finds no run times in the schedule.'}
           </>
         ),
       };
