@@ -17,6 +17,7 @@ import {
   getInstance,
   getInstanceBackups,
   getInstances,
+  getInstanceSnapshot,
   getInstanceSnapshots,
   getInstanceState,
 } from './handlers/instances.ts';
@@ -130,6 +131,7 @@ const routes: readonly Route[] = [
   },
   { path: '/1.0/instances/*/backups', get: getInstanceBackups },
   { path: '/1.0/instances/*/snapshots', get: getInstanceSnapshots },
+  { path: '/1.0/instances/*/snapshots/*', get: getInstanceSnapshot },
   { path: '/1.0/instances/*/state', get: getInstanceState, put: putInstanceState },
   { path: '/1.0/profiles/*', isInProject: true, delete: deleteNotFound },
   { path: '/1.0/warnings', get: getWarnings },

@@ -13,12 +13,15 @@ export const SnapshotSummary = z.object({
   /** An estimate, because the server reports neither its time zone nor the times of aliases. */
   nextAtMs: z.nullable(z.number()),
   /** Why the schedule is not monitored. Null if it is. */
-  unmonitored: z.nullable(z.enum(['ignored', 'unparsable', 'untimed', 'expiry', 'inactive', 'unread'])),
+  unmonitored: z.nullable(
+    z.enum(['ignored', 'unparsable', 'untimed', 'expiry', 'inactive', 'unread', 'timeout']),
+  ),
 });
 export type SnapshotSummary = z.infer<typeof SnapshotSummary>;
 
 export const Inspection = z.object({
   addresses: z.optional(CurrentAddresses),
   snapshots: z.optional(z.object({ lastAtMs: z.nullable(z.number()), observedAtMs: z.number() })),
+  snapshotsTimedOut: z.optional(z.literal(true)),
 });
 export type Inspection = z.infer<typeof Inspection>;

@@ -4,6 +4,7 @@ import { NOW_MS, instance, operation, snapshotOf, threeHealthy } from '../../dom
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import { systemClock } from '../../util/clock.ts';
 import { err, ok } from '../../util/result.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
 import type { MonitoredInstance, SnapshotPolicy } from '../../wire/placement.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createMemberDetails } from '../state/member-details.ts';
@@ -29,20 +30,32 @@ const network = {
 
 function setUp(...list: MonitoredInstance[]) {
   let nowMs = NOW_MS;
-  const server = { requests: 0, isDenied: false, snapshots: (_nowMs: number): number[] => [NOW_MS - DAY_MS] };
+  const server = {
+    /** The paths of the requests for which the server measures a disk. */
+    measured: [] as string[],
+    measuringMs: 1,
+    isDenied: false,
+    snapshots: (_nowMs: number): number[] => [NOW_MS - DAY_MS],
+  };
+  const events: LifecycleEvent[] = [];
   const details = createMemberDetails();
   details.instances.replace(list);
   const poll = createInspectionPoll({
     client: {
-      async get(_origin, path) {
-        server.requests += 1;
+      async get(_origin, path, { deadlineMs }) {
         if (server.isDenied) return err({ kind: 'forbidden', message: 'not authorized' });
-        const metadata = path.includes('/state')
-          ? { network }
-          : server.snapshots(nowMs).map((atMs) => ({ created_at: new Date(atMs) }));
+        // Like the server, this numbers the snapshots in order and so reuses the names of deleted ones.
+        const times = server.snapshots(nowMs).toSorted((a, b) => a - b);
+        let metadata: unknown = times.map((_, index) => `/1.0/instances/db/snapshots/snap${index}`);
+        if (!path.endsWith('/snapshots?project=default')) {
+          server.measured.push(path);
+          if (server.measuringMs > deadlineMs) return err({ kind: 'timeout', message: 'no response' });
+          const atMs = times[Number(/\/snap(\d+)/.exec(path)?.[1])];
+          metadata = atMs === undefined ? { network } : { created_at: new Date(atMs) };
+        }
         return ok({
           status: 200,
-          ms: 1,
+          ms: server.measuringMs,
           etag: null,
           contentType: 'application/json',
           date: null,
@@ -68,7 +81,7 @@ function setUp(...list: MonitoredInstance[]) {
   const run = async (minutes: number): Promise<string> => {
     for (let step = 0; step < minutes * 2; step += 1) {
       nowMs += MINUTE_MS / 2;
-      poll.onPublish(snapshot(), []);
+      poll.onPublish(snapshot(), events.splice(0));
       await setImmediate();
     }
     const [symptom] = symptoms();
@@ -80,7 +93,20 @@ function setUp(...list: MonitoredInstance[]) {
     });
     return typeof recovery === 'string' ? recovery : recovery.outcome;
   };
-  return { server, details, symptoms, run, base };
+  const measured = (part: string): string[] => server.measured.filter((path) => path.includes(`/${part}`));
+  const summary = () =>
+    summarizeSnapshots(db(), details.inspections.get(db()), { parser: 'robfig', isIgnored: false }, nowMs);
+  const announce = (name: string): void =>
+    void events.push({
+      atMs: nowMs,
+      action: 'instance-snapshot-created',
+      source: `/1.0/instances/db/snapshots/${name}`,
+      subject: name,
+      project: null,
+      location: null,
+      requestor: null,
+    });
+  return { server, details, symptoms, run, base, measured, summary, announce };
 }
 
 it.each([
@@ -150,11 +176,68 @@ it('stops monitoring snapshots that it cannot read', async () => {
   expect(await run(60)).toBe('unmonitored');
 });
 
+it('measures only the newest of many snapshots, and only once', async () => {
+  const { server, run, measured, announce } = setUp(db({ schedule: '@daily' }));
+  server.snapshots = () => Array.from({ length: 500 }, (_, index) => NOW_MS - index * DAY_MS);
+  await run(1);
+  announce('snap0');
+  expect(await run(180)).toBe('recovered');
+  expect(measured('snapshots')).toEqual(['/1.0/instances/db/snapshots/snap499?project=default']);
+});
+
+it('reads a reused name again after its event', async () => {
+  const { server, run, summary, announce } = setUp(db({ schedule: '@weekly' }));
+  await run(1);
+  server.snapshots = () => [NOW_MS];
+  announce('snap0');
+  await run(1);
+  expect(summary()?.lastAtMs).toBe(NOW_MS);
+});
+
+it('never calls a reused name overdue, even without events', async () => {
+  const { server, run } = setUp(db());
+  server.snapshots = (nowMs) => [nowMs - (nowMs % HOUR_MS)];
+  for (let step = 0; step < 30; step += 1) expect(await run(10)).toBe('recovered');
+});
+
+it('backs off after timeouts, despite events, and is not monitored meanwhile', async () => {
+  const { server, run, measured, summary, announce } = setUp(db());
+  server.snapshots = (nowMs) => [nowMs];
+  await run(1);
+  Object.assign(server, { measuringMs: HOUR_MS, measured: [] });
+  for (let minute = 0; minute < 120; minute += 1) {
+    announce('snap0');
+    await run(1);
+  }
+  expect(measured('snapshots').length).toBeLessThanOrEqual(7);
+  expect(measured('state').length).toBeLessThanOrEqual(7);
+  expect(await run(1)).toBe('unmonitored');
+  expect(summary()).toMatchObject({ unmonitored: 'timeout', lastAtMs: null, observedAtMs: null });
+  server.measuringMs = 1;
+  expect(await run(130)).toBe('recovered');
+  expect(summary()?.unmonitored).toBeNull();
+});
+
+it('pauses the reads of a pool after a timeout, but not those of other pools', async () => {
+  const onPool = (name: string, rootPool: string) => db({}, { name, placement: { rootPool } });
+  const { server, run } = setUp(onPool('a', 'ceph'), onPool('b', 'ceph'), onPool('c', 'local'));
+  server.measuringMs = HOUR_MS;
+  await run(1);
+  expect(server.measured.map((path) => path.split('/')[3])).toEqual(['a', 'c']);
+});
+
+it("outwaits Ceph's limit for a measurement, and then reads the state less often", async () => {
+  const { server, run, measured } = setUp(db({ schedule: '@weekly' }));
+  server.measuringMs = 10_500;
+  expect(await run(8 * 60)).toBe('recovered');
+  expect(measured('state').length).toBeLessThan(10);
+});
+
 it('limits requests and notices, and reads watched instances first', async () => {
   const others = Array.from({ length: 1000 }, (_, index) => db({}, { name: `app-${index}` }));
   const { server, symptoms, run } = setUp(...others, db({}, { autostart: true }));
   await run(2);
-  expect(server.requests).toBe(100 + 2 * 60);
+  expect(server.measured).toHaveLength(100 + 2 * 60);
   const levels = symptoms().flatMap(({ isConfirmed, level }) => (isConfirmed ? level : []));
   expect(levels).toEqual([...Array.from({ length: 20 }, () => 'notice'), 'degraded']);
 });

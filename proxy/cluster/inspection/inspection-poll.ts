@@ -8,25 +8,34 @@ import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import { cronParserOf } from '../../domain/schedule.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
-import { fetchAddresses, fetchNewestSnapshot } from '../../lxd/read/inspection.ts';
+import { fetchAddresses, fetchNewestSnapshotName, fetchSnapshotTime } from '../../lxd/read/inspection.ts';
 import type { Clock } from '../../util/clock.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { isStarted } from './snapshot-policy.ts';
 import {
   MAX_SNAPSHOT_MS,
+  type NewestSnapshot,
+  type Part,
+  RETRY_MS,
   SETTLE_MS,
   type Target,
   applyAddresses,
   applyInstance,
   applySnapshots,
+  applyStrain,
   createTarget,
   isBooting,
+  knownSnapshot,
 } from './target.ts';
 
-const DEADLINE_MS = 10_000;
+/** The server allows 10 s for measuring a Ceph volume, and then responds without its size. */
+const DEADLINE_MS = 20_000;
+/** A response that takes this long has probably waited for a measurement. */
+const SLOW_MS = 5000;
 /** The fraction of one core per member, which is a tenth of Rollcall's budget. */
 const COST_SHARE = 0.001;
 /** The limits of the average time between two requests. */
@@ -57,13 +66,20 @@ export type InspectionPoll = {
   onPublish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
 };
 
-type Read = { target: Target; part: 'addresses' | 'snapshots' };
+type Read = { target: Target; part: Part };
+
+const poolOf = ({ placement }: MonitoredInstance): string => placement?.rootPool ?? '';
+
+const hasTimedOut = (result: Result<unknown, Failure>): boolean =>
+  !result.ok && result.error.kind === 'timeout';
 
 export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
   const { client, endpoints, details, clock, signal } = deps;
   const now = clock.nowMs;
   const options = { deadlineMs: DEADLINE_MS, signal };
   const targets = new Map<string, Target>();
+  /** The server is still measuring after a timeout, so the pool's other instances wait until this time. */
+  const poolsBusyUntilMs = new Map<string, number>();
   let latest: ClusterSnapshot;
   /** Null while the instance list is not live. */
   let listed: readonly MonitoredInstance[] | null = null;
@@ -99,12 +115,15 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
   const findDue = (accepts: (read: Read) => boolean): Read | undefined => {
     const readsSnapshots = deps.monitoring?.()?.ignore?.includes('snapshot-overdue') !== true;
     let next: Read | undefined;
-    let earliestMs = now();
-    const consider = (target: Target, part: Read['part'], dueMs: number): void => {
+    const nowMs = now();
+    let earliestMs = nowMs;
+    const consider = (target: Target, part: Part, wantedMs: number): void => {
+      const dueMs = Math.max(wantedMs, target.backoffs[part]?.untilMs ?? 0);
       if (dueMs < earliestMs && accepts({ target, part })) [next, earliestMs] = [{ target, part }, dueMs];
     };
     for (const target of targets.values()) {
       const { instance } = target;
+      if (nowMs < (poolsBusyUntilMs.get(poolOf(instance)) ?? 0)) continue;
       if (readsSnapshots && instance.snapshotPolicy && instance.status !== UNKNOWN)
         consider(target, 'snapshots', target.snapshotsDueMs);
       if (isStarted(instance)) consider(target, 'addresses', target.addressesDueMs);
@@ -137,21 +156,51 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
         !isFinal(each),
     );
 
-  const perform = async ({ target, part }: Read, origin: string): Promise<void> => {
+  const readAddresses = async (target: Target, origin: string): Promise<Result<unknown, Failure>> => {
     const { instance } = target;
-    if (part === 'addresses') {
-      const response = await fetchAddresses(client, origin, instance, options);
-      if (target.instance.lastUsedAtMs === instance.lastUsedAtMs)
-        applyAddresses(target, response.ok ? response.value.value : null, now());
-      return;
-    }
-    const response = await fetchNewestSnapshot(client, origin, instance, options);
-    const isComplete = response.ok && !response.value.leftOut;
-    applySnapshots(
+    const response = await fetchAddresses(client, origin, instance, options);
+    // Every read repeats the measurement, so a slow one counts even if it succeeds.
+    applyStrain(
       target,
-      isComplete ? { newestMs: response.value.value, isBusy: isSnapshotting(instance) } : null,
+      'addresses',
+      response.ok ? response.value.ms >= SLOW_MS : hasTimedOut(response),
       now(),
     );
+    if (target.instance.lastUsedAtMs === instance.lastUsedAtMs)
+      applyAddresses(target, response.ok ? response.value.value : null, now());
+    return response;
+  };
+
+  const findNewest = async (
+    target: Target,
+    origin: string,
+  ): Promise<Result<NewestSnapshot | null, Failure>> => {
+    const listing = await fetchNewestSnapshotName(client, origin, target.instance, options);
+    if (!listing.ok) return listing;
+    const { value: name, leftOut } = listing.value;
+    if (leftOut) return err(leftOut);
+    if (name === null) return ok(null);
+    const known = knownSnapshot(target, name, now());
+    if (known !== null) return ok(known);
+    const response = await fetchSnapshotTime(client, origin, target.instance, name, options);
+    return response.ok ? ok({ name, createdAtMs: response.value.value }) : response;
+  };
+
+  const readSnapshots = async (target: Target, origin: string): Promise<Result<unknown, Failure>> => {
+    // An event or a new schedule during the read lowers this again, and the result may then be outdated.
+    target.snapshotsDueMs = Infinity;
+    const result = await findNewest(target, origin);
+    const { snapshotsDueMs: wantedMs, instance } = target;
+    target.newest = result.ok && wantedMs === Infinity ? result.value : null;
+    applyStrain(target, 'snapshots', hasTimedOut(result), now());
+    applySnapshots(
+      target,
+      result.ok ? { newestMs: result.value?.createdAtMs ?? null, isBusy: isSnapshotting(instance) } : null,
+      now(),
+    );
+    target.snapshotsDueMs = Math.min(target.snapshotsDueMs, wantedMs);
+    target.snapshotsTimedOut = hasTimedOut(result) || undefined;
+    return result;
   };
 
   const readDue = async (): Promise<void> => {
@@ -165,8 +214,9 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
       const origin = read && originOf(read.target.instance);
       if (!read || !origin) break;
       const startedAtMs = now();
-      await perform(read, origin);
+      const result = await (read.part === 'addresses' ? readAddresses : readSnapshots)(read.target, origin);
       if (signal.aborted) return;
+      if (hasTimedOut(result)) poolsBusyUntilMs.set(poolOf(read.target.instance), now() + RETRY_MS);
       costMs += (now() - startedAtMs - costMs) / 4;
       reads += 1;
       onChange();
@@ -189,10 +239,12 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
         onChange();
       }
       // An event is only a reason to look, because the server also sends it for a snapshot that then fails.
-      for (const { source, project } of events) {
+      for (const { source, subject, project } of events) {
         const name = SNAPSHOT_SOURCE.exec(source)?.[1];
         const target = name && targets.get(instanceId({ project: project ?? 'default', name }));
-        if (target) target.snapshotsDueMs = Math.min(target.snapshotsDueMs, now() + SETTLE_MS);
+        if (!target) continue;
+        target.snapshotsDueMs = Math.min(target.snapshotsDueMs, now() + SETTLE_MS);
+        if (target.newest?.name === subject) target.newest = null;
       }
       if (!isRunning) void readDue();
     },

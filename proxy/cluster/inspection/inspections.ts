@@ -37,7 +37,10 @@ export function createInspections(): Inspections {
     },
     share() {
       if (changes > all.size * RESHARE_RATIO) {
-        shared = Array.from(all, ([id, { addresses, snapshots }]) => [id, { addresses, snapshots }]);
+        shared = Array.from(all, ([id, { addresses, snapshots, snapshotsTimedOut }]) => [
+          id,
+          { addresses, snapshots, snapshotsTimedOut },
+        ]);
         changes = 0;
       }
       return { kind: 'inspections', value: shared };

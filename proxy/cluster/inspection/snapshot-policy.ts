@@ -51,7 +51,7 @@ export const isScheduleActive = (instance: MonitoredInstance): boolean =>
 
 export function summarizeSnapshots(
   instance: MonitoredInstance,
-  { snapshots }: Inspection,
+  { snapshots, snapshotsTimedOut }: Inspection,
   { parser, isIgnored }: { parser: CronParser | null; isIgnored: boolean },
   nowMs: number,
 ): SnapshotSummary | undefined {
@@ -62,11 +62,12 @@ export function summarizeSnapshots(
   const isActive = isScheduleActive(instance);
   const parsed = parseSnapshotSchedule(schedule, parser);
   const obstacle = whyUnmonitorable(policy, parsed?.longestGapMs ?? null) ?? (isActive ? null : 'inactive');
+  const whyUnread = snapshotsTimedOut ? 'timeout' : 'unread';
   return {
     schedule,
     lastAtMs,
     observedAtMs,
     nextAtMs: isActive && parsed !== null ? parsed.nextRunMs(lastAtMs, nowMs) : null,
-    unmonitored: isIgnored ? 'ignored' : (obstacle ?? (snapshots ? null : 'unread')),
+    unmonitored: isIgnored ? 'ignored' : (obstacle ?? (snapshots ? null : whyUnread)),
   };
 }

@@ -18,7 +18,11 @@ export const SETTLE_MS = 5 * SECOND_MS;
 export const MAX_SNAPSHOT_MS = HOUR_MS;
 const BOOT = { lastsMs: 2 * MINUTE_MS, everyMs: 20 * SECOND_MS } as const;
 const ADDRESSES_EVERY_MS = 10 * MINUTE_MS;
-const RETRY_MS = MINUTE_MS;
+export const RETRY_MS = MINUTE_MS;
+const MAX_BACKOFF_MS = 4 * HOUR_MS;
+
+export type Part = 'addresses' | 'snapshots';
+export type NewestSnapshot = { name: string; createdAtMs: number };
 
 export type Target = Inspection & {
   instance: MonitoredInstance;
@@ -26,6 +30,10 @@ export type Target = Inspection & {
   gapMs: number | null;
   addressesDueMs: number;
   snapshotsDueMs: number;
+  /** Set after a read that strained the server. No event or restart brings the next read forward. */
+  backoffs: Partial<Record<Part, { delayMs: number; untilMs: number }>>;
+  /** The newest snapshot when it was last read. */
+  newest: NewestSnapshot | null;
   /** When Rollcall first saw the instance. */
   knownSinceMs: number;
   /** Runs before this time may have been skipped for a good reason, or their snapshots may have expired. */
@@ -49,6 +57,8 @@ export const createTarget = (
   snapshots: undefined,
   addressesDueMs: nowMs + SETTLE_MS,
   snapshotsDueMs: nowMs + SETTLE_MS,
+  backoffs: {},
+  newest: null,
   knownSinceMs: nowMs,
   expectedSinceMs:
     (instance.snapshotPolicy?.whenStopped ? instance.createdAtMs : instance.lastUsedAtMs) ?? nowMs,
@@ -91,6 +101,25 @@ export function applyInstance(
 
 export const isBooting = ({ instance }: Target, nowMs: number): boolean =>
   Math.abs(nowMs - (instance.lastUsedAtMs ?? 0)) < BOOT.lastsMs;
+
+/** Doubles the pause after each read that strained the server, until one does not. */
+export function applyStrain({ backoffs }: Target, part: Part, isStrained: boolean, nowMs: number): void {
+  const delayMs = Math.min(MAX_BACKOFF_MS, 2 * (backoffs[part]?.delayMs ?? RETRY_MS));
+  if (isStrained) backoffs[part] = { delayMs, untilMs: nowMs + delayMs };
+  else delete backoffs[part];
+}
+
+/**
+ * Returns the earlier reading of the snapshot with this name, if it must still be the same snapshot. The server
+ * reuses the name of a deleted one, so that is in doubt once it can have expired or a later run was due.
+ */
+export function knownSnapshot(target: Target, name: string, nowMs: number): NewestSnapshot | null {
+  const { newest, gapMs, instance } = target;
+  if (newest?.name !== name || instance.snapshotPolicy === undefined) return null;
+  const runsWithinMs = isScheduleActive(instance) ? (gapMs ?? 0) : Infinity;
+  const validMs = Math.min(runsWithinMs, expiryMsOf(instance.snapshotPolicy));
+  return nowMs - newest.createdAtMs < validMs ? newest : null;
+}
 
 /** `values` is null if the request failed. */
 export function applyAddresses(target: Target, values: string[] | null, nowMs: number): void {

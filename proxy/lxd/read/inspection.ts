@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
-import { listShortener } from '../shorten-list.ts';
 import { type ReadResult, instant, listOf, orNull, read, responseListOf, text } from './read.ts';
 
 /** The guest controls its addresses, so their number and format are not trusted. */
@@ -26,13 +25,28 @@ const Addresses = z.object({ network: orNull(z.record(z.string(), Interface)) })
     .toSorted((a, b) => Number(a.includes(':')) - Number(b.includes(':')));
 });
 
-const NewestSnapshot = responseListOf(z.object({ created_at: instant })).transform(
-  (list) => list.reduce((newestMs, { created_at }) => Math.max(newestMs, created_at ?? 0), 0) || null,
-);
+/** Later LXD escapes the name in a snapshot's URL. LXD 5.0 and Incus do not. */
+function snapshotNameOf(url: string): string {
+  const name = url.replace(/^.*\/snapshots\//, '').replace(/\?project=[^?]*$/, '');
+  try {
+    return decodeURIComponent(name);
+  } catch {
+    return name;
+  }
+}
+
+/** The server sorts the list by creation time. See `GetInstanceSnapshotsNames` in db/instances.go. */
+const NewestName = responseListOf(z.string()).transform((urls) => {
+  const url = urls.at(-1);
+  return url === undefined ? null : snapshotNameOf(url);
+});
+
+const CreationTime = z.object({ created_at: instant.pipe(z.number()) }).transform((each) => each.created_at);
 
 const pathOf = ({ project, name }: InstanceRef, part: string): string =>
   `/1.0/instances/${encodeURIComponent(name)}/${part}?project=${encodeURIComponent(project)}`;
 
+/** The server also measures the instance's disks for this request. */
 export const fetchAddresses = (
   client: Pick<LxdClient, 'get'>,
   origin: string,
@@ -40,14 +54,23 @@ export const fetchAddresses = (
   options: GetOptions,
 ): ReadResult<string[]> => read(client, origin, pathOf(instance, 'state'), Addresses, options);
 
-/** Resolves to the creation time of the newest snapshot, or null if there is none. */
-export const fetchNewestSnapshot = (
+/**
+ * Resolves to null if there is no snapshot. A recursive list would make the server measure every snapshot, which
+ * it continues to do after the client has left.
+ */
+export const fetchNewestSnapshotName = (
   client: Pick<LxdClient, 'get'>,
   origin: string,
   instance: InstanceRef,
   options: GetOptions,
-): ReadResult<number | null> =>
-  read(client, origin, `${pathOf(instance, 'snapshots')}&recursion=1`, NewestSnapshot, {
-    ...options,
-    shortener: () => listShortener((snapshot) => ({ created_at: Object(snapshot).created_at })),
-  });
+): ReadResult<string | null> => read(client, origin, pathOf(instance, 'snapshots'), NewestName, options);
+
+/** Resolves to the creation time. The server measures the snapshot's size for this request. */
+export const fetchSnapshotTime = (
+  client: Pick<LxdClient, 'get'>,
+  origin: string,
+  instance: InstanceRef,
+  snapshot: string,
+  options: GetOptions,
+): ReadResult<number> =>
+  read(client, origin, pathOf(instance, `snapshots/${encodeURIComponent(snapshot)}`), CreationTime, options);

@@ -81,6 +81,15 @@ export const getInstanceSnapshots = (request: SimRequest): Promise<SimResponse> 
     );
   });
 
+export const getInstanceSnapshot = (request: SimRequest): Promise<SimResponse> =>
+  forwardToInstance(request, (instance) => {
+    const { seed, clock } = request.cluster;
+    const snapshot = snapshotsOf(instance, seed, clock.nowMs()).find(
+      ({ name }) => name === request.params[1],
+    );
+    return snapshot ? success(snapshot) : failure(404, 'InstanceSnapshot not found');
+  });
+
 async function forwardToInstance(
   request: SimRequest,
   respond: (instance: Instance, member: Member) => SimResponse,

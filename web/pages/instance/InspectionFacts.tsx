@@ -14,6 +14,7 @@ const REASONS: Readonly<Record<NonNullable<SnapshotSummary['unmonitored']>, stri
   expiry: 'snapshots may expire before Rollcall sees them',
   inactive: 'the instance is not known to be running',
   unread: 'Rollcall has not been able to read the snapshots',
+  timeout: 'reading the snapshots timed out, so Rollcall tries less often',
 };
 
 const Note = ({ children }: { children: ReactNode }) => (
