@@ -27,6 +27,8 @@ export type Difference =
   | 'weak-restrictions'
   /** A restricted certificate without projects gets filtered metrics instead of 403. */
   | 'metrics-filtered'
+  /** The simulator has only scheduled snapshots. */
+  | 'no-manual-snapshots'
   /** Members have no state to read. */
   | 'no-member-state'
   /** A trust token is sent as `password`, and works only on the member that issued it. */
@@ -64,7 +66,7 @@ export type Difference =
   /** Trusted clients are looked up in the database, so even their `/1.0` needs a leader. */
   | 'clients-looked-up';
 
-export const SIMULATED: readonly Difference[] = ['warnings-kept'];
+export const SIMULATED: readonly Difference[] = ['warnings-kept', 'no-manual-snapshots'];
 
 export const LXD_5_0: readonly Difference[] = [
   'weak-restrictions',

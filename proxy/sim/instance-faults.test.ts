@@ -102,7 +102,9 @@ describe('/1.0/metrics', () => {
     expect((await metrics()).split('\n')).toEqual(
       expect.arrayContaining([
         `lxd_memory_MemTotal_bytes${labels} 2.147483648e+09`,
-        `lxd_memory_MemAvailable_bytes${labels} 4096`,
+        `lxd_memory_MemFree_bytes${labels} 4096`,
+        `lxd_memory_Shmem_bytes${labels} 5.36869888e+08`,
+        `lxd_memory_MemAvailable_bytes${labels} 5.36873984e+08`,
         `lxd_memory_OOM_kills_total${labels} 1`,
       ]),
     );

@@ -8,6 +8,7 @@ export const InstanceUsage = z.extend(InstanceRef, {
   observedAtMs: z.number(),
   /** The mean number of busy CPU cores since the previous reading. Null for the first reading and without a VM's agent. */
   cpuCores: z.nullable(z.number()),
+  /** Includes tmpfs and shared memory, and excludes the caches that the kernel can reclaim. */
   memoryBytes: z.nullable(z.number()),
   /** The memory available to the instance: its limit, or the host's memory if it has none. */
   memoryTotalBytes: z.nullable(z.number()),

@@ -53,6 +53,10 @@ export const Instance = z.object({
       cpu: z.exactOptional(z.string()),
       memory: z.exactOptional(z.string()),
       hugePages: z.exactOptional(z.literal(true)),
+      /** `limits.memory.enforce` is `soft`. */
+      softMemory: z.exactOptional(z.literal(true)),
+      /** The `size` of the root disk. */
+      disk: z.exactOptional(z.string()),
     }),
   ),
   /** The storage pools and managed networks that the instance's devices use. */

@@ -70,6 +70,22 @@ export function instanceStopChecks(subject: () => Subject): void {
       expect(status).toBe(subject().has('metrics-filtered') ? 200 : 403);
     });
 
+    it('has the series from which Rollcall computes its memory usage', async () => {
+      const { body } = await subject().as('admin', host()).ask('/1.0/metrics');
+      const names = ['Active_anon', 'Inactive_anon', 'Unevictable', 'Shmem'];
+      const has = (name: string): boolean => body.includes(`_memory_${name}_bytes{name="${NAME}"`);
+      expect(names.filter(has)).toEqual(names);
+    });
+
+    it('lists its newest snapshot last, whatever its name', async () => {
+      const names = subject().has('no-manual-snapshots') ? [] : ['z', 'a'];
+      for (const name of names) await api().operate('POST', `${PATH}/snapshots`, { name });
+      expect(await read(subject().as('admin'), `${PATH}/snapshots`)).toEqual(
+        names.map((name) => `${PATH}/snapshots/${name}`),
+      );
+      expect((await subject().as('admin').ask(`${PATH}/snapshots/missing`)).status).toBe(404);
+    });
+
     it.each([
       [false, 'instance-shutdown'],
       [true, 'instance-stopped'],

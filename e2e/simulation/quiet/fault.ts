@@ -18,6 +18,8 @@ export type QuietFault = {
   resolvedWithinMs: number;
   /** Whether the server and Rollcall's access can show the fault. Defaults to true. */
   isObservable?(setup: Setup): boolean;
+  /** Set if the server cannot show the fault in a VM. */
+  needsContainer?: true;
   /** Runs before Rollcall starts. */
   prepare(sim: Sim, step: QuietStep): Promise<PreparedFault> | PreparedFault;
 };

@@ -17,7 +17,9 @@ export function quietStepsOf(seed: number, setup: Setup): Step[] {
   const code = SENSED_CODES[(seed % SEED_PERIOD) - FIRST_SEED];
   const fault = code && QUIET_FAULTS[code];
   if (!code || !fault || fault.isObservable?.(setup) === false) return [];
-  const candidates = setup.instances.filter((each) => fault.subject === 'member' || isVisible(setup, each));
+  const candidates = setup.instances
+    .filter((each) => fault.subject === 'member' || isVisible(setup, each))
+    .filter(({ type }) => !fault.needsContainer || type === 'container');
   const target = pick(random, candidates);
   if (!target) return [];
   const forS =

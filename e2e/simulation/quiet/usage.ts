@@ -37,6 +37,7 @@ export const processesAreKilled: QuietFault = {
   reportedWithinMs: 3 * READING_MS,
   resolvedWithinMs: 15 * MINUTE_MS + 2 * READING_MS,
   isObservable: ({ version }) => version !== 'lxd-5.0',
+  needsContainer: true,
   prepare(sim, step) {
     let timer: NodeJS.Timeout | undefined;
     const kill = (): void => change(sim, step, (each) => (isUp(each) ? { oomKills: each.oomKills + 1 } : {}));

@@ -19,10 +19,12 @@ const POOL = { name: 'data', usedBytes: 9900, totalBytes: 10_000 };
 const HEALTHY = { cpuSeconds: 0, memoryTotalBytes: 100, memoryAvailableBytes: 50, oomKills: 0 };
 const FULL = { memoryAvailableBytes: 1 };
 
-function setUp(list = [DB]) {
+function setUp(list = [DB], driver = 'dir') {
   const instances = createInstances();
   instances.replace(list);
-  const usage = createInstanceUsage(instances.list);
+  const usage = createInstanceUsage(instances.list, () => [
+    { name: 'data', driver, description: '', status: 'Created' },
+  ]);
   let sensors = createUsageSensors({ instances, usage });
   let snapshot = snapshotOf({
     members: [member('node-1', { vitals: vitals({ fullestPool: POOL }) })],
@@ -45,7 +47,8 @@ function setUp(list = [DB]) {
     usage.clear();
     sensors = createUsageSensors({ instances, usage });
   };
-  return { instances, pass, restart };
+  const unmonitored = () => usage.list(snapshot.observedAtMs).value?.[0]?.unmonitored;
+  return { instances, pass, restart, unmonitored };
 }
 
 const outcomes = (problems: ProblemRecord[]): string[] =>
@@ -104,6 +107,17 @@ test.each([
   ['a ZFS pool without a quota', 'zfs', 4000, 95, 0],
 ])('attributes a full disk correctly with %s', (_title, type, size, avail, count) => {
   expect(setUp().pass(6, { rootDisk: { type, size, avail } })).toHaveLength(count);
+});
+
+test.each<[string, NonNullable<MonitoredInstance['limits']>, string, string[] | undefined]>([
+  ['a quota on a btrfs pool', { disk: '1GiB' }, 'btrfs', ['disk']],
+  ['no quota on a btrfs pool', { memory: '1GiB' }, 'btrfs', undefined],
+  ['a btrfs file system on LVM', { disk: '1GiB' }, 'lvm', undefined],
+  ['a soft memory limit', { memory: '1GiB', softMemory: true }, 'lvm', ['memory']],
+])('lists what it cannot check with %s', (_title, limits, driver, expected) => {
+  const { pass, unmonitored } = setUp([{ ...DB, limits }], driver);
+  pass(1, { rootDisk: { type: 'btrfs', size: 10_000, avail: 5000 } });
+  expect(unmonitored()).toEqual(expected);
 });
 
 test('reports OOM kills that repeat, until none was observed for 15 minutes', () => {

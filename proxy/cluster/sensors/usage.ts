@@ -31,7 +31,7 @@ function compare(used: number | null, threshold: number, input: MetricInput): Me
 function memoryRule(input: MetricInput): MetricResult {
   const { instance, counters, config } = input;
   // Such a container reports the host's memory, which `memory-full` covers.
-  if (instance.type === 'container' && instance.limits?.memory === undefined)
+  if (instance.type === 'container' && (instance.limits?.memory === undefined || instance.limits.softMemory))
     return { outcome: 'unmonitored' };
   return compare(guestMemoryShare(counters), config.instanceMemoryThreshold ?? DEFAULT_THRESHOLD, input);
 }

@@ -8,7 +8,10 @@ const START_MS = Date.UTC(2026, 0, 1);
 const DB = { project: 'default', name: 'db-1' };
 
 function setUp() {
-  const usage = createInstanceUsage(() => null);
+  const usage = createInstanceUsage(
+    () => null,
+    () => null,
+  );
   const at = (minute: number): number => START_MS + minute * MINUTE;
   const read = (minute: number, more: Partial<InstanceCounters> = {}, member = 'node-1') => {
     const counters = { ...DB, cpuSeconds: 0, memoryTotalBytes: 900, memoryAvailableBytes: 600, oomKills: 0 };
@@ -58,7 +61,10 @@ test('reports when the OOM counter last increased, also after the instance stopp
 test('another proxy lists the shared readings', () => {
   const { usage, at, read } = setUp();
   read(0);
-  const follower = createInstanceUsage(() => null);
+  const follower = createInstanceUsage(
+    () => null,
+    () => null,
+  );
   for (const part of usage.share()) follower.applyShared(structuredClone(part));
   expect(follower.list(at(1))).toEqual(usage.list(at(1)));
   expect(follower.list(at(1)).value).toHaveLength(1);

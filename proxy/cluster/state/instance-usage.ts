@@ -3,9 +3,10 @@ import { compareInstances } from '../../domain/instances/instance.ts';
 import { instanceKey } from '../../domain/instances/instance-events.ts';
 import type { InstanceCounters } from '../../lxd/read/metrics.ts';
 import type { Result } from '../../util/result.ts';
+import type { StoragePool } from '../../wire/detail.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '../../wire/instance-usage.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
 
@@ -48,8 +49,11 @@ export type MemberCounters = { atMs: number; sinceMs: number; counters: Map<stri
 
 export const OOM_RETENTION_MS = 15 * 60_000;
 
-/** `listed` returns the instance list, or null if it is unknown. */
-export function createInstanceUsage(listed: () => readonly Instance[] | null): InstanceUsageState {
+/** `listed` returns the instances and `pools` the storage pools, or null if they are unknown. */
+export function createInstanceUsage(
+  listed: () => readonly MonitoredInstance[] | null,
+  pools: () => readonly StoragePool[] | null,
+): InstanceUsageState {
   const byMember = new Map<string, MemberUsage>();
   /** Stored per member, because counters start again when an instance moves. */
   const baselines = new Map<string, MemberCounters>();
@@ -87,7 +91,7 @@ export function createInstanceUsage(listed: () => readonly Instance[] | null): I
   ): boolean => {
     if (now.oomKills === null || now.oomKills === 0) return false;
     if (before !== undefined) return before.oomKills !== null && before.oomKills !== now.oomKills;
-    // Only a container that has just started is known to count from 0. A VM keeps its counter in a live migration.
+    // Only a container that has just started is known to count from 0.
     const instance = listed()?.find(({ project, name }) => project === now.project && name === now.name);
     return instance?.type === 'container' && (instance.lastUsedAtMs ?? 0) >= beforeMs - MIN_RATE_MS;
   };
@@ -104,14 +108,22 @@ export function createInstanceUsage(listed: () => readonly Instance[] | null): I
     const recent = elapsedMs <= MAX_RATE_INTERVALS * everyMs ? baseline : undefined;
     const counters = new Map<string, InstanceCounters>();
     baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters });
-    return all.map((current) => {
+    const instances = new Map(
+      listed()
+        ?.filter(({ location }) => location === member)
+        .map((each) => [instanceKey(each), each]),
+    );
+    return all.map((reported) => {
+      const instance = instances.get(instanceKey(reported));
+      const { rootDisk: _rootDisk, ...withoutDisk } = reported;
+      const current = instance && hasHiddenQuota(instance, reported, pools()) ? withoutDisk : reported;
       const { project, name, cpuSeconds, memoryTotalBytes, memoryAvailableBytes } = current;
       const key = instanceKey(current);
       const before = recent?.counters.get(key);
       counters.set(key, current);
       if (recent !== undefined && hasNewKills(current, before, recent.atMs))
         oomKills.set(key, [...(oomKills.get(key) ?? []), nowMs]);
-      const unmonitored = unmonitoredOf(current);
+      const unmonitored = unmonitoredOf(current, instance);
       return {
         project,
         name,
@@ -194,14 +206,33 @@ function usedShare(total: number | null, available: number | null): number | nul
   return used === null || total === null || total === 0 ? null : used / total;
 }
 
+/**
+ * On btrfs, a container's file system reports the space of the whole pool, whatever its quota. Drivers such as
+ * LVM give each container a file system of its own, which can be btrfs too.
+ */
+function hasHiddenQuota(
+  { type, limits, placement }: MonitoredInstance,
+  { rootDisk }: InstanceCounters,
+  pools: readonly StoragePool[] | null,
+): boolean {
+  if (type !== 'container' || limits?.disk === undefined || rootDisk?.type !== 'btrfs') return false;
+  const driver = pools?.find(({ name }) => name === placement?.rootPool)?.driver;
+  return driver === undefined || driver === 'btrfs' || driver === 'dir';
+}
+
 export const guestMemoryShare = (counters: InstanceCounters): number | null =>
   counters.isHostSide ? null : usedShare(counters.memoryTotalBytes, counters.memoryAvailableBytes);
 
 export const diskShare = ({ rootDisk }: InstanceCounters): number | null =>
   usedShare(rootDisk?.size ?? null, rootDisk?.avail ?? null);
 
-function unmonitoredOf(counters: InstanceCounters): NonNullable<InstanceUsage['unmonitored']> {
-  const values = { memory: guestMemoryShare(counters), disk: diskShare(counters), oom: counters.oomKills };
+function unmonitoredOf(
+  counters: InstanceCounters,
+  instance: MonitoredInstance | undefined,
+): NonNullable<InstanceUsage['unmonitored']> {
+  // With a soft limit, the total is the host's memory.
+  const memory = instance?.limits?.softMemory ? null : guestMemoryShare(counters);
+  const values = { memory, disk: diskShare(counters), oom: counters.oomKills };
   return (['memory', 'disk', 'oom'] as const).filter((metric) => values[metric] === null);
 }
 

@@ -91,7 +91,7 @@ export function createMemberDetails(): MemberDetails {
   const latencyTrackers = new Map<string, LatencyTracker>();
   const probedAtMs = new Map<string, number>();
   const instances = createInstances();
-  const usage = createInstanceUsage(instances.list);
+  const usage = createInstanceUsage(instances.list, () => pools);
   const inspections = createInspections();
   let pools: StoragePool[] | null = null;
   let placement: PlacementSettings | null = null;

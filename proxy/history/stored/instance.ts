@@ -46,6 +46,8 @@ export const InstanceFact = z.object({
       cpu: z.exactOptional(z.string()),
       memory: z.exactOptional(z.string()),
       hugePages: z.exactOptional(z.literal(true)),
+      softMemory: z.exactOptional(z.literal(true)),
+      disk: optionalText,
     }),
   ),
   pools: z.exactOptional(z.array(z.string())),

@@ -32,6 +32,7 @@ const Device = z.object({
   parent: option,
   path: option,
   source: option,
+  size: option,
   hwaddr: option,
   'ipv4.address': option,
   'ipv6.address': option,
@@ -51,6 +52,7 @@ const NO_ADDRESSES: ReadonlySet<string> = new Set(['', 'none', 'auto']);
 
 const addressesOf = (device: Device): string[] =>
   [device['ipv4.address'], device['ipv6.address']].filter((value) => !NO_ADDRESSES.has(value));
+const isRootDisk = ({ type, path }: Device): boolean => type === 'disk' && path === '/';
 const poolOf = ({ type, pool }: Device): string => (type === 'disk' ? pool : '');
 /** Older profiles attach to a managed bridge with `parent` instead of `network`. */
 const networkOf = ({ type, nictype, network, parent }: Device): string =>
@@ -82,6 +84,7 @@ const Options = z.object({
   'user.rollcall.watch': option,
   'limits.cpu': option,
   'limits.memory': option,
+  'limits.memory.enforce': option,
   'limits.memory.hugepages': option,
   'cluster.evacuate': option,
   'placement.group': option,
@@ -113,7 +116,7 @@ function placementDeviceOf({ name, type, pool, network, nictype, parent, source 
 
 /** Returns null without a root disk, because the server then has not loaded the instance's configuration. */
 function placementOf(all: Device[], config: Options | null, clusterGroup: string): InstancePlacement | null {
-  const root = all.find(({ type, path }) => type === 'disk' && path === '/');
+  const root = all.find(isRootDisk);
   if (root === undefined) return null;
   const others = all.filter((device) => device !== root && device.type !== 'none').map(placementDeviceOf);
   const [evacuate, placementGroup] = [config?.['cluster.evacuate'], config?.['placement.group']];
@@ -129,6 +132,7 @@ function placementOf(all: Device[], config: Options | null, clusterGroup: string
 
 function optionsOf(
   config: Options | null,
+  disk: string,
 ): Pick<MonitoredInstance, 'snapshotPolicy' | 'autostart' | 'autostartDelayS' | 'watch' | 'limits'> {
   if (config === null) return {};
   const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
@@ -145,11 +149,13 @@ function optionsOf(
       }),
     }),
     ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
-    ...((cpu + memory !== '' || hugePages) && {
+    ...((cpu + memory + disk !== '' || hugePages) && {
       limits: internLimits({
         ...(cpu && { cpu }),
         ...(memory && { memory }),
         ...(hugePages && { hugePages }),
+        ...(config['limits.memory.enforce'] === 'soft' && { softMemory: true }),
+        ...(disk && { disk }),
       }),
     }),
   };
@@ -226,7 +232,7 @@ const InstanceSchema = z
         ...(all.size === 0 ? {} : { addresses: [...all] }),
         ...(config.origin === '' ? {} : { evacuatedFrom: config.origin }),
         ...(instance.status === 'Stopped' && config.power === 'RUNNING' && { stoppedWithMember: true }),
-        ...optionsOf(expanded_config),
+        ...optionsOf(expanded_config, expanded_devices.find(isRootDisk)?.size ?? ''),
         ...(pools.length > 0 && { pools: internNames(pools) }),
         ...(networks.length > 0 && { networks: internNames(networks) }),
         ...(macs.length > 0 && { macs }),

@@ -22,7 +22,8 @@ test.each(['lxd', 'incus'])('sums the busy CPU time and reads the memory of %s i
     ...['idle', 'iowait', 'steal'].map((mode) => `cpu_seconds_total{cpu="0",mode="${mode}",${labels}} 900`),
     `memory_MemTotal_bytes{${labels}} 1.073741824e+09`,
     `memory_MemAvailable_bytes{${labels}} 1000`,
-    `memory_OOM_kills_total{${labels}} 2`,
+    `memory_OOM_kills_total{${labels}} 0`,
+    `memory_Shmem_bytes{${labels}} 500`,
     'go_goroutines 70',
   ];
   const body = `# TYPE ${prefix}_cpu_seconds_total counter\n${lines.map((line) => `${prefix}_${line}\n`).join('')}# EOF\n`;
@@ -34,7 +35,7 @@ test.each(['lxd', 'incus'])('sums the busy CPU time and reads the memory of %s i
         cpuSeconds: 3.5,
         memoryTotalBytes: 2 ** 30,
         memoryAvailableBytes: 1000,
-        oomKills: 2,
+        oomKills: null,
       },
     ]),
   );
@@ -72,6 +73,20 @@ test.each([
     `lxd_memory_OOM_kills_total{${labels}} 0`,
   ];
   expect(await fetchBody(lines.join('\n'))).toMatchObject({ value: [expected] });
+});
+
+test.each<[string, Record<string, number>, number | null]>([
+  ['a full tmpfs', { MemAvailable: 95, Shmem: 92, Active_anon: 1, Inactive_anon: 92, Unevictable: 0 }, 3],
+  ['reclaimable slab', { MemAvailable: 3, Shmem: 0, Active_anon: 1, Inactive_anon: 1, Unevictable: 1 }, 93],
+  ['known kernel memory', { MemAvailable: 80, Shmem: 20, Inactive_anon: 30, SReclaimable: 40 }, 60],
+  ['no anonymous series', { MemAvailable: 95, Shmem: 92 }, 3],
+  ['an unreadable cgroup', { MemAvailable: 97, Shmem: 0, Active_anon: 0 }, null],
+  ['more than its limit', { MemAvailable: 95, Shmem: 97, Inactive_anon: 97 }, 0],
+])('corrects the available memory of a container with %s', async (_title, series, memoryAvailableBytes) => {
+  const lines = Object.entries({ MemTotal: 96, ...series }).map(
+    ([name, value]) => `lxd_memory_${name}_bytes{name="a",type="container"} ${value}`,
+  );
+  expect(await fetchBody(lines.join('\n'))).toMatchObject({ value: [{ memoryAvailableBytes }] });
 });
 
 test('reads only the root file system', async () => {

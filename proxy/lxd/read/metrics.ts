@@ -20,6 +20,7 @@ export type InstanceCounters = {
   name: string;
   cpuSeconds: number | null;
   memoryTotalBytes: number | null;
+  /** Includes what the kernel can reclaim without swapping, and so excludes tmpfs and shared memory. */
   memoryAvailableBytes: number | null;
   oomKills: number | null;
   rootDisk?: RootDisk;
@@ -27,13 +28,25 @@ export type InstanceCounters = {
   isHostSide?: true;
 };
 
-type Field = 'cpuSeconds' | 'memoryTotalBytes' | 'memoryAvailableBytes' | 'oomKills' | 'size' | 'avail';
+/** The series of a container's cgroup that correct its available memory, in bytes. */
+type MemoryParts = Partial<Record<(typeof MEMORY_PARTS)[number], number>>;
+const MEMORY_PARTS = ['Active_anon', 'Inactive_anon', 'Unevictable', 'Shmem', 'SReclaimable'] as const;
+
+type Field =
+  | keyof MemoryParts
+  | 'cpuSeconds'
+  | 'memoryTotalBytes'
+  | 'memoryAvailableBytes'
+  | 'oomKills'
+  | 'size'
+  | 'avail';
 
 const FIELDS = new Map<string, Field>([
   ['cpu_seconds_total', 'cpuSeconds'],
   ['memory_MemTotal_bytes', 'memoryTotalBytes'],
   ['memory_MemAvailable_bytes', 'memoryAvailableBytes'],
   ['memory_OOM_kills_total', 'oomKills'],
+  ...MEMORY_PARTS.map((part) => [`memory_${part}_bytes`, part] as const),
   ['filesystem_size_bytes', 'size'],
   ['filesystem_avail_bytes', 'avail'],
 ]);
@@ -53,6 +66,28 @@ const labelText = (value: string): string =>
     .toString('utf8')
     .replaceAll(/\\(.)/g, (_, character: string) => (character === 'n' ? '\n' : character));
 
+const isMemoryPart = (field: Field): field is keyof MemoryParts =>
+  MEMORY_PARTS.some((part) => part === field);
+
+/**
+ * For a container, the server counts tmpfs and shared memory as available, because they are in the page cache.
+ * It counts reclaimable slab as used, except from LXD 6.9 with cgroup v2, which has a series for it.
+ */
+function availableInContainer(counters: InstanceCounters, parts: MemoryParts): number | null {
+  const { memoryTotalBytes: total, memoryAvailableBytes: reported } = counters;
+  const {
+    Active_anon: active = 0,
+    Inactive_anon: inactive = 0,
+    Unevictable: locked = 0,
+    Shmem: shared = 0,
+  } = parts;
+  // These lists include tmpfs and shared memory, and no kernel memory.
+  const listed = active + inactive + locked;
+  if (total === null || (listed === 0 && (reported === null || reported > total))) return null;
+  const includesKernel = reported !== null && (listed === 0 || parts.SReclaimable !== undefined);
+  return Math.max(0, Math.min(total - listed, includesKernel ? reported - shared : Infinity));
+}
+
 type MetricsParser = {
   add(piece: Buffer): void;
   /** Returns the counters, or the reason why the body is invalid. */
@@ -65,6 +100,7 @@ type MetricsParser = {
 function createMetricsParser(): MetricsParser {
   const instances = new Map<string, InstanceCounters>();
   const vmIdleSeconds = new Map<InstanceCounters, number>();
+  const containerMemory = new Map<InstanceCounters, MemoryParts>();
   let head = '';
   let partialLine = '';
   let isFirstLine = true;
@@ -90,13 +126,20 @@ function createMetricsParser(): MetricsParser {
       oomKills: null,
     };
     const [mode = '', type = ''] = [labels.get('mode'), labels.get('fstype')];
-    if (field === 'size' || field === 'avail') {
+    const isVm = labels.get('type') === 'virtual-machine';
+    if (isMemoryPart(field)) {
+      // A VM's agent reports the guest kernel's own figure, which needs no correction.
+      if (!isVm)
+        containerMemory.set(counters, Object.assign(containerMemory.get(counters) ?? {}, { [field]: value }));
+    } else if (field === 'oomKills') {
+      // A VM's counter is always 0, with or without an agent.
+      if (!isVm) counters.oomKills = value;
+    } else if (field === 'size' || field === 'avail') {
       if (labels.get('mountpoint') === '/' && !READ_ONLY_TYPES.has(type))
         (counters.rootDisk ??= { type: labelText(type) })[field] = value;
     } else if (field !== 'cpuSeconds') counters[field] = value;
     else if (!NOT_BUSY_MODES.has(mode)) counters.cpuSeconds = (counters.cpuSeconds ?? 0) + value;
-    else if (mode === 'idle' && labels.get('type') === 'virtual-machine')
-      vmIdleSeconds.set(counters, (vmIdleSeconds.get(counters) ?? 0) + value);
+    else if (mode === 'idle' && isVm) vmIdleSeconds.set(counters, (vmIdleSeconds.get(counters) ?? 0) + value);
     instances.set(key, counters);
     if (instances.size > MAX_INSTANCES) problem ??= `more than ${MAX_INSTANCES} instances`;
   };
@@ -112,9 +155,11 @@ function createMetricsParser(): MetricsParser {
     },
     end() {
       if (problem === null) addLine(partialLine);
-      // QEMU reports no idle time. Its counters exclude the guest's CPU time and OOM kills.
+      // QEMU reports no idle time. Its counters exclude the guest's CPU time.
       for (const [counters, seconds] of vmIdleSeconds)
-        if (seconds === 0) Object.assign(counters, { isHostSide: true, cpuSeconds: null, oomKills: null });
+        if (seconds === 0) Object.assign(counters, { isHostSide: true, cpuSeconds: null });
+      for (const [counters, parts] of containerMemory)
+        counters.memoryAvailableBytes = availableInContainer(counters, parts);
       return problem === null ? ok([...instances.values()]) : err(problem);
     },
     head: () => head,

@@ -20,6 +20,7 @@ type Sample = {
 };
 
 const ROOT_DISK_BYTES = 10 * 2 ** 30;
+const SHARED_MEMORY_SHARE = 0.25;
 
 const sampleCache = new WeakMap<Member, { untilMs: number; pid: number; samples: Sample[] }>();
 
@@ -76,7 +77,10 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
   };
   const each = (value: (sample: Sample) => number): [string, number][] =>
     samples.map((sample) => [sample.labels, value(sample)]);
-  const available = each(({ total, used }) => Math.max(0, total - used));
+  const free = ({ total, used }: Sample): number => Math.max(0, total - used);
+  // Like the servers, count a container's shared memory as available.
+  const shared = ({ instance, used, total }: Sample): number =>
+    instance.type === 'container' ? Math.floor(Math.min(used, total) * SHARED_MEMORY_SHARE) : 0;
   const rootDisk = (value: (instance: Instance) => number): [string, number][] =>
     samples.map(({ labels, instance }) => [`fstype="ext4",mountpoint="/",${labels}`, value(instance)]);
   const isOld = version === 'lxd-5.0';
@@ -101,17 +105,37 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
       'The size of the filesystem in bytes.',
       rootDisk(() => ROOT_DISK_BYTES),
     ),
-    family('memory_MemAvailable_bytes', 'The amount of available memory.', available),
-    family('memory_MemFree_bytes', 'The amount of free memory.', available),
+    family(
+      'memory_Active_anon_bytes',
+      'The amount of anonymous memory on active LRU list.',
+      each((sample) => sample.used - shared(sample)),
+    ),
+    family(
+      'memory_Inactive_anon_bytes',
+      'The amount of anonymous memory on inactive LRU list.',
+      each(shared),
+    ),
+    family(
+      'memory_MemAvailable_bytes',
+      'The amount of available memory.',
+      each((sample) => free(sample) + shared(sample)),
+    ),
+    family('memory_MemFree_bytes', 'The amount of free memory.', each(free)),
     family(
       'memory_MemTotal_bytes',
       'The amount of used memory.',
       each(({ total }) => total),
     ),
+    family('memory_Shmem_bytes', 'The amount of cached filesystem data that is swap-backed.', each(shared)),
+    family(
+      'memory_Unevictable_bytes',
+      'The amount of unevictable memory.',
+      each(() => 0),
+    ),
     family(
       'memory_OOM_kills_total',
       'The number of out of memory kills.',
-      isOld ? [] : each(({ instance }) => instance.oomKills),
+      isOld ? [] : each(({ instance }) => (instance.type === 'container' ? instance.oomKills : 0)),
     ),
     '# EOF\n',
   ].join('');

@@ -42,7 +42,11 @@ export function InstanceFacts({
     ) : hasConfig ? (
       <span className="text-soft">none</span>
     ) : null;
-  const unmonitored = usage ? usage.unmonitored?.map((metric) => METRICS[metric]) : Object.values(METRICS);
+  const unmonitored = [
+    ...(usage ? (usage.unmonitored ?? []).map((metric) => METRICS[metric]) : Object.values(METRICS)),
+    // The server keeps listing such a VM as Running.
+    ...(instance.type === 'virtual-machine' ? ['kernel panics'] : []),
+  ];
   const traits = [
     kindOf(instance),
     instance.architecture,
@@ -72,10 +76,10 @@ export function InstanceFacts({
             </Fact>
           </>
         )}
-        {live && !isUsageLoading && instance.status === 'Running' && unmonitored && (
+        {live && !isUsageLoading && instance.status === 'Running' && unmonitored.length > 0 && (
           <Fact label="Not monitored">
             {unmonitored.join(', ')}
-            <span className="block text-sm text-faint">These metrics are not available.</span>
+            <span className="block text-sm text-faint">Rollcall cannot read these from the server.</span>
           </Fact>
         )}
         <Fact label="CPU limit">{limit(limits?.cpu)}</Fact>
