@@ -73,7 +73,7 @@ export function instanceStopChecks(subject: () => Subject): void {
     it('has the series from which Rollcall computes its memory usage', async () => {
       const { body } = await subject().as('admin', host()).ask('/1.0/metrics');
       const names = ['Active_anon', 'Inactive_anon', 'Unevictable', 'Shmem'];
-      const has = (name: string): boolean => body.includes(`_memory_${name}_bytes{name="${NAME}"`);
+      const has = (name: string): boolean => String(body).includes(`_memory_${name}_bytes{name="${NAME}"`);
       expect(names.filter(has)).toEqual(names);
     });
 

@@ -79,7 +79,7 @@ export function InstanceFacts({
         {live && !isUsageLoading && instance.status === 'Running' && unmonitored.length > 0 && (
           <Fact label="Not monitored">
             {unmonitored.join(', ')}
-            <span className="block text-sm text-faint">Rollcall cannot read these from the server.</span>
+            <span className="block text-sm text-faint">Not available from the server.</span>
           </Fact>
         )}
         <Fact label="CPU limit">{limit(limits?.cpu)}</Fact>
