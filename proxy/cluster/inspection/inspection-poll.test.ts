@@ -212,7 +212,7 @@ it('backs off after timeouts, despite events, and is not monitored meanwhile', a
   expect(measured('snapshots').length).toBeLessThanOrEqual(7);
   expect(measured('state').length).toBeLessThanOrEqual(7);
   expect(await run(1)).toBe('unmonitored');
-  expect(summary()).toMatchObject({ unmonitored: 'timeout', lastAtMs: null, observedAtMs: null });
+  expect(summary()).toMatchObject({ unmonitored: 'timeout', lastAtMs: null, nextAtMs: null });
   server.measuringMs = 1;
   expect(await run(130)).toBe('recovered');
   expect(summary()?.unmonitored).toBeNull();

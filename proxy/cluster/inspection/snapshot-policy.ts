@@ -67,7 +67,7 @@ export function summarizeSnapshots(
     schedule,
     lastAtMs,
     observedAtMs,
-    nextAtMs: isActive && parsed !== null ? parsed.nextRunMs(lastAtMs, nowMs) : null,
+    nextAtMs: isActive && parsed && snapshots ? parsed.nextRunMs(lastAtMs, nowMs) : null,
     unmonitored: isIgnored ? 'ignored' : (obstacle ?? (snapshots ? null : whyUnread)),
   };
 }

@@ -81,6 +81,17 @@ test('reports cluster links, violated placement groups and overdue replicators',
   expect(new Set(asked).size).toBe(asked.length);
 });
 
+test.each([
+  ['0 6,18 * * *', { overdue: true }],
+  ['0 0 30 2 *', { overdue: false, unmonitored: true }],
+  ['often', { overdue: false, unmonitored: true }],
+])('judges a replicator with the schedule %s only if it has run times', async (schedule, expected) => {
+  const replicator = { name: 'a', project: 'default', config: { schedule }, last_run_at: new Date(1000) };
+  const answers = { '/1.0/replicators?recursion=1&all-projects=true': [replicator] };
+  const { services } = await servicesOf(['replicators'], 'unrestricted', answers);
+  expect(services.replicators.value).toMatchObject([expected]);
+});
+
 test('reports empty lists as refused for a restricted certificate', async () => {
   const none = { '/1.0/cluster/links?recursion=1': [], '/1.0/replicators?recursion=1&all-projects=true': [] };
   const { services } = await servicesOf(['cluster_links', 'replicators'], 'restricted', none);
