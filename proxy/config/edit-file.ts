@@ -19,7 +19,7 @@ export type ConfigEdit =
   | { append: KeyPath; value: unknown }
   | { remove: KeyPath };
 
-const NEW_FILE = '# Rollcall configuration; see docs/configuration.md.\n';
+const NEW_FILE = '# Rollcall configuration; see /docs/configuration in the dashboard.\n';
 
 /** Applies all edits or none, and creates the file if necessary. Returns whether it changed, or an error message. */
 export function editConfigFile(path: string, edits: readonly ConfigEdit[]): Result<boolean, string> {

@@ -3,6 +3,7 @@ import type { Parsed } from '../../config/values.ts';
 import { withInvocation } from '../../domain/text/invocation.ts';
 import { escapeLines } from '../../util/escape-control-characters.ts';
 import { INVOCATION } from '../../util/invocation.ts';
+import { withManualPaths } from '../../util/manual.ts';
 import { EXIT_INTERRUPTED, SetupError, usageError } from './error.ts';
 
 export type Question<T> = {
@@ -28,7 +29,8 @@ export type Dialog = {
 };
 
 /** Messages can contain names and errors from a cluster. */
-const printable = (text: string): string => escapeLines(withInvocation(text, INVOCATION.command));
+const printable = (text: string): string =>
+  escapeLines(withManualPaths(withInvocation(text, INVOCATION.command)));
 
 export function parseAnswer<T>({ flag, parse }: Pick<Question<T>, 'flag' | 'parse'>, text: string): T {
   const parsed = parse(text);
@@ -74,7 +76,8 @@ export async function createTerminalDialog(): Promise<Dialog> {
   return {
     isInteractive: true,
     async text(question) {
-      const { message, parse, fallback = '', isSecret = false } = question;
+      const { parse, fallback = '', isSecret = false } = question;
+      const message = printable(question.message);
       const validate = (text: string | undefined): string | undefined => {
         const parsed = parse(text || fallback);
         return parsed.ok ? undefined : printable(`${parsed.what}; ${parsed.remedy}`);
