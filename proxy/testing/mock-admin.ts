@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Scene } from './enrollment.ts';
@@ -8,7 +9,7 @@ type Group = { name: string; permissions: object[] };
 export type MockAdmin = AdminClient & {
   groups: Group[];
   /** The names in the trust store. */
-  trusted: { name: string; id: string; type: string }[];
+  trusted: { name: string; id: string; type: string; fingerprint?: string }[];
   /** The requests that changed something, as `METHOD path`. */
   writes: string[];
   config: Record<string, string>;
@@ -18,6 +19,7 @@ export type MockAdmin = AdminClient & {
 
 const Envelope = z.object({ error: z.string().default(''), metadata: z.unknown().optional() });
 const Body = z.object({ name: z.string(), permissions: z.array(z.looseObject({})).default([]) });
+const Added = z.object({ name: z.string(), type: z.string(), certificate: z.base64() });
 const IDENTITIES = '/1.0/auth/identities/tls';
 
 /**
@@ -59,6 +61,14 @@ export function mockAdmin({ sim, ask, place }: Scene): MockAdmin {
           return ok(null);
         case 'GET /1.0/certificates':
           return ok(admin.trusted);
+        case 'POST /1.0/certificates': {
+          const added = Added.safeParse(request.body).data;
+          if (added !== undefined) {
+            const id = createHash('sha256').update(added.certificate, 'base64').digest('hex');
+            admin.trusted.push({ name: added.name, type: added.type, id, fingerprint: id });
+          }
+          return forward(request);
+        }
         case `GET ${IDENTITIES}`: {
           const created = admin.trusted.find(({ id }) => id === 'new');
           if (created !== undefined && [...place.files.keys()].some((path) => path.endsWith('.key')))

@@ -29,6 +29,8 @@ export function createFile(path: string, text: string, models: readonly string[]
 export function replaceFile(path: string, text: string | Buffer): void {
   const tempPath = `${path}.${process.pid}.tmp`;
   const old = statSync(path, { throwIfNoEntry: false });
+  // A killed process may have left this file, because containers reuse the same PIDs.
+  rmSync(tempPath, { force: true });
   write(tempPath, text, (file) => {
     if (old === undefined) return shareLike(file, [dirname(path)]);
     inheritOwner(file, path);

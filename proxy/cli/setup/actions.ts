@@ -6,17 +6,20 @@ import type { Change } from './changes.ts';
 import { type Setup, readOptionFile } from './context.ts';
 import { ask } from './dialog.ts';
 import { SetupError, orThrow } from './error.ts';
-import { type Target, enrollRequest, enrolled, findEnrolled, parseTrustToken } from './target.ts';
+import { type Target, enrollRequest, enrolled, findEnrolled, parseTrustToken, progressIn } from './target.ts';
 
 const QUESTION =
   'Let operators run actions, such as evacuating a member? This stores a key with write access.';
 
 export async function planActions(setup: Setup, target: Target): Promise<Change[]> {
   const { given, dialog } = setup;
-  if (findEnrolled(setup, target)?.actions !== undefined) return [];
+  const isConfigured = findEnrolled(setup, target)?.actions !== undefined;
+  if (isConfigured && progressIn(setup, target, 'actions').read().pair === undefined) return [];
   const token = readOptionFile(setup, 'actions-token-file');
-  if (token === undefined && !given.switches.has('actions') && !(await dialog.confirm(QUESTION, false)))
-    return [];
+  const isWanted = isConfigured
+    ? target.admin !== null
+    : given.switches.has('actions') || token !== undefined || (await dialog.confirm(QUESTION, false));
+  if (token === undefined && !isWanted) return [];
   const source =
     token === undefined && target.admin !== null
       ? target.admin

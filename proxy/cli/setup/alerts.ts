@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { parseUrl } from '../../config/channel-secrets.ts';
 import { type AlertChannel, CHANNEL_TYPES } from '../../config/config.ts';
 import type { ConfigEdit } from '../../config/edit-file.ts';
+import { readText, systemFiles } from '../../config/files.ts';
 import { type Parsed, invalid, oneOf } from '../../config/values.ts';
 import { destinationOf } from '../../features/alerts/destination.ts';
 import { testChannels } from '../../features/alerts/messages.ts';
@@ -13,6 +14,7 @@ import type { Change } from './changes.ts';
 import {
   type Setup,
   besideConfig,
+  configText,
   editConfig,
   problemAfter,
   readConfig,
@@ -164,8 +166,16 @@ function givenUrl(setup: Setup, option: 'alert-url' | 'alive-url'): string | und
 
 /** Secrets get their own files, because other users may be able to read the configuration. Returns the file name. */
 function saveSecret(setup: Setup, label: string, secret: string): string {
+  const text = `${secret}\n`;
+  // An interrupted run may have left the file, complete or empty.
+  function isLeftover(name: string): boolean {
+    const file = readText(systemFiles, besideConfig(setup, name), name);
+    if (!file.ok) return false;
+    return file.text === text || (file.text === '' && !configText(setup).includes(name));
+  }
   let name = `${label}.secret`;
-  for (let count = 2; existsSync(besideConfig(setup, name)); count += 1) name = `${label}-${count}.secret`;
-  writePrivateFile(setup, name, `${secret}\n`);
+  for (let count = 2; existsSync(besideConfig(setup, name)) && !isLeftover(name); count += 1)
+    name = `${label}-${count}.secret`;
+  writePrivateFile(setup, name, text);
   return name;
 }

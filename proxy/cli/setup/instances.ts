@@ -6,6 +6,7 @@ import { type AdminClient, query } from '../../features/enroll/admin/client.ts';
 import { trustMetricsCertificate } from '../../features/enroll/admin/trust-store.ts';
 import { fingerprintOf } from '../../features/enroll/client-pair.ts';
 import { enrollMetrics } from '../../features/enroll/enroll-metrics.ts';
+import { askAccess } from './access-choice.ts';
 import type { Change } from './changes.ts';
 import { type Setup, editConfig } from './context.ts';
 import { readCoverage } from './coverage.ts';
@@ -18,30 +19,23 @@ const parseMethod = oneOf(['scriptlet', 'unrestricted', 'none'], 'not a method')
 const parseWatch = oneOf(['all', 'autostart'], 'not a set of instances');
 const ALL_INSTANCES = '*/*';
 
-const CONSENT = {
-  scriptlet: {
-    question: 'Install the scriptlet?',
-    explanation: [
-      'Incus gives read-only access to instances only through an authorization scriptlet. Without it, Rollcall cannot report a stopped instance.',
-      '',
-      'The scriptlet also authorizes other remote clients, from a copy of the trust store. Run setup again whenever you add or edit a certificate. Until then, a new certificate may be denied, and an edited one may keep its old rights. The Unix socket is not affected.',
-      '',
-      'Removing it can hang Incus unless you follow docs/enrollment.md#remove-the-scriptlet.',
-      '',
-      'Limits: docs/enrollment.md#when-the-scriptlet-is-safe',
-    ],
-  },
-  unrestricted: {
-    question: 'Make the certificate unrestricted?',
-    explanation: [
-      'This server has no read-only access to instances. Without access, Rollcall cannot report a stopped instance.',
-      '',
-      'An unrestricted certificate shows all instances. Rollcall only reads with it, but anyone who obtains its key has full control of the cluster and its hosts.',
-    ],
-  },
-};
+/** `options` belong in the entry of a new cluster. */
+type InstancePlan = { changes: Change[]; options: object };
 
-export async function planInstances(setup: Setup, target: Target): Promise<Change[]> {
+/**
+ * A later run asks which instances to watch only if they are not visible yet. The answer is therefore saved before
+ * Rollcall gains access: with the cluster if it is new, and otherwise as the first change.
+ */
+export async function planInstances(setup: Setup, target: Target): Promise<InstancePlan> {
+  const { changes, gainsAccess } = await planAccess(setup, target);
+  if (!(await addsAllInstances(setup, target, gainsAccess))) return { changes, options: {} };
+  return { changes: [watchAll(setup, target), ...changes], options: { watch: { include: [ALL_INSTANCES] } } };
+}
+
+async function planAccess(
+  setup: Setup,
+  target: Target,
+): Promise<{ changes: Change[]; gainsAccess: boolean }> {
   const { given, dialog } = setup;
   const written = given.values['instance-access'];
   const chosen = written && parseAnswer({ flag: '--instance-access', parse: parseMethod }, written);
@@ -50,34 +44,27 @@ export async function planInstances(setup: Setup, target: Target): Promise<Chang
   const coverage = cluster && (await readCoverage(cluster));
   const hasAccess = coverage ? !isLimitedToProjects(coverage.grant) : admin?.server.hasIdentities === true;
   if (coverage?.grant?.scriptlet && admin !== null)
-    return [
-      ...(await planScriptletUpdate(setup, target, admin.client)),
-      ...(await planWatch(setup, target, false)),
-    ];
-  if (hasAccess) return planWatch(setup, target, cluster === undefined);
+    return { changes: await planScriptletUpdate(setup, target, admin.client), gainsAccess: false };
+  const unchanged = { changes: [], gainsAccess: cluster === undefined };
+  if (hasAccess) return unchanged;
   if (admin === null) {
-    if (chosen === undefined || chosen === 'none') return planWatch(setup, target, cluster === undefined);
+    if (chosen === undefined || chosen === 'none') return unchanged;
     throw usageError('--instance-access needs an lxc or incus client', 'use --local or --remote NAME');
   }
   // The summary explains how to replace an earlier restricted certificate with an identity.
-  if (admin.server.hasIdentities && chosen === undefined) return planWatch(setup, target, false);
+  if (admin.server.hasIdentities && chosen === undefined) return unchanged;
 
-  const best = admin.server.hasScriptlets ? 'scriptlet' : 'unrestricted';
-  if (chosen === 'scriptlet' && best !== 'scriptlet')
+  if (chosen === 'scriptlet' && !admin.server.hasScriptlets)
     throw usageError(
       '--instance-access: this server does not support scriptlets',
       'use unrestricted or none',
     );
-  if (chosen === undefined && dialog.isInteractive)
-    dialog.section('Access to instances', CONSENT[best].explanation);
-  const method = chosen ?? ((await dialog.confirm(CONSENT[best].question, false)) ? best : 'none');
-  const watch = await planWatch(setup, target, method !== 'none');
-  if (method === 'scriptlet') return [installScriptlet(setup, target, admin.client), ...watch];
-  if (method === 'unrestricted') return [liftRestriction(setup, target, admin.client), ...watch];
-  // Enrollment adds the metrics certificate, unless it was interrupted or used a token.
-  return cluster === undefined || cluster.metrics
-    ? watch
-    : [addMetrics(setup, target, admin.client), ...watch];
+  const method = chosen ?? (dialog.isInteractive ? await askAccess(dialog, admin) : 'none');
+  // Enrollment adds the metrics certificate, unless that failed or it used a token.
+  const changes = cluster === undefined || cluster.metrics ? [] : [addMetrics(setup, target, admin.client)];
+  if (method === 'scriptlet') changes.push(installScriptlet(setup, target, admin.client));
+  if (method === 'unrestricted') changes.push(liftRestriction(setup, target, admin.client));
+  return { changes, gainsAccess: method !== 'none' };
 }
 
 const liftRestriction = (setup: Setup, target: Target, client: AdminClient): Change => ({
@@ -86,8 +73,9 @@ const liftRestriction = (setup: Setup, target: Target, client: AdminClient): Cha
   async apply() {
     const cluster = enrolled(setup, target);
     const path = `/1.0/certificates/${fingerprintOf(cluster.clientCertPem)}`;
-    orThrow(await query(client, { method: 'PATCH', path, body: { restricted: false } }, z.unknown()));
+    // The consent is saved first, because a later run skips this change once the certificate is unrestricted.
     editConfig(setup, [{ set: [...cluster.path, 'allowWriteAccess'], value: true }]);
+    orThrow(await query(client, { method: 'PATCH', path, body: { restricted: false } }, z.unknown()));
     return 'Made the monitoring certificate unrestricted.';
   },
 });
@@ -105,7 +93,7 @@ const addMetrics = (setup: Setup, target: Target, client: AdminClient): Change =
 });
 
 /** Asks only when instances become visible, so that a repeated run keeps the earlier answer. */
-async function planWatch(setup: Setup, target: Target, gainsAccess: boolean): Promise<Change[]> {
+async function addsAllInstances(setup: Setup, target: Target, gainsAccess: boolean): Promise<boolean> {
   const patterns = findEnrolled(setup, target)?.monitoring?.watch;
   const labels = { all: 'All instances', autostart: 'Only instances with boot.autostart=true' };
   const answer =
@@ -114,17 +102,16 @@ async function planWatch(setup: Setup, target: Target, gainsAccess: boolean): Pr
       ? await setup.dialog.select('Which instances should raise an alert if they fail?', labels, 'all')
       : 'autostart');
   const watch = parseAnswer({ flag: '--watch', parse: parseWatch }, answer);
-  if (watch === 'autostart' || patterns?.include.includes(ALL_INSTANCES)) return [];
-  return [
-    {
-      target: 'host',
-      description: 'Watch all instances',
-      async apply() {
-        editConfig(setup, [
-          { append: [...enrolled(setup, target).path, 'watch', 'include'], value: ALL_INSTANCES },
-        ]);
-        return 'Added all instances to watch.include.';
-      },
-    },
-  ];
+  return watch === 'all' && patterns?.include.includes(ALL_INSTANCES) !== true;
 }
+
+const watchAll = (setup: Setup, target: Target): Change => ({
+  target: 'host',
+  description: 'Watch all instances',
+  async apply() {
+    const { path, monitoring } = enrolled(setup, target);
+    if (monitoring?.watch?.include.includes(ALL_INSTANCES) !== true)
+      editConfig(setup, [{ append: [...path, 'watch', 'include'], value: ALL_INSTANCES }]);
+    return 'Added all instances to watch.include.';
+  },
+});

@@ -20,7 +20,7 @@ import { planNetwork } from './network.ts';
 import { planOperator } from './operator.ts';
 import { describeNextStep, ensureServing } from './service.ts';
 import { describeSelfSigned, summarize } from './summary.ts';
-import { type Target, enrolled, planEnrollment, selectTarget } from './target.ts';
+import { type Target, askName, enrolled, planEnrollment, selectTarget } from './target.ts';
 
 type SetupRequest = Pick<Setup, 'given' | 'env' | 'cwd' | 'configCwd'> & {
   installation: Installation;
@@ -87,8 +87,9 @@ async function planAndApply(setup: Setup): Promise<Output> {
 }
 
 async function plan(setup: Setup, target: Target): Promise<Change[]> {
-  const enrollment = planEnrollment(setup, target);
-  const instances = await planInstances(setup, target);
+  const name = await askName(setup, target);
+  const { changes: instances, options } = await planInstances(setup, target);
+  const enrollment = planEnrollment(setup, target, { name, options });
   const operator = await planOperator(setup);
   const network = await planNetwork(setup);
   const actions = await planActions(setup, target);

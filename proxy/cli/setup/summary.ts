@@ -3,8 +3,10 @@ import { toDay, toFingerprint } from '../../config/certificates.ts';
 import type { ClusterConfig, Config, TlsConfig } from '../../config/config.ts';
 import { SCRIPTLET_EXTENSION, isLimitedToProjects, readOnlyAdvice } from '../../domain/access/grant.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
+import { ROUTING_EXTENSION } from '../../features/enroll/admin/installed-scriptlet.ts';
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import { labelsWithResult } from '../../lxd/read/permissions.ts';
+import { methodsFor } from './access-choice.ts';
 import type { Coverage } from './coverage.ts';
 
 export type Summary = { monitored: string[]; missing: string[] };
@@ -51,8 +53,13 @@ export function summarize(
 function accessAdvice({ key, name }: ClusterConfig, { server }: Coverage, hasClient: boolean): string {
   const hasIdentities = server.apiExtensions.has(IDENTITIES_EXTENSION);
   if (hasIdentities || !hasClient) return `On ${name}, ${readOnlyAdvice({ ...server, hasIdentities }, key)}`;
-  const method = server.apiExtensions.has(SCRIPTLET_EXTENSION) ? 'scriptlet' : 'unrestricted';
-  return `Read docs/enrollment.md#which-token, then add --instance-access ${method}.`;
+  const { apiExtensions } = server;
+  const [best, other] = methodsFor(
+    apiExtensions.has(SCRIPTLET_EXTENSION),
+    apiExtensions.has(ROUTING_EXTENSION),
+  );
+  const alternative = other === undefined ? '' : ` (recommended) or ${other.method}`;
+  return `Read docs/enrollment.md#which-token, then add --instance-access ${best.method}${alternative}.`;
 }
 
 export function describeSelfSigned({ pair }: TlsConfig): string[] {

@@ -1,11 +1,13 @@
 /** Selects the cluster to set up, and plans its enrollment. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ClusterConfig } from '../../config/config.ts';
-import { type Parsed, idFromName, invalid } from '../../config/values.ts';
+import { type Parsed, idFromName, invalid, parseClusterName } from '../../config/values.ts';
 import { type AdminClient, SNAP_DIRECTORIES, findAdminClient } from '../../features/enroll/admin/client.ts';
 import { type AdminServer, inspectServer } from '../../features/enroll/admin/server.ts';
 import { type ClientEnrollRequest, enrollWithClient } from '../../features/enroll/enroll-with-client.ts';
-import { enroll, readConfig as checkNewCluster } from '../../features/enroll/enroll.ts';
+import { enroll, findStart, readConfig as checkNewCluster } from '../../features/enroll/enroll.ts';
+import { freeName } from '../../features/enroll/free-name.ts';
+import { type Progress, progressOf } from '../../features/enroll/progress.ts';
 import { systemFileSystem } from '../../features/enroll/system-file-system.ts';
 import { parseToken } from '../../features/enroll/token.ts';
 import type { Change } from './changes.ts';
@@ -112,11 +114,49 @@ export function enrollRequest<Name>(
   return { name, configPath, dataDir: readConfig(setup).dataDir, nowMs: Date.now(), place, pause };
 }
 
-export function planEnrollment(setup: Setup, target: Target): Change[] {
-  if (findEnrolled(setup, target) !== undefined) return [];
+/** The record of an enrollment that an earlier run did not finish. */
+export const progressIn = (setup: Setup, target: Target, task: 'monitoring' | 'actions'): Progress =>
+  progressOf(enrollRequest(setup, null), task, target.fingerprint);
+
+/** Returns null if the cluster has a name already, or gets the default of `enroll`. */
+export async function askName(setup: Setup, target: Target): Promise<string | null> {
+  const { given, dialog } = setup;
+  if (findEnrolled(setup, target) !== undefined) return null;
+  const progress = progressIn(setup, target, 'monitoring');
+  const { name, ids } = orThrow(findStart(enrollRequest(setup, given.values.name ?? null), progress));
+  if (given.values.name !== undefined || !dialog.isInteractive) return name;
+  return dialog.text({
+    message: 'Name of the cluster, for alerts and pages',
+    flag: '--name',
+    fallback: name ?? freeName(suggestName(target), ids),
+    parse(text): Parsed<string> {
+      const parsed = parseClusterName(text.trim());
+      if (!parsed.ok) return parsed;
+      const isFree = checkNewCluster(enrollRequest(setup, parsed.value)).ok;
+      return isFree ? parsed : invalid('another cluster has this name', 'choose another name');
+    },
+  });
+}
+
+function suggestName({ admin }: Target): string {
+  if (admin === null) return 'cluster';
+  const known = admin.client.remote?.name ?? admin.server.standaloneName ?? '';
+  if (known !== '' && parseClusterName(known).ok) return known;
+  return admin.client.name === 'lxc' ? 'lxd-cluster' : 'incus-cluster';
+}
+
+export function planEnrollment(
+  setup: Setup,
+  target: Target,
+  { name: chosen, options }: { name: string | null; options: object },
+): Change[] {
   const { admin, token } = target;
-  const request = enrollRequest(setup, setup.given.values.name ?? null);
-  orThrow(checkNewCluster(request));
+  const request = { ...enrollRequest(setup, chosen), options };
+  if (findEnrolled(setup, target) !== undefined) {
+    const start = findStart(request, progressIn(setup, target, 'monitoring'));
+    const canFinish = start.ok && start.value.isConfigured && (admin ?? token) !== null;
+    if (!canFinish) return [];
+  }
   const withAdmin = admin?.server.hasIdentities
     ? 'Add an identity for Rollcall, in a group that can only view'
     : 'Trust a restricted certificate and a metrics certificate';

@@ -8,12 +8,13 @@ import {
 } from '../../lxd/read/permissions.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { type EnrollFailure, serverFailure, configFailure } from './failure.ts';
-import { findCluster } from './configured-cluster.ts';
+import { findCluster, readRequired } from './configured-cluster.ts';
 import { discoverCluster } from './discover.ts';
 import { remedyAfterAcceptance } from './pki.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import { clusterIn, setInCluster } from './edit-config.ts';
-import { parseToken } from './token.ts';
+import { readToken } from './enroll.ts';
+import { type Progress, progressOf, settle } from './progress.ts';
 import { becomeTrusted } from './trust.ts';
 
 export type EnrollActionsRequest = {
@@ -46,13 +47,27 @@ export type ActionsEnrolled = {
 export async function enrollActions(
   request: EnrollActionsRequest,
 ): Promise<Result<ActionsEnrolled, EnrollFailure>> {
+  const token = readToken(request, 'actions');
+  if (!token.ok) return token;
+  const progress = progressOf(request, 'actions', token.value.fingerprint);
+  return settle(progress, await enrollActionsInProgress(request, progress));
+}
+
+/** The caller settles `progress`, after any further steps. */
+export async function enrollActionsInProgress(
+  request: EnrollActionsRequest,
+  progress: Progress,
+): Promise<Result<ActionsEnrolled, EnrollFailure>> {
   const { name, configPath, dataDir = null, nowMs, place, pause } = request;
-  const token = parseToken(request.token, nowMs);
-  if (!token.ok) return err({ kind: 'settings', ...token.error });
+  const token = readToken(request, 'actions');
+  if (!token.ok) return token;
   const cluster = findCluster(place, configPath, name, dataDir);
   if (!cluster.ok) return cluster;
   const configured = clusterIn(place.read(configPath) ?? '', name);
-  if (configured.ok && configured.value.hasActions) {
+  const isConfigured = configured.ok && configured.value.hasActions;
+  const path = join(dirname(configPath), `${cluster.value.id}-actions`);
+  const certPem = readRequired(place, `${path}.crt`);
+  if (isConfigured && !(certPem.ok && certPem.value === progress.read().pair?.certPem)) {
     const remedy = 'to replace it, remove the "actions" section and the files that it lists';
     return err(configFailure(`${name} already has an actions certificate`, remedy));
   }
@@ -63,15 +78,14 @@ export async function enrollActions(
         'create one on a member of that cluster',
       ),
     );
-  const path = join(dirname(configPath), `${cluster.value.id}-actions`);
-  const filesFor = () => ({ clientCert: `${path}.crt`, clientKey: `${path}.key` });
+  const filesFor = () => ({ name, clientCert: `${path}.crt`, clientKey: `${path}.key` });
   return becomeTrusted(
-    { token: token.value, nowMs, place, filesFor },
-    async ({ client, identity, origin, files }) => {
-      const pair = { clientCert: basename(files.clientCert), clientKey: basename(files.clientKey) };
+    { token: token.value, nowMs, place, progress, isConfigured, filesFor },
+    async ({ client, identity, origin, files: { clientCert, clientKey } }) => {
+      const pair = { clientCert: basename(clientCert), clientKey: basename(clientKey) };
       const added = setInCluster(request, 'actions', pair);
       if (!added.ok) {
-        const remedy = `the certificate is trusted; add it manually to the actions section of ${name}: clientCert ${pair.clientCert}, clientKey ${pair.clientKey}`;
+        const remedy = `the certificate is trusted; run the same command again, or add it manually to the actions section of ${name}: clientCert ${pair.clientCert}, clientKey ${pair.clientKey}`;
         return err(configFailure(added.error, remedy));
       }
       // If this fails, the permission check reports the denial.
@@ -98,7 +112,7 @@ export async function enrollActions(
         scriptlet,
         rights,
         mayMaintain: mayMaintain(rights),
-        files: { config: configPath, ...files },
+        files: { config: configPath, clientCert, clientKey },
       });
     },
   );

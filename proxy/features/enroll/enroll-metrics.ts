@@ -14,7 +14,8 @@ import { clusterIn, setInCluster } from './edit-config.ts';
 import { type EnrollFailure, configFailure, reasonOf } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import { REQUEST_OPTIONS, firstResponding } from './first-responding.ts';
-import { writeAll } from './trust.ts';
+import { discardKeyFiles, writeKeyFiles } from './key-files.ts';
+import { type Progress, progressOf } from './progress.ts';
 
 export type EnrollMetricsRequest = {
   name: string;
@@ -58,9 +59,11 @@ export async function enrollMetrics(
   const path = join(dirname(configPath), `${id}-metrics`);
   const files = configured ?? { clientCert: `${path}.crt`, clientKey: `${path}.key` };
   let written: Result<string[], EnrollFailure> = ok([]);
-  if (configured === null) written = await createPair(request, files);
+  const progress = progressOf(request, 'metrics', pin);
+  if (configured === null) written = await createPair(request, files, progress);
   else if (renew) written = await replacePair(request, cluster.value, files);
   if (!written.ok) return written;
+  progress.clear();
 
   const identity = loadIdentity(place, files, pin);
   if (!identity.ok) return identity;
@@ -84,25 +87,23 @@ function configuredFiles({ name, configPath, place }: EnrollMetricsRequest): Cli
 async function createPair(
   { name, configPath, nowMs, place, trust }: EnrollMetricsRequest,
   { clientCert, clientKey }: ClientFiles,
+  progress: Progress,
 ): Promise<Result<string[], EnrollFailure>> {
-  const { certPem, keyPem } = await makeClientPair(COMMON_NAME, nowMs);
+  const { certPem, keyPem } = progress.read().pair ?? (await makeClientPair(COMMON_NAME, nowMs));
   const texts = new Map([
     [clientKey, keyPem],
     [clientCert, certPem],
   ]);
-  const created = writeAll(place, texts);
+  const created = writeKeyFiles(place, progress, texts, { pair: { certPem, keyPem } });
   if (!created.ok) return created;
   const trusted = await trust?.(certPem);
   if (trusted?.ok === false) {
-    for (const path of texts.keys()) place.remove(path);
+    discardKeyFiles(place, progress);
     return trusted;
   }
   const pair = { clientCert: basename(clientCert), clientKey: basename(clientKey) };
   const added = setInCluster({ place, configPath, name }, 'metrics', pair);
-  if (!added.ok) {
-    for (const path of texts.keys()) place.remove(path);
-    return err(configFailure(added.error, 'then run the command again'));
-  }
+  if (!added.ok) return err(configFailure(added.error, 'then run the command again'));
   return ok([configPath, clientCert, clientKey]);
 }
 

@@ -3,9 +3,11 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { ok } from '../../util/result.ts';
 import type { VersionName } from '../../sim/versions.ts';
 import { CONFIG, at, scene } from '../../testing/enrollment.ts';
+import { inspectServer } from './admin/server.ts';
 import { restrictedCertificate } from './admin/trust-store.ts';
 import { withToken } from './admin/with-token.ts';
 import { enrollWithClient, renewWithClient } from './enroll-with-client.ts';
+import { progressOf } from './progress.ts';
 import { mockAdmin } from '../../testing/mock-admin.ts';
 
 const VIEWER = { entity_type: 'server', url: '/1.0', entitlement: 'viewer' };
@@ -83,15 +85,17 @@ it('revokes only its own certificate token after a failure', async () => {
 });
 
 it('revokes the token before a signal ends the process', async () => {
-  const { admin } = await setUp('lxd-6');
+  const { admin, place } = await setUp('lxd-6');
   const pendingAtExit = Promise.withResolvers<number>();
   const kill = vi.spyOn(process, 'kill').mockImplementation(() => {
     pendingAtExit.resolve(admin.trusted.length);
     return true;
   });
   onTestFinished(() => kill.mockRestore());
-  const server = { fingerprint: '', hasIdentities: true, hasScriptlets: false, preferredAddresses: [] };
-  const outcome = await withToken(admin, server, async () => {
+  const server = await inspectServer(admin);
+  if (!server.ok) throw new Error(server.error.what);
+  const progress = progressOf({ place, configPath: CONFIG }, 'monitoring', server.value.fingerprint);
+  const outcome = await withToken(admin, server.value, progress, async () => {
     const before = admin.trusted.length;
     process.emit('SIGHUP', 'SIGHUP');
     return ok([before, await pendingAtExit.promise]);

@@ -7,10 +7,15 @@ import { type AdminServer, inspectServer } from './admin/server.ts';
 import { trustMetricsCertificate } from './admin/trust-store.ts';
 import { withToken } from './admin/with-token.ts';
 import { type ConfiguredCluster, findCluster } from './configured-cluster.ts';
-import { type ActionsEnrolled, type EnrollActionsRequest, enrollActions } from './enroll-actions.ts';
+import {
+  type ActionsEnrolled,
+  type EnrollActionsRequest,
+  enrollActionsInProgress,
+} from './enroll-actions.ts';
 import { type MetricsEnrolled, enrollMetrics } from './enroll-metrics.ts';
-import { type EnrollRequest, type Enrolled, enroll, readConfig } from './enroll.ts';
+import { type EnrollRequest, type Enrolled, enrollInProgress, findStart, readConfig } from './enroll.ts';
 import { type EnrollFailure, configFailure } from './failure.ts';
+import { type Progress, progressOf, settle } from './progress.ts';
 import { type RenewRequest, type RenewedCertificate, renew } from './renew.ts';
 
 export type ClientEnrollRequest = Omit<EnrollRequest, 'token'> & { dataDir: string | null };
@@ -26,22 +31,31 @@ export async function enrollWithClient(
   client: AdminClient,
   request: ClientEnrollRequest,
 ): Promise<Result<ClientEnrolled, EnrollFailure>> {
-  const { configPath } = request;
-  const config = readConfig(request);
-  if (!config.ok) return config;
   const server = await inspectServer(client);
   if (!server.ok) return server;
-  const existing = idOfServer(server.value, config.value.ids, request);
-  if (existing !== undefined) {
+  const progress = progressOf(request, 'monitoring', server.value.fingerprint);
+  return settle(progress, await enrollServer(client, server.value, request, progress));
+}
+
+async function enrollServer(
+  client: AdminClient,
+  server: AdminServer,
+  request: ClientEnrollRequest,
+  progress: Progress,
+): Promise<Result<ClientEnrolled, EnrollFailure>> {
+  const start = findStart(request, progress);
+  if (!start.ok) return start;
+  const existing = idOfServer(server, start.value.ids, request);
+  if (existing !== undefined && !start.value.isConfigured) {
     const remedy = `to replace its certificate, run the same command with --renew ${shellArg(existing, 'NAME')}`;
-    return err(configFailure(`${configPath} already has this cluster as "${existing}"`, remedy));
+    return err(configFailure(`${request.configPath} already has this cluster as "${existing}"`, remedy));
   }
-  const enrolled = await withToken(client, server.value, async (token, trustName) => {
-    const outcome = await enroll({ ...request, token });
+  const enrolled = await withToken(client, server, progress, async (token, trustName) => {
+    const outcome = await enrollInProgress({ ...request, token }, progress);
     return outcome.ok ? ok({ ...outcome.value, trustName }) : outcome;
   });
   if (!enrolled.ok) return enrolled;
-  if (server.value.hasIdentities) return ok({ ...enrolled.value, metrics: null });
+  if (server.hasIdentities) return ok({ ...enrolled.value, metrics: null });
   const metrics = await enrollMetrics({
     ...request,
     name: enrolled.value.name,
@@ -57,7 +71,9 @@ export async function renewWithClient(
 ): Promise<Result<RenewedCertificate, EnrollFailure>> {
   const reached = await reachCluster(client, request);
   if (!reached.ok) return reached;
-  return withToken(client, reached.value.server, (token) => renew({ ...request, token }));
+  const { server } = reached.value;
+  const progress = progressOf(request, 'renewal', server.fingerprint);
+  return settle(progress, await withToken(client, server, progress, (token) => renew({ ...request, token })));
 }
 
 export async function enrollActionsWithClient(
@@ -68,12 +84,10 @@ export async function enrollActionsWithClient(
   if (!reached.ok) return reached;
   const { server, cluster } = reached.value;
   const admit: EnrollActionsRequest['admit'] = (fingerprint) => admitToScriptlet(client, fingerprint);
-  return withToken(
-    client,
-    server,
-    (token) => enrollActions({ ...request, name: cluster.name, token, admit }),
-    'actions',
-  );
+  const progress = progressOf(request, 'actions', server.fingerprint);
+  const redeem = (token: string): Promise<Result<ActionsEnrolled, EnrollFailure>> =>
+    enrollActionsInProgress({ ...request, name: cluster.name, token, admit }, progress);
+  return settle(progress, await withToken(client, server, progress, redeem, 'actions'));
 }
 
 /** A null `name` selects the configured cluster that the client reaches. */

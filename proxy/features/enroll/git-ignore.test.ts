@@ -25,7 +25,7 @@ it.runIf(existsSync(join(ROOT, '.git')))('git ignores every file that enrollment
   ];
   expect(outcomes.filter(({ ok }) => !ok)).toEqual([]);
   const written = new Set(spies.flatMap((spy) => spy.mock.calls.map(([path]) => basename(path))));
-  expect([...written].toSorted()).toEqual([
+  expect([...written].map((name) => name.replace(/-[\da-f]{12}\./, '.')).toSorted()).toEqual([
     'prod-actions.crt',
     'prod-actions.key',
     'prod-cluster.crt',
@@ -36,6 +36,9 @@ it.runIf(existsSync(join(ROOT, '.git')))('git ignores every file that enrollment
     'prod.key',
     'prod.key.new',
     'rollcall.yaml',
+    'rollcall.yaml.actions.tmp',
+    'rollcall.yaml.metrics.tmp',
+    'rollcall.yaml.monitoring.tmp',
   ]);
   // A crash can leave the temporary file of an atomic write. The user saves the scriptlet installer.
   const names = [...[...written].flatMap((name) => [name, `${name}.123.tmp`]), 'rollcall-access.sh'];

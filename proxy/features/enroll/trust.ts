@@ -1,25 +1,32 @@
 /**
  * Registers a new certificate with a cluster using a token. Local steps that can fail run before the token is
- * used up.
+ * used up. A repeated run continues with the key of an interrupted one, which the cluster may already trust.
  */
 import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../util/result.ts';
+import { fetchServer } from '../../lxd/read/cluster.ts';
+import { type Result, err } from '../../util/result.ts';
 import { makeClientPair } from './client-pair.ts';
-import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
+import { type EnrollFailure, serverFailure } from './failure.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { PKI_HINT } from './pki.ts';
 import type { EnrollFileSystem } from './file-system.ts';
+import { REQUEST_OPTIONS } from './first-responding.ts';
+import { discardKeyFiles, writeKeyFiles } from './key-files.ts';
+import type { Progress } from './progress.ts';
 import { type TokenIssuer, NAME_TAKEN_HINT, findIssuer, redeem } from './redeem.ts';
 import type { EnrollToken } from './token.ts';
 
-/** Absolute output paths. The cluster certificate is saved only if `serverCert` is set. */
-export type PairFiles = { clientCert: string; clientKey: string; serverCert?: string };
+/** The cluster's name and the absolute output paths. The cluster certificate is saved only if `serverCert` is set. */
+export type PairFiles = { name: string; clientCert: string; clientKey: string; serverCert?: string };
 
 export type TrustRequest<Files> = {
   token: EnrollToken;
   nowMs: number;
   place: EnrollFileSystem;
+  progress: Progress;
+  /** Whether the interrupted run has already added the files to the configuration. */
+  isConfigured: boolean;
   filesFor(issuer: TokenIssuer): Files;
 };
 
@@ -33,13 +40,15 @@ export type TrustedClient<Files> = {
   files: Files;
 };
 
+const RESUME_HINT = 'run the same command again to finish';
 const RETRY_HINT = 'create a new token (this one may be used up) and try again';
 
 export async function becomeTrusted<Files extends PairFiles, T>(
-  { token, nowMs, place, filesFor }: TrustRequest<Files>,
+  { token, nowMs, place, progress, isConfigured, filesFor }: TrustRequest<Files>,
   finish: (trusted: TrustedClient<Files>) => Promise<Result<T, EnrollFailure>>,
 ): Promise<Result<T, EnrollFailure>> {
-  const pair = await makeClientPair(`rollcall@${token.clientName || 'rollcall'}`, nowMs);
+  const earlier = progress.read().pair;
+  const pair = earlier ?? (await makeClientPair(`rollcall@${token.clientName || 'rollcall'}`, nowMs));
   const identity: PinnedIdentity = {
     clientCertPem: pair.certPem,
     clientKeyPem: pair.keyPem,
@@ -56,19 +65,25 @@ export async function becomeTrusted<Files extends PairFiles, T>(
       [files.clientCert, pair.certPem],
       ...(files.serverCert === undefined ? [] : [[files.serverCert, client.serverCertPem() ?? ''] as const]),
     ]);
-    const written = writeAll(place, texts);
+    // The files come first, so that a full disk does not waste the single-use token.
+    const { certPem, keyPem } = pair;
+    const written = writeKeyFiles(place, progress, texts, { name: files.name, pair: { certPem, keyPem } });
     if (!written.ok) return written;
-    const redeemed = await redeem(client, token, issuer.value);
+    const known = earlier && (await fetchServer(client, issuer.value.origin, REQUEST_OPTIONS));
+    if (known?.ok === false && known.error.kind !== 'untrusted')
+      return err(serverFailure(known.error.message, RESUME_HINT));
+    const redeemed = known?.ok === true ? known : await redeem(client, token, issuer.value);
     if (!redeemed.ok) {
       const { responded, isNameTaken, message } = redeemed.error;
       if (!responded)
         return err(
           serverFailure(
             message,
-            `the certificate may already be trusted, so ${files.clientKey} was kept; ${RETRY_HINT}`,
+            `the certificate may already be trusted, so ${files.clientKey} was kept; ${RESUME_HINT}`,
           ),
         );
-      for (const path of texts.keys()) place.remove(path);
+      if (isConfigured) progress.clear();
+      else discardKeyFiles(place, progress);
       return err(
         serverFailure(message, isNameTaken === true ? NAME_TAKEN_HINT : `${RETRY_HINT}; ${PKI_HINT}`),
       );
@@ -77,23 +92,4 @@ export async function becomeTrusted<Files extends PairFiles, T>(
   } finally {
     await client.close();
   }
-}
-
-/** Writes the files before the token is redeemed, so that a full disk does not waste the single-use token. */
-export function writeAll(
-  place: EnrollFileSystem,
-  texts: ReadonlyMap<string, string>,
-): Result<null, EnrollFailure> {
-  const done: string[] = [];
-  for (const [path, text] of texts) {
-    try {
-      place.create(path, text);
-      done.push(path);
-    } catch (error) {
-      for (const each of done) place.remove(each);
-      const remedy = 'remove or move it, or use another --name or --config';
-      return err(configFailure(`${path} cannot be written: ${reasonOf(error)}`, remedy));
-    }
-  }
-  return ok(null);
 }

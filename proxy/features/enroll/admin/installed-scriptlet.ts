@@ -5,6 +5,7 @@ import type { EnrollFailure } from '../failure.ts';
 import { rowOf, scriptletOwner } from '../scriptlet-source.ts';
 import { type AdminClient, type AdminRequest, listOf, query } from './client.ts';
 
+export const ROUTING_EXTENSION = 'authorization_client_routing';
 const SCRIPTLET_KEY = 'authorization.scriptlet';
 
 /** `source` is empty if there is no scriptlet. `routes` are the configuration keys that send clients to it. */
@@ -14,7 +15,7 @@ const Server = z
   .object({ api_extensions: listOf(z.string()), config: z.record(z.string(), z.unknown()).nullish() })
   .transform(({ api_extensions: extensions, config }): InstalledScriptlet => ({
     source: z.string().catch('').parse(config?.[SCRIPTLET_KEY]),
-    hasRouting: extensions.includes('authorization_client_routing'),
+    hasRouting: extensions.includes(ROUTING_EXTENSION),
     routes: Object.keys(config ?? {}).filter(
       (key) => key.startsWith('authorization.client.') && config?.[key] === 'scriptlet',
     ),
@@ -43,6 +44,7 @@ export async function admitToScriptlet(
   const { source, hasRouting } = installed.value;
   if (hasRouting || scriptletOwner(source) === null) return ok(false);
   const row = rowOf({ fingerprint, type: 'client', restricted: false, projects: [] });
+  if (source.includes(row)) return ok(true);
   const updated = source.replace(/^TRUSTED = \{\n/m, (start) => start + row);
   const saved = await query(client, configRequest(SCRIPTLET_KEY, updated), z.unknown());
   return saved.ok ? ok(true) : saved;

@@ -11,6 +11,8 @@ export type AdminServer = {
   fingerprint: string;
   hasIdentities: boolean;
   hasScriptlets: boolean;
+  /** Null for a cluster, which has no name of its own. */
+  standaloneName: string | null;
   /** Addresses (`host:port`) to try before those in the token. */
   preferredAddresses: string[];
 };
@@ -20,7 +22,11 @@ const Server = z.object({
   api_extensions: listOf(z.string()),
   config: z.record(z.string(), z.unknown()).nullish(),
   environment: z
-    .object({ certificate_fingerprint: z.string().default(''), server_clustered: z.boolean().default(false) })
+    .object({
+      certificate_fingerprint: z.string().default(''),
+      server_clustered: z.boolean().default(false),
+      server_name: z.string().default(''),
+    })
     .nullish(),
 });
 
@@ -39,6 +45,7 @@ export async function inspectServer(client: AdminClient): Promise<Result<AdminSe
     fingerprint: environment.certificate_fingerprint,
     hasIdentities: extensions.includes(IDENTITIES_EXTENSION),
     hasScriptlets: extensions.includes(SCRIPTLET_EXTENSION),
+    standaloneName: environment.server_clustered ? null : environment.server_name,
   };
   // The remote's address is known to work from here, whereas the server's own may be behind NAT.
   const url = URL.parse(client.remote?.url ?? '');

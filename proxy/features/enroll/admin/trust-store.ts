@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 import { type Result, ok } from '../../../util/result.ts';
+import { fingerprintOf } from '../client-pair.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';
 import { type AdminClient, listOf, query } from './client.ts';
@@ -115,14 +116,24 @@ async function ensureViewerGroup(client: AdminClient): TrustStoreResult<string> 
   return created.ok ? ok(name) : created;
 }
 
+const Certificate = Named.extend({ fingerprint: z.string().optional() });
+
+/** Succeeds if the certificate is already trusted. */
 export async function trustMetricsCertificate(
   client: AdminClient,
   certPem: string,
 ): TrustStoreResult<unknown> {
-  const certificates = await get(client, '/1.0/certificates', listOf(Named));
-  if (!certificates.ok) return certificates;
+  const list = () => get(client, '/1.0/certificates', listOf(Certificate));
+  const isOwn = ({ fingerprint }: z.infer<typeof Certificate>): boolean =>
+    fingerprint === fingerprintOf(certPem);
+  const certificates = await list();
+  if (!certificates.ok || certificates.value.some(isOwn)) return certificates;
   const taken = certificates.value.map(({ name }) => name);
   const certificate = new X509Certificate(certPem).raw.toString('base64');
   const body = { name: freeName('rollcall-metrics', taken), type: 'metrics', certificate };
-  return query(client, { method: 'POST', path: '/1.0/certificates', body }, z.unknown());
+  const added = await query(client, { method: 'POST', path: '/1.0/certificates', body }, z.unknown());
+  if (added.ok) return added;
+  // Ctrl-C also ends the client, possibly after the server has accepted its request.
+  const after = await list();
+  return after.ok && after.value.some(isOwn) ? after : added;
 }

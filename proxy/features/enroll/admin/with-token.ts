@@ -3,6 +3,7 @@ import { shellArg } from '../../../domain/text/shell.ts';
 import { type Result, err } from '../../../util/result.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';
+import type { Progress } from '../progress.ts';
 import type { AdminClient } from './client.ts';
 import type { AdminServer } from './server.ts';
 import {
@@ -14,19 +15,26 @@ import {
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** `trustName` is the client's name in the trust store. Existing entries are never reused or removed. */
+/** `trustName` is the client's name in the trust store. Entries that `progress` does not list are never reused or removed. */
 export async function withToken<T>(
   client: AdminClient,
   server: AdminServer,
+  progress: Progress,
   redeem: (token: string, trustName: string) => Promise<Result<T, EnrollFailure>>,
   purpose: 'monitoring' | 'actions' = 'monitoring',
 ): Promise<Result<T, EnrollFailure>> {
   const readOnly = server.hasIdentities ? viewerIdentity : restrictedCertificate;
   const method = purpose === 'actions' ? unrestrictedCertificate : readOnly;
+  const earlier = progress.read();
+  if (earlier.tokenName !== undefined) await revokePending(client, method, earlier.tokenName);
   const entries = await method.list(client);
   if (!entries.ok) return entries;
   const taken = entries.value.map((entry) => entry.name);
   const name = freeName(purpose === 'actions' ? 'rollcall-actions' : 'rollcall', taken);
+  // If the interrupted run has redeemed its token, the new one stays unused.
+  const trustName = taken.find((each) => each === earlier.trustName) ?? name;
+  const recorded = progress.record({ tokenName: name, trustName });
+  if (!recorded.ok) return recorded;
 
   const issuing = method.issue(client, name);
   const revoke = (): Promise<boolean> => issuing.then(() => revokePending(client, method, name));
@@ -36,7 +44,7 @@ export async function withToken<T>(
   for (const signal of SIGNALS) process.once(signal, onSignal);
   try {
     const issued = await issuing;
-    const outcome = issued.ok ? await redeem(encode(issued.value, server), name) : issued;
+    const outcome = issued.ok ? await redeem(encode(issued.value, server), trustName) : issued;
     // A failed request may still have created the token, and a resumed renewal succeeds without using it.
     const isRevoked = await revoke();
     if (outcome.ok || isRevoked) return outcome;
