@@ -5,7 +5,7 @@ import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
 import { buildApp } from './app.ts';
 import { openClusters, type Clusters } from '../cluster/clusters.ts';
 import { createPinStore } from '../cluster/pin-store.ts';
-import { type ConfigReloader, watchConfig } from '../cluster/reload.ts';
+import { type ConfigReloader, FILE_CHECK_INTERVAL_MS, watchConfig } from '../cluster/reload.ts';
 import type { Config, TlsConfig } from '../config/config.ts';
 import { systemFiles } from '../config/files.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
@@ -57,7 +57,6 @@ export type Service = {
 
 /** How long to wait for the port of the previous service to become free. */
 const PORT_WAIT_TIMEOUT_MS = 10_000;
-const FILE_CHECK_INTERVAL_MS = 5000;
 
 /** Rejects with the system error (such as EADDRINUSE or EACCES) if it cannot listen on the address. */
 export async function serve(deps: ServeDeps): Promise<Service> {

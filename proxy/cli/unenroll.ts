@@ -1,5 +1,7 @@
 import { resolve } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { FILE_CHECK_INTERVAL_MS } from '../cluster/reload.ts';
 import type { Environment } from '../config/environment.ts';
 import { type Files, systemFiles } from '../config/files.ts';
 import { type ConfigResult, DEFAULT_FILE } from '../config/parse-config.ts';
@@ -10,6 +12,7 @@ import { type UnenrollPlan, applyUnenroll, planUnenroll } from '../features/enro
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 import type { CommandArgs } from './command-line.ts';
 import { enrollFailureOutput } from './enroll.ts';
+import { probeHealth } from './health.ts';
 import { EXIT, type Output, errorOutput, successOutput } from './output.ts';
 
 type UnenrollCommand = {
@@ -20,6 +23,9 @@ type UnenrollCommand = {
   stdout: NodeJS.WriteStream;
   readSettings: (files?: Files) => ConfigResult;
 };
+
+/** A running Rollcall may notice the edit only at its next periodic read, and then needs a moment to stop polling. */
+const RELOAD_WAIT_MS = FILE_CHECK_INTERVAL_MS + 2000;
 
 /** Runs `rollcall unenroll`: prints the plan, asks, and applies it. */
 export async function unenrollCommand({
@@ -37,7 +43,7 @@ export async function unenrollCommand({
   const admin = await findAdminClient({ remote, client, env, fallbacks: SNAP_DIRECTORIES, withoutClient });
   if (!admin.ok) return enrollFailureOutput(admin.error);
   const settings = readSettings();
-  const { dataDir } = settings.ok ? settings.config : settings.partial;
+  const { dataDir, listen, tls } = settings.ok ? settings.config : settings.partial;
   const configPath = resolve(cwd, config);
   const choice = { place: systemFileSystem, configPath, dataDir, name: given.operand };
   const planned = await planUnenroll(admin.value, choice);
@@ -45,11 +51,15 @@ export async function unenrollCommand({
   const plan = planned.value;
   const after = readSettings({
     ...systemFiles,
-    read: (path) => (path === configPath ? plan.config.text : systemFiles.read(path)),
+    read: (path) => (path === configPath && plan.config !== null ? plan.config.text : systemFiles.read(path)),
   });
   if (settings.ok && !after.ok)
     return errorOutput(
       `nothing was changed, because the configuration would be invalid without ${plan.name}: ${after.problems.map(formatProblem).join('; ')}`,
+    );
+  if (!after.ok && (await probeHealth(listen, tls !== null)).ok)
+    return errorOutput(
+      `nothing was changed, because the running Rollcall cannot load the configuration and would keep monitoring ${plan.name}; correct the errors that rollcall check reports, or stop Rollcall`,
     );
 
   stdout.write(formatPlan(plan, configPath));
@@ -69,9 +79,14 @@ export async function unenrollCommand({
         EXIT.failed,
       );
   }
-  const applied = await applyUnenroll(admin.value, choice, plan);
+  const applied = await applyUnenroll(admin.value, choice, plan, () => {
+    stdout.write('Waiting a few seconds, so that a running Rollcall stops monitoring first.\n');
+    return pause(RELOAD_WAIT_MS);
+  });
   if (!applied.ok) return enrollFailureOutput(applied.error);
-  const demo = plan.config.isLastCluster ? ' No cluster is left, so Rollcall shows the demo.' : '';
+  const demo = plan.config?.isLastCluster
+    ? ' No cluster is left, so Rollcall shows the demo when it next starts.'
+    : '';
   return successOutput(
     formatLines([`Removed ${plan.name}. Its history was not deleted.${demo}`, ...plan.followUp]),
   );
@@ -88,7 +103,7 @@ function formatPlan({ name, removals, config, files, kept }: UnenrollPlan, confi
       `Remove from the cluster ${name}`,
       removals.map(({ label }) => label),
     ),
-    ...section(`Remove from ${configPath}`, config.labels),
+    ...section(`Remove from ${configPath}`, config?.labels ?? []),
     ...section('Delete', files),
     ...section('Keep', kept),
   ]);

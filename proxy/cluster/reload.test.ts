@@ -2,10 +2,11 @@ import { mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pino } from 'pino';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { cheapHash } from '../auth/testing/cheap-hash.ts';
 import type { ClusterConfig, Config } from '../config/config.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
+import { progressFile } from '../config/progress-file.ts';
 import { SECRETS, fileWith, own, parse } from '../config/testing/settings.ts';
 import { type ConfigReloader, watchConfig } from './reload.ts';
 
@@ -126,6 +127,24 @@ it('keeps the clusters if the new configuration has none', async () => {
   expect(taken).toEqual([]);
   expect(logged).toMatchObject([{ level: 40, reason: 'no cluster is configured' }]);
 });
+
+it.each(['{}', 'intervals: { rollCall: 3s }'])(
+  'stops the last cluster for unenroll, leaving %s',
+  async (rest) => {
+    const dir = await mkdtemp(join(tmpdir(), 'rollcall-reload-'));
+    onTestFinished(() => rm(dir, { recursive: true }));
+    const config = { ...configIn(now), file: join(dir, 'rollcall.yaml') };
+    now = { ok: true, config, warnings: [] };
+    begin();
+    const record = progressFile(config.file, 'removal', config.clusters[0]?.serverFingerprint ?? '');
+    await writeFile(record, '{}');
+    await find(rest, 2);
+    await rm(record);
+    await find(rest, 2);
+    expect([taken, replaced]).toEqual([[[]], []]);
+    expect(reloading.problem()?.kind).not.toBe('rejected');
+  },
+);
 
 it('explains how a renamed cluster keeps its history', async () => {
   begin();

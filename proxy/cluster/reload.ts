@@ -1,5 +1,5 @@
 /** Reloads the configuration at runtime and applies changes without a restart. */
-import { watch } from 'node:fs';
+import { existsSync, watch } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
@@ -7,6 +7,7 @@ import type { ClusterConfig, Config } from '../config/config.ts';
 import { type DeclaredAccount, withdrawnAccounts } from '../config/declared-accounts.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
 import { formatProblem } from '../config/problems.ts';
+import { progressFile } from '../config/progress-file.ts';
 import { formatPublicProblem } from '../config/public-problem.ts';
 import { idFromName } from '../config/values.ts';
 import type { ReloadProblem } from '../wire/settings.ts';
@@ -38,8 +39,12 @@ export type ConfigReloader = {
   stop(): Promise<void>;
 };
 
+export const FILE_CHECK_INTERVAL_MS = 5000;
+
 const MAX_REPORTED_ERRORS = 10;
 const NO_CLUSTER = 'no cluster is configured';
+const NO_CLUSTER_LEFT =
+  'no cluster is left, so the other changes apply after a restart or with the next cluster';
 
 /**
  * A change is applied only if a second read after this delay gives the same result, which skips partly
@@ -64,13 +69,15 @@ export function watchConfig(deps: ReloadDeps): ConfigReloader {
   let settleTimer: NodeJS.Timeout | undefined;
   let work = Promise.resolve();
 
+  const isBeingRemoved = ({ serverFingerprint }: ClusterConfig): boolean =>
+    running.file !== null && existsSync(progressFile(running.file, 'removal', serverFingerprint));
   const checkSoon = (): void => {
     clearTimeout(settleTimer);
     settleTimer = setTimeout(check, SETTLED_AFTER_MS);
   };
   const check = (): void => {
     const read = readConfig();
-    const now = toComparable(read, isDemo);
+    const now = toComparable(read, served.every(isBeingRemoved));
     const isSettled = isDeepStrictEqual(now, last);
     last = now;
     if (!isSettled) checkSoon();
@@ -107,7 +114,9 @@ export function watchConfig(deps: ReloadDeps): ConfigReloader {
     // Leaving demo mode requires a full restart, so that no demo data remains next to a real cluster.
     const endsDemo = isDemo && now.clusters.length > 0;
     const needsRestart = endsDemo || !isDeepStrictEqual(now.others, othersOf(running));
-    const obstacle = needsRestart ? replace(read) : null;
+    // A restart without clusters would put the demo in place of the real data.
+    const canRestart = isDemo || now.clusters.length > 0;
+    const obstacle = needsRestart ? (canRestart ? replace(read) : NO_CLUSTER_LEFT) : null;
     if (needsRestart && obstacle === null) return;
     suspendWithdrawn(now);
     if (obstacle !== null) {
@@ -144,12 +153,12 @@ export function watchConfig(deps: ReloadDeps): ConfigReloader {
 
 const INVALID_CONFIG_MESSAGE = 'the new configuration is invalid; the previous one stays in use';
 
-function toComparable(read: ConfigResult, isDemo: boolean): ComparableConfig {
+function toComparable(read: ConfigResult, mayBeEmpty: boolean): ComparableConfig {
   if (!read.ok)
     return { problem: read.problems.map(formatProblem).join('; '), accounts: read.declaredAccounts };
   const { clusters, access, file } = read.config;
   const accounts = file === null ? null : (access?.accounts ?? []);
-  if (clusters.length === 0 && !isDemo) return { problem: NO_CLUSTER, accounts };
+  if (clusters.length === 0 && !mayBeEmpty) return { problem: NO_CLUSTER, accounts };
   return { clusters, others: othersOf(read.config), accounts };
 }
 

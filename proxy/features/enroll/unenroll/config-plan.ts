@@ -48,13 +48,8 @@ export function planConfig(text: string, name: string): Result<ConfigPlan, strin
     }
   }
   const channelsRemoved = edits.some((edit) => 'remove' in edit && edit.remove.at(-1) === 'channels');
-  if (
-    channelsRemoved &&
-    ['alive', 'aliveFile'].every((key) => valueAt(content, ['alerts', key]) === undefined)
-  ) {
+  if (channelsRemoved && Object.keys(valueAt(content, ['alerts']) ?? {}).length === 1)
     edits.push({ remove: ['alerts'] });
-    labels.push('alerts, which has no other channel');
-  }
   const edited = editConfigText(text, edits);
   return edited.ok ? ok({ edits, labels, text: edited.value, isLastCluster }) : edited;
 }

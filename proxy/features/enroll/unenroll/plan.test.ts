@@ -100,3 +100,9 @@ it('removes the alerts section with its last channel', () => {
     'clusters:\n  - name: prod\nalerts:\n  channels:\n    - {type: slack, clusters: [prod]}\ndata: x\n';
   expect(planConfig(text, 'prod')).toMatchObject({ value: { text: 'data: x\n' } });
 });
+
+it('keeps the other alert settings when it removes the last channel', () => {
+  const rest = 'clusters:\n  - name: lab\nalerts:\n  after: 1m\n';
+  const text = `${rest.replace('  - ', '  - name: prod\n  - ')}  channels:\n    - {type: slack, clusters: [prod]}\n`;
+  expect(planConfig(text, 'prod')).toMatchObject({ value: { text: rest } });
+});
