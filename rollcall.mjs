@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // The `rollcall` command. It must run on Node 18, so that a checkout can download a newer Node.
 import { existsSync } from 'node:fs';
+import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import './bin/follow-npm.mjs';
 import { FLAGS } from './bin/memory.mjs';
@@ -8,6 +9,9 @@ import { OLDEST_NODE, isNewEnough } from './bin/oldest-node.mjs';
 
 // Messages show commands in a form that runs this installation (proxy/util/invocation.ts). A wrapper sets its own path.
 process.env.ROLLCALL_LAUNCHER ??= fileURLToPath(import.meta.url);
+
+// A service reloads on SIGHUP (proxy/main.ts), so the signal must not end it while it loads.
+if (process.argv[2] === 'start' && ![0, 1, 2].some(isatty)) process.on('SIGHUP', () => {});
 
 if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   const { launch, packageFile } = await import('./bin/launch.mjs');
@@ -20,13 +24,16 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
     dependencies: 'production',
     builds: serves,
     programs: [[...FLAGS, packageFile(serves ? 'compiled/main.js' : 'proxy/main.ts'), ...args]],
-    input: readsStdin,
+    // The server must see a terminal on stdin to know that SIGHUP means that it was closed.
+    input: readsStdin || (serves && isatty(0)),
     cwd: process.cwd(),
   });
 } else if (isNewEnough()) {
-  // The npm package is prebuilt. V8 flags apply only at startup, so restart with them. Windows has no execve.
-  const { argv, env, execArgv, execPath, execve } = process;
-  if (argv[2] === 'start' && execve !== undefined && !FLAGS.every((flag) => execArgv.includes(flag)))
+  // The npm package is prebuilt. V8 flags apply only at startup, so restart with them.
+  const { argv, env, execArgv, execPath, execve, platform } = process;
+  // On Windows, execve exists but throws.
+  const canRestart = execve !== undefined && platform !== 'win32';
+  if (argv[2] === 'start' && canRestart && !FLAGS.every((flag) => execArgv.includes(flag)))
     execve(execPath, [execPath, ...FLAGS, ...execArgv, ...argv.slice(1)], env);
   // Without a listener, SIGUSR1 opens the inspector, which would expose the private key.
   process.on('SIGUSR1', () => {});

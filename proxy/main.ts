@@ -4,6 +4,7 @@
  */
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { isatty } from 'node:tty';
 import type { Logger } from 'pino';
 import { adaptOutput } from './cli/adapt-output.ts';
 import { check, formatWarnings, configErrorOutput } from './cli/check.ts';
@@ -154,6 +155,13 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
       return restarter.close();
     },
   });
+  // In a terminal, SIGHUP means that the terminal was closed, and keeps its default of ending the process.
+  if (![0, 1, 2].some(isatty))
+    process.on('SIGHUP', () => {
+      log.info('SIGHUP: reloading the configuration and certificates');
+      process.stderr.write(formatWarnings(readSettings().warnings));
+      restarter.current()?.reload();
+    });
   await run(config);
 }
 

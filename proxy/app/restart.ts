@@ -7,6 +7,8 @@ export type Restarter<Settings, Run> = {
    * if `close` was called in the meantime, and rejects if the service fails to start.
    */
   serve(settings: Settings): Promise<Run | null>;
+  /** The service that is running, or null while one starts or stops. */
+  current(): Run | null;
   /** Stops permanently. A service that is still starting is closed as soon as it has started. */
   close(): Promise<void>;
 };
@@ -22,12 +24,16 @@ export function createRestarter<Settings, Run extends { close(): Promise<void> }
    */
   let requested: Settings | null = null;
   let closed = false;
+  let current: Run | null = null;
 
   const enqueue = (next: () => Promise<Run | null>): Promise<Run | null> => {
     const previous = last;
     const run = (async () => {
-      await (await previous)?.close();
-      return next();
+      const running = await previous;
+      current = null;
+      await running?.close();
+      current = await next();
+      return current;
     })();
     // Ignore the error here, because the caller receives it from `run`. After a failed start there is no
     // service to close.
@@ -44,6 +50,7 @@ export function createRestarter<Settings, Run extends { close(): Promise<void> }
       requested = settings;
       return enqueue(async () => (closed ? null : serve(settings)));
     },
+    current: () => current,
     async close() {
       closed = true;
       await enqueue(async () => null);

@@ -51,6 +51,8 @@ export type ServeDeps = {
 export type Service = {
   url: string;
   app: FastifyInstance;
+  /** Reads the configuration and the certificates without waiting for the next periodic check. */
+  reload(): void;
   /** Resolves after polling, all connections and the demo cluster have stopped. */
   close(): Promise<void>;
 };
@@ -166,7 +168,11 @@ export async function serve(deps: ServeDeps): Promise<Service> {
       log,
       everyMs: FILE_CHECK_INTERVAL_MS,
     });
-    return { url, app, close };
+    const reload = (): void => {
+      certificateWatcher?.reload();
+      reloading?.reload();
+    };
+    return { url, app, reload, close };
   } catch (error) {
     await close();
     throw error;

@@ -276,3 +276,16 @@ it('stops watching once stopped', async () => {
   await find(RENEWED, 3);
   expect(taken).toEqual([]);
 });
+
+it('applies a change on request, and repeats the error of an invalid one', async () => {
+  begin();
+  now = parse(RENEWED);
+  reloading.reload();
+  await vi.advanceTimersByTimeAsync(SETTLED_MS);
+  expect(certificates()).toEqual([own.cert]);
+  await find(HALF);
+  logged = [];
+  reloading.reload();
+  expect(logged).toMatchObject([{ level: 40 }]);
+  expect(reloading.problem()).toMatchObject({ kind: 'rejected' });
+});

@@ -35,6 +35,8 @@ export type ReloadDeps = {
 export type ConfigReloader = {
   /** Returns why the configuration on disk is not in use, or null if it is. */
   problem(): ReloadProblem | null;
+  /** Reads and applies the configuration now, and logs again why it is not in use. */
+  reload(): void;
   /** Resolves when a reload in progress has finished. */
   stop(): Promise<void>;
 };
@@ -61,7 +63,7 @@ type ComparableConfig = { accounts: readonly DeclaredAccount[] | null } & (
 export function watchConfig(deps: ReloadDeps): ConfigReloader {
   const { running, readConfig, applyClusters, replace, log, everyMs } = deps;
   const isDemo = running.clusters.length === 0;
-  let applied = toComparable({ ok: true, config: running, warnings: [] }, isDemo);
+  let applied: ComparableConfig | null = toComparable({ ok: true, config: running, warnings: [] }, isDemo);
   let problem: ReloadProblem | null = null;
   let suspended: readonly string[] = [];
   let served: readonly ClusterConfig[] = running.clusters;
@@ -142,6 +144,10 @@ export function watchConfig(deps: ReloadDeps): ConfigReloader {
   const stopWatching = running.file === null ? () => {} : watchFile(running.file, checkSoon);
   return {
     problem: () => problem,
+    reload() {
+      applied = null;
+      check();
+    },
     stop() {
       clearInterval(timer);
       clearTimeout(settleTimer);

@@ -29,6 +29,8 @@ After=network-online.target
 [Service]
 Type=exec
 ExecStart=${quoteArgument(node)} --disable-sigusr1 ${quoteArgument(program)} start
+# The shell has its own kill, whereas a minimal Debian lacks /bin/kill.
+ExecReload=/bin/sh -c "kill -HUP \${MAINPID}"
 Environment=${quote(`ROLLCALL_COMMAND=${command}`)}
 EnvironmentFile=-${ENVIRONMENT_FILE}
 User=${USER}

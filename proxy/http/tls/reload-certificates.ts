@@ -16,7 +16,7 @@ export type CertificateReloaderDeps = {
   now(): number;
 };
 
-export type CertificateReloader = { stop(): void };
+export type CertificateReloader = { reload(): void; stop(): void };
 
 /**
  * Polls the files because file watching is unreliable: certbot replaces symlinks, Kubernetes swaps a parent
@@ -34,12 +34,12 @@ export function startCertificateReloader({
   let lastError = NO_ERROR;
   let warnedAtMs: number | null = null;
 
-  const reload = (): void => {
+  const reload = (isRequested = false): void => {
     const found = readPair(tls.written, pair, files, now());
     if (found.kind === 'trouble') {
       lastError = { what: found.what, seen: lastError.what === found.what ? lastError.seen + 1 : 1 };
       // Ignore the first failure, because the files may be partly written.
-      if (lastError.seen === 2) log.warn({ reason: found.what }, RELOAD_FAILED_MESSAGE);
+      if (isRequested || lastError.seen === 2) log.warn({ reason: found.what }, RELOAD_FAILED_MESSAGE);
       return;
     }
     lastError = NO_ERROR;
@@ -66,7 +66,7 @@ export function startCertificateReloader({
     reload();
     warnIfExpiring();
   }, everyMs);
-  return { stop: () => clearInterval(timer) };
+  return { reload: () => reload(true), stop: () => clearInterval(timer) };
 }
 
 const NO_ERROR: { what: string | null; seen: number } = { what: null, seen: 0 };
