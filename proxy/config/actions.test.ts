@@ -40,3 +40,13 @@ it.each([
 ])('rejects %j with one error', (lines, problem) => {
   expect(problemsOf(parse(withActions(lines)))).toEqual([expect.stringMatching(problem)]);
 });
+
+it('reads withoutLogIn: True as true, and still limits it to this machine', () => {
+  const yaml = fileWith({
+    actions: 'actions: { clientCert: own.crt, clientKey: own.key, withoutLogIn: True }',
+  });
+  expect(parse(yaml)).toMatchObject({ config: { clusters: [{ actions: { withoutLogIn: true } }] } });
+  expect(parse(`${yaml}publicUrl: https://example.org\n`)).toMatchObject({
+    problems: [{ key: 'clusters[0].actions.withoutLogIn' }],
+  });
+});

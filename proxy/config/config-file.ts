@@ -2,12 +2,14 @@ import {
   type Document,
   type ErrorCode,
   isAlias,
+  isCollection,
   isMap,
   isScalar,
   isSeq,
   LineCounter,
   parseDocument,
   visit,
+  YAMLParseError,
 } from 'yaml';
 import type { Environment } from './environment.ts';
 import { UNREADABLE } from './files.ts';
@@ -24,7 +26,25 @@ export type ConfigFile = ConfigOrigin & {
 };
 
 /** The failsafe schema keeps values such as `on` or `1e5` as strings. */
-export const YAML_OPTIONS = { schema: 'failsafe', merge: true, prettyErrors: false } as const;
+export function parseYaml(text: string, lineCounter = new LineCounter()): Document.Parsed {
+  // The library's check for duplicate keys is quadratic, and takes minutes on a large file of another program.
+  const options = { schema: 'failsafe', merge: true, prettyErrors: false, uniqueKeys: false, lineCounter };
+  const document = parseDocument(text, options);
+  visit(document, {
+    Map(_key, { items }) {
+      const seen = new Set<unknown>();
+      for (const { key } of items) {
+        if (!isScalar(key)) continue;
+        const offset = key.range?.[0] ?? 0;
+        if (seen.has(key.value))
+          document.errors.push(new YAMLParseError([offset, offset + 1], 'DUPLICATE_KEY', ''));
+        seen.add(key.value);
+      }
+    },
+  });
+  return document;
+}
+
 /** The library's default of 100 would not let 100 clusters share their options. */
 export const ALIAS_LIMIT = { maxAliasCount: 300 };
 
@@ -53,7 +73,7 @@ export function parseConfigFile(
     findings.warning({ where: `${name}:${unread + 1}`, key: '' }, what, 'save the file as UTF-8');
   }
   const lines = new LineCounter();
-  const document = parseDocument(text, { ...YAML_OPTIONS, lineCounter: lines });
+  const document = parseYaml(text, lines);
   const spotAt = (offset: number): ReturnType<ConfigOrigin['spot']> => {
     const { line, col } = lines.linePos(offset);
     return { where: `${name}:${line}:${col}`, key: '' };
@@ -105,7 +125,7 @@ export function parseConfigFile(
     from: 'file',
     directory,
     value: (path) =>
-      path.reduce<unknown>((value, step) => new Map(Object.entries(value ?? {})).get(String(step)), data),
+      path.reduce<unknown>((value, step) => Object.getOwnPropertyDescriptor(value ?? {}, step)?.value, data),
     spot: (path) => ({ where: `${name}:${lineOf(document, lines, path)}`, key: formatPath(path) }),
   };
 }
@@ -144,7 +164,8 @@ function findMisusedAlias(document: Document.Parsed): MisusedAlias | null {
   const resolved = (node: unknown): unknown => (isAlias(node) ? node.resolve(document) : node);
   visit(document, {
     Alias(_key, alias, ancestors) {
-      if (!ancestors.some((node) => node === resolved(alias))) return;
+      const anchored = ancestors.filter((node) => isCollection(node) && node.anchor === alias.source);
+      if (!anchored.some((node) => node === resolved(alias))) return;
       const what = 'a YAML alias is inside the value that it refers to';
       found.push({ offset: alias.range?.[0] ?? 0, what, remedy: 'move the anchor to another value' });
     },

@@ -4,10 +4,10 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { parseDocument, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import { type Result, err, ok } from '../util/result.ts';
 import { followLinks, replaceFile } from '../util/write-file.ts';
-import { ALIAS_LIMIT, YAML_OPTIONS } from './config-file.ts';
+import { ALIAS_LIMIT, parseYaml } from './config-file.ts';
 import { encodeLike } from './encoding.ts';
 import { readText, systemFiles } from './files.ts';
 import { expandVariables, unexpand } from './variables.ts';
@@ -62,7 +62,7 @@ export function editConfigText(text: string, edits: readonly ConfigEdit[]): Resu
 export const contentOf = (text: string): unknown => expandVariables(writtenContentOf(text), process.env).data;
 
 function writtenContentOf(text: string): unknown {
-  const document = parseDocument(text, YAML_OPTIONS);
+  const document = parseYaml(text);
   try {
     // Cloning through JSON rejects an alias that contains itself.
     return document.errors.length > 0

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Files, MAX_FILE_BYTES, systemFiles } from './files.ts';
+import { type Files, MAX_FILE_BYTES, systemFiles, withoutFinalLines } from './files.ts';
 import { parseConfig } from './parse-config.ts';
 import { client, fileWith, NOW_MS, server } from './testing/settings.ts';
 
@@ -122,4 +122,8 @@ it.each<[string, string | Buffer, string]>([
   await writeFile(join(dir, name), content);
   const result = parseConfig({ env: {}, flags: {}, cwd: dir, files: systemFiles, nowMs: NOW_MS });
   expect(result).toMatchObject({ problems: [{ what: expect.stringContaining(what) }] });
+});
+
+it('removes blank lines after a password, but keeps its own spaces', () => {
+  expect(withoutFinalLines(' a b \r\n  \r\n\r\n')).toBe(' a b ');
 });

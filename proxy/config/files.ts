@@ -86,6 +86,12 @@ export function readText(
   }
 }
 
+/** Removes the line break and the blank lines after a password. Spaces on its own line can be part of it. */
+export function withoutFinalLines(text: string): string {
+  const content = text.trimEnd();
+  return content + text.slice(content.length).replace(/[\r\n].*/s, '');
+}
+
 /** Like `readText`, but rejects other encodings: nothing shows which code page a secret was saved in. */
 export function readSecretText(files: Files, path: string, displayPath: string): ReturnType<typeof readText> {
   const file = readText(files, path, displayPath);

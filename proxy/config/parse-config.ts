@@ -227,7 +227,7 @@ function rejectAnonymousActions(source: Source | null, isLocalOnly: boolean): vo
   if (isLocalOnly) return;
   for (const cluster of source?.settings.sections('clusters') ?? []) {
     const actions = cluster.section('actions');
-    if (actions?.text('withoutLogIn') !== 'true') continue;
+    if (actions?.text('withoutLogIn')?.toLowerCase() !== 'true') continue;
     const remedy = `listen on ${LOOPBACK} without publicUrl, or set access and remove this line`;
     actions.problem('would let anyone who can reach Rollcall run actions', remedy, 'withoutLogIn');
   }

@@ -9,7 +9,7 @@ import {
 } from '../history/location/location.ts';
 import { parsePemCertificate, parsePrivateKey } from './certificates.ts';
 import type { Settings } from './file-schema.ts';
-import { type Files, type ConfiguredPath, readPemFile, readSecretFile } from './files.ts';
+import { type Files, type ConfiguredPath, readPemFile, readSecretFile, withoutFinalLines } from './files.ts';
 import { pairServers, redactUrl, splitPostgresUrl } from './postgres-url.ts';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { Section } from './section.ts';
@@ -77,7 +77,7 @@ export function withPassword(
 ): PostgresLocation | null {
   if (passwordFile === undefined) return place;
   const password = readSecretFile(passwordFile, 'password', files, findings);
-  return password === null ? null : { ...place, password: password.replace(/[\r\n]+$/, '') };
+  return password === null ? null : { ...place, password: withoutFinalLines(password) };
 }
 
 /** Parses the URL in the `path` field. Error messages never include the password. */

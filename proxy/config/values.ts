@@ -136,7 +136,8 @@ function inLargestUnit(value: number, units: ReadonlyMap<string, number>): strin
 }
 
 export function parseBoolean(text: string): Parsed<boolean> {
-  if (text === 'true' || text === 'false') return { ok: true, value: text === 'true' };
+  const word = text.toLowerCase();
+  if (word === 'true' || word === 'false') return { ok: true, value: word === 'true' };
   return invalid(`${quote(text)} is neither true nor false`, 'use true or false');
 }
 

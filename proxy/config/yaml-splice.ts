@@ -57,7 +57,11 @@ export function spliceRemove(text: string, path: KeyPath): string | null {
 
 /** Finds the deepest existing node on the path, and the steps that are missing below it. */
 function locate(text: string, path: KeyPath): { node: unknown; slot: Slot | null; missing: KeyPath } {
-  let node: unknown = parseDocument(text, { schema: 'failsafe', keepSourceTokens: true }).contents;
+  let node: unknown = parseDocument(text, {
+    schema: 'failsafe',
+    keepSourceTokens: true,
+    uniqueKeys: false,
+  }).contents;
   let slot: Slot | null = null;
   let depth = 0;
   for (const step of path) {
