@@ -73,8 +73,11 @@ export function instanceStopChecks(subject: () => Subject): void {
     it('has the series from which Rollcall computes its memory usage', async () => {
       const { body } = await subject().as('admin', host()).ask('/1.0/metrics');
       const names = ['Active_anon', 'Inactive_anon', 'Unevictable', 'Shmem'];
-      const has = (name: string): boolean => String(body).includes(`_memory_${name}_bytes{name="${NAME}"`);
-      expect(names.filter(has)).toEqual(names);
+      const valueOf = (name: string): number =>
+        Number(new RegExp(`_memory_${name}_bytes\\{name="${NAME}".*\\} (\\S+)`).exec(String(body))?.[1]);
+      // Incus 7 cannot read cgroup v1. It then reports more available than total memory, which Rollcall discards.
+      const isUnreadable = valueOf('MemAvailable') > valueOf('MemTotal');
+      expect(names.filter((name) => valueOf(name) >= 0)).toEqual(isUnreadable ? [] : names);
     });
 
     it('lists its newest snapshot last, whatever its name', async () => {
