@@ -1,6 +1,7 @@
 /** Connects the instance problem tracker to the polls and the publisher. */
 import { type Clock, isWithin } from '../../util/clock.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
+import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
@@ -41,7 +42,7 @@ export type InstanceMonitor = {
   /** Updates which instances are Unknown. Call it before the instances are counted. */
   onMembers(snapshot: ClusterSnapshot): void;
   /** Returns the snapshot with `instanceProblems`. */
-  apply(snapshot: ClusterSnapshot): ClusterSnapshot;
+  apply(snapshot: ClusterSnapshot): ObservedSnapshot;
 };
 
 export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonitor {
@@ -117,6 +118,9 @@ export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonito
       if (outdated.length === 0) recovery = null;
       else recover(outdated);
     },
-    apply: (snapshot) => tracker.apply(snapshot, polls().instancesRequestedAtMs() !== null),
+    apply: (snapshot) => ({
+      ...tracker.apply(snapshot, polls().instancesRequestedAtMs() !== null),
+      findInstance: instances.lastReading,
+    }),
   };
 }

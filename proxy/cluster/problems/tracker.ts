@@ -120,7 +120,7 @@ function startTimesOf(
 /** Returns `observed` with its problems. `before` is the previous result, or the last stored snapshot. */
 export function trackProblems(
   before: ClusterSnapshot,
-  { instanceEvidence, reboots = [], readings, ...observed }: ObservedSnapshot,
+  { instanceEvidence, findInstance, reboots = [], readings, ...observed }: ObservedSnapshot,
 ): ClusterSnapshot {
   const { problems: recorded, began, observedAtMs: lastMs } = before;
   const snapshot = { ...observed, began, ...(recorded && { problems: recorded }) };
@@ -129,7 +129,13 @@ export function trackProblems(
 
   const { observedAtMs: nowMs } = snapshot;
   const situation = situationOf(
-    { ...snapshot, reboots, ...(instanceEvidence && { instanceEvidence }), ...(readings && { readings }) },
+    {
+      ...snapshot,
+      reboots,
+      ...(instanceEvidence && { instanceEvidence }),
+      ...(findInstance && { findInstance }),
+      ...(readings && { readings }),
+    },
     nowMs,
   );
   const detected = detectProblems(situation);

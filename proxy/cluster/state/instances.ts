@@ -26,6 +26,8 @@ export type Instances = {
   outdatedMembers(): string[];
   /** When the instance was last read. Without an argument, when the whole list was. */
   readAtMs(instance?: InstanceRef): number;
+  /** Returns the instance as it was last read, even if its member is unreachable. */
+  lastReading(instance: InstanceRef): Instance | undefined;
   /** Returns the instances on one member, sorted by project and name. */
   on(member: string): Instance[];
   /** Returns the same array until an instance changes. Null if the list has not been loaded. */
@@ -155,6 +157,7 @@ export function createInstances(): Instances {
     on: (member) => (all() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
     list: all,
     lastKnown: () => saved?.list ?? all() ?? [],
+    lastReading: (instance) => readings?.get(instanceId(instance)),
     size: () => readings?.size ?? 0,
     counts: (member) => (readings === null ? null : (counts().get(member) ?? NO_INSTANCES)),
     absences: () => absences,

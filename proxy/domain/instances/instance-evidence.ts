@@ -1,4 +1,6 @@
 /** What the comparison of expected and observed instances passes to the problem tracker. It is not published. */
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
 import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
 import type { Reboot } from '../members/reboot.ts';
@@ -18,6 +20,8 @@ export type InstanceEvidence = {
 
 export type ObservedSnapshot = ClusterSnapshot & {
   instanceEvidence?: InstanceEvidence;
+  /** Looks up an instance in the current list. */
+  findInstance?: (instance: InstanceRef) => Pick<Instance, 'type' | 'pools'> | undefined;
   reboots?: readonly Reboot[];
   readings?: SensorReadings;
 };

@@ -36,3 +36,13 @@ export function poolMetricsOf(
 /** Returns all pools of a member, the fullest first. */
 export const poolSpacesOf = ({ fullestPool, otherPools = [] }: MemberMetrics): PoolSpace[] =>
   fullestPool === null ? [] : [fullestPool, ...otherPools];
+
+/**
+ * Whether writes to a pool may be failing for lack of space. Some drivers report reserved space as free: ext4
+ * under `dir` keeps 5% for root, and btrfs keeps room for metadata, which was 25% of a 300 MiB pool.
+ */
+export function isOutOfSpace({ usedBytes, totalBytes }: PoolSpace, driver: string | null): boolean {
+  const reserved =
+    driver === 'btrfs' ? Math.min(0.3 * totalBytes, 2 * 1024 ** 3) : driver === 'dir' ? 0.05 * totalBytes : 0;
+  return totalBytes > 0 && totalBytes - usedBytes <= reserved + 0.01 * totalBytes;
+}

@@ -112,6 +112,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
           key={`${problem.kind} ${problem.since.atMs}`}
           cluster={cluster.key}
           problem={problem}
+          records={problems}
           isOperator={isOperator}
           nowMs={nowMs}
         />

@@ -1,6 +1,9 @@
 import { useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { textParam } from '~domain/problems/kind.ts';
+import { instanceError, openRecordOf } from '~domain/problems/kinds/instances.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import { dismissProblem } from '../../api/instance-queries.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
@@ -9,12 +12,21 @@ import { Failure } from '../../ui/Failure.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
 
-type OpenProblemProps = { cluster: string; problem: InstanceProblem; isOperator: boolean; nowMs: number };
+type OpenProblemProps = {
+  cluster: string;
+  problem: InstanceProblem;
+  /** The cluster's recorded problems, which hold the likely cause of an error. */
+  records?: readonly ProblemRecord[] | undefined;
+  isOperator: boolean;
+  nowMs: number;
+};
 
 /** Describes the instance's open problem and lets operators dismiss it. */
-export function OpenProblem({ cluster, problem, isOperator, nowMs }: OpenProblemProps) {
+export function OpenProblem({ cluster, problem, records, isOperator, nowMs }: OpenProblemProps) {
   const live = useAt() === 'live';
   const dismissal = useMutation(dismissProblem(cluster, problem));
+  const error = problem.kind === 'error' ? openRecordOf(problem, records) : undefined;
+  const fullPool = error === undefined ? '' : textParam(error, 'fullPool');
   return (
     <div
       role="group"
@@ -33,7 +45,18 @@ export function OpenProblem({ cluster, problem, isOperator, nowMs }: OpenProblem
                 It needs the unavailable {problem.needs.kind} <UntrustedText text={problem.needs.name} />.
               </>
             )}
+            {fullPool !== '' && (
+              <>
+                {' '}
+                Storage pool <UntrustedText text={fullPool} /> probably ran out of space.
+              </>
+            )}
           </span>
+          {live && error?.state === 'present' && (
+            <span className="block">
+              <UntrustedText text={instanceError.nextStep?.(error) ?? ''} />
+            </span>
+          )}
           <span className="block text-sm text-soft">
             {problem.watched
               ? 'This problem affects the cluster status.'

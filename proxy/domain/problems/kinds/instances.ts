@@ -1,13 +1,15 @@
 /** Instances that stopped, failed or restart in a loop. */
 import type { InstanceProblem, InstanceProblemKind } from '../../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
-import { areInstancesLive } from '../../freshness.ts';
+import { areInstancesLive, isReadingFresh } from '../../freshness.ts';
 import { qualifiedName } from '../../instances/instance-name.ts';
 import { instanceId, instanceLabel } from '../../instances/instance.ts';
+import { isOutOfSpace, poolSpacesOf } from '../../resources/pools.ts';
 import { type Described, type ProblemKind, is, textParam, was } from '../kind.ts';
 import { afterCause, nameList } from '../phrases.ts';
 import { byMember, byReading } from '../recovery.ts';
-import type { FormatTime } from '../situation.ts';
+import { isOpenProblem } from '../record.ts';
+import type { FormatTime, Situation } from '../situation.ts';
 import { outageBehind, workloadKey } from './workload.ts';
 
 /** The most names that a sentence shows. */
@@ -47,8 +49,11 @@ function causeSuffix(problem: Described): string {
 const resourceOf = (problem: Described): string =>
   `${problem.params['needsKind'] === 'pool' ? 'storage pool' : 'network'} ${textParam(problem, 'needs')}`;
 
-const resourceSuffix = (problem: Described): string =>
-  'needs' in problem.params ? ` (${resourceOf(problem)} unavailable)` : '';
+function resourceSuffix(problem: Described): string {
+  if ('needs' in problem.params) return ` (${resourceOf(problem)} unavailable)`;
+  const pool = textParam(problem, 'fullPool');
+  return pool === '' ? '' : `, probably because storage pool ${pool} ran out of space`;
+}
 
 function describe(problems: Group, after: string, formatTime: FormatTime): string {
   const [{ kind, since, restarts, cause }] = problems;
@@ -79,6 +84,47 @@ const paramsOf = ({ cause, needs }: InstanceProblem): ProblemRecord['params'] =>
   ...(cause && { cause: cause.kind, causeMember: cause.member, failed: cause.failed === true }),
   ...(needs && { needs: needs.name, needsKind: needs.kind }),
 });
+
+export const openRecordOf = (
+  { kind, name, project }: InstanceProblem,
+  records: readonly ProblemRecord[] = [],
+): ProblemRecord | undefined =>
+  records.find(
+    (each) =>
+      each.code === `instance-${kind}` &&
+      each.subject.name === name &&
+      each.subject.project === project &&
+      isOpenProblem(each),
+  );
+
+function fullPoolOf(pools: readonly string[], member: string, situation: Situation): string | undefined {
+  const { snapshot, memberNamed, nowMs } = situation;
+  const vitals = memberNamed(member)?.vitals;
+  if (vitals === undefined || !isReadingFresh(vitals.poolsAtMs, snapshot.rings.pools, nowMs))
+    return undefined;
+  const driverOf = (pool: string) => snapshot.pools.find(({ name }) => name === pool)?.driver ?? null;
+  return poolSpacesOf(vitals).find(
+    (space) => pools.includes(space.name) && isOutOfSpace(space, driverOf(space.name)),
+  )?.name;
+}
+
+/**
+ * A VM needs other advice than a container. QEMU pauses it when a write finds the pool full, and the server
+ * reports only Error. Freeing space does not resume it, so the recorded pool stays the likely cause.
+ */
+function vmParamsOf(problem: InstanceProblem, situation: Situation): ProblemRecord['params'] {
+  const { kind, member } = problem;
+  if (kind !== 'error' && kind !== 'restart-loop') return {};
+  const { findInstance, problems } = situation.snapshot;
+  const recorded = openRecordOf(problem, problems)?.params;
+  const instance = findInstance?.(problem);
+  if (instance?.type !== 'virtual-machine' && recorded?.['isVm'] !== true) return {};
+  const fullPool =
+    kind === 'error'
+      ? (fullPoolOf(instance?.pools ?? [], member, situation) ?? recorded?.['fullPool'])
+      : undefined;
+  return { isVm: true, ...(fullPool !== undefined && { fullPool }) };
+}
 
 const byList = byMember((_member, { snapshot: { rings }, nowMs }) =>
   byReading(rings.instances.observedAtMs, rings.instances, nowMs),
@@ -145,8 +191,13 @@ const instanceKind = (
   state: string,
   defaultCause = '',
 ): Omit<ProblemKind, 'label' | 'nextStep'> => ({
-  detect: ({ snapshot: { instanceProblems = [], rings }, memberNamed, nowMs }) =>
-    instanceProblems
+  detect(situation) {
+    const {
+      snapshot: { instanceProblems = [], rings },
+      memberNamed,
+      nowMs,
+    } = situation;
+    return instanceProblems
       .filter((problem) => problem.kind === kind)
       .map((problem) => {
         const { name, project, member, watched, since } = problem;
@@ -156,11 +207,12 @@ const instanceKind = (
         return {
           subject: { kind: 'instance', name, project, member },
           level: watched ? 'degraded' : 'notice',
-          params: paramsOf(problem),
+          params: { ...paramsOf(problem), ...vmParamsOf(problem, situation) },
           since,
           state: isObserved ? 'present' : 'unobserved',
         };
-      }),
+      });
+  },
   recovery,
   causedBy,
   // An instance has one problem at a time, and keeps it when it moves to another member.
@@ -171,7 +223,7 @@ const instanceKind = (
     past: (problem) => was(state + (causeSuffix(problem) || defaultCause) + resourceSuffix(problem)),
     resolved: is('running again'),
   },
-  groupBy: ({ params }) => params,
+  groupBy: ({ params: { isVm: _isVm, ...described } }) => described,
   sentence({ first: described, problems }, { snapshot: { instanceProblems = [] }, formatTime }) {
     const names = new Set(problems.map(nameOf));
     const [first, ...others] = instanceProblems.filter((problem) => names.has(qualifiedName(problem)));
@@ -197,15 +249,33 @@ export const instanceNotRestarted: ProblemKind = {
     `Start ${nameOf(problem)}. If it should start with its member, check its boot.autostart option and its log.`,
 };
 
+/** The server refuses to start, restart or cleanly stop an instance in Error. */
+function stepForError(problem: Described): string {
+  const { params, subject } = problem;
+  const name = nameOf(problem);
+  const restart = `force a stop of ${name}, which loses its unsaved data, and start it.`;
+  if ('needs' in params)
+    return `Make ${resourceOf(problem)} available on ${subject.member}. If the error remains, ${restart}`;
+  if ('fullPool' in params)
+    return `Free space in pool ${textParam(problem, 'fullPool')} on ${subject.member}. Then ${restart}`;
+  const afterHealing = params['cause'] === 'healing' ? stepForCause(problem) : undefined;
+  return (
+    afterHealing ??
+    (params['isVm'] === true
+      ? `Check the log of ${name} and the free space of its storage pools. After fixing the cause, ${restart}`
+      : `Check the log of ${name} for the cause of the error.`)
+  );
+}
+
 export const instanceError: ProblemKind = {
   ...instanceKind('error', 'in Error'),
   label: 'in error',
-  nextStep: (problem) =>
-    stepForCause(problem) ?? `Check the log of ${nameOf(problem)} for the cause of the error.`,
+  nextStep: stepForError,
 };
 
 export const instanceRestartLoop: ProblemKind = {
   ...instanceKind('restart-loop', 'restarting in a loop'),
   label: 'restarting',
-  nextStep: (problem) => `Check the console log of ${nameOf(problem)} to see why it keeps restarting.`,
+  nextStep: (problem) =>
+    `Check the ${problem.params['isVm'] === true ? 'logs' : 'console log'} of ${nameOf(problem)} to see why it keeps restarting.`,
 };
