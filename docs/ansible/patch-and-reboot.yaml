@@ -1,7 +1,8 @@
 # The tasks that rolling-maintenance.yaml runs on each evacuated member, for Debian and Ubuntu.
+# The reboot stops any instance that still runs on the member. For IncusOS, see docs/maintenance.md.
 # Hold LXD or Incus on every member first, because an upgraded member blocks until all are upgraded:
-#   snap:     snap refresh --hold lxd
-#   packages: apt-mark hold lxd, or apt-mark hold incus incus-base
+#   snap:     sudo snap refresh --hold lxd
+#   packages: sudo apt-mark hold lxd, or sudo apt-mark hold incus incus-base
 - name: Upgrade the packages
   ansible.builtin.apt:
     update_cache: true

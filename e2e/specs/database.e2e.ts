@@ -59,7 +59,10 @@ test.describe('at 10x simulation speed', () => {
     await expect(help.getByRole('listitem').first()).toContainText('2 of 3 voters');
     // Recovery is harmful unless the members are permanently lost, so the page only links to the
     // documentation.
-    await expect(help.getByRole('link', { name: /recover/ })).toHaveAttribute('href', /\/cluster_recover\/$/);
+    await expect(help.getByRole('link', { name: /recover/ })).toHaveAttribute(
+      'href',
+      /#recover-from-quorum-loss$/,
+    );
     for (const name of killed) await expect(help.getByRole('link', { name, exact: true })).toBeVisible();
     for (const { name, power } of await sim.control.members()) {
       await expect(board.probeCell(name)).toContainText(power === 'up' ? ' ms' : 'connection refused');

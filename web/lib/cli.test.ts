@@ -100,7 +100,14 @@ describe('CLI commands', () => {
       'systemctl status snap.lxd.daemon',
       'systemctl status lxd',
     ]);
-    expect(daemonServices('incus').map(({ log }) => log)).toEqual(['journalctl -u incus -n 50']);
+    expect(daemonServices('incus').map(({ log }) => log)).toEqual(['sudo journalctl -u incus -n 50']);
+  });
+
+  it('reload the snap, because a restart shuts down its instances', () => {
+    expect(daemonServices('lxd').map(({ restart }) => restart)).toEqual([
+      'sudo systemctl reload snap.lxd.daemon',
+      'sudo systemctl restart lxd',
+    ]);
   });
 
   it('list the operations of all projects if the client supports it', () => {

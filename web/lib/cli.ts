@@ -21,24 +21,31 @@ function isSince521(version: string | null): boolean {
   return major > 5 || (major === 5 && minor >= 21);
 }
 
+/** Incus keeps the console output of VMs since 6.0.3 and 6.6. No API extension announces it, and LXD does not. */
+function hasVmConsoleLog(product: Product, version: string | null): boolean {
+  const [major = 0, minor = 0, patch = 0] = (version ?? '').split('.').map(Number);
+  return product === 'incus' && (major > 6 || (major === 6 && (minor >= 6 || (minor === 0 && patch >= 3))));
+}
+
 /**
  * Returns the commands for each systemd service that may run the daemon on a member's host. The API does not
- * reveal how LXD was installed.
+ * reveal how LXD was installed. None of them stops an instance: the snap treats a restart of its service as a
+ * host shutdown, so it is reloaded. The other packages stop instances from a separate unit.
  */
 export function daemonServices(product: Product) {
-  const units: [unit: string, installation: string | null][] =
+  const units: [unit: string, installation: string | null, restartVerb: string][] =
     product === 'incus'
-      ? [['incus', null]]
+      ? [['incus', null, 'restart']]
       : [
-          ['snap.lxd.daemon', 'snap'],
-          ['lxd', 'distribution package'],
+          ['snap.lxd.daemon', 'snap', 'reload'],
+          ['lxd', 'distribution package', 'restart'],
         ];
-  return units.map(([unit, installation]) => ({
+  return units.map(([unit, installation, restartVerb]) => ({
     installation,
     status: `systemctl status ${unit}`,
-    log: `journalctl -u ${unit} -n 50`,
+    log: `sudo journalctl -u ${unit} -n 50`,
     start: `sudo systemctl start ${unit}`,
-    restart: `sudo systemctl restart ${unit}`,
+    restart: `sudo systemctl ${restartVerb} ${unit}`,
   }));
 }
 
@@ -82,8 +89,11 @@ export function commandsOf(product: Product, serverVersion: string | null = null
       commandWithName(client, ['network', 'show', ...projectFlag(project), ...target(member)], network),
     instanceLog: ({ project, name }: InstanceRef) =>
       commandWithName(client, ['info', '--show-log', ...projectFlag(project)], name),
+    hasVmConsoleLog: hasVmConsoleLog(product, serverVersion),
     consoleLog: ({ project, name }: InstanceRef) =>
       commandWithName(client, ['console', '--show-log', ...projectFlag(project)], name),
+    forceStop: ({ project, name }: InstanceRef) =>
+      commandWithName(client, ['stop', '--force', ...projectFlag(project)], name),
     start: ({ project, name }: InstanceRef) =>
       commandWithName(client, ['start', ...projectFlag(project)], name),
   };

@@ -2,15 +2,17 @@ import { type ReactNode, useState } from 'react';
 import { isFresh } from '~domain/freshness.ts';
 import { situationOf } from '~domain/problems/situation.ts';
 import { levelSince } from '~domain/verdict/assess.ts';
-import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
+import { HostCommands } from '../../components/HostCommands.tsx';
 import { Sentence } from '../../components/Sentence.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { SinceWhen } from '../../components/Timestamp.tsx';
 import { formatInstant } from '../../lib/instant.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { Button } from '../../ui/Button.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
 import type { ProblemAction } from './problem-actions.ts';
@@ -19,12 +21,6 @@ import { problemRows } from './problem-rows.ts';
 /** Further rows are collapsed, to keep the members in view. */
 const MAX_URGENT = 4;
 const MAX_NOTICES = 2;
-
-/** Only linked, because the recovery commands are harmful while the missing voters can still return. */
-const RECOVERY_MANUALS = {
-  lxd: 'https://documentation.ubuntu.com/lxd/latest/howto/cluster_recover/',
-  incus: 'https://linuxcontainers.org/incus/docs/main/howto/cluster_recover/',
-} as const;
 
 type ProblemListProps = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: number; isPast?: boolean };
 
@@ -77,19 +73,17 @@ export function ProblemList({ snapshot, verdict, nowMs, isPast = false }: Proble
               </p>
             )}
             {row.action !== null && !isPast && (
-              <Action {...row.action} isOpen={index === 0 && faults > 0} isUrgent={row.level !== 'notice'}>
+              <Action
+                {...row.action}
+                cluster={snapshot.cluster}
+                isOpen={index === 0 && faults > 0}
+                isUrgent={row.level !== 'notice'}
+              >
                 {index === 0 && state === 'lost' && (
                   <p className="w-full text-sm text-soft">
                     Quorum returns once {needed} of {voters} voters are up. Only if they are permanently lost,{' '}
-                    <a
-                      href={RECOVERY_MANUALS[snapshot.cluster.product ?? 'lxd']}
-                      target="_blank"
-                      rel="noreferrer"
-                      className="text-accent underline underline-offset-3"
-                    >
-                      recover the cluster
-                    </a>
-                    .
+                    {/* Only linked, because the commands are harmful while the missing voters can still return. */}
+                    <DocLink page="problems#recover-from-quorum-loss">recover the cluster</DocLink>.
                   </p>
                 )}
               </Action>
@@ -113,11 +107,26 @@ export function ProblemList({ snapshot, verdict, nowMs, isPast = false }: Proble
   );
 }
 
-type ActionProps = ProblemAction & { isOpen: boolean; isUrgent: boolean; children: ReactNode };
+type ActionProps = ProblemAction & {
+  cluster: ClusterIdentity;
+  isOpen: boolean;
+  isUrgent: boolean;
+  children: ReactNode;
+};
 
-function Action({ text, serverError = null, commands = [], isOpen, isUrgent, children }: ActionProps) {
+function Action({
+  text,
+  serverError = null,
+  commands = [],
+  host,
+  cluster,
+  isOpen,
+  isUrgent,
+  children,
+}: ActionProps) {
   const label = <UntrustedText text={text} className={isUrgent ? 'font-semibold' : 'text-sm font-medium'} />;
   if (commands.length === 0 && serverError === null && !children) return <p className="pt-0.5">{label}</p>;
+  const lines = commands.map((each) => <CommandLine key={each.description} {...each} />);
   return (
     <details open={isOpen}>
       <summary className="cursor-pointer py-0.5 marker:text-faint">{label}</summary>
@@ -125,9 +134,13 @@ function Action({ text, serverError = null, commands = [], isOpen, isUrgent, chi
         <p className="w-full text-sm text-soft empty:hidden">
           <UntrustedText text={serverError} prefix="The server reported: " />
         </p>
-        {commands.map((each) => (
-          <CommandLine key={each.description} {...each} />
-        ))}
+        {host === undefined ? (
+          lines
+        ) : (
+          <HostCommands cluster={cluster} member={host}>
+            {lines}
+          </HostCommands>
+        )}
         {children}
       </div>
     </details>

@@ -7,6 +7,7 @@ import type { Detected } from '~domain/problems/kind.ts';
 import { KINDS } from '~domain/problems/registry.ts';
 import { isSensed } from '~domain/problems/sensed.ts';
 import type { Situation } from '~domain/problems/situation.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
 import { commandsOf } from '../../lib/cli.ts';
 
 export type ProblemAction = {
@@ -14,7 +15,31 @@ export type ProblemAction = {
   serverError?: string | null;
   /** A command is null if a name cannot be entered in a terminal. */
   commands?: { description: string; command: string | null }[];
+  /** Set if the commands need a shell on this member's host. */
+  host?: string | undefined;
 };
+
+function instanceCommands(
+  { code, params }: Detected,
+  instance: InstanceRef,
+  cli: ReturnType<typeof commandsOf>,
+): NonNullable<ProblemAction['commands']> {
+  const isVm = params['isVm'] === true;
+  const log = { description: 'Show the log', command: cli.instanceLog(instance) };
+  // Attaching to the console is no substitute for its log: a client that is terminated can crash LXD 5.0.2.
+  if (code === 'instance-restart-loop')
+    return isVm && !cli.hasVmConsoleLog
+      ? [log]
+      : [{ description: 'Show the console log', command: cli.consoleLog(instance) }];
+  if (code !== 'instance-error') return [log, { description: 'Start it', command: cli.start(instance) }];
+  if (!isVm) return [log];
+  return [
+    // A pause leaves nothing in the log.
+    ...('fullPool' in params ? [] : [log]),
+    { description: 'Force a stop (loses unsaved data)', command: cli.forceStop(instance) },
+    { description: 'Then start it', command: cli.start(instance) },
+  ];
+}
 
 function detailsOf(problem: Detected, { snapshot, memberNamed }: Situation): Partial<ProblemAction> {
   const { cluster, instanceProblems = [], maintenanceRun } = snapshot;
@@ -27,15 +52,11 @@ function detailsOf(problem: Detected, { snapshot, memberNamed }: Situation): Par
     const instance = { project: project ?? 'default', name };
     const known = instanceProblems.find((each) => each.project === instance.project && each.name === name);
     const isStopped = problem.code === 'instance-stopped' || problem.code === 'instance-not-restarted';
-    const log =
-      problem.code === 'instance-restart-loop'
-        ? { description: 'Show the console log', command: cli.consoleLog(instance) }
-        : { description: 'Show the log', command: cli.instanceLog(instance) };
     return {
       ...(known?.outOfMemory && {
         text: `Raise the memory limit of ${instanceLabel(instance, instanceProblems)} or reduce its memory use${isStopped ? ', then start it' : ''}.`,
       }),
-      commands: [log, ...(isStopped ? [{ description: 'Start it', command: cli.start(instance) }] : [])],
+      commands: instanceCommands(problem, instance, cli),
     };
   }
   if (kind === 'member') {
@@ -44,7 +65,14 @@ function detailsOf(problem: Detected, { snapshot, memberNamed }: Situation): Par
     const isInRun = maintenanceRun?.member === host;
     return {
       serverError: isEvacuationIncomplete(member) ? (member.maintenance?.error ?? null) : null,
-      commands: isInRun ? [] : [{ description: 'Restore the member', command: cli.restore(host) }],
+      commands: isInRun
+        ? []
+        : [
+            {
+              description: 'Restore the member (can restart the instances that move back)',
+              command: cli.restore(host),
+            },
+          ],
     };
   }
   const command = kind === 'pool' ? cli.poolConfig(name, host) : cli.networkConfig(name, host, project);

@@ -13,7 +13,7 @@ import {
   threeHealthy,
 } from '~domain/testing/snapshots.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import type { Member } from '~wire/snapshot.ts';
+import type { ClusterIdentity, Member } from '~wire/snapshot.ts';
 import { actionOf } from './problem-actions.ts';
 import { problemRows } from './problem-rows.ts';
 
@@ -66,3 +66,39 @@ it('names the instances that depend on an unavailable pool', () => {
   expect(row?.impact?.text).toBe('Affects db-1.');
   expect(row?.action?.commands?.[0]?.command).toBe('lxc storage show --target node-2 data');
 });
+
+function commandsFor(
+  code: ProblemRecord['code'],
+  params: ProblemRecord['params'],
+  server: Partial<ClusterIdentity> = {},
+) {
+  const snapshot = snapshotOf({ members: threeHealthy() });
+  const situation = situationOf({ ...snapshot, cluster: { ...snapshot.cluster, ...server } }, NOW_MS);
+  const problem = { ...problemOf(code, 'instance', 'db', 'default'), params };
+  return actionOf(problem, situation)?.commands?.map(({ command }) => command);
+}
+
+it('offers a forced stop before the start of a VM in Error', () => {
+  expect(commandsFor('instance-error', { isVm: true, fullPool: 'data' })).toEqual([
+    'lxc stop --force --project default db',
+    'lxc start --project default db',
+  ]);
+  expect(commandsFor('instance-error', {})).toEqual(['lxc info --show-log --project default db']);
+});
+
+it.each([
+  ['lxd', '6.9', false, true],
+  ['lxd', '6.9', true, false],
+  ['incus', '6.0.2', true, false],
+  ['incus', '6.0.3', true, true],
+  ['incus', '6.5', true, false],
+  ['incus', '6.6', true, true],
+  ['incus', '7.0.1', true, true],
+] as const)(
+  'offers the console log only where it exists: %s %s, VM: %s',
+  (product, serverVersion, isVm, hasLog) => {
+    expect(commandsFor('instance-restart-loop', { isVm }, { product, serverVersion })).toEqual([
+      `${product === 'lxd' ? 'lxc' : 'incus'} ${hasLog ? 'console' : 'info'} --show-log --project default db`,
+    ]);
+  },
+);

@@ -76,7 +76,7 @@ function outageRow(diagnosis: Diagnosis, open: readonly Detected[], situation: S
     sinceMs: since?.atMs ?? null,
     ...(since?.witnessed === false && { witnessed: false }),
     impact: impactOf(problems, situation),
-    action: { text: diagnosis.advice, commands },
+    action: { text: diagnosis.advice, commands, host: members[0] },
   };
 }
 

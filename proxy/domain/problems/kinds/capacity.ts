@@ -151,5 +151,6 @@ export const memoryFull: ProblemKind = {
   groupBy: ({ params }) => params['isEstimated'],
   sentence: (group) =>
     `Memory is ${group.first.params['isEstimated'] === true ? 'an estimated ' : ''}${percentRange(group)} used on ${namesOf(group.members)}.`,
-  nextStep: ({ subject }) => `Move instances away from ${subject.member}, or lower their memory limits.`,
+  nextStep: ({ subject }) =>
+    `Move instances away from ${subject.member}, which can require stopping them, or reduce their memory use.`,
 };

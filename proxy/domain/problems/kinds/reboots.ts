@@ -120,5 +120,6 @@ export const rebooted: ProblemKind = {
     ],
     resolved: is('back'),
   },
-  nextStep: ({ subject }) => `To find the cause, run "journalctl -b -1 -e" on ${subject.member}.`,
+  nextStep: ({ subject }) =>
+    `To find the cause, read the log of the previous boot of ${subject.member}, for example with "sudo journalctl -b -1 -e".`,
 };

@@ -31,7 +31,7 @@ export function StartResult({ cluster, run }: { cluster: string; run: ActionStar
             <CopyButton text={joinToken} label="Copy the token" caption="Copy the token" />
           </p>
           <CommandLine
-            description="Run this on the new machine and paste the token when prompted"
+            description="Run this on the new machine and paste the token when prompted. Joining erases its existing instances"
             command={product === 'incus' ? 'sudo incus admin init' : 'sudo lxd init'}
           />
         </>

@@ -1,4 +1,4 @@
-import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { QueryClient, QueryClientProvider, type QueryKey } from '@tanstack/react-query';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { expect, it } from 'vitest';
@@ -17,20 +17,27 @@ import {
   snapshotOf,
   wrong,
 } from '~domain/testing/snapshots.ts';
+import { detailQuery } from '../../../api/member-queries.ts';
 import type { At } from '../../../url/at.tsx';
 import { MemberContext } from '../member-context.tsx';
 import { Commands, MemberDownHelp } from './Commands.tsx';
 
 /** Returns the commands shown on the page of node-3. */
-function offered({ at = 'live', ...scene }: SnapshotOverrides & { at?: At }): string[] {
+function offered({ at = 'live', ...scene }: SnapshotOverrides & { at?: At }, incusOn?: string): string[] {
   const snapshot = snapshotOf(scene);
+  const queries = new QueryClient();
+  if (incusOn !== undefined) {
+    snapshot.cluster = { ...snapshot.cluster, product: 'incus' };
+    const key: QueryKey = detailQuery(snapshot.cluster.key, 'node-3').queryKey;
+    queries.setQueryData(key, { server: { value: { os_name: incusOn } } });
+  }
   const member = snapshot.members.find(({ server_name }) => server_name === 'node-3');
   if (member === undefined) throw new Error('node-3 is no member');
   const verdict = assess(snapshot, NOW_MS);
   const view = { seq: 1, snapshot, changes: [], events: [], flapping: [] };
   const board = { view, verdict, stale: false, nowMs: NOW_MS, proxyLost: false, missing: null };
   const page = renderToStaticMarkup(
-    <QueryClientProvider client={new QueryClient()}>
+    <QueryClientProvider client={queries}>
       <MemoryRouter>
         <MemberContext value={{ ...board, cluster: 'prod', member, at }}>
           <MemberDownHelp />
@@ -42,7 +49,7 @@ function offered({ at = 'live', ...scene }: SnapshotOverrides & { at?: At }): st
   return [...page.matchAll(/<code[^>]*>([^<]*)/g)].map(([, command = '']) => command);
 }
 
-const MENDING = ['systemctl status snap.lxd.daemon', 'sudo systemctl restart snap.lxd.daemon'];
+const MENDING = ['systemctl status snap.lxd.daemon', 'sudo systemctl reload snap.lxd.daemon'];
 const EVACUATE = 'lxc cluster evacuate node-3';
 const RESTORE = 'lxc cluster restore node-3';
 const LIST = 'lxc cluster list';
@@ -74,4 +81,11 @@ it.each<[string, SnapshotOverrides & { at?: At }, string[]]>([
 ])('offers only applicable commands for a member that is %s', (_what, scene, commands) => {
   const all = [...MENDING, EVACUATE, RESTORE, LIST];
   expect(offered(scene).filter((command) => all.includes(command))).toEqual(commands);
+});
+
+it.each([
+  ['Debian GNU/Linux', true],
+  ['IncusOS', false],
+])('offers commands for the host only if it has a shell: %s', (os, hasShell) => {
+  expect(offered(third(away), os).some((command) => command.includes('systemctl'))).toBe(hasShell);
 });

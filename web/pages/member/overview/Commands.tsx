@@ -7,6 +7,7 @@ import { diagnoseUnreachable } from '~domain/members/unreachable.ts';
 import { actionsQuery } from '../../../api/cluster-actions.ts';
 import { CommandLine } from '../../../components/CommandLine.tsx';
 import { whyNotItself } from '../../../components/actions/offers.ts';
+import { HostCommands } from '../../../components/HostCommands.tsx';
 import { LastKnownInstances } from '../../../components/LastKnownInstances.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { commandsOf, daemonServices } from '../../../lib/cli.ts';
@@ -34,10 +35,16 @@ export function Commands() {
         {whyNotItself(member, snapshot, nowMs) === null && (
           <>
             {isClustered && word === 'Online' && (
-              <CommandLine description="Evacuate for maintenance" command={commands.evacuate(name)} />
+              <CommandLine
+                description="Evacuate for maintenance (stops or moves its instances)"
+                command={commands.evacuate(name)}
+              />
             )}
             {word === 'Evacuated' && (
-              <CommandLine description="Restore after maintenance" command={commands.restore(name)} />
+              <CommandLine
+                description="Restore after maintenance (can restart the instances that move back)"
+                command={commands.restore(name)}
+              />
             )}
             {typeof actions?.refusal === 'string' && (
               <p className="text-sm text-soft">
@@ -95,15 +102,19 @@ export function MemberDownHelp() {
           <LastKnownInstances member={member} snapshot={snapshot} nowMs={nowMs} />
         </div>
         {service !== undefined && (
-          <div className="grid gap-x-8 gap-y-2.5 xl:grid-cols-3">
-            <CommandLine description="Check the daemon" command={service.status} />
-            <CommandLine description="Show the daemon’s log" command={service.log} />
-            {cause === 'daemon-down' || cause === 'daemon-down-idle' ? (
-              <CommandLine description="Start the daemon" command={service.start} />
-            ) : (
-              <CommandLine description="Restart the daemon" command={service.restart} />
-            )}
-          </div>
+          <HostCommands cluster={snapshot.cluster} member={member.server_name}>
+            <div className="grid gap-x-8 gap-y-2.5 xl:grid-cols-2">
+              <CommandLine description="Check the daemon" command={service.status} />
+              <CommandLine description="Show the daemon’s log" command={service.log} />
+              <CommandLine description="Start the daemon if it is stopped" command={service.start} />
+              {cause !== 'daemon-down' && cause !== 'daemon-down-idle' && (
+                <CommandLine
+                  description="Restart the daemon if it hangs (instances keep running)"
+                  command={service.restart}
+                />
+              )}
+            </div>
+          </HostCommands>
         )}
       </div>
     </Panel>
