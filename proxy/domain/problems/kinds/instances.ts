@@ -52,7 +52,7 @@ const resourceOf = (problem: Described): string =>
 function resourceSuffix(problem: Described): string {
   if ('needs' in problem.params) return ` (${resourceOf(problem)} unavailable)`;
   const pool = textParam(problem, 'fullPool');
-  return pool === '' ? '' : `, probably because storage pool ${pool} ran out of space`;
+  return pool === '' ? '' : ` (storage pool ${pool} probably ran out of space)`;
 }
 
 function describe(problems: Group, after: string, formatTime: FormatTime): string {
