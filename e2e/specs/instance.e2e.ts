@@ -72,3 +72,19 @@ instanceTest(
     await expect(page).toHaveURL(/\?q=node-1&status=Running$/);
   },
 );
+
+test.describe('a virtual machine', () => {
+  test.use({ certificate: 'viewer' });
+
+  test('lists OOM kills and kernel panics as not monitored', async ({ page, sim }) => {
+    await sim.control.createInstance({ ...DB, member: 'node-2', status: 'Running', type: 'virtual-machine' });
+    await page.goto('/clusters/prod/instances?q=shop');
+    await page
+      .getByRole('table', { name: 'Instances' })
+      .getByRole('link', { name: 'db-1', exact: true })
+      .click();
+    await expect(page.getByRole('region', { name: 'Details' })).toContainText(
+      /Not monitored.*OOM kills, kernel panics/,
+    );
+  });
+});
