@@ -84,7 +84,7 @@ function healInstance(instance: Instance, member: Member, context: Context): str
   const stopped = instances.update(instance, { status: 'Stopped', stopCause: instance.stopCause ?? 'host' });
   const marked = instances.configure(stopped, { [ORIGIN]: stopped.config[ORIGIN] || member.name });
   const moved = migrate(marked, target, context);
-  if (!shouldAutostart(moved)) return '';
+  if (!shouldAutostart(moved, context)) return '';
   const error = hasLocalVolume(moved, context) ? 'Storage volume not found' : startError(moved, context);
   if (error !== '') return `Failed to start instance ${describeInstance(instance)}: ${error}`;
   const requestor = requestorIn(rules.requestors.evacuationStart, target, undefined);

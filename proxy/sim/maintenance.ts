@@ -99,7 +99,11 @@ function runStep(job: Job, index: number): void {
       }
       const error = current && step ? step.apply(current) : '';
       if (error !== '') errors.push(error);
-      return error !== '' && rulesOf(run.context).afterError === 'skip' ? fail(job) : runStep(job, index + 1);
+      // A restore starts the member's own instances first, and every server gives up if one of them fails.
+      const isLocalStart = action === 'restore' && current?.memberId === run.member.id;
+      return error !== '' && (isLocalStart || rulesOf(run.context).afterError === 'skip')
+        ? fail(job)
+        : runStep(job, index + 1);
     },
     Math.max(0, endsAtMs - clock.nowMs()),
   );

@@ -68,5 +68,11 @@ function canMigrateNic(
   return bridge?.type === 'bridge' && bridge.managed;
 }
 
-export const shouldAutostart = ({ config, lastPower }: Instance): boolean =>
-  config['boot.autostart'] ? isTrue(config['boot.autostart']) : lastPower === 'RUNNING';
+export const isStartProtected = ({ config }: Instance): boolean =>
+  isTrue(config['security.protection.start'] ?? null);
+
+export function shouldAutostart(instance: Instance, context: Context): boolean {
+  if (isStartProtected(instance) && rulesOf(context).autostartSkipsProtected) return false;
+  const { config, lastPower } = instance;
+  return config['boot.autostart'] ? isTrue(config['boot.autostart']) : lastPower === 'RUNNING';
+}

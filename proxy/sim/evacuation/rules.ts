@@ -39,6 +39,9 @@ export type EvacuationRules = {
    * The evacuation modes in which a stopped instance with autostart enabled is started on the target member.
    */
   autostartModes: readonly string[];
+  /** Whether autostart passes over an instance with `security.protection.start`, instead of failing on it. */
+  autostartSkipsProtected: boolean;
+  startProtectedError: string;
   /** The step that fails for an instance whose custom volume stays behind in a local pool. */
   localVolumeFails: 'move' | 'start';
   /**
@@ -77,6 +80,8 @@ const lxd50: EvacuationRules = {
   honorsPlacementGroups: false,
   withoutTarget: 'skip',
   autostartModes: [],
+  autostartSkipsProtected: true,
+  startProtectedError: 'Instance is protected from being started',
   localVolumeFails: 'move',
   afterError: 'skip',
   restoresReadyOrFrozen: true,
@@ -138,6 +143,8 @@ const incus6: EvacuationRules = {
   withoutTarget: 'fail',
   projectGroups: 'ignored',
   autostartModes: ['migrate', 'live-migrate'],
+  autostartSkipsProtected: false,
+  startProtectedError: 'Instance has startup protection enabled',
   localVolumeFails: 'start',
   afterError: 'stop',
   restoresReadyOrFrozen: false,

@@ -5,7 +5,7 @@ import type { Instance } from '../instances/instance.ts';
 import type { Member } from '../member.ts';
 import { requestorIn, rulesOf } from './context.ts';
 import type { Context } from './context.ts';
-import { hasLocalVolume, isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
+import { hasLocalVolume, isStartProtected, isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
 import { chooseTarget, projectAllows } from './targets.ts';
 import type { Requestor } from '../operations.ts';
 
@@ -98,7 +98,8 @@ function moveAway(instance: Instance, target: Member, mode: string, run: Run): s
   if (lacksVolume && (rules.localVolumeFails === 'move' || isUp(marked)))
     return `${failed}: Storage volume not found`;
   const moved = migrate(marked, target, context);
-  const starts = isUp(instance) || (shouldAutostart(instance) && rules.autostartModes.includes(mode));
+  const starts =
+    isUp(instance) || (shouldAutostart(instance, context) && rules.autostartModes.includes(mode));
   if (!starts || isUp(moved)) return '';
   if (lacksVolume) return `Failed to start instance ${describeInstance(instance)}: Storage volume not found`;
   const requestor = requestorIn(rules.requestors.evacuationStart, member, client);
@@ -153,6 +154,7 @@ export function migrationError(instance: Instance, target: Member, context: Cont
   if (isUp(instance) && instance.type === 'container') return rulesOf(context).containerLiveError;
   if (isUp(instance) && !isStatefulVm(instance))
     return 'Stateful migration requires migration.stateful to be set to true';
+  if (isUp(instance) && isStartProtected(instance)) return rulesOf(context).startProtectedError;
   if (rulesOf(context).projectGroups === 'fails' && !projectAllows(instance, target, context))
     return "Project isn't allowed to use this cluster member";
   return context.pools.isAvailable(instance.pool, target)

@@ -5,6 +5,7 @@ import type { SimResponse } from '../envelope.ts';
 import { rulesOf } from '../evacuation/context.ts';
 import { migrate, migrationError } from '../evacuation/steps.ts';
 import { forwardTo } from '../forwarding.ts';
+import { isStartProtected } from '../evacuation/mode.ts';
 import { noRequestor, startError } from '../instances/boot.ts';
 import { isUp, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
@@ -51,6 +52,10 @@ export function putInstanceState(request: SimRequest): SimResponse {
   return operate(request, instance, verb, (current) => {
     const error = status === 'Running' && !isUp(current) ? startError(current, request.cluster) : '';
     if (error !== '') return error;
+    if (change.action === 'restart' && isStartProtected(current)) {
+      instances.setStatus(current, 'Stopped', { requestor, isClean: !change.force });
+      return startError(current, request.cluster);
+    }
     if (change.action === 'restart') instances.restart(current, { requestor });
     else if (current.status === status) return `The instance is already ${status.toLowerCase()}`;
     else instances.setStatus(current, status, { requestor, isClean: !change.force });

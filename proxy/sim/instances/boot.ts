@@ -1,7 +1,7 @@
 /** The effect of a host's shutdown and startup on its instances. */
 import { requestorIn, rulesOf } from '../evacuation/context.ts';
 import type { Context } from '../evacuation/context.ts';
-import { shouldAutostart } from '../evacuation/mode.ts';
+import { isStartProtected, shouldAutostart } from '../evacuation/mode.ts';
 import type { Member } from '../member.ts';
 import type { Cluster } from '../request.ts';
 import { isUp, pathOfInstance } from './instance.ts';
@@ -27,7 +27,7 @@ export function startError(instance: Instance, context: Context): string {
     if (managed && !networks.isAvailable(managed, member))
       return `Network "${network}" unavailable on this server`;
   }
-  return instance.startError;
+  return isStartProtected(instance) ? rulesOf(context).startProtectedError : instance.startError;
 }
 
 /**
@@ -48,11 +48,11 @@ export function stopWithHost(member: Member, context: Context, isClean: boolean)
 export function autostart(member: Member, cluster: Cluster): void {
   if (member.evacuation !== 'none' || member.removed) return;
   for (const instance of instancesOn(member, cluster)) {
-    if (instance.status !== 'Stopped' || !shouldAutostart(instance)) continue;
+    if (instance.status !== 'Stopped' || !shouldAutostart(instance, cluster)) continue;
     const error = startError(instance, cluster);
     if (error === '') {
       cluster.instances.setStatus(instance, 'Running', { requestor: noRequestor(member, cluster) });
-    } else if (error === instance.startError) {
+    } else if (error === instance.startError || error === rulesOf(cluster).startProtectedError) {
       // An instance that waits for a pool or network is skipped without a warning of its own.
       cluster.warnings.raise({
         location: member.name,
