@@ -19,6 +19,7 @@ export const DownCause = z.enum([
   'no-target',
   'no-autostart',
   'stop-mode',
+  'start-protected',
 ]);
 export type DownCause = z.infer<typeof DownCause>;
 

@@ -157,7 +157,7 @@ describe('a forced move with a volume on a local pool', () => {
       const plan = planOf(server, instance('db', { ...options, status: 'Stopped' }));
       expect(plan).toMatchObject({
         outcome: 'moves-stopped',
-        caveat: expect.stringContaining('cannot start'),
+        caveat: { text: expect.stringContaining('cannot start') },
       });
     },
   );
@@ -205,7 +205,7 @@ describe('cluster groups', () => {
   it.each(NEWER_LXD)('%s ignores the group of an instance, and the plan warns of it', (server) => {
     expect(planOf(server, trainer, { members: members(gpu) })).toMatchObject({
       eligible: ['node-1', 'node-2'],
-      caveat: expect.stringContaining('gpu'),
+      caveat: { text: expect.stringContaining('gpu') },
     });
   });
 

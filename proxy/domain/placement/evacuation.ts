@@ -2,21 +2,39 @@
 import { nameList } from '../problems/phrases.ts';
 import { backupLimits } from './backups.ts';
 import { candidatesFor, clusterGroupOf } from './eligibility.ts';
-import { EPHEMERAL_REASON, isRunning, planned, plannedStop, shouldAutostart } from './instance.ts';
+import { withErrorState } from './in-error.ts';
+import {
+  EPHEMERAL_REASON,
+  isRunning,
+  isStartProtected,
+  planned,
+  plannedStop,
+  shouldAutostart,
+} from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { type Method, crashesDaemon, methodOf } from './method.ts';
 import {
   hostDeviceCaveat,
   liveMigrationObstacle,
   localVolumeObstacle,
+  obstacleOf,
   sourceObstacle,
+  startObstacle,
   targetObstacle,
 } from './obstacles.ts';
 import { inServerOrder, interruptAtError, isOrderKnown, parallelMovesOn, skipAfterError } from './order.ts';
 import { applyPlacementGroup, placementGroupOf } from './placement-groups.ts';
 import { type PlacementRules, rulesFor } from './rules.ts';
 import { type TargetPredictor, createTargetPredictor } from './targets.ts';
-import type { EvacuationMode, PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
+import type {
+  Caveat,
+  EvacuationMode,
+  Obstacle,
+  PlacementInstance,
+  PlacementState,
+  Plan,
+  PlannedInstance,
+} from './types.ts';
 
 export function planEvacuation(state: PlacementState, member: string, mode: EvacuationMode): Plan {
   const rules = rulesFor(state.server);
@@ -57,7 +75,7 @@ export function planEvacuation(state: PlacementState, member: string, mode: Evac
   const failing = plans.flatMap(({ instance, breaksOperation }) => (breaksOperation ? instance : []));
   const { memoryShortfalls, limits } = checkMemory(plans, state, predictor.maxUncertainMoves);
   return {
-    instances: plans,
+    instances: plans.map(withErrorState),
     crashes,
     failure: failing.length === 0 ? null : { at: failing, memberStatus: rules.statusAfterFailedEvacuation },
     memoryShortfalls,
@@ -81,7 +99,7 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
   if (method.kind === 'unknown')
     return isDeleted
       ? planned(instance, 'deleted', EPHEMERAL_REASON)
-      : planned(instance, 'unknown', method.reason);
+      : planned(instance, 'unknown', method.reason, { cause: 'unknown-method' });
 
   const { members, reason } = candidatesFor(instance, state, rules);
   if (members.length === 0) return planWithoutTarget(instance, isLive, reason, rules);
@@ -100,6 +118,7 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
   if (isDeleted)
     return planned(instance, 'deleted', `${EPHEMERAL_REASON} The move then fails.`, {
       breaksOperation: true,
+      cause: 'ephemeral',
     });
   const obstacle =
     (isLive ? liveMigrationObstacle(instance, rules) : null) ?? sourceObstacle(instance, state, rules);
@@ -119,11 +138,12 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
   const failingTargets = possibleTargets.filter((name) => !eligible.includes(name));
   const problem = `${nameList(failingTargets)}. ${obstacles.get(failingTargets[0] ?? '')}`;
   if (failingTargets.length === possibleTargets.length)
-    return planFailure(instance, isLive, `The server chooses ${problem}`);
+    return planFailure(instance, isLive, { cause: 'target', text: `The server chooses ${problem}` });
   predictor.recordMove(choice, possibleTargets);
   if (failingTargets.length > 0)
     return planned(instance, 'unknown', `The evacuation fails if the server chooses ${problem}`, {
       eligible,
+      cause: 'target',
     });
 
   const caveat = hostDeviceCaveat(instance, state, rules) ?? groupCaveat(instance, possibleTargets, state);
@@ -131,15 +151,18 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
   const autostarts =
     rules.autostartsOnTarget === 'always' ||
     (rules.autostartsOnTarget === 'unless-live' && method.kind === 'migrate');
-  if (!isRunning(instance) && !(autostarts && shouldAutostart(instance)))
+  const isSkipped = isStartProtected(instance) && !rules.autostartsProtected;
+  if (!isRunning(instance) && !(autostarts && shouldAutostart(instance) && !isSkipped))
     return planned(instance, 'moves-stopped', method.reason, move);
-  const volume = localVolumeObstacle(instance, state, rules);
-  if (volume !== null)
+  const noStart =
+    startObstacle(instance) ?? obstacleOf('local-volume', localVolumeObstacle(instance, state, rules));
+  if (noStart !== null)
     return isLive
-      ? planFailure(instance, isLive, volume)
-      : planned(instance, 'fails', `${volume} The instance moves and then fails to start.`, {
+      ? planFailure(instance, isLive, noStart)
+      : planned(instance, 'fails', `${noStart.text} The instance moves and is left stopped.`, {
           eligible,
           possibleTargets,
+          cause: noStart.cause,
         });
   return isRunning(instance)
     ? planned(instance, isLive ? 'live-migrates' : 'restarts', method.reason, move)
@@ -160,18 +183,22 @@ function planWithoutTarget(
   if (withoutTarget === 'fail') {
     const stopped = plannedStop(instance, reason);
     return stopped.outcome === 'deleted' && !isLive
-      ? { ...stopped, breaksOperation: true }
-      : planFailure(instance, isLive, reason);
+      ? { ...stopped, breaksOperation: true, cause: 'no-target' }
+      : planFailure(instance, isLive, { cause: 'no-target', text: reason });
   }
   if (!isLive || withoutTarget === 'stop') return plannedStop(instance, reason);
-  const caveat = `Keeps running on ${instance.location}, although the evacuation succeeds.`;
-  return planned(instance, 'unchanged', reason, { caveat });
+  const text = `Keeps running on ${instance.location}, although the evacuation succeeds.`;
+  return planned(instance, 'unchanged', reason, { caveat: { kind: 'keeps-running', text } });
 }
 
-function planFailure(instance: PlacementInstance, isLive: boolean, reason: string): PlannedInstance {
-  if (!isRunning(instance)) return planned(instance, 'fails', reason);
+function planFailure(
+  instance: PlacementInstance,
+  isLive: boolean,
+  { cause, text }: Obstacle,
+): PlannedInstance {
+  if (!isRunning(instance)) return planned(instance, 'fails', text, { cause });
   const result = isLive ? 'The instance keeps running.' : 'The instance is left stopped.';
-  return planned(instance, 'fails', `${reason} ${result}`, { keepsRunning: isLive });
+  return planned(instance, 'fails', `${text} ${result}`, { cause, keepsRunning: isLive });
 }
 
 /**
@@ -182,13 +209,16 @@ function groupCaveat(
   instance: PlacementInstance,
   targets: readonly string[],
   state: PlacementState,
-): string | null {
+): Caveat | null {
   const group = clusterGroupOf(instance);
   const mayLeave = state.members.some(
     ({ server_name, groups }) => targets.includes(server_name) && !groups.includes(group),
   );
   return group !== '' && mayLeave
-    ? `May move out of cluster group ${group}, because this server ignores the group during an evacuation.`
+    ? {
+        kind: 'leaves-group',
+        text: `May move out of cluster group ${group}, because this server ignores the group during an evacuation.`,
+      }
     : null;
 }
 

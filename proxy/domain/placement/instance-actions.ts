@@ -1,6 +1,15 @@
 /** Predicts the result of moving, starting, stopping or restarting individual instances. */
 import { backupLimits, backupObstacle } from './backups.ts';
-import { isRunning, planned, plannedStop, toMember, unavailablePoolOf } from './instance.ts';
+import {
+  START_PROTECTED_REASON,
+  isInError,
+  isRunning,
+  isStartProtected,
+  planned,
+  plannedStop,
+  toMember,
+  unavailablePoolOf,
+} from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { hostDeviceCaveat, sourceObstacle, targetObstacle } from './obstacles.ts';
 import { rulesFor } from './rules.ts';
@@ -20,7 +29,7 @@ export function planMove(
     }
     const obstacle =
       targetObstacle(instance, target, state, rules) ??
-      sourceObstacle(instance, state, rules) ??
+      sourceObstacle(instance, state, rules)?.text ??
       backupObstacle(instance);
     if (obstacle !== null) return planned(instance, 'fails', obstacle);
     const caveat = hostDeviceCaveat(instance, state, rules);
@@ -32,13 +41,27 @@ export function planStateChange(
   state: PlacementState,
   instances: readonly PlacementInstance[],
   change: 'start' | 'stop' | 'restart',
+  isForced = false,
 ): Plan {
   return toPlan(state, instances, (instance) => {
     const member = state.members.find(({ server_name }) => server_name === instance.location);
     if (member?.status === 'Offline') return planned(instance, 'fails', `${instance.location} is offline.`);
-    if (instance.status === 'Error')
-      return planned(instance, 'unknown', 'The server reports the instance as Error.');
-    if (change === 'stop') return plannedStop(instance, 'Stays stopped until it is started again.');
+    const isProtected = isStartProtected(instance);
+    const stop = (stopping: PlacementInstance): PlannedInstance => ({
+      ...plannedStop(stopping, 'Stays stopped until it is started again.'),
+      instance,
+      caveat: isProtected ? { kind: 'start-protected', text: START_PROTECTED_REASON } : null,
+    });
+    if (isInError(instance) && change === 'stop' && isForced) return stop({ ...instance, status: 'Running' });
+    if (instance.status === 'Error') {
+      const advice = isInError(instance) ? ' Force it to stop first.' : '';
+      return planned(instance, 'unknown', `The server reports the instance as Error.${advice}`);
+    }
+    if (change === 'stop') return stop(instance);
+    if (isProtected && isRunning(instance) === (change === 'restart')) {
+      const result = change === 'restart' ? ' The instance is left stopped.' : '';
+      return planned(instance, 'fails', `${START_PROTECTED_REASON}${result}`, { cause: 'start-protected' });
+    }
     if (change === 'restart')
       return isRunning(instance)
         ? planned(instance, 'restarts', 'The instance is unavailable while it restarts.')

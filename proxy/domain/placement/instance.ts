@@ -21,6 +21,16 @@ export function shouldAutostart(instance: PlacementInstance): boolean {
   return isTrue(autostart) || (['', 'last-state'].includes(autostart) && wasRunning(instance));
 }
 
+/** A server that lacks this option rejects it, so its presence proves that the server enforces it. */
+export const isStartProtected = ({ expanded_config }: Pick<PlacementInstance, 'expanded_config'>): boolean =>
+  isTrue(expanded_config['security.protection.start']);
+
+export const START_PROTECTED_REASON = 'security.protection.start prevents the instance from starting.';
+
+/** An instance of an unreachable member is also listed as Error, but without its configuration. */
+export const isInError = ({ status, expanded_devices }: PlacementInstance): boolean =>
+  status === 'Error' && Object.keys(expanded_devices).length > 0;
+
 export const isRootDisk = ({ type, path }: StringMap): boolean => type === 'disk' && path === '/';
 
 export const poolsOf = ({ expanded_devices }: PlacementInstance): string[] =>
@@ -46,6 +56,7 @@ export const planned = (
   possibleTargets: [],
   breaksOperation: outcome === 'fails',
   keepsRunning: false,
+  cause: null,
   caveat: null,
   ...details,
 });

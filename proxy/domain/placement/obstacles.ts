@@ -1,19 +1,42 @@
 /** Detects conditions that make an instance move fail after the server has started it. */
 import { canRunOn, projectAllows } from './eligibility.ts';
-import { isRunning, isTrue, isVirtualMachine, unavailablePoolOf } from './instance.ts';
+import {
+  START_PROTECTED_REASON,
+  isRunning,
+  isStartProtected,
+  isTrue,
+  isVirtualMachine,
+  unavailablePoolOf,
+} from './instance.ts';
 import { checkDevices } from './method.ts';
 import type { PlacementRules } from './rules.ts';
-import type { PlacementInstance, PlacementMember, PlacementState } from './types.ts';
+import type {
+  Caveat,
+  Obstacle,
+  PlacementInstance,
+  PlacementMember,
+  PlacementState,
+  PlanCause,
+} from './types.ts';
 
-export function liveMigrationObstacle(instance: PlacementInstance, rules: PlacementRules): string | null {
+export const obstacleOf = (cause: PlanCause, text: string | null): Obstacle | null =>
+  text === null ? null : { cause, text };
+
+export const startObstacle = (instance: PlacementInstance): Obstacle | null =>
+  isStartProtected(instance) ? { cause: 'start-protected', text: START_PROTECTED_REASON } : null;
+
+export function liveMigrationObstacle(instance: PlacementInstance, rules: PlacementRules): Obstacle | null {
   if (!isRunning(instance)) return null;
+  const cause = 'live-migration';
+  // The target receives a live migration by starting the VM.
   if (isVirtualMachine(instance))
     return isTrue(instance.expanded_config['migration.stateful'])
-      ? null
-      : 'A VM needs migration.stateful to be live-migrated.';
-  return rules.supportsCriu
+      ? startObstacle(instance)
+      : { cause, text: 'A VM needs migration.stateful to be live-migrated.' };
+  const text = rules.supportsCriu
     ? 'A container cannot be live-migrated, unless CRIU is set up for it.'
     : 'A container cannot be live-migrated.';
+  return { cause, text };
 }
 
 /** Returns the reason why the instance cannot leave its current member, regardless of the target. */
@@ -21,11 +44,14 @@ export function sourceObstacle(
   instance: PlacementInstance,
   state: PlacementState,
   rules: PlacementRules,
-): string | null {
+): Obstacle | null {
   const source = state.members.find(({ server_name }) => server_name === instance.location);
   const pool = unavailablePoolOf(instance, source);
-  if (pool !== undefined) return `Pool ${pool} is unavailable on ${instance.location}.`;
-  return rules.missingVolumeFails === 'move' ? localVolumeObstacle(instance, state, rules) : null;
+  if (pool !== undefined)
+    return { cause: 'source-pool', text: `Pool ${pool} is unavailable on ${instance.location}.` };
+  return rules.missingVolumeFails === 'move'
+    ? obstacleOf('local-volume', localVolumeObstacle(instance, state, rules))
+    : null;
 }
 
 /** Returns the reason why a local storage volume prevents the instance from starting on another member. */
@@ -59,11 +85,12 @@ export function hostDeviceCaveat(
   instance: PlacementInstance,
   state: PlacementState,
   rules: PlacementRules,
-): string | null {
+): Caveat | null {
+  const kind = 'host-device';
   const volume = localVolumeObstacle(instance, state, rules);
-  if (volume !== null) return `${volume} The instance cannot start without it.`;
+  if (volume !== null) return { kind, text: `${volume} The instance cannot start without it.` };
   const bound = checkDevices(instance, state, rules).find(({ canMigrate }) => canMigrate === false);
   return bound === undefined
     ? null
-    : `Device ${bound.label} must also work on the target, or the move or start fails.`;
+    : { kind, text: `Device ${bound.label} must also work on the target, or the move or start fails.` };
 }

@@ -57,7 +57,12 @@ export function interruptAtError(
     if (interrupted.outcome === plan.outcome) return plan;
     const reason = `Depends on whether the operation fails at ${label} first. ${plan.reason}`;
     // Keep the `deleted` outcome, so that the user is still warned about possible data loss.
-    return { ...plan, outcome: plan.outcome === 'deleted' ? 'deleted' : 'unknown', reason };
+    return {
+      ...plan,
+      outcome: plan.outcome === 'deleted' ? 'deleted' : 'unknown',
+      reason,
+      cause: plan.cause ?? 'order',
+    };
   });
 }
 

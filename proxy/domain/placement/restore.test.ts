@@ -77,7 +77,7 @@ it.each([planRestore, planMoveBack])('on Incus a stopped instance returns to its
 it.each([
   ['Incus 6', { outcome: 'fails' }],
   ['Incus 7', { outcome: 'restarts', caveat: null }],
-  ['LXD 6.9', { outcome: 'restarts', caveat: expect.stringContaining('without a clean shutdown') }],
+  ['LXD 6.9', { outcome: 'restarts', caveat: { kind: 'forced-stop' } }],
 ] as const)('predicts the restore of a Ready instance on %s', (server, expected) => {
   expect(planRestore(stateOf(server, [away('app', { status: 'Ready' })]), 'node-3').instances).toMatchObject([
     expected,

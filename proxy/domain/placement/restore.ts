@@ -1,13 +1,30 @@
 /** Predicts what restoring an evacuated member does to the instances that were moved or stopped. */
 import { nameList } from '../problems/phrases.ts';
 import { backupLimits, backupObstacle } from './backups.ts';
-import { EPHEMERAL_REASON, isRunning, planned, toMember, wasRunning } from './instance.ts';
+import { withErrorState } from './in-error.ts';
+import {
+  EPHEMERAL_REASON,
+  START_PROTECTED_REASON,
+  isInError,
+  isRunning,
+  isStartProtected,
+  planned,
+  toMember,
+  wasRunning,
+} from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { crashesDaemon, methodOf } from './method.ts';
-import { liveMigrationObstacle, localVolumeObstacle, sourceObstacle, targetObstacle } from './obstacles.ts';
+import {
+  liveMigrationObstacle,
+  localVolumeObstacle,
+  obstacleOf,
+  sourceObstacle,
+  startObstacle,
+  targetObstacle,
+} from './obstacles.ts';
 import { inServerOrder, interruptAtError, skipAfterError } from './order.ts';
 import { type PlacementRules, rulesFor } from './rules.ts';
-import type { PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
+import type { Obstacle, PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
 
 /** Whether a stopped instance was running until an evacuation moved it and failed to start it. */
 export type IsLeftStopped = (instance: PlacementInstance) => boolean;
@@ -18,17 +35,20 @@ export function planRestore(state: PlacementState, member: string, isLeftStopped
   const rules = rulesFor(state.server);
   const displaced = displacedFrom(state, member);
   const moves = displaced.map((instance) => planReturn(instance, member, state, rules));
-  const returns =
-    rules.afterRestoreError === 'continue'
+  const interruption = { afterError: skipAfterError, isParallel: false, allInstances: state.instances };
+  // Every server starts the local instances first, and gives up at the first one that fails.
+  const starts = interruptAtError(stoppedOn(state, member).map(planLocalStart), interruption);
+  const returns = starts.some(({ breaksOperation }) => breaksOperation)
+    ? moves.map((plan) => skipAfterError(plan, 'The restore fails before it moves any instance.'))
+    : rules.afterRestoreError === 'continue'
       ? moves
-      : interruptAtError(moves, {
-          afterError: skipAfterError,
-          isParallel: false,
-          allInstances: state.instances,
-        });
-  const failing = returns.flatMap(({ instance, breaksOperation }) => (breaksOperation ? instance : []));
+      : interruptAtError(moves, interruption);
+  const failing = [...starts, ...returns].flatMap(({ instance, breaksOperation }) =>
+    breaksOperation ? instance : [],
+  );
   return {
-    ...withLocalStarts(
+    ...combine(
+      starts,
       failing.length === 0 ? startAfterReturn(returns, isLeftStopped) : returns,
       state,
       member,
@@ -46,15 +66,21 @@ export function planMoveBack(state: PlacementState, member: string, isLeftStoppe
   const rules = rulesFor(state.server);
   const returns = displacedFrom(state, member).map((instance) => {
     const isDeleted = instance.ephemeral && isRunning(instance);
+    if (isInError(instance)) return planned(instance, 'unchanged', 'The instance may still be running.');
     const obstacle = isDeleted
       ? EPHEMERAL_REASON
-      : (returnObstacle(instance, member, state, rules) ?? restartObstacle(instance, state, rules));
-    return obstacle === null
+      : (returnObstacle(instance, member, state, rules) ?? restartObstacle(instance, state, rules))?.text;
+    return obstacle === undefined
       ? planColdReturn(instance, member)
-      : planned(instance, 'unchanged', obstacle, { caveat: `Stays on ${instance.location}.` });
+      : planned(instance, 'unchanged', obstacle, {
+          caveat: { kind: 'stays', text: `Stays on ${instance.location}.` },
+        });
   });
+  const starts = stoppedOn(state, member).map((instance) =>
+    startIfAllowed(planned(instance, 'unchanged', WAS_RUNNING)),
+  );
   return {
-    ...withLocalStarts(startAfterReturn(returns, isLeftStopped), state, member),
+    ...combine(starts, startAfterReturn(returns, isLeftStopped), state, member),
     crashes: [],
     failure: null,
   };
@@ -66,10 +92,24 @@ const startAfterReturn = (
   isLeftStopped?: IsLeftStopped,
 ): PlannedInstance[] =>
   returns.map((each) =>
-    each.outcome === 'moves-stopped' && isLeftStopped?.(each.instance)
-      ? { ...each, outcome: 'starts', reason: WAS_RUNNING }
-      : each,
+    each.outcome === 'moves-stopped' && isLeftStopped?.(each.instance) ? startIfAllowed(each) : each,
   );
+
+const startIfAllowed = (plan: PlannedInstance): PlannedInstance =>
+  isStartProtected(plan.instance)
+    ? { ...plan, caveat: { kind: 'start-protected', text: `Stays stopped. ${START_PROTECTED_REASON}` } }
+    : { ...plan, outcome: 'starts', reason: WAS_RUNNING };
+
+/** The instances that an evacuation stopped in place. */
+const stoppedOn = ({ instances }: PlacementState, member: string): PlacementInstance[] =>
+  inServerOrder(instances.filter((each) => each.location === member && wasRunning(each)));
+
+const planLocalStart = (instance: PlacementInstance): PlannedInstance =>
+  isStartProtected(instance)
+    ? planned(instance, 'fails', `${START_PROTECTED_REASON} Unset it before the restore.`, {
+        cause: 'start-protected',
+      })
+    : planned(instance, 'starts', WAS_RUNNING);
 
 const displacedFrom = ({ instances }: PlacementState, member: string): PlacementInstance[] =>
   inServerOrder(
@@ -83,24 +123,27 @@ function returnObstacle(
   member: string,
   state: PlacementState,
   rules: PlacementRules,
-): string | null {
+): Obstacle | null {
   const origin = state.members.find(({ server_name }) => server_name === member);
   return (
-    backupObstacle(instance) ??
+    obstacleOf('backup', backupObstacle(instance)) ??
     sourceObstacle(instance, state, rules) ??
-    (origin ? targetObstacle(instance, origin, state, rules) : null)
+    (origin ? obstacleOf('target', targetObstacle(instance, origin, state, rules)) : null)
   );
 }
 
 /**
- * Checks whether a local volume prevents a restart. A stopped instance's volume may still be on its original
+ * Checks what prevents a restart. A stopped instance's volume may still be on its original
  * member, but a running instance's volume is on its current member.
  */
 const restartObstacle = (
   instance: PlacementInstance,
   state: PlacementState,
   rules: PlacementRules,
-): string | null => (isRunning(instance) ? localVolumeObstacle(instance, state, rules) : null);
+): Obstacle | null =>
+  isRunning(instance)
+    ? (startObstacle(instance) ?? obstacleOf('local-volume', localVolumeObstacle(instance, state, rules)))
+    : null;
 
 const planColdReturn = (instance: PlacementInstance, member: string): PlannedInstance =>
   planned(
@@ -126,10 +169,12 @@ export function planReturn(
       instance,
       'fails',
       `This server cannot move an instance back while its status is ${status}. ${remedy}`,
+      { cause: 'status' },
     );
   if (instance.ephemeral && isRunning(instance) && !isLive)
     return planned(instance, 'deleted', `${EPHEMERAL_REASON} The move then fails.`, {
       breaksOperation: true,
+      cause: 'ephemeral',
     });
   const obstacle =
     (isLive ? liveMigrationObstacle(instance, rules) : null) ??
@@ -139,39 +184,43 @@ export function planReturn(
     return planned(
       instance,
       'fails',
-      isStoppedFirst ? `${obstacle} The instance is left stopped.` : obstacle,
+      isStoppedFirst ? `${obstacle.text} The instance is left stopped.` : obstacle.text,
+      { cause: obstacle.cause },
     );
   }
-  const volume = restartObstacle(instance, state, rules);
-  if (volume !== null) return planned(instance, 'fails', volume, isLive ? {} : toMember(member));
+  const noStart = restartObstacle(instance, state, rules);
+  if (noStart !== null) {
+    const { cause, text } = noStart;
+    return isLive
+      ? planned(instance, 'fails', text, { cause })
+      : planned(instance, 'fails', `${text} The instance is left stopped.`, { cause, ...toMember(member) });
+  }
   if (handling === 'unknown')
     return planned(
       instance,
       'unknown',
       `This server may fail to move an instance back while its status is ${status}. ${remedy}`,
+      { cause: 'status' },
     );
   if (handling === 'force-stop')
     return {
       ...planColdReturn(instance, member),
-      caveat: `Stopped without a clean shutdown, because the status is ${status}.`,
+      caveat: {
+        kind: 'forced-stop',
+        text: `Stopped without a clean shutdown, because the status is ${status}.`,
+      },
     };
   return isLive
     ? planned(instance, 'live-migrates', method.reason, toMember(member))
     : planColdReturn(instance, member);
 }
 
-/**
- * Adds the stopped instances that stayed on the member. The server starts them first, so a failed move does
- * not affect them.
- */
-function withLocalStarts(
+function combine(
+  starts: readonly PlannedInstance[],
   returns: readonly PlannedInstance[],
   state: PlacementState,
   member: string,
 ): Pick<Plan, 'instances' | 'memoryShortfalls' | 'limits'> {
-  const starts = inServerOrder(
-    state.instances.filter((each) => each.location === member && wasRunning(each)),
-  ).map((instance) => planned(instance, 'starts', WAS_RUNNING));
   const instances = [...starts, ...returns];
   const { memoryShortfalls, limits } = checkMemory(instances, state);
   limits.push(...backupLimits(returns.map(({ instance }) => instance)));
@@ -185,5 +234,5 @@ function withLocalStarts(
     const text = `The instances on ${members} could not be read. Any of them that came from ${member} cannot be moved back now.`;
     limits.unshift({ kind: 'unreadable-instances', text, major: true });
   }
-  return { instances, memoryShortfalls, limits };
+  return { instances: instances.map(withErrorState), memoryShortfalls, limits };
 }

@@ -19,6 +19,8 @@ export type PlacementRules = {
   supportsCriu: boolean;
   /** Whether a stopped instance that should autostart is started on its target. */
   autostartsOnTarget: 'never' | 'unless-live' | 'always';
+  /** The server tries to autostart an instance that has `security.protection.start`, and fails. */
+  autostartsProtected: boolean;
   /**
    * How the server uses the instance's `volatile.cluster.group`. With `filter`, the target must be in that
    * group. With `target`, group members that have `scheduler.instance=group` are also eligible.
@@ -73,6 +75,7 @@ const LXD_5_0: PlacementRules = {
   migratesPhysicalNetwork: false,
   supportsCriu: true,
   autostartsOnTarget: 'never',
+  autostartsProtected: false,
   instanceGroup: 'ignore',
   projectGroups: 'fail',
   hasPlacementGroups: false,
@@ -122,6 +125,7 @@ const INCUS_6: PlacementRules = {
   generatedDisks: ['cloud-init:config', 'agent:config'],
   migratesManagedParent: true,
   autostartsOnTarget: 'always',
+  autostartsProtected: true,
   instanceGroup: 'filter',
   projectGroups: 'ignore',
   hasScriptlet: true,
@@ -158,7 +162,7 @@ const INCUS_7_0_2: PlacementRules = {
   readyOrFrozenInRestore: 'restart',
 };
 
-const INCUS_7_4: PlacementRules = { ...INCUS_7_0_1, hasRefreshMigration: true };
+const INCUS_7_4: PlacementRules = { ...INCUS_7_0_1, hasRefreshMigration: true, withoutTarget: 'stop' };
 
 type Release = readonly [major: number, minor: number, patch: number, rules: PlacementRules];
 

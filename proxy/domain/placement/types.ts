@@ -59,6 +59,29 @@ export type PlacementState = {
 
 export type EvacuationMode = 'auto' | 'stop' | 'migrate' | 'live-migrate' | 'refresh-migrate';
 
+/** Why an operation fails on an instance, or why its outcome is unknown. */
+export type PlanCause =
+  | 'backup'
+  | 'ephemeral'
+  | 'in-error'
+  | 'live-migration'
+  | 'local-volume'
+  | 'no-target'
+  | 'order'
+  | 'runs-twice'
+  | 'source-pool'
+  | 'start-protected'
+  | 'status'
+  | 'target'
+  | 'unknown-method';
+
+export type Obstacle = { cause: PlanCause; text: string };
+
+export type Caveat = {
+  kind: 'forced-stop' | 'host-device' | 'keeps-running' | 'leaves-group' | 'start-protected' | 'stays';
+  text: string;
+};
+
 export type PlannedInstance = Pick<InstancePlan, 'outcome' | 'reason' | 'eligible'> & {
   instance: PlacementInstance;
   /** The members among `eligible` that the server may actually choose. */
@@ -70,8 +93,10 @@ export type PlannedInstance = Pick<InstancePlan, 'outcome' | 'reason' | 'eligibl
    * `fails`.
    */
   keepsRunning: boolean;
+  /** Identifies `reason` in an operator's consent, which must not depend on wording. */
+  cause: PlanCause | null;
   /** A risk that does not change the predicted outcome. */
-  caveat: string | null;
+  caveat: Caveat | null;
 };
 
 export type MemoryShortfall = {

@@ -59,6 +59,7 @@ describe('with healing', () => {
       remote('manual', { config: { 'boot.autostart': 'false' } }),
       remote('arm', { architecture: 'aarch64' }),
       remote('elsewhere', { location: 'node-1' }),
+      remote('locked', { config: { 'security.protection.start': 'true' } }),
     ];
     expect(resultsOf(inputOf(instances))).toEqual({
       web: 'restarts',
@@ -68,6 +69,7 @@ describe('with healing', () => {
       gpu: 'local-device',
       pinned: 'stop-mode',
       manual: 'no-autostart',
+      locked: 'start-protected',
       arm: 'no-target',
     });
   });

@@ -1,7 +1,13 @@
 /** Predicts the outcome for each running instance of the failed members, with and without healing. */
 import type { DownCause, InstanceImpact, Overload } from '../../wire/resilience.ts';
 import { UNKNOWN, instanceLabel } from '../instances/instance.ts';
-import { isRunning, poolsOf, shouldAutostart } from '../placement/instance.ts';
+import {
+  START_PROTECTED_REASON,
+  isRunning,
+  isStartProtected,
+  poolsOf,
+  shouldAutostart,
+} from '../placement/instance.ts';
 import { ownMode } from '../placement/method.ts';
 import { hostDeviceCaveat, localVolumeObstacle } from '../placement/obstacles.ts';
 import { placementGroupOf } from '../placement/placement-groups.ts';
@@ -75,6 +81,8 @@ function resultOf(move: Move, targets: string[], cluster: IndexedCluster): Resul
   const { instance, mobility } = move;
   if (mobility.kind === 'bound') return staysDown(mobility.cause, mobility.reason);
   if (targets.length === 0) return staysDown('no-target', move.reason);
+  if (isStartProtected(instance))
+    return staysDown('start-protected', START_PROTECTED_REASON, mobility.kind === 'movable' ? targets : []);
   if (!startsAfterFailure(instance))
     return staysDown(
       'no-autostart',
@@ -88,7 +96,7 @@ function resultOf(move: Move, targets: string[], cluster: IndexedCluster): Resul
     const volume = localVolumeObstacle(instance, cluster, cluster.rules);
     if (volume !== null) return staysDown('local-storage', volume);
     const caveat = hostDeviceCaveat(instance, cluster, cluster.rules);
-    if (caveat !== null) return unknown(caveat, targets);
+    if (caveat !== null) return unknown(caveat.text, targets);
   }
   const doubt = unavailablePool(instance, targets, cluster) ?? unreadConstraint(move, cluster);
   return doubt === null

@@ -10,6 +10,7 @@ const CAUSE_LABELS: Readonly<Record<DownCause, string>> = {
   'local-device': 'local device',
   'no-target': 'no eligible member',
   'no-autostart': 'autostart off',
+  'start-protected': 'protected from starting',
   'stop-mode': 'set to stop',
 };
 

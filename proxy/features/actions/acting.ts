@@ -22,6 +22,7 @@ const ListedInstance = z.object({
   location: text(),
   description: text(),
   config: stringMap,
+  expanded_config: stringMap,
 });
 
 /**

@@ -106,7 +106,7 @@ function agrees(
   return {
     deleted: false,
     unknown: false,
-    fails: !hasMoved,
+    fails: targets.length === 0 ? !hasMoved : hasMoved && after.status === 'Stopped',
     stops: wasUp && after.status === 'Stopped',
     restarts: wasUp && after.status === 'Running',
     starts: !wasUp && after.status === 'Running',
@@ -143,8 +143,18 @@ describe.each(versionNames)('on the simulated %s', (version) => {
     expect(await mismatchesOf(RESTORE)).toEqual([]);
   });
 
+  it('predicts that a protected instance that stopped in place fails the restore', async () => {
+    await populate(version, 3, 0);
+    const config = { 'security.protection.start': 'true', 'cluster.evacuate': 'stop' };
+    await sim.control.createInstance({ name: 'a', member: 'node-2', status: 'Running' });
+    await sim.control.createInstance({ name: 'b', member: 'node-2', status: 'Running', config });
+    expect(await mismatchesOf(EVACUATE)).toEqual([]);
+    expect(await mismatchesOf(RESTORE)).toEqual([]);
+  });
+
   it.each<[string, Partial<NewInstance>]>([
     ['an ephemeral instance', { ephemeral: true }],
+    ['a protected instance', { config: { 'security.protection.start': 'true' } }],
     ['an impossible live migration', { config: { 'cluster.evacuate': 'live-migrate' } }],
   ])('predicts where %s fails the evacuation', async (_title, options) => {
     await populate(version, 3, 0);

@@ -81,7 +81,14 @@ const INPUTS: StepInputs = {
     target: null,
     eligible: [],
   })),
-  instances: [{ ...DISPLACED, description: '', config: { [ORIGIN_KEY]: 'node-1', 'user.note': SMUGGLED } }],
+  instances: [
+    {
+      ...DISPLACED,
+      description: '',
+      expanded_config: {},
+      config: { [ORIGIN_KEY]: 'node-1', 'user.note': SMUGGLED },
+    },
+  ],
 };
 
 const NAMES = [

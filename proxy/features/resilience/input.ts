@@ -105,6 +105,7 @@ function instanceOf(
       ...memoryConfigOf(instance),
       ...(instance.autostart && { 'boot.autostart': 'true' }),
       ...(placement?.noAutostart && { 'boot.autostart': 'false' }),
+      ...(placement?.startProtected && { 'security.protection.start': 'true' }),
       ...(placement?.evacuate && { 'cluster.evacuate': placement.evacuate }),
       ...(placement?.placementGroup && { 'placement.group': placement.placementGroup }),
     },

@@ -49,7 +49,7 @@ const Member = z.object({
       causes: z.exactOptional(z.array(text)),
     }),
   ),
-  /** The accepted failures, each a gate ID and a cause. They apply to one evacuation and the reboot after it. */
+  /** The accepted failures, each a gate ID and a cause on separate lines. They apply to one evacuation and the reboot after it. */
   overrides: z.array(text),
   evidence: z.nullable(z.enum(['uptime', 'kernel', 'daemon-restart', 'continue'])),
   kernelBefore: textOrNull,

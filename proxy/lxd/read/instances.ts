@@ -88,6 +88,7 @@ const Options = z.object({
   'limits.memory.hugepages': option,
   'cluster.evacuate': option,
   'placement.group': option,
+  'security.protection.start': option,
   'snapshots.schedule': option,
   'snapshots.schedule.stopped': option,
   'snapshots.expiry': option,
@@ -125,6 +126,7 @@ function placementOf(all: Device[], config: Options | null, clusterGroup: string
     ...(others.length > 0 && { devices: others }),
     ...(evacuate && evacuate !== 'auto' && { evacuate }),
     ...(isFalse(config?.['boot.autostart'] ?? '') && { noAutostart: true }),
+    ...(isTrue(config?.['security.protection.start'] ?? '') && { startProtected: true }),
     ...(clusterGroup && { clusterGroup }),
     ...(placementGroup && { placementGroup }),
   });

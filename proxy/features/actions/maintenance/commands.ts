@@ -5,7 +5,7 @@ import {
   type MaintenanceCommand,
   type MaintenanceCommandName,
 } from '../../../wire/maintenance-run.ts';
-import { overridesFor, withOverrides } from './overrides.ts';
+import { isCoveredBy, overridesFor, withOverrides } from './overrides.ts';
 import {
   Draft,
   type RollingMember,
@@ -119,12 +119,14 @@ function override(
     return err(`"${other}" is not a failed or unknown gate of ${member.name}. Choose from: ${choices}.`);
   }
   const chosen = blocking.filter(({ id }) => ids.includes(id));
-  const changed = seen && chosen.find((gate) => gate.causes?.some((cause) => !seen.includes(cause)));
+  const changed = seen && chosen.find(({ causes = [] }) => !isCoveredBy(causes, seen));
   if (changed !== undefined)
-    return err(`The gate "${changed.label}" has a new failure. Review it first: ${changed.message}`);
+    return err(
+      `The gate "${changed.label}" has a new or larger failure. Review it first: ${changed.message}`,
+    );
   for (const { label, message } of chosen)
     draft.log(`Overrode the gate "${label}" for ${member.name}: ${message}`, by);
-  member.overrides.push(...chosen.flatMap(overridesFor));
+  member.overrides.push(...chosen.flatMap((gate) => overridesFor(gate, seen)));
   member.gates = withOverrides(member.gates, member.overrides);
   if (blockingGates(member.gates).length === 0) resume(draft);
   else if (run.pause !== null) run.pause.message = describeGates(member);

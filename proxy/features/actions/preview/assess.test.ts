@@ -7,6 +7,7 @@ import {
   member,
   stateOf,
 } from '../../../domain/placement/testing/state.ts';
+import { isWorse } from '../../../domain/placement/risks.ts';
 import type { PlacementInstance } from '../../../domain/placement/types.ts';
 import {
   NOW_MS,
@@ -23,7 +24,6 @@ import type { OwnHost } from '../../../wire/own-host.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { assess } from './assess.ts';
 import type { Context } from './findings.ts';
-import { isWorse } from './risks.ts';
 
 const EVACUATE = { kind: 'evacuate', member: 'node-3', mode: 'auto' } as const;
 const RESTORE = { kind: 'restore', member: 'node-3', moveBack: true } as const;

@@ -46,7 +46,7 @@ export function assess(action: Action, context: Context): Assessment {
     preview: {
       fixed: [],
       refusal,
-      effects: effects.map(({ risk: _risk, ...effect }) => effect),
+      effects: effects.map(({ risks: _risks, ...effect }) => effect),
       instances,
       risks: risksOf(effects, instances),
       current: null,

@@ -2,7 +2,7 @@
 import { nameList } from '../../../domain/problems/phrases.ts';
 import type { PlacementState, Plan } from '../../../domain/placement/types.ts';
 import type { ServerInfo } from '../../../lxd/read/cluster.ts';
-import type { ActionPreview } from '../../../wire/action.ts';
+import type { ActionPreview, Risks } from '../../../wire/action.ts';
 import type { Operation } from '../../../wire/operation.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 
@@ -29,10 +29,10 @@ export type Context = {
 };
 
 /**
- * `risk.key` identifies the same effect in different previews. The text cannot be used for that, because it
+ * The keys of `risks`, each a code and a subject, identify the same effect in different previews. The text cannot be used for that, because it
  * may contain changing numbers.
  */
-export type Effect = ActionPreview['effects'][number] & { risk?: { key: string; severity: number } };
+export type Effect = ActionPreview['effects'][number] & { risks?: Risks };
 
 /** A reason to reject an action that is always enforced, even if the client did not request a preview. */
 export type Blocker = 'daemon-crash' | 'busy';
@@ -41,16 +41,21 @@ export type Findings = { refusal?: string; blocker?: Blocker; effects?: Effect[]
 
 export const plain = (text: string): Effect => ({ weight: 'plain', text });
 
-export const warning = (key: string, text: string): Effect => ({
+type Keys = string | readonly string[];
+
+export const risksAt = (keys: Keys, severity: number): Risks =>
+  Object.fromEntries([keys].flat().map((key) => [key, severity]));
+
+export const warning = (keys: Keys, text: string): Effect => ({
   weight: 'warning',
   text,
-  risk: { key, severity: 1 },
+  risks: risksAt(keys, 1),
 });
 
-export const loss = (key: string, text: string, severity = 2): Effect => ({
+export const loss = (keys: Keys, text: string, severity = 2): Effect => ({
   weight: 'loss',
   text,
-  risk: { key, severity },
+  risks: risksAt(keys, severity),
 });
 
 export const findMember = ({ snapshot }: Pick<Context, 'snapshot'>, name: string): Member | undefined =>

@@ -57,7 +57,7 @@ function previewChange(
   }
   const isKilled = force && change !== 'start';
   return {
-    plan: planStateChange(context.state, instances, change),
+    plan: planStateChange(context.state, instances, change, force),
     effects: isKilled
       ? [loss('forced', `${subjectOf(instances, context)} stopped without a shutdown. Unsaved data is lost.`)]
       : [],

@@ -1,6 +1,7 @@
 /** Converts a placement plan into the table rows and messages of a preview. */
-import { compareInstances, instanceLabel } from '../../../domain/instances/instance.ts';
+import { compareInstances, instanceId, instanceLabel } from '../../../domain/instances/instance.ts';
 import { isRootDisk } from '../../../domain/placement/instance.ts';
+import { shortfallRisk } from '../../../domain/placement/risks.ts';
 import type {
   MemoryShortfall,
   PlacementState,
@@ -8,7 +9,7 @@ import type {
   PlannedInstance,
 } from '../../../domain/placement/types.ts';
 import { INSTANCE_OUTCOMES, type InstanceOutcome, type InstancePlan } from '../../../wire/instance-plan.ts';
-import { type Effect, listNames, plain, warning } from './findings.ts';
+import { type Effect, listNames, plain, risksAt, warning } from './findings.ts';
 
 const rankOf = ({ outcome }: PlannedInstance): number => INSTANCE_OUTCOMES.indexOf(outcome);
 
@@ -27,7 +28,7 @@ export const rowsOf = ({ instances }: Plan): InstancePlan[] =>
     status: instance.status,
     location: instance.location,
     outcome,
-    reason: caveat === null ? reason : `${reason} ${caveat}`,
+    reason: caveat === null ? reason : `${reason} ${caveat.text}`,
     target: possibleTargets.length === 1 ? (possibleTargets[0] ?? null) : null,
     eligible,
   }));
@@ -78,10 +79,16 @@ export function effectsOfPlan(plan: Plan, state: PlacementState, isStopIntended:
     const verb = (group.length === 1 ? wording.one : wording.many).replace('{to}', () => targetOf(first));
     const weight = isStopIntended && first.outcome === 'stops' ? 'plain' : wording.weight;
     const reason = weight === 'loss' ? ` ${first.reason}` : '';
-    return [{ weight, text: `${namesOf(group)} ${verb}.${reason}`, summary: true }];
+    const risks = risksAt(group.filter(({ cause }) => cause !== null).map(causeKey), 1);
+    return [{ weight, text: `${namesOf(group)} ${verb}.${reason}`, summary: true, risks }];
   });
-  const caveats = [...Map.groupBy(plans, ({ caveat }) => caveat)].flatMap(([caveat, group]) =>
-    caveat === null ? [] : warning(`caveat ${caveat}`, `${namesOf(group)}: ${caveat}`),
+  const caveats = [...Map.groupBy(plans, ({ caveat }) => caveat?.text)].flatMap(([text, group]) =>
+    text === undefined
+      ? []
+      : warning(
+          group.map(({ caveat, instance }) => `caveat ${caveat?.kind} ${instanceId(instance)}`),
+          `${namesOf(group)}: ${text}`,
+        ),
   );
   return [
     ...sentences,
@@ -91,6 +98,9 @@ export function effectsOfPlan(plan: Plan, state: PlacementState, isStopIntended:
     ...copiedDisks(plans, state),
   ];
 }
+
+export const causeKey = ({ outcome, cause, instance }: PlannedInstance): string =>
+  `${outcome} ${cause ?? 'other'} ${instanceId(instance)}`;
 
 const wordingOf = ({ outcome, possibleTargets }: PlannedInstance): Wording | undefined =>
   (possibleTargets.length > 0 ? MOVING[outcome] : undefined) ?? IN_PLACE[outcome];
@@ -115,7 +125,9 @@ export function memoryEffect({
     ? `the instances that will run there need ${gib(neededBytes)}`
     : `in the worst case it receives instances that need ${gib(neededBytes)}`;
   const text = `${member} may run out of ${resource}: ${need}, and it has ${gib(freeBytes)} free.`;
-  return { weight: 'warning', text, risk: { key: `${resource} ${member}`, severity: isCertain ? 2 : 1 } };
+  const key = `${resource} ${member}`;
+  const risks = { [key]: isCertain ? 2 : 1, ...shortfallRisk(key, neededBytes - freeBytes) };
+  return { weight: 'warning', text, risks };
 }
 
 function copiedDisks(plans: readonly PlannedInstance[], { pools }: PlacementState): Effect[] {

@@ -44,7 +44,10 @@ export function previewRemoval(
       effects.push(loss('volumes', `The custom volumes could not be read. Any on ${name} are lost.`));
     else if (volumes.length > 0)
       effects.push(
-        loss('volumes', `These custom volumes are lost: ${listNames(volumes)}.`, 1 + volumes.length),
+        loss(
+          volumes.map((volume) => `volume ${volume}`),
+          `These custom volumes are lost: ${listNames(volumes)}.`,
+        ),
       );
     effects.push(...visibilityEffects(context));
   }

@@ -1,4 +1,4 @@
-/** Compares two previews of the same action. */
+/** Collects the risks by which two previews of the same action are compared. */
 import type { Risks } from '../../../wire/action.ts';
 import { INSTANCE_OUTCOMES, type InstancePlan } from '../../../wire/instance-plan.ts';
 import type { Effect } from './findings.ts';
@@ -8,13 +8,10 @@ const FIRST_HARMLESS = INSTANCE_OUTCOMES.indexOf('live-migrates');
 
 export function risksOf(effects: readonly Effect[], instances: readonly InstancePlan[]): Risks {
   const risks: Risks = {};
-  for (const { risk } of effects) if (risk !== undefined) risks[risk.key] = risk.severity;
+  for (const effect of effects) Object.assign(risks, effect.risks);
   for (const { project, name, outcome } of instances) {
     const severity = FIRST_HARMLESS - INSTANCE_OUTCOMES.indexOf(outcome);
     if (severity > 0) risks[`instance ${project}/${name}`] = severity;
   }
   return risks;
 }
-
-export const isWorse = (current: Risks, accepted: Risks): boolean =>
-  Object.entries(current).some(([key, severity]) => severity > (accepted[key] ?? 0));

@@ -21,7 +21,7 @@ type PreviewProps = {
 export function Preview({ label = 'Preview', preview, isOutdated, worsened, nowMs }: PreviewProps) {
   const { instances, observedAtMs } = preview;
   const section = useRef<HTMLElement>(null);
-  const newRisks = worsened ? JSON.stringify(preview.risks) : null;
+  const newRisks = worsened ? JSON.stringify(Object.keys(preview.risks)) : null;
   // When new risks appear, scroll to the top of the preview, where the most severe rows are listed.
   useEffect(() => {
     if (newRisks !== null) section.current?.scrollIntoView({ block: 'start' });

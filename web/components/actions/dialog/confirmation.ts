@@ -2,6 +2,7 @@
  * Tracks the user's confirmation of an action preview. The confirmation is reset when the action changes or
  * the preview shows new risks.
  */
+import { isWorse } from '~domain/placement/risks.ts';
 import type { ActionPreview, Risks } from '~wire/action.ts';
 
 export type Confirmation = {
@@ -40,9 +41,8 @@ export function trackPreview(
   if (actionKey !== confirmation.actionKey) return newConfirmation(actionKey, risks);
   const previous = confirmation.risks;
   if (risks === null || risks === previous) return confirmation;
-  const isWorse =
-    previous !== null && Object.entries(risks).some(([key, level]) => level > (previous[key] ?? 0));
-  return { ...(isWorse ? requireReview(confirmation) : confirmation), risks };
+  const needsReview = previous !== null && isWorse(risks, previous);
+  return { ...(needsReview ? requireReview(confirmation) : confirmation), risks };
 }
 
 export const isConfirmed = (

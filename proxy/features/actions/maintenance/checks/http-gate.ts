@@ -25,6 +25,7 @@ export async function httpGate(check: MaintenanceCheck): Promise<GateResult> {
       ...gate,
       state: 'unknown',
       canRecover: true,
+      causes: [`no-response ${name}`],
       message: `The check ${name} got no response: ${response.error}.`,
     };
   const status = response.value;
@@ -34,6 +35,7 @@ export async function httpGate(check: MaintenanceCheck): Promise<GateResult> {
     : {
         ...gate,
         state: 'failed',
+        causes: [`status-${status} ${name}`],
         message: `${message} ${remedyFor(status)}`,
         ...(status >= 400 && !MISCONFIGURED.has(status) && { canRecover: true }),
       };

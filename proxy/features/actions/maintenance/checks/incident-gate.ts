@@ -16,9 +16,11 @@ const MAX_PROBLEMS = 3;
 const OWN_EVACUATION: ReadonlySet<ReasonCode> = new Set(['evacuation-incomplete', 'few-voters']);
 
 /** The text of a reason cannot identify it, because it contains durations and measurements. */
-function causesOf({ code, members, subjects }: Reason): string[] {
+function causesOf({ code, level, members, subjects }: Reason): string[] {
   const names = subjects?.map(({ member, project, name }) => [member, project, name].join('/')) ?? members;
-  return names.length === 0 ? [code] : names.map((name) => `${code} ${name}`);
+  const causes = names.length === 0 ? [code] : names.map((name) => `${code} ${name}`);
+  // Accepting a problem does not accept that it becomes critical.
+  return level === 'critical' ? causes.flatMap((cause) => [cause, `critical ${cause}`]) : causes;
 }
 
 const summarize = (problems: readonly string[]): string =>
@@ -78,6 +80,7 @@ export function incidentGate(
     const remedy = problems.length === 0 ? 'Wait until it is resolved.' : 'Resolve it first.';
     return {
       ...pending,
+      ...(causes.length === 0 && { causes: [`incident ${polled.incident.id}`] }),
       state: 'failed',
       message: `An incident is open: ${polled.incident.title}. ${remedy}`,
     };

@@ -2,6 +2,7 @@
 import type { Cluster } from '../../../../cluster/cluster.ts';
 import { qualifiedName } from '../../../../domain/instances/instance-name.ts';
 import { isLeader } from '../../../../domain/database/roles.ts';
+import { isRunning, isStartProtected } from '../../../../domain/placement/instance.ts';
 import { listNames } from '../../preview/findings.ts';
 import { readBackups } from '../../preview/read-backups.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
@@ -21,19 +22,29 @@ export async function checkReadiness(cluster: Cluster, member: string): Promise<
       `${member} is running, but ${leader} cannot reach it yet. If this lasts, check the cluster network.`,
     );
   const resources = await checkResources(cluster, member);
-  return resources.ok ? checkBackups(cluster, member) : resources;
+  return resources.ok ? checkDisplaced(cluster, member) : resources;
 }
 
 /**
- * A backup can appear after the gates have passed, for example while `lxc export` runs. Only a backup that was
- * seen delays the restore, because this check cannot be overridden.
+ * An obstacle can appear after the gates have passed: `lxc export` stores a backup, or the evacuation fills a
+ * target's pool. Only one that was seen delays the restore, because this check cannot be overridden.
  */
-async function checkBackups(cluster: Cluster, member: string): Promise<StepCheck> {
+async function checkDisplaced(cluster: Cluster, member: string): Promise<StepCheck> {
   const reader = readerOf(cluster);
   const instances = await reader.instances();
   const displaced = (instances.ok ? instances.value : []).filter(
     ({ location, config }) => location !== member && config['volatile.evacuate.origin'] === member,
   );
+  const inError = displaced.filter(({ status }) => status === 'Error').map(qualifiedName);
+  if (inError.length > 0)
+    return failed(
+      `The restore of ${member} would move ${listNames(inError)} in status Error, and leave the old process behind. Force a stop first.`,
+    );
+  const locked = displaced.filter((each) => isRunning(each) && isStartProtected(each)).map(qualifiedName);
+  if (locked.length > 0)
+    return failed(
+      `The restore of ${member} could not start ${listNames(locked)} again. Unset security.protection.start first.`,
+    );
   const owners = [...(await readBackups(reader, displaced))].flatMap(([instance, backups]) =>
     backups === 'unreadable' || backups.length === 0
       ? []

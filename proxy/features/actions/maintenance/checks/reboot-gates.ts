@@ -76,7 +76,11 @@ function checkQuorum(
     isOwnElection(situation, state === 'electing');
   return isConfirmed && left.every(({ probe }) => probe.state !== 'pending' || hasNoRoute(probe))
     ? { state: 'passed', message }
-    : { state: 'unknown', message: 'Quorum cannot be confirmed, because the member list is not current.' };
+    : {
+        state: 'unknown',
+        message: 'Quorum cannot be confirmed, because the member list is not current.',
+        causes: ['quorum-unconfirmed'],
+      };
 }
 
 function isOwnElection(
@@ -94,10 +98,15 @@ function isOwnElection(
 function checkOperations({ name, snapshot }: RebootSituation): Finding {
   const running = snapshot.members.flatMap(({ server_name, maintenance }) => {
     if (maintenance?.state !== 'running') return [];
-    if (maintenance.kind === 'restore') return `${server_name} is being restored.`;
-    return server_name === name ? [] : `${server_name} is being evacuated.`;
+    const cause = `${maintenance.kind} ${server_name}`;
+    if (maintenance.kind === 'restore') return { cause, text: `${server_name} is being restored.` };
+    return server_name === name ? [] : { cause, text: `${server_name} is being evacuated.` };
   });
   return running.length === 0
     ? { state: 'passed', message: 'No other evacuation or restore is running.' }
-    : { state: 'failed', message: running.join(' ') };
+    : {
+        state: 'failed',
+        message: running.map(({ text }) => text).join(' '),
+        causes: running.map(({ cause }) => cause),
+      };
 }

@@ -26,6 +26,15 @@ it('delays the restore while an evacuated instance has a stored backup', async (
   expect(await checkReadiness(cluster, 'node-2')).toEqual({ ok: true });
 });
 
+it('delays the restore while an evacuated instance is protected from starting or in Error', async () => {
+  const { sim, cluster } = await startCluster();
+  await sim.control.evacuate('node-2');
+  await sim.control.configureInstance({ name: 'web', config: { 'security.protection.start': 'true' } });
+  expect(await checkReadiness(cluster, 'node-2')).toEqual(failedWith('security.protection.start'));
+  await sim.control.breakInstance({ name: 'web' });
+  expect(await checkReadiness(cluster, 'node-2')).toEqual(failedWith('Error'));
+});
+
 it('delays the restore until the networks of other projects have started', async () => {
   const { sim, cluster } = await startCluster();
   await sim.control.setProjectConfig('r&d', { 'features.networks': 'true' });
