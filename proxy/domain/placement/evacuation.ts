@@ -159,7 +159,7 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
   if (noStart !== null)
     return isLive
       ? planFailure(instance, isLive, noStart)
-      : planned(instance, 'fails', `${noStart.text} The instance moves and is left stopped.`, {
+      : planned(instance, 'fails', `${noStart.text} It moves and is left stopped.`, {
           eligible,
           possibleTargets,
           cause: noStart.cause,

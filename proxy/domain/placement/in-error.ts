@@ -14,7 +14,7 @@ export function withErrorState(plan: PlannedInstance): PlannedInstance {
     cause === 'runs-twice'
       ? 'The server moves it without stopping it, so it can end up running twice and corrupt its disk.'
       : 'This action does not stop it.';
-  const reason = `The instance is in Error, and its process may still be running on ${instance.location}. ${risk} Force it to stop first.`;
+  const reason = `Its process may still be running on ${instance.location}. ${risk}`;
   return breaksOperation
     ? { ...plan, cause, reason: `${plan.reason} ${reason}` }
     : { ...plan, cause, outcome: 'unknown', reason };

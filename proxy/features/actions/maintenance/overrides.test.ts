@@ -121,6 +121,13 @@ it.each<[string, PlacementInstance[], PlacementInstance[]]>([
   expect(isWorse(now.risks, seen.risks)).toBe(true);
 });
 
+it('fails the gate for a VM in Error and advises a forced stop', () => {
+  expect(check([instance('a', BROKEN)]).gate).toMatchObject({
+    state: 'failed',
+    message: expect.stringMatching(/force/i),
+  });
+});
+
 it('asks again after an override that version 1.0.0 stored as a sentence', () => {
   const sentence =
     'node-1 may run out of memory: the instances that will run there need SIZE, and it has SIZE free. Stop or move some instances first.';

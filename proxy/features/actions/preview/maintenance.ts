@@ -26,6 +26,7 @@ import {
   visibilityEffects,
   warning,
 } from './findings.ts';
+import { inErrorEffects } from './in-error.ts';
 import { evacuationQuorum, isLastVoter } from './quorum.ts';
 import { roundTripEffects } from './round-trip.ts';
 
@@ -62,6 +63,7 @@ function findingsOf(action: MaintenanceAction, member: Member, context: Context)
   return {
     plan,
     effects: [
+      ...inErrorEffects(plan, state),
       ...failureEffects(action, plan, context),
       ...visibilityEffects(context),
       ...networkEffects(member, plan, context),

@@ -18,6 +18,7 @@ import {
   visibilityEffects,
   warning,
 } from '../../preview/findings.ts';
+import { inErrorEffects } from '../../preview/in-error.ts';
 import { causeKey, memoryEffect } from '../../preview/plan-effects.ts';
 import { evacuationQuorum } from '../../preview/quorum.ts';
 import { roundTripEffects } from '../../preview/round-trip.ts';
@@ -115,6 +116,7 @@ function checkCapacity(member: string, { preview, plan, blocker }: Assessment, c
     );
   const roundTrip = roundTripEffects(plan, context.state);
   const problems = [
+    ...inErrorEffects(plan, context.state),
     ...describe(inError, 'The evacuation is unsafe for'),
     ...withRemedy(failures, 'Stop, move or reconfigure the affected instances first.'),
     ...withRemedy(shortfalls(true), 'Stop or move some instances first.'),
