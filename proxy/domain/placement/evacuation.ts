@@ -67,7 +67,7 @@ export function planEvacuation(state: PlacementState, member: string, mode: Evac
       ? uninterrupted
       : interruptAtError(uninterrupted, {
           afterError: rules.afterEvacuationError === 'skip' ? skipAfterError : stopAfterError,
-          isParallel: parallelMoves > 1,
+          isUnordered: parallelMoves > 1,
           allInstances: state.instances,
         });
 

@@ -32,7 +32,8 @@ export function parallelMovesOn(member: PlacementMember | undefined, rules: Plac
 type Interruption = {
   /** Returns the revised plan for an instance that the server processes after the error. */
   afterError(plan: PlannedInstance, reason: string): PlannedInstance;
-  isParallel: boolean;
+  /** The server works in parallel or in random order. */
+  isUnordered: boolean;
   allInstances: readonly PlacementInstance[];
 };
 
@@ -42,12 +43,12 @@ type Interruption = {
  */
 export function interruptAtError(
   plans: readonly PlannedInstance[],
-  { afterError, isParallel, allInstances }: Interruption,
+  { afterError, isUnordered, allInstances }: Interruption,
 ): PlannedInstance[] {
   const errors = plans.flatMap((plan, index) => (plan.breaksOperation ? { plan, index } : []));
   return plans.map((plan, index) => {
     const isOrdered = (error: PlannedInstance): boolean =>
-      !isParallel && isOrderKnown(error.instance, plan.instance);
+      !isUnordered && isOrderKnown(error.instance, plan.instance);
     const earlier = errors.find((error) => error.index < index && isOrdered(error.plan));
     const error = earlier ?? errors.find((each) => each.index !== index && !isOrdered(each.plan));
     if (error === undefined) return plan;

@@ -37,8 +37,21 @@ it.each(['LXD 5.0', 'LXD 5.21', 'LXD 6.9', 'Incus 6', 'Incus 7'] as const)(
 
 it('a restore deletes a running ephemeral instance and fails there', () => {
   const plan = planRestore(stateOf('LXD 6.9', [away('runner', { ephemeral: true }), away('web')]), 'node-3');
-  expect(outcomesOf(plan)).toEqual({ runner: 'deleted', web: 'unchanged' });
+  expect(outcomesOf(plan)).toEqual({ runner: 'deleted', web: 'unknown' });
   expect(plan.failure?.memberStatus).toBe('Evacuated');
+});
+
+it.each([
+  ['5.0.9', 'unchanged'],
+  ['5.21.3', 'unchanged'],
+  ['5.21.4', 'unknown'],
+  ['6.3', 'unchanged'],
+  ['6.4', 'unknown'],
+])('on LXD %s, an instance that sorts after the failure of a restore is %s', (version, outcome) => {
+  const state = stateOf('LXD 6.9', [away('db', { backups: ['backup0'] }), away('web')], {
+    server: { product: 'lxd', version },
+  });
+  expect(outcomesOf(planRestore(state, 'node-3'))).toEqual({ db: 'fails', web: outcome });
 });
 
 it('a restore reports that the instances of an offline member cannot be read', () => {
@@ -86,6 +99,6 @@ it.each([
 
 it('a stored backup fails a restore, and a move-back leaves its instance running', () => {
   const state = stateOf('LXD 6.9', [away('db', { backups: ['backup0'] }), away('web')]);
-  expect(outcomesOf(planRestore(state, 'node-3'))).toEqual({ db: 'fails', web: 'unchanged' });
+  expect(outcomesOf(planRestore(state, 'node-3'))).toEqual({ db: 'fails', web: 'unknown' });
   expect(outcomesOf(planMoveBack(state, 'node-3'))).toEqual({ db: 'unchanged', web: 'restarts' });
 });

@@ -35,7 +35,11 @@ export function planRestore(state: PlacementState, member: string, isLeftStopped
   const rules = rulesFor(state.server);
   const displaced = displacedFrom(state, member);
   const moves = displaced.map((instance) => planReturn(instance, member, state, rules));
-  const interruption = { afterError: skipAfterError, isParallel: false, allInstances: state.instances };
+  const interruption = {
+    afterError: skipAfterError,
+    isUnordered: !rules.restoresInOrder,
+    allInstances: state.instances,
+  };
   // Every server starts the local instances first, and gives up at the first one that fails.
   const starts = interruptAtError(stoppedOn(state, member).map(planLocalStart), interruption);
   const returns = starts.some(({ breaksOperation }) => breaksOperation)

@@ -43,6 +43,8 @@ export type PlacementRules = {
   /** How an evacuation handles the remaining instances after one fails. */
   afterEvacuationError: 'skip' | 'stop' | 'continue';
   afterRestoreError: 'skip' | 'continue';
+  /** False if a restore iterates over a Go map of the instances, whose order is random. */
+  restoresInOrder: boolean;
   statusAfterFailedEvacuation: 'Online' | 'Evacuated';
   /**
    * The server runs one parallel move per this many CPU threads. Null if it always moves instances
@@ -85,6 +87,7 @@ const LXD_5_0: PlacementRules = {
   withoutTarget: 'skip',
   afterEvacuationError: 'skip',
   afterRestoreError: 'skip',
+  restoresInOrder: true,
   statusAfterFailedEvacuation: 'Online',
   threadsPerParallelMove: null,
   readyOrFrozenInRestore: 'restart',
@@ -107,9 +110,13 @@ const LXD_5_21: PlacementRules = {
   requiresReadyPools: true,
 };
 
+const LXD_5_21_4: PlacementRules = { ...LXD_5_21, restoresInOrder: false };
+
 const LXD_6_0: PlacementRules = { ...LXD_5_21, hasPlacementGroups: true };
 
-const LXD_6_8: PlacementRules = { ...LXD_6_0, crashesOnDiskWithoutPool: false, hasScriptlet: false };
+const LXD_6_4: PlacementRules = { ...LXD_6_0, restoresInOrder: false };
+
+const LXD_6_8: PlacementRules = { ...LXD_6_4, crashesOnDiskWithoutPool: false, hasScriptlet: false };
 
 const LXD_6_9: PlacementRules = {
   ...LXD_6_8,
@@ -176,7 +183,9 @@ const RELEASES: Record<ServerVersion['product'], { oldest: PlacementRules; later
     later: [
       [6, 9, 0, LXD_6_9],
       [6, 8, 0, LXD_6_8],
+      [6, 4, 0, LXD_6_4],
       [6, 0, 0, LXD_6_0],
+      [5, 21, 4, LXD_5_21_4],
       [5, 21, 0, LXD_5_21],
     ],
   },
