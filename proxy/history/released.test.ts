@@ -26,6 +26,7 @@ const RANGES: Record<Release, string> = {
   '2bff5bf': 'from=2026-12-18T04:27:00Z&to=2026-12-18T04:37:20Z',
   '7a671a7c': 'from=2026-12-26T15:05:19.124Z&to=2026-12-26T15:12:19.124Z',
   d0e21adf: 'from=2026-12-27T06:39:01.134Z&to=2026-12-27T06:43:29.851Z',
+  f3474e7a: 'from=2026-12-28T06:50:55.064Z&to=2026-12-28T06:54:50.197Z',
 };
 
 const text = z.string();
@@ -46,7 +47,7 @@ const ExpectedHistory = z.object({
   /** ID, time, kind, member, before, after. */
   changes: z.array(z.tuple([z.number(), z.number(), text, textOrNull, textOrNull, textOrNull])),
   /** Start, end, text. */
-  notes: z.array(z.tuple([z.number(), z.number(), text])),
+  notes: z.array(z.tuple([z.number(), z.number().nullable(), text])),
 });
 
 /** Expected responses by URL. They are matched as subsets, because later versions may add fields. */
@@ -294,6 +295,16 @@ describe('d0e21adf', () => {
     expect(lines).toEqual(released.slice(1));
     expect(await exportLines(`${path}.format-4`)).toEqual(released);
   });
+});
+
+it.each(SOURCES)('finds the incidents of f3474e7a in the %s by what they affected', async (_source, open) => {
+  const { incidentSearch } = z
+    .object({ incidentSearch: z.record(text, texts) })
+    .parse(readReleasedJson('expected.json', 'f3474e7a'));
+  const responses = Object.entries(incidentSearch).map(
+    ([name, ids]) => [`/api/incidents?q=${name}`, { items: ids.map((id) => ({ id })) }] as const,
+  );
+  await expectResponses(await open('f3474e7a'), Object.fromEntries(responses));
 });
 
 it('rejects the export of a newer store format', async () => {
