@@ -40,7 +40,7 @@ await runBenchmark({
     if (!baseline) throw new Error('BASELINE is not set. Set it to the directory of a built checkout.');
     const start = async (checkout?: string): Promise<Side> => {
       const upstream = await startSimulated(scope, MEMBERS, INSTANCES);
-      return { upstream, rollcall: await startRollcall(scope, upstream, checkout) };
+      return { upstream, rollcall: await startRollcall(scope, upstream, { checkout }) };
     };
     const sides = await Promise.all([start(resolve(baseline)), start()]);
     progress(`warming up for a minute, then measuring for ${minutes} minutes`);

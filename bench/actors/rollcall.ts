@@ -20,7 +20,7 @@ const proxyArgs = (checkout = join(import.meta.dirname, '../..')): string[] => [
   'start',
 ];
 export const PROXY_ARGS = proxyArgs();
-const KEY = 'bench';
+export const CLUSTER_KEY = 'bench';
 const SETTLED_DEADLINE_MS = 90_000;
 
 /** Below 1, so that a single late probe does not fail a benchmark. */
@@ -30,9 +30,9 @@ const MIN_RESPONDING_SHARE = 0.99;
 export async function startRollcall(
   scope: Scope,
   upstream: Upstream,
-  checkout?: string,
+  { checkout, dataDir }: { checkout?: string | undefined; dataDir?: string } = {},
 ): Promise<RollcallActor> {
-  const dir = await scope.directory();
+  const dir = dataDir ?? (await scope.directory());
   const actor = scope.own(
     await startActor({
       command: process.execPath,
@@ -42,7 +42,7 @@ export async function startRollcall(
         ROLLCALL_LISTEN: '127.0.0.1:0',
         ROLLCALL_DATA: dir,
         ROLLCALL_LOG_LEVEL: 'warn',
-        LXD_CLUSTER_NAME: KEY,
+        LXD_CLUSTER_NAME: CLUSTER_KEY,
         LXD_ENDPOINTS: upstream.endpoints.join(','),
         LXD_CLIENT_CERT: upstream.clientCert,
         LXD_CLIENT_KEY: upstream.clientKey,
@@ -59,11 +59,11 @@ export async function startRollcall(
       throw new Error('timed out waiting for the members to respond to Rollcall');
     await sleep(200);
   }
-  return { ...actor, url, key: KEY };
+  return { ...actor, url, key: CLUSTER_KEY };
 }
 
 async function isSettled(url: string): Promise<boolean> {
-  const response = await fetch(`${url}/api/clusters/${KEY}`);
+  const response = await fetch(`${url}/api/clusters/${CLUSTER_KEY}`);
   const { snapshot } = ClusterResponse.parse(await response.json());
   const { parts, members } = snapshot;
   const responding = members.filter(({ probe }) => probe.state === 'answering');

@@ -89,6 +89,8 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       hasInstance: past.hasInstance,
       trails: async (fromMs, toMs, nowMs, member) =>
         (await flushUpTo(toMs)).trails(fromMs, toMs, nowMs, member),
+      problems: async (fromMs, toMs, recordedByMs) =>
+        (await flushUpTo(recordedByMs)).problems(fromMs, toMs, recordedByMs),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
       // These reads do not wait for pending writes, because samples are only recorded once a minute.

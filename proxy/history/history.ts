@@ -9,6 +9,7 @@ import type { HistoryPoint } from '../wire/history-point.ts';
 import type { InstanceHistory } from '../wire/instance-history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
+import type { ProblemRecord } from '../wire/problem.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery } from './store.ts';
 import type { PlacementFact } from './stored/placement.ts';
@@ -51,6 +52,11 @@ export type HistoryReader = InstanceReader & {
   /** Returns the member's metrics for the range that ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
   trails(fromMs: number, toMs: number, nowMs: number, member?: string): ReadResult<StatusHistory | undefined>;
+  /**
+   * Returns the problems that overlap the range, as they were recorded by `recordedByMs`. Unlike with `trails`,
+   * the cost does not grow with the history after that time.
+   */
+  problems(fromMs: number, toMs: number, recordedByMs: number): ReadResult<ProblemRecord[]>;
   changes(
     query: RangeQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): ReadResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;

@@ -99,6 +99,7 @@ const NO_PAST: HistoryReader = {
   instanceSeries: nothing,
   series: nothing,
   trails: nothing,
+  problems: nothing,
   changes: nothing,
   occurrences: nothing,
   samples: nothing,

@@ -62,6 +62,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
     instanceSeries: (_instance, _range, atMs) =>
       told({ nowMs: atMs, stepMs: 60_000, fromMs: atMs, cpuCores: [], memoryBytes: [] }),
     series: () => told(undefined),
+    problems: () => told([]),
     trails: (fromMs, toMs, nowMs, member) =>
       told(
         member === undefined || member === 'node-1'

@@ -5,11 +5,13 @@ import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { suffixOf } from '../url/paths.ts';
 import { send } from './actions.ts';
-import { get } from './client.ts';
+import { get, request } from './client.ts';
 import { INCIDENTS_KEY, incidentKey } from './queries.ts';
 
 const PAGE_SIZE = 25;
 const MAX_FOLLOWED = 100;
+/** The first search after a restart reads what each incident affected from the history. */
+const SEARCH_TIMEOUT_MS = 60_000;
 
 /** The stream does not carry these responses, so they are polled and never reused by a later visit. */
 const POLLED = {
@@ -47,7 +49,11 @@ function listPath({ state, q, cluster, severity, fromMs, toMs }: IncidentSelecti
 export const incidentsQuery = (selection: IncidentSelection) =>
   infiniteQueryOptions({
     queryKey: [...INCIDENTS_KEY, 'list', selection],
-    queryFn: ({ pageParam, signal }) => get(IncidentsResponse, listPath(selection, pageParam), signal),
+    queryFn: ({ pageParam, signal }) =>
+      request(IncidentsResponse, listPath(selection, pageParam), {
+        signal,
+        ...(selection.q && { timeoutMs: SEARCH_TIMEOUT_MS }),
+      }),
     initialPageParam: null as string | null,
     getNextPageParam: ({ next }) => next,
     ...POLLED,

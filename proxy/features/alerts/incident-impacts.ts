@@ -25,7 +25,10 @@ async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise
   if (incident === null || history === undefined) return { members: [], instances: [] };
   const nowMs = deps.now();
   const [fromMs, toMs] = [incident.startedAtMs, Math.min(nowMs, (incident.endedAtMs ?? nowMs) + SETTLE_MS)];
-  const records = problemsWithin((await unwrap(history.trails(fromMs, toMs, nowMs))) ?? {}, fromMs, toMs);
+  // The end of an incident is backdated, but the entry that resolves it has the time of writing.
+  const resolvedAtMs = incident.history.findLast(({ kind }) => kind === 'resolved')?.atMs ?? nowMs;
+  const recorded = await unwrap(history.problems(fromMs, toMs, Math.min(nowMs, resolvedAtMs + SETTLE_MS)));
+  const records = problemsWithin({ problems: recorded }, fromMs, toMs);
   const problems = episodeOfIncident(incident, records, nowMs)[0]?.problems ?? [];
   const outages = await readMemberImpact(
     { instances: history.instances.bind(history) },

@@ -43,8 +43,9 @@ export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): 
   const list = (
     query: IncidentsQuery,
     { q = '', impact }: z.infer<typeof ListQuery>,
+    signal: AbortSignal,
   ): StoreResult<IncidentsResponse> => {
-    if (q.trim() !== '') return searchIncidents(sources, query, q.trim());
+    if (q.trim() !== '') return searchIncidents(sources, query, q.trim(), signal);
     return impact === 'true' ? listWithImpact(sources, query) : incidents.list(query);
   };
 
@@ -80,7 +81,7 @@ export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): 
       const params = ListQuery.parse(request.query);
       const query = parseListQuery(params, visible);
       if (!query.ok) return reply.code(400).send(query.error);
-      const page = await list(query.value, params);
+      const page = await list(query.value, params, request.signal);
       return page.ok ? sendWithEtag(request, reply, jsonBody(page.value)) : sendReadError(reply, page.error);
     },
   );

@@ -1,7 +1,7 @@
 /** Lists incidents with their impact, and finds them by the name of a member or an instance. */
 import { affects, describeImpact } from '../../domain/summary/incident-impact.ts';
 import type { StoreResult } from '../../history/store.ts';
-import { ok } from '../../util/result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { IncidentsResponse } from '../../wire/incident.ts';
 import type { ImpactReader } from './incident-impacts.ts';
 import { type IncidentQueries, type IncidentsQuery, formatCursor } from './incident-queries.ts';
@@ -30,11 +30,15 @@ export async function listWithImpact(
   return page;
 }
 
-/** Fails if an impact cannot be read, because the result could then lack a match. */
+/**
+ * Fails if an impact cannot be read, because the result could then lack a match. Stops and fails when `signal`
+ * aborts.
+ */
 export async function searchIncidents(
   { incidents, impactOf }: Deps,
   query: IncidentsQuery,
   text: string,
+  signal: AbortSignal,
 ): StoreResult<IncidentsResponse> {
   const items: IncidentsResponse['items'] = [];
   let { cursor } = query;
@@ -42,6 +46,7 @@ export async function searchIncidents(
     const page = await incidents.list({ ...query, cursor, limit: BATCH_SIZE });
     if (!page.ok) return page;
     for (const item of page.value.items) {
+      if (signal.aborted) return err({ kind: 'closed', message: 'the client has disconnected' });
       const impact = await impactOf(item);
       if (!impact.ok) return impact;
       if (!affects(impact.value, text)) continue;

@@ -44,8 +44,13 @@ type ProblemReaderDeps = {
   snapshotAt(atMs: number): Promise<ClusterSnapshot>;
 };
 
+type ProblemRange = Pick<StatusHistory, 'fromMs' | 'toMs' | 'nowMs' | 'firstMs'> & {
+  /** Starts and ends are backdated, so the last version can have been written long after the range. */
+  recordedByMs: number;
+};
+
 /** Returns the problems that overlap the range, oldest first. Call within `catchStoreErrors`. */
-type ProblemReader = (range: StatusHistory, unreadable: UnreadableRow[]) => Promise<ProblemRecord[]>;
+type ProblemReader = (range: ProblemRange, unreadable: UnreadableRow[]) => Promise<ProblemRecord[]>;
 
 export function createProblemReader({ store, cluster, lanes, snapshotAt }: ProblemReaderDeps): ProblemReader {
   // Old history does not change, so both results are kept.
@@ -89,12 +94,11 @@ export function createProblemReader({ store, cluster, lanes, snapshotAt }: Probl
     return problems.map((each) => (each.end || toMs >= nowMs ? each : { lastPresentAtMs: toMs, ...each }));
   }
 
-  return async ({ fromMs, toMs, nowMs, firstMs }, unreadable) => {
+  return async ({ fromMs, toMs, nowMs, firstMs, recordedByMs }, unreadable) => {
     if (firstMs === null) return [];
     if (recordedFromMs === Infinity) recordedFromMs = await findFirstRecord(firstMs, nowMs);
-    // Starts and ends are backdated, so the last version can have been written long after the range.
     const recorded = lastVersions(
-      await unwrap(store.over(cluster, ['problem'], fromMs, nowMs + 1)),
+      await unwrap(store.over(cluster, ['problem'], fromMs, recordedByMs + 1)),
       unreadable,
     );
     const older =

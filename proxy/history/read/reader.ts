@@ -80,15 +80,15 @@ export function createHistoryReader({
   const trailingGap = (lastMs: number): DataGap[] =>
     now() - lastMs > GAP_AFTER_MS ? [{ fromMs: lastMs + 1, toMs: null, cause: 'not-recorded' }] : [];
 
+  /** The end of a data gap is not looked up, because that reads all later gaps. See `withGapEnd`. */
   const factsAtTime = async (
     atMs: number,
     kinds: readonly string[],
     unreadable: UnreadableRow[],
   ): Promise<{ moment: Omit<HistoryPoint, 'unreadable'>; when: PastTime; facts: Fact[] }> => {
-    const [last, facts, since] = await Promise.all([
+    const [last, facts] = await Promise.all([
       unwrap(store.last(cluster)),
       unwrap(store.at(cluster, [...kinds, 'watch'], atMs)),
-      unwrap(store.over(cluster, ['watch'], atMs, now() + 1)),
     ]);
     const firstMs = last?.firstMs ?? null;
     if (last === null || atMs < last.firstMs) {
@@ -98,11 +98,16 @@ export function createHistoryReader({
         facts: [],
       };
     }
-    const gaps = [...dataGapsOf(since, unreadable), ...trailingGap(last.atMs)];
+    const gaps = [...dataGapsOf(facts, unreadable), ...trailingGap(last.atMs)];
     const blind = gaps.find((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs)) ?? null;
     const seenMs = blind !== null && isUnrecordedGap(blind) ? blind.fromMs - 1 : atMs;
     const state = blind === null ? 'recorded' : 'blind';
     return { moment: { atMs, state, blind, firstMs }, when: { atMs, seenMs }, facts };
+  };
+  const withGapEnd = async (gap: DataGap | null): Promise<DataGap | null> => {
+    if (gap === null) return null;
+    const since = await unwrap(store.over(cluster, ['watch'], gap.fromMs, now() + 1));
+    return { ...gap, toMs: since.find(({ fromMs }) => fromMs > gap.fromMs)?.fromMs ?? null };
   };
   const readingsAt = async (atMs: number, member?: string) =>
     readingsOf(await unwrap(store.samplesAt(cluster, atMs, MAX_SAMPLE_AGE_MS, member)));
@@ -178,7 +183,7 @@ export function createHistoryReader({
           : snapshotAt(decoded.frame, decoded, readings, operations, recording, when);
       return {
         view: { seq: 0, snapshot, ...lists, flapping: flappingOf(snapshot, lists.changes, atMs) },
-        moment: { ...moment, unreadable: unreadable.length },
+        moment: { ...moment, blind: await withGapEnd(moment.blind), unreadable: unreadable.length },
       };
     });
   /**
@@ -271,12 +276,17 @@ export function createHistoryReader({
         const rows = await unwrap(store.samples({ cluster, members: [member], ...stepsOf(range, atMs) }));
         return seriesOf(range, atMs, rows, totals);
       }),
+    problems: (fromMs, toMs, recordedByMs) =>
+      read(async (unreadable) => {
+        const firstMs = (await unwrap(store.last(cluster)))?.firstMs ?? null;
+        return readProblems({ fromMs, toMs, nowMs: now(), firstMs, recordedByMs }, unreadable);
+      }),
     trails: (fromMs, toMs, nowMs, member) =>
       read(async (unreadable) => {
         const trails = await readLanes(fromMs, toMs, nowMs, unreadable);
         if (member === undefined) {
           const stop = trails.blind.find((gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs);
-          const problems = (await readProblems(trails, unreadable)).map((each) =>
+          const problems = (await readProblems({ ...trails, recordedByMs: nowMs }, unreadable)).map((each) =>
             stop === undefined ? each : asUnobserved(each, stop.fromMs),
           );
           return { ...trails, levels: await withSentence(trails.levels), problems };
