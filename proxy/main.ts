@@ -24,6 +24,7 @@ import { logDamagedRows } from './history/upkeep/damaged-rows.ts';
 import { warnIfEmptyFile } from './history/location/empty-file.ts';
 import { type Lock, acquireLock } from './history/location/lock.ts';
 import { openInThread } from './history/worker.ts';
+import { allowDistantServers } from './util/connection-attempts.ts';
 import { escapeLines } from './util/escape-control-characters.ts';
 import { readNetworkIdentity } from './util/network-identity.ts';
 import { INVOCATION } from './util/invocation.ts';
@@ -320,6 +321,7 @@ async function runCommand({ command, given: typed }: Extract<CommandLine, { kind
   print(await commands.history(command, { config, given, pid, cwd, out: process.stdout }));
 }
 
+allowDistantServers();
 const commandLine = parseCommandLine(process.argv.slice(2), VERSION);
 if (commandLine.kind === 'print') print(commandLine.output);
 else await runCommand(commandLine);

@@ -7,6 +7,7 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { isIP } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { type SecureContext, type TLSSocket, connect, createSecureContext } from 'node:tls';
+import { attemptTimeoutWithin } from '../util/connection-attempts.ts';
 import { type Address, addressOf, formatAddress } from './address.ts';
 import { atDeadline } from './deadline.ts';
 import { ConnectionError } from './failure.ts';
@@ -110,6 +111,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
       host,
       port,
       ...(isIP(host) === 0 ? { servername: host } : {}),
+      autoSelectFamilyAttemptTimeout: attemptTimeoutWithin(timeoutMs),
       secureContext: contextOf(identity),
       rejectUnauthorized: false,
       ...(onBytes && {

@@ -4,5 +4,7 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import { readSize } from '../../history/upkeep/size.ts';
+import { allowDistantServers } from '../../util/connection-attempts.ts';
 
+allowDistantServers();
 parentPort?.postMessage(await readSize(workerData));

@@ -3,6 +3,7 @@
  * `../worker.ts`.
  */
 import { parentPort, workerData } from 'node:worker_threads';
+import { allowDistantServers } from '../../util/connection-attempts.ts';
 import type { Result } from '../../util/result.ts';
 import { onDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { HistoryStore, StoreFailure } from '../store.ts';
@@ -11,6 +12,7 @@ import { openPostgres } from '../postgres.ts';
 import type { Args, Call, Method } from './calls.ts';
 import { type StoreHandle, createStoreHandle } from './store-handle.ts';
 
+allowDistantServers();
 const location: StoreLocation = workerData;
 const handle = typeof location === 'string' ? createStoreHandle(location) : wrapStore(openPostgres(location));
 
