@@ -125,6 +125,12 @@ test.describe('a healthy member', () => {
   });
 });
 
+test('draws the charts if the browser\'s language is "C"', { tag: '@slow' }, async ({ page }) => {
+  await page.addInitScript(`Object.defineProperty(Navigator.prototype, 'language', { get: () => 'C' })`);
+  await page.goto(member('node-1'));
+  await expect(chartOf(page, 'Memory').locator('canvas')).toBeVisible();
+});
+
 test('member history is charted and readable by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
   await page.goto(member('node-3'));
   await expect(board.verdict).toContainText('node-3 is online');
