@@ -54,7 +54,8 @@ const live = createLive({
     return new EventSource(url);
   },
   random: Math.random,
-  onPossibleLogout: (begun): void => void leaveIfLoggedOut(begun, live.viewer() !== null),
+  onPossibleLogout: (begun): void =>
+    void leaveIfLoggedOut(begun, live.viewer() !== null).then(live.setLoginRequired),
   onOutdated: (unreadable) => (unreadable ? updates.apply() : updates.markAvailable()),
 });
 live.subscribe(() => {

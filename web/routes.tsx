@@ -13,6 +13,7 @@ import { enterDisplay } from './api/enter-display.ts';
 import { clusterQuery, clustersQuery } from './api/queries.ts';
 import { ClusterFrame } from './pages/ClusterFrame.tsx';
 import { ErrorPage } from './pages/ErrorPage.tsx';
+import { NotLoadedPage } from './pages/NotLoadedPage.tsx';
 import { RootFrame } from './pages/RootFrame.tsx';
 import { OverviewPage } from './pages/overview/OverviewPage.tsx';
 import { parseAt } from './url/at.tsx';
@@ -211,11 +212,13 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
     },
     {
       path: 'login',
+      errorElement: <NotLoadedPage />,
       hydrateFallbackElement: <></>,
       lazy: async () => ({ Component: (await import('./pages/login/LogInPage.tsx')).LogInPage }),
     },
     {
       path: 'wall',
+      errorElement: <NotLoadedPage />,
       hydrateFallbackElement: <></>,
       lazy: async () => ({ Component: (await import('./pages/wall/WallFrame.tsx')).WallFrame }),
       children: [

@@ -1,5 +1,12 @@
 /** Tests trusted header authentication in the browser. */
-import { expect, expectAccessible, expectNoSidewaysScroll, logInPageOf, test } from '../fixtures.ts';
+import {
+  awaitKeyboard,
+  expect,
+  expectAccessible,
+  expectNoSidewaysScroll,
+  logInPageOf,
+  test,
+} from '../fixtures.ts';
 
 const header = { name: 'X-Forwarded-User', from: ['127.0.0.1'], viewers: ['ben'] };
 // Unauthenticated API requests are rejected.
@@ -19,6 +26,26 @@ test.describe('with a viewer named by the reverse proxy', () => {
     await expect(menu.getByRole('button')).toHaveCount(0);
     expect(await page.context().cookies()).toEqual([]);
   });
+
+  for (const [path, rejection] of [
+    ['/clusters/prod', { status: 302, headers: { location: '/portal' } }],
+    ['/wall/prod', { status: 401, body: 'Unauthorized' }],
+  ] as const) {
+    test(`${path} asks for a login after status ${rejection.status}`, async ({ page, rollcall }) => {
+      await page.goto(path);
+      await awaitKeyboard(page);
+      await page.route('**/api/**', (route) => route.fulfill(rejection));
+      // Ends the open stream, as the reverse proxy would.
+      await rollcall.kill();
+      const logIn = page.getByRole('alert').getByRole('button', { name: 'Log in again' });
+      await expect(logIn).toBeVisible();
+      await page.route(`**${path}`, (route) =>
+        route.fulfill({ contentType: 'text/html', body: '<h1>Portal</h1>' }),
+      );
+      await logIn.click();
+      await expect(page.getByRole('heading')).toHaveText('Portal');
+    });
+  }
 });
 
 test.describe('with a reverse proxy user who has no role', () => {

@@ -120,6 +120,19 @@ test.describe('a newer build, with several clusters', () => {
   });
 });
 
+for (const file of ['index-*.js', 'wall-*.js', 'style-*.css']) {
+  test(`the wall reloads after ${file} failed to load`, async ({ browser, relay }) => {
+    const page = await openUncheckedPage(browser);
+    let loads = 0;
+    page.on('request', (request) => (loads += Number(request.isNavigationRequest())));
+    await page.route(`**/assets/${file}`, (route) => (loads < 2 ? route.abort() : route.continue()));
+    await page.goto(`${relay.url}/wall`);
+    await expect.poll(() => loads).toBe(2);
+    await expect(wallOf(page).title).toHaveText(HEALTHY);
+    await awaitKeyboard(page);
+  });
+}
+
 test("an unknown cluster's URL is retried until the cluster exists", async ({ browser, relay, rollcall }) => {
   const page = await openUncheckedPage(browser);
   const { title } = wallOf(page);

@@ -39,6 +39,13 @@ describe('an API request', () => {
     });
   });
 
+  it("tells a reverse proxy's demand for a login from Rollcall's own", async () => {
+    answer('Unauthorized', 401);
+    await expect(ask()).rejects.toMatchObject({ kind: 'login' });
+    answer('{"code":"not-logged-in","message":"Not logged in.","remedy":"Log in."}', 401);
+    await expect(ask()).rejects.toMatchObject({ kind: 'refused', code: 'not-logged-in' });
+  });
+
   it('reports the HTTP status of a gateway error', async () => {
     answer('<html>Bad Gateway</html>', 502);
     await expect(ask()).rejects.toMatchObject({

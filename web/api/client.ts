@@ -9,9 +9,10 @@ const DEFAULT_TIMEOUT_MS = 10_000;
 
 /**
  * The ways a request can fail: a network error or timeout (`unreachable`), an error response from the proxy
- * (`refused`), or a response that does not match the schema (`garbled`).
+ * (`refused`), a response that does not match the schema (`garbled`), or a reverse proxy that demands a login
+ * (`login`).
  */
-export type ProxyFailureKind = 'unreachable' | 'refused' | 'garbled';
+export type ProxyFailureKind = 'unreachable' | 'refused' | 'garbled' | 'login';
 
 type ErrorDetails = { code: string | null; remedy: string | null; retryAfterS: number | null };
 
@@ -37,7 +38,8 @@ export class ProxyFailure extends Error {
   }
 }
 
-type RequestOptions = RequestInit & {
+type RequestOptions = Omit<RequestInit, 'headers'> & {
+  headers?: Record<string, string>;
   signal: AbortSignal;
   /** Defaults to `DEFAULT_TIMEOUT_MS`. */
   timeoutMs?: number;
@@ -71,7 +73,9 @@ async function fetchWithTimeout(
 ): Promise<Response> {
   const signal = AbortSignal.any([options.signal, AbortSignal.timeout(timeoutMs)]);
   try {
-    return await fetch(path, { ...options, signal });
+    // Authenticating proxies respond to requests for JSON with 401 instead of their login page.
+    const headers = { accept: 'application/json', ...options.headers };
+    return await fetch(path, { ...options, headers, redirect: 'manual', signal });
   } catch (error) {
     if (options.signal.aborted) throw error;
     throw unreachable();
@@ -96,6 +100,11 @@ function toProxyFailure(response: Response, body: unknown): ProxyFailure {
     return new ProxyFailure('refused', apiError.data.message, {
       ...apiError.data,
       retryAfterS: Number(response.headers.get('retry-after')) || null,
+    });
+  // Rollcall's API never redirects, and its own 401 has an error body.
+  if (response.type === 'opaqueredirect' || response.status === 401)
+    return new ProxyFailure('login', 'Your session at the reverse proxy has probably expired.', {
+      remedy: 'Reload the page to log in again.',
     });
   return new ProxyFailure('refused', `Rollcall responded with HTTP status ${response.status}.`);
 }

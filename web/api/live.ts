@@ -13,12 +13,13 @@ import type { ProxyClock } from '../lib/clock.ts';
 
 /**
  * The state of the connection to the proxy. Timestamps are the proxy's time at the last stream message, or
- * null if none has arrived. The cause `garbled` means that messages fail validation.
+ * null if none has arrived. The cause `garbled` means that messages fail validation, and `login` that a
+ * reverse proxy demands a login.
  */
 export type Connection =
   | { state: 'opening' }
   | { state: 'live'; atMs: number }
-  | { state: 'lost'; sinceMs: number | null; cause: 'silent' | 'garbled' };
+  | { state: 'lost'; sinceMs: number | null; cause: 'silent' | 'garbled' | 'login' };
 
 export type Live = {
   /** Opens the stream and keeps it open. */
@@ -37,6 +38,8 @@ export type Live = {
   check(): void;
   /** Closes the SSE connection and falls back to polling, to free a connection for other tabs. */
   fallBackToPolling(): void;
+  /** Records whether the connection was lost because a reverse proxy demands a login. */
+  setLoginRequired(isRequired: boolean): void;
   /** Reconnects immediately if the connection is lost. */
   retry(): void;
   close(): void;
@@ -125,7 +128,9 @@ export function createLive(deps: LiveDeps): Live {
     // If SSE failed before its first message, polling may still work.
     const next = transport === 'stream' && !hasFrames ? 'asked' : 'stream';
     retryTimer = setTimeout(() => start(next), backOffMs(failures, random()));
-    setConnection({ state: 'lost', sinceMs: lastFrameAtMs, cause });
+    // A required login stays the cause until the next check, so that its notice does not flicker.
+    const needsLogin = cause === 'silent' && connection.state === 'lost' && connection.cause === 'login';
+    setConnection({ state: 'lost', sinceMs: lastFrameAtMs, cause: needsLogin ? 'login' : cause });
   };
 
   /**
@@ -261,6 +266,10 @@ export function createLive(deps: LiveDeps): Live {
     },
     fallBackToPolling() {
       if (source !== null && transport === 'stream') start('asked');
+    },
+    setLoginRequired(isRequired) {
+      if (connection.state === 'lost' && connection.cause === (isRequired ? 'silent' : 'login'))
+        setConnection({ ...connection, cause: isRequired ? 'login' : 'silent' });
     },
     retry() {
       if (connection.state === 'lost') retry();

@@ -1,8 +1,11 @@
 /** Reloads an unattended page, such as a wall display, once the proxy is reachable. */
+import { useEffect } from 'react';
 import { backOffMs } from './back-off.ts';
 import { withBasePath } from '../url/base-path.ts';
 
 const TIMEOUT_MS = 5000;
+/** The pause before a page whose files failed to load is reloaded, in case they are missing for good. */
+export const LOAD_RETRY_MS = 5000;
 
 let trying = false;
 
@@ -31,4 +34,12 @@ export function reloadWhenReachable(failures = 0): void {
       backOffMs(failures + 1, Math.random()),
     );
   });
+}
+
+/** Calls `reloadWhenReachable` after the delay, unless it is null. */
+export function useReloadAfter(delayMs: number | null): void {
+  useEffect(() => {
+    const timer = delayMs === null ? undefined : setTimeout(reloadWhenReachable, delayMs);
+    return () => clearTimeout(timer);
+  }, [delayMs]);
 }

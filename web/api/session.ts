@@ -42,15 +42,17 @@ export function suspendLoginRedirect(): () => void {
  * Checks whether the stream failed because the session ended, and redirects if so. A wall that never
  * connected is skipped, because it already shows a login message and retries. A page that was connected without
  * a session goes to the login form even if it is a wall, because the login has just been enabled.
+ * Resolves to true if a reverse proxy, and not Rollcall, demands the login.
  */
-export async function leaveIfLoggedOut(everConnected: boolean, hadSession: boolean): Promise<void> {
-  if (!everConnected && isWall()) return;
+export async function leaveIfLoggedOut(everConnected: boolean, hadSession: boolean): Promise<boolean> {
+  if (!everConnected && isWall()) return false;
   try {
     await get(ClustersResponse, apiPaths.clusters(), new AbortController().signal);
   } catch (error) {
     // Other errors are ignored: the next stream failure calls this function again.
-    if (!isNotLoggedIn(error)) return;
+    if (!isNotLoggedIn(error)) return error instanceof ProxyFailure && error.kind === 'login';
     if (hadSession) redirectToLogin();
     else if (!isRedirectSuspended) openLoginForm();
   }
+  return false;
 }

@@ -38,7 +38,7 @@
     page.className = otherClasses + (isStale && window.pressedEarly ? ' unanswered' : '');
   }
 
-  // Shows a warning if the proxy is down. If the app cannot start, reloads the server-rendered page.
+  // Shows a warning if the proxy is down. If the app cannot start, reloads the page.
   function checkProxy() {
     var request = new XMLHttpRequest();
     request.onload = function () {
@@ -64,6 +64,8 @@
     }
     seconds += 1;
     var root = document.getElementById('root');
-    if (seconds % CHECK_INTERVAL_S === 0 && root && root.firstChild) checkProxy();
+    var hasContent = root && root.firstChild;
+    var hasFailedToLoad = isSupported && page.className.indexOf('stuck') >= 0;
+    if (seconds % CHECK_INTERVAL_S === 0 && (hasContent || hasFailedToLoad)) checkProxy();
   }, 1000);
 })();

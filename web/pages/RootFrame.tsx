@@ -2,6 +2,7 @@ import { lazy, useLayoutEffect, useMemo } from 'react';
 import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
 import { useReloadProblemAtMs, useStream, useViewer } from '../api/live-context.tsx';
 import { AppHeader } from '../components/AppHeader.tsx';
+import { LoginNotice } from '../components/LoginNotice.tsx';
 import { Menu } from '../components/Menu.tsx';
 import { Shortcuts } from '../components/Shortcuts.tsx';
 import { ClusterProvider } from '../components/useCluster.tsx';
@@ -56,6 +57,7 @@ function Page() {
             <MomentBanner />
           </Suspense>
         )}
+        <LoginNotice className="bg-surface px-5 py-2.5 font-medium" />
         <ReloadNotice />
         <Outlet />
         <ScrollRestoration />

@@ -31,8 +31,13 @@ export function usePageFailure(): PageFailure {
   const title = unknownCluster ? 'Cluster not found' : 'This page could not be loaded';
   usePageTitle(title);
 
-  // Browsers cache a failed module import for the life of the document, so that case needs a full reload.
-  const retry = (): void => (failure === null ? reloadWhenReachable() : void revalidator.revalidate());
+  const retry = (): void => {
+    // Browsers cache a failed module import for the life of the document, so that case needs a full reload. An
+    // open stream shows that Rollcall is reachable, even if a reverse proxy would reject the health check.
+    if (failure?.kind === 'login' || (failure === null && state === 'live')) location.reload();
+    else if (failure === null) reloadWhenReachable();
+    else void revalidator.revalidate();
+  };
   // Retry without user input, because the screen may be unattended.
   const onConnected = useEffectEvent(() => {
     if (unreachable || failure === null) retry();

@@ -1,5 +1,4 @@
-import { useEffect } from 'react';
-import { reloadWhenReachable } from '../../api/reload.ts';
+import { useReloadAfter } from '../../api/reload.ts';
 import { isNotLoggedIn } from '../../api/session.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
@@ -17,10 +16,7 @@ const TEXT_SIZE = 'max(4.5vmin, 2.3vh)';
 export function WallFailed() {
   const { error, title, unknownCluster, message, remedy, thrown } = usePageFailure();
   // A wall is unattended, so retry indefinitely on any error.
-  useEffect(() => {
-    const timer = setTimeout(reloadWhenReachable, RETRY_MS);
-    return () => clearTimeout(timer);
-  }, []);
+  useReloadAfter(RETRY_MS);
   if (isNotLoggedIn(error)) return <WallLoggedOut code={error.code} />;
   return (
     <main

@@ -2,7 +2,9 @@ import { useEffect, useMemo } from 'react';
 import { Link, Outlet, useParams, useSearchParams } from 'react-router';
 import { captureDisplayToken } from '../../api/display-token.ts';
 import { useConnection, useStream, useViewer } from '../../api/live-context.tsx';
+import { LOAD_RETRY_MS, useReloadAfter } from '../../api/reload.ts';
 import { useRenewSession } from '../../api/renew-session.ts';
+import { LoginNotice } from '../../components/LoginNotice.tsx';
 import { Shortcuts } from '../../components/Shortcuts.tsx';
 import { ClusterProvider } from '../../components/useCluster.tsx';
 import { DisplayOverride } from '../../url/display.tsx';
@@ -20,6 +22,7 @@ export { WallFailed } from './WallFailed.tsx';
 export function WallFrame() {
   useStream();
   useRenewSession();
+  useReloadAfter(useMemo(() => (isStyleSheetMissing() ? LOAD_RETRY_MS : null), []));
   useEffect(() => {
     // Opening a link that differs only in its token changes the hash without loading the page, so reload
     // explicitly.
@@ -47,6 +50,7 @@ export function WallFrame() {
         settings={settings}
         notes={
           <>
+            <LoginNotice className="wall-note" />
             <SettingProblems problems={problems} />
             {settings.sound && <WallSound />}
           </>
@@ -62,6 +66,11 @@ export function WallFrame() {
     </DisplayOverride>
   );
 }
+
+/** Scripts wait for the style sheet, so a missing one has failed to load. There is no document on the server. */
+const isStyleSheetMissing = (): boolean =>
+  typeof document !== 'undefined' &&
+  getComputedStyle(document.documentElement).getPropertyValue('--color-page') === '';
 
 /** More errors would leave no room for the dashboard. The rest appear once these are fixed. */
 const MAX_PROBLEMS = 4;

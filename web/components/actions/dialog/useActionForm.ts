@@ -53,7 +53,8 @@ export function useActionForm({
 }: ActionFormOptions): ActionFormState {
   const [id] = useState(newId);
   const mutation = useMutation(startAction(cluster));
-  const isResponseLost = mutation.error instanceof ProxyFailure && mutation.error.kind !== 'refused';
+  const isResponseLost =
+    mutation.error instanceof ProxyFailure && !['refused', 'login'].includes(mutation.error.kind);
   const query = useQuery({
     ...previewQuery(cluster, action, debounce),
     placeholderData: keepPreviousData,
