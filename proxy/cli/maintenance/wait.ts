@@ -1,6 +1,7 @@
 /** `rollcall maintenance wait`: polls a run until it needs the caller. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatDuration } from '../../config/values.ts';
+import { withManualPaths } from '../../util/manual.ts';
 import type { MaintenanceReport, MaintenanceRun } from '../../wire/maintenance-run.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { EXIT, type Output, errorOutput } from '../output.ts';
@@ -50,7 +51,7 @@ export async function waitForRun(
     } else if (run.error.kind !== 'unavailable') return errorOutput(run.error.message, EXIT.failed);
     if (deadline.aborted) break;
     progress = run.ok ? describeWait(run.value) : `${run.error.message}; retrying`;
-    if (progress !== printed) onProgress(formatLines([progress]));
+    if (progress !== printed) onProgress(formatLines([withManualPaths(progress)]));
     printed = progress;
     await sleep(pollIntervalMs, null, { signal: deadline }).catch(() => null);
   }

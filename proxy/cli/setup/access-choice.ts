@@ -28,7 +28,7 @@ const GLOBAL_SCRIPTLET: Offer = {
   method: 'scriptlet',
   label: 'Read-only scriptlet',
   risk: [
-    'On this version, every certificate that you add or edit has the wrong',
+    'On this version, any certificate that you add or edit may have the wrong',
     'rights until you run setup again, and removing it can hang Incus.',
   ],
 };

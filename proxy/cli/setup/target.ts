@@ -128,7 +128,7 @@ export async function askName(setup: Setup, target: Target): Promise<string | nu
   return dialog.text({
     message: 'Name of the cluster, for alerts and pages',
     flag: '--name',
-    fallback: name ?? freeName(suggestName(target), ids),
+    fallback: name ?? suggestName(target, ids),
     parse(text): Parsed<string> {
       const parsed = parseClusterName(text.trim());
       if (!parsed.ok) return parsed;
@@ -138,11 +138,9 @@ export async function askName(setup: Setup, target: Target): Promise<string | nu
   });
 }
 
-function suggestName({ admin }: Target): string {
-  if (admin === null) return 'cluster';
-  const known = admin.client.remote?.name ?? admin.server.standaloneName ?? '';
-  if (known !== '' && parseClusterName(known).ok) return known;
-  return admin.client.name === 'lxc' ? 'lxd-cluster' : 'incus-cluster';
+function suggestName({ admin }: Target, taken: readonly string[]): string {
+  const known = admin?.client.remote?.name ?? admin?.server.standaloneName ?? '';
+  return freeName(known !== '' && parseClusterName(known).ok ? known : `cluster-${taken.length + 1}`, taken);
 }
 
 export function planEnrollment(
