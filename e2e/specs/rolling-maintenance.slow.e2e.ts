@@ -37,6 +37,10 @@ async function startRun(page: Page): Promise<string[]> {
 
 test('takes a cluster through a run and reports the downtime', async ({ page, sim }) => {
   test.setTimeout(180_000);
+  // The generated instances include one in Error, which fails a gate until it is stopped.
+  for (const instance of await sim.control.instances())
+    if (instance.status === 'Error')
+      await sim.control.stopInstance({ name: instance.name, project: instance.project });
   const status = statusOf(page);
   await openAs(page, 'ana', '/clusters/prod/maintenance');
   await page.getByRole('button', { name: 'Select all' }).click();
