@@ -181,7 +181,7 @@ function findMisusedAlias(document: Document.Parsed): MisusedAlias | null {
 }
 
 /** As in Docker Compose, top-level keys that start with `x-` only hold anchors. */
-const withoutTemplates = (data: unknown): unknown =>
+export const withoutTemplates = (data: unknown): unknown =>
   typeof data === 'object' && data !== null && !Array.isArray(data)
     ? Object.fromEntries(Object.entries(data).filter(([key]) => !key.startsWith('x-')))
     : data;

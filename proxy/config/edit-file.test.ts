@@ -2,7 +2,7 @@ import { lstatSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type ConfigEdit, editConfigFile, editConfigText } from './edit-file.ts';
+import { type ConfigEdit, contentOf, editConfigFile, editConfigText } from './edit-file.ts';
 
 const set = (value: unknown, ...path: (string | number)[]): ConfigEdit => ({ set: path, value });
 const APPEND: ConfigEdit = { append: ['a'], value: 'z' };
@@ -71,3 +71,7 @@ it.each(['a: &x {b: c}\nd: {<<: *x}\n', 'a: &x {b: *x}\n', 'a: {<<: x}\n'])(
   'does not change a.b in %j',
   (text) => expect(editConfigText(text, [set('z', 'a', 'b')]).ok).toBe(false),
 );
+
+it('does not count an unused template as content', () => {
+  expect(contentOf('x-a: &a {clientCert: a.crt}\nb: c\n')).toEqual({ b: 'c' });
+});

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
 import { type Result, err, ok } from '../util/result.ts';
 import { followLinks, replaceFile } from '../util/write-file.ts';
-import { ALIAS_LIMIT, parseYaml } from './config-file.ts';
+import { ALIAS_LIMIT, parseYaml, withoutTemplates } from './config-file.ts';
 import { encodeLike } from './encoding.ts';
 import { readText, systemFiles } from './files.ts';
 import { expandVariables, unexpand } from './variables.ts';
@@ -59,7 +59,8 @@ export function editConfigText(text: string, edits: readonly ConfigEdit[]): Resu
  * Returns plain data in which every scalar is a string, or undefined if the text is not valid YAML. Variables are
  * expanded. An edit that keeps such a string writes its variables again.
  */
-export const contentOf = (text: string): unknown => expandVariables(writtenContentOf(text), process.env).data;
+export const contentOf = (text: string): unknown =>
+  expandVariables(withoutTemplates(writtenContentOf(text)), process.env).data;
 
 function writtenContentOf(text: string): unknown {
   const document = parseYaml(text);
