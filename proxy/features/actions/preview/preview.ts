@@ -70,8 +70,10 @@ export async function assessAction(
   const listed = withMembers(polled, members.value, polled.cluster.answeringMember, now());
   const snapshot = withUnavailable(listed, polled);
   const isEdit = action.kind === 'edit-member' || action.kind === 'edit-group';
+  const nowMs = now();
+  const usage = () => cluster.members.usage.readings(cluster.members.usage.freshMembers(nowMs), nowMs);
   const [read, current] = await Promise.all([
-    readContext(acting, action, { snapshot, server, nowMs: now() }, otherMembers),
+    readContext(acting, action, { snapshot, server, nowMs, usage }, otherMembers),
     isEdit ? readCurrentSettings(acting, action, server) : ok(null),
   ]);
   const context = withOwnHost(read, cluster);

@@ -1,6 +1,7 @@
 /** Fetches the capacity data for a preview, which takes one request per member or instance. */
 import { z } from 'zod';
 import { isReadingFresh } from '../../../domain/freshness.ts';
+import { instanceId } from '../../../domain/instances/instance.ts';
 import { isRunning, poolsOf } from '../../../domain/placement/instance.ts';
 import { memoryNeededBy, placementMemoryOf } from '../../../domain/placement/memory.ts';
 import type { PlacementInstance, PlacementMember } from '../../../domain/placement/types.ts';
@@ -9,6 +10,7 @@ import { memberMemoryOf } from '../../../domain/resources/member-memory.ts';
 import { listOf } from '../../../lxd/read/read.ts';
 import { createSemaphore } from '../../../lxd/semaphore.ts';
 import type { Action } from '../../../wire/action.ts';
+import type { InstanceUsage } from '../../../wire/instance-usage.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { at } from '../requests.ts';
 import type { Context } from './findings.ts';
@@ -95,21 +97,31 @@ export function readMembers(
   );
 }
 
-/** Adds the current memory usage to each running instance that will move and has no memory limit. */
+/**
+ * Adds the current memory usage to each running instance that will move and has no memory limit. `/state` is read
+ * only for an instance without a monitored figure, because it counts caches and can make the server measure disks.
+ */
 export function withMemoryUsage(
   unlimited: Read,
   action: Action,
   instances: readonly PlacementInstance[],
   affected: ReadonlySet<PlacementInstance>,
+  usage: () => readonly InstanceUsage[],
 ): Promise<PlacementInstance[]> {
   const read = limitConcurrency(unlimited);
   const staysInPlace = 'instances' in action || (action.kind === 'evacuate' && action.mode === 'stop');
   const unsized = [...affected].filter(
     (each) => !staysInPlace && isRunning(each) && memoryNeededBy(each, 0) === null,
   );
-  const measured = new Set(unsized.slice(0, MAX_USAGE_READS));
+  const readings = new Map(
+    unsized.length === 0 ? [] : usage().map((each) => [instanceId(each), each.memoryBytes]),
+  );
+  const monitored = new Map(unsized.map((each) => [each, readings.get(instanceId(each)) ?? null]));
+  const measured = new Set(unsized.filter((each) => monitored.get(each) === null).slice(0, MAX_USAGE_READS));
   return Promise.all(
     instances.map(async (instance) => {
+      const memoryUsageBytes = monitored.get(instance) ?? null;
+      if (memoryUsageBytes !== null) return { ...instance, memoryUsageBytes };
       if (!measured.has(instance)) return instance;
       const state = await read(
         at`instances/${instance.name}/state?project=${instance.project}`,

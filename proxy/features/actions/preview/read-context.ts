@@ -13,6 +13,7 @@ import { OperationSchema } from '../../../lxd/read/operations.ts';
 import { responseListOf, listOf, stringMap, text } from '../../../lxd/read/read.ts';
 import type { ServerInfo } from '../../../lxd/read/cluster.ts';
 import type { Action } from '../../../wire/action.ts';
+import type { InstanceUsage } from '../../../wire/instance-usage.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import type { Acting } from '../acting.ts';
 import { at } from '../requests.ts';
@@ -64,7 +65,7 @@ const PLANNED: ReadonlySet<Action['kind']> = new Set([
 export async function readContext(
   acting: Acting,
   action: Action,
-  base: Base,
+  { usage, ...base }: Base & { usage: () => readonly InstanceUsage[] },
   otherMembers: readonly string[] = [],
 ): Promise<Context> {
   const { server } = base;
@@ -87,7 +88,7 @@ export async function readContext(
   const affected = new Set(instances.filter(isInvolved));
   const [members, measured, volumes] = await Promise.all([
     readMembers(read, action, instances, [...affected], base),
-    withMemoryUsage(read, action, instances, affected),
+    withMemoryUsage(read, action, instances, affected, usage),
     action.kind === 'remove-member' ? readVolumes(read, action.member, rules.pools) : [],
   ]);
   return {
