@@ -1,6 +1,5 @@
 import { join, relative, resolve } from 'node:path';
 import type { Readable } from 'node:stream';
-import { text } from 'node:stream/consumers';
 import * as environment from '../config/environment.ts';
 import { systemFiles } from '../config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
@@ -31,6 +30,7 @@ import {
   formatScriptlet,
 } from './enroll-messages.ts';
 import { EXIT, type Output, errorOutput } from './output.ts';
+import { readPiped } from './secret-prompt.ts';
 
 export type EnrollCommand = {
   given: CommandArgs;
@@ -71,7 +71,9 @@ export async function enrollCommand({
     nowMs: deps.nowMs,
   });
   const { dataDir } = read.ok ? read.config : read.partial;
-  const token = commandArgs.operand === '-' ? await text(stdin) : commandArgs.operand;
+  const piped = commandArgs.operand === '-' ? await readPiped(stdin) : null;
+  if (piped?.ok === false) return errorOutput(piped.error);
+  const token = piped?.value ?? commandArgs.operand;
   const displayPath = (path: string): string => {
     const shown = relative(cwd, path);
     return shown.startsWith('..') ? path : join(shown);

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/config.ts';
 import { type ConfigEdit, editConfigFile, editConfigText } from '../../config/edit-file.ts';
 import type { Environment } from '../../config/environment.ts';
-import { readText, systemFiles } from '../../config/files.ts';
+import { readSecretText, readText, systemFiles, withoutFinalLines } from '../../config/files.ts';
 import { type ConfigResult, parseConfig } from '../../config/parse-config.ts';
 import type { Problem } from '../../config/problems.ts';
 import { reasonOf } from '../../features/enroll/failure.ts';
@@ -82,8 +82,8 @@ export function readOptionFile(
   const path = given.values[option];
   if (path === undefined) return undefined;
   // The error omits the path, which may be the secret itself by mistake.
-  const file = readText(systemFiles, resolve(cwd, path), 'the file');
+  const file = readSecretText(systemFiles, resolve(cwd, path), 'the file');
   if (!file.ok) throw usageError(`--${option}: ${file.what}`, 'pass the path of a readable file');
   if (file.text.trim() === '') throw usageError(`--${option}: the file is empty`, 'put only the value in it');
-  return file.text.replace(/[\r\n]+$/, '');
+  return withoutFinalLines(file.text);
 }

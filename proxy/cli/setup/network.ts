@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { parseHostName, parsePublicUrl } from '../../config/addresses.ts';
 import type { Config, ListenAddress } from '../../config/config.ts';
-import { type ConfigEdit, contentOf } from '../../config/edit-file.ts';
+import { contentOf, saveConfigText } from '../../config/edit-file.ts';
 import { read } from '../../config/environment.ts';
 import { SELF_SIGNED } from '../../config/tls.ts';
 import {
@@ -126,9 +126,6 @@ function suggestUrl({ publicUrl, tls, listen: old }: Config, { host, port }: Lis
   return new URL(`https://${formatListen({ host: tls?.pair.names[0] ?? reachable, port })}`).origin;
 }
 
-const toEdit = (key: string, value: unknown): ConfigEdit =>
-  value === undefined ? { remove: [key] } : { set: [key], value };
-
 /** Only a restart shows whether the sandboxed service can use the settings, so a failure restores the old ones. */
 function changeSettings(setup: Setup, settings: readonly [string, unknown][], served: string): Change {
   const keys = settings.map(([key]) => key);
@@ -137,17 +134,16 @@ function changeSettings(setup: Setup, settings: readonly [string, unknown][], se
     description: `Serve ${served} (sets ${keys.join(', ')})${setup.isService ? ' and restart Rollcall' : ''}`,
     isRequired: true,
     async apply() {
-      const old = writtenSettings(setup);
+      // Restore the text, because the values would lose their variables.
+      const old = configText(setup);
       editConfig(
         setup,
-        settings.map(([key, value]) => toEdit(key, value)),
+        settings.map(([key, value]) => ({ set: [key], value })),
       );
       const failure = setup.isService ? await restartService() : null;
       if (failure === null) return `Configured ${served}.`;
-      editConfig(
-        setup,
-        keys.map((key) => toEdit(key, old[key])),
-      );
+      const restored = saveConfigText(setup.configPath, old.trim() === '' ? '{}\n' : old);
+      if (!restored.ok) throw new SetupError(restored.error);
       await restartService();
       throw new SetupError(`the change of ${keys.join(', ')} was undone, because ${failure}`);
     },

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { clustersIn } from './edit-config.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { clusterIn, clustersIn } from './edit-config.ts';
 
 const OLD = `# Ours; ask before you change it.
 listen: 127.0.0.1:9000 # not the usual one
@@ -29,4 +29,11 @@ test.each([
   ['a: [', { ok: false, error: 'is not valid YAML' }],
 ])('clustersIn returns the clusters or an error for %j', (text, expected) => {
   expect(clustersIn(text)).toEqual(expected);
+});
+
+test('clusterIn follows merge keys and variables', () => {
+  vi.stubEnv('KEYS', '/keys');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const text = `x-a: &a { clientCert: '\${KEYS}/a.crt', endpoints: [b] }\nclusters: [{ <<: *a, name: lab }]`;
+  expect(clusterIn(text, 'lab')).toMatchObject({ value: { clientCert: '/keys/a.crt', endpoints: ['b'] } });
 });

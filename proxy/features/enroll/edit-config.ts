@@ -1,5 +1,7 @@
 /** Reads and edits the clusters in a configuration file. */
-import { type Document, isMap, isSeq, parseDocument, visit } from 'yaml';
+import { type Document, visit } from 'yaml';
+import { parseYaml } from '../../config/config-file.ts';
+import { contentOf, valueAt } from '../../config/edit-file.ts';
 import { idFromName } from '../../config/values.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { reasonOf } from './failure.ts';
@@ -8,19 +10,26 @@ import type { EnrollFileSystem } from './file-system.ts';
 /** Lists the clusters in the file, or returns an error message if the file cannot be edited. */
 export function clustersIn(text: string | null): Result<Names[], string> {
   if (text === null || text.trim() === '') return ok([]);
-  const document = parseDocument(text, { schema: 'failsafe', prettyErrors: false });
-  if (document.errors.length > 0) return err('is not valid YAML');
-  if (hasUndefinedAlias(document)) return err('has a value that starts with * and must be quoted');
-  if (document.contents !== null && !isMap(document.contents)) return err('is not a YAML map');
-  const clusters = document.get('clusters');
-  if (clusters === undefined || clusters === '') return ok([]);
-  if (!isSeq(clusters)) return err('has a clusters value that is not a list');
+  const content = contentOf(text);
+  if (content === undefined) {
+    const document = parseYaml(text);
+    const isUnquoted = document.errors.length === 0 && hasUndefinedAlias(document);
+    return err(isUnquoted ? 'has a value that starts with * and must be quoted' : 'is not valid YAML');
+  }
+  if (typeof content !== 'object' || Array.isArray(content)) return err('is not a YAML map');
+  const clusters = valueAt(content, ['clusters']) || [];
+  if (!Array.isArray(clusters)) return err('has a clusters value that is not a list');
   return ok(
-    clusters.items.map((item) => {
-      const name = String(isMap(item) ? item.get('name') : '');
-      return { name, id: isMap(item) && item.has('id') ? String(item.get('id')) : idFromName(name) };
+    clusters.map((item) => {
+      const name = textAt(item, 'name') ?? '';
+      return { name, id: textAt(item, 'id') ?? idFromName(name) };
     }),
   );
+}
+
+function textAt(data: unknown, key: string): string | null {
+  const value = valueAt(data, [key]);
+  return typeof value === 'string' && value !== '' ? value : null;
 }
 
 function hasUndefinedAlias(document: Document): boolean {
@@ -62,26 +71,24 @@ export function clusterIn(text: string, name: string): Result<ClusterEntry, stri
     const others = known.value.map((each) => each.name).join(', ');
     return err(`has no cluster "${name}"${others === '' ? '' : `, only ${others}`}`);
   }
-  const document = parseDocument(text, { schema: 'failsafe' });
-  const of = (field: string): unknown => document.getIn(['clusters', index, field]);
-  const written = (field: string): string | null => {
-    const value = of(field);
-    return typeof value === 'string' && value !== '' ? value : null;
-  };
+  const entry = valueAt(contentOf(text), ['clusters', index]);
+  const of = (field: string): unknown => valueAt(entry, [field]);
+  const written = (field: string): string | null => textAt(entry, field);
   const endpoints = of('endpoints');
   const metrics = of('metrics');
   return ok({
     index,
     id: cluster.id,
-    endpoints: isSeq(endpoints) ? endpoints.items.map(String) : [],
+    endpoints: Array.isArray(endpoints) ? endpoints.map(String) : [],
     clientCert: written('clientCert'),
     clientKey: written('clientKey'),
     serverCert: written('serverCert'),
     serverFingerprint: written('serverFingerprint'),
     hasActions: of('actions') !== undefined,
-    metrics: isMap(metrics)
-      ? { clientCert: String(metrics.get('clientCert')), clientKey: String(metrics.get('clientKey')) }
-      : null,
+    metrics:
+      typeof metrics === 'object'
+        ? { clientCert: textAt(metrics, 'clientCert') ?? '', clientKey: textAt(metrics, 'clientKey') ?? '' }
+        : null,
   });
 }
 

@@ -18,5 +18,6 @@ export const configFailure = (what: string, remedy: string): EnrollFailure => ({
 /** Describes a `node:fs` error. */
 export const reasonOf = (error: unknown): string => {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  if (code === 'EFBIG') return 'the file is too large';
   return code === 'EEXIST' ? 'the file already exists' : code || 'unknown error';
 };
