@@ -104,6 +104,8 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     const { host, port } = address;
     const identity = options.identity();
     const { origin } = new URL(`https://${formatAddress(address)}`);
+    // Node.js passes this option on to the TCP socket, although the type of the TLS options lacks it.
+    const attempts = { autoSelectFamilyAttemptTimeout: attemptTimeoutWithin(timeoutMs) };
     // Never set `session`: a resumed session has no peer certificate to check. `ALPNProtocols` is omitted
     // because HTTP/1.1 is the default, and Node's copy of the list retains a whole buffer pool block for the
     // life of the connection.
@@ -111,7 +113,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
       host,
       port,
       ...(isIP(host) === 0 ? { servername: host } : {}),
-      autoSelectFamilyAttemptTimeout: attemptTimeoutWithin(timeoutMs),
+      ...attempts,
       secureContext: contextOf(identity),
       rejectUnauthorized: false,
       ...(onBytes && {

@@ -48,7 +48,7 @@ async function read(facts: Fact[], lanes: Partial<StatusHistory> = {}, changes: 
     cluster: 'prod',
     lanes: async (fromMs, toMs) => ({ ...history, fromMs, toMs }),
     snapshotAt: async () => snapshotOf(),
-  })(history, []);
+  })({ ...history, recordedByMs: history.nowMs }, []);
 }
 
 it('returns the last version of each occurrence, even if it was written after the range', async () => {
