@@ -40,15 +40,14 @@ export default defineConfig({
   retries: 0,
   workers: 3,
   // The timeouts only catch hangs. They are long so that tests pass on a busy machine.
-  timeout: 600_000,
-  expect: { timeout: 60_000 },
+  timeout: 120_000,
+  expect: { timeout: 30_000 },
   use: {
     // Tracing takes as long as a short test. Add --trace on to debug a failure.
     screenshot: 'only-on-failure',
     // Animations use a lot of CPU without a GPU. Tests that need them override this option.
     contextOptions: { reducedMotion: 'reduce' },
     launchOptions: {
-      timeout: 600_000,
       args: [...offlineFlags, '--disable-gpu', '--no-first-run', ...rootFlags],
       ...(executablePath === undefined ? {} : { executablePath }),
     },
