@@ -32,8 +32,9 @@ type Requirement = {
 const REQUIREMENTS: Record<Need, Requirement> = {
   lxd: {
     title: 'LXD',
-    debianPackages: ['lxd', 'lxd-client'],
-    isPresent: async () => inPath('lxd') && inPath('lxc'),
+    // The daemon needs `ip`, but its package does not depend on iproute2.
+    debianPackages: ['lxd', 'lxd-client', 'iproute2'],
+    isPresent: async () => ['lxd', 'lxc', 'ip'].every(inPath),
   },
   pylxd: {
     title: 'pylxd',
@@ -101,6 +102,8 @@ const REQUIREMENTS: Record<Need, Requirement> = {
     isPresent: async () => inPath('podman') && inPath('runc'),
   },
 };
+
+export const ALL_NEEDS = Object.keys(REQUIREMENTS).filter((name): name is Need => name in REQUIREMENTS);
 
 export type Prepared = {
   /** The unavailable dependencies and the reason for each. */
