@@ -1,91 +1,146 @@
-/** `npm test` and `npm run test:full`. Started by bin/npm-scripts.mjs. */
-import { type Need, preparePackages, skipEnvironment } from './packages.ts';
-import { changedTests } from './run/changed.ts';
-import { DAILY, FULL, type Phase, PHASES, type Selection } from './run/phases.ts';
-import { formatElapsed, heading, ROOT, run, untilInterrupted } from './run/program.ts';
-import { add, formatTotals, summarizeRun, NONE } from './run/totals.ts';
-import type { Totals } from './run/reports.ts';
+/**
+ * `npm test` and `npm run test:full`: installs the system packages, calls Vitest and Playwright, and adds up their
+ * results. Started by bin/npm-scripts.mjs.
+ */
+import { spawnSync } from 'node:child_process';
+import { mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ALL_NEEDS, type Need, preparePackages, skipEnvironment } from './packages.ts';
+import {
+  dependencyBin,
+  formatElapsed,
+  heading,
+  ROOT,
+  run,
+  type RunOptions,
+  untilInterrupted,
+} from './run/program.ts';
+import { type Totals, readPlaywright, readReport, readVitest } from './run/reports.ts';
+import { NONE, type RunnerResult, add, formatTotals, summarizeRun } from './run/totals.ts';
 
-/** Only a hung phase reaches this timeout. The system tests can take over an hour. */
-const PHASE_TIMEOUT_MS = 4 * 60 * 60_000;
-const ONE_FAILED: Totals = { ...NONE, failed: 1 };
+type Selection = {
+  /** Vitest projects, or `specs` for Playwright. The groups run in sequence, because each uses two cores. */
+  groups: readonly (readonly string[])[];
+  includesSlow: boolean;
+  /** Substrings of the paths of test files. */
+  filters: readonly string[];
+  changedSince?: string;
+};
 
-type Part = { phase: Phase; selection: Selection };
+const NEEDS: Readonly<Record<string, readonly Need[]>> = {
+  unit: [],
+  contract: ['lxd'],
+  specs: ['chromium', 'lxd'],
+  system: ALL_NEEDS,
+};
+/** Contract tests mostly wait for real clusters, so they run beside the unit tests. */
+const DAILY = [['unit', 'contract'], ['specs']];
+const FULL = [...DAILY, ['system']];
+const REPORTS = join(ROOT, '.cache/reports');
 
-const parts = await readCommand(process.argv.slice(2));
-if (typeof parts === 'string') {
-  process.stderr.write(`${parts}\n`);
+const print = (line: string): void => void process.stdout.write(`${line}\n`);
+
+const requested = parseArguments(process.argv.slice(2));
+if (typeof requested === 'string') {
+  process.stderr.write(`${requested}\n`);
   process.exitCode = 2;
 } else {
-  const totals = await runParts(parts);
-  process.stdout.write(`\n${formatTotals(totals)}\n`);
+  const totals = await runTests(requested);
+  print(`\n${formatTotals(totals)}`);
   process.exitCode = totals.failed > 0 ? 1 : 0;
 }
 
-/** Returns the selected phases, or an error message. */
-async function readCommand([first, ...rest]: readonly string[]): Promise<Part[] | string> {
-  const everything = { slow: true, filters: [] };
-  if (first === undefined) {
-    const daily = { slow: false, filters: [] };
-    return DAILY.map((phase) => ({ phase, selection: daily }));
-  }
-  if (first === '--full' && rest.length === 0) {
-    return FULL.map((phase) => ({ phase, selection: everything }));
-  }
-  if (first === '--full' && rest[0] === '--changed' && rest.length <= 2) {
-    const files = await changedTests(rest[1]);
-    if (typeof files === 'string') return files;
-    return FULL.flatMap((phase) => {
-      const filters = files.filter((file) => phase.suffix.test(file));
-      return filters.length === 0 ? [] : [{ phase, selection: { slow: true, filters } }];
+/** Returns an error message if the arguments are invalid. */
+function parseArguments([first, ...rest]: readonly string[]): Selection | string {
+  if (first === undefined) return { groups: DAILY, includesSlow: false, filters: [] };
+  if (Object.hasOwn(NEEDS, first)) return { groups: [[first]], includesSlow: true, filters: rest };
+  if (first !== '--full') return `Unknown kind of test ${first}: use ${Object.keys(NEEDS).join(', ')}.`;
+  const everything = { groups: FULL, includesSlow: true, filters: [] };
+  if (rest.length === 0) return everything;
+  if (rest[0] !== '--changed' || rest.length > 2)
+    return `npm run test:full takes --changed [COMMIT], not ${rest.join(' ')}.`;
+  const commit = rest[1] ?? (git('merge-base', 'HEAD', 'origin/HEAD') || 'HEAD~1');
+  const changedSince = git('rev-parse', '--verify', '--end-of-options', `${commit}^{commit}`);
+  return changedSince === ''
+    ? `Commit ${commit} not found. Pass the commit that your changes start from.`
+    : { ...everything, changedSince };
+}
+
+/** Returns an empty string if the command fails. */
+function git(...args: readonly string[]): string {
+  const { status, stdout } = spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' });
+  return status === 0 ? stdout.trim() : '';
+}
+
+async function runTests(selection: Selection): Promise<Totals> {
+  const signal = untilInterrupted();
+  const needs = new Set(selection.groups.flat().flatMap((kind) => NEEDS[kind] ?? []));
+  const { missing, failures } = await preparePackages([...needs], print);
+  for (const failure of failures) print(`FAILED: ${failure}`);
+  for (const reason of missing.values()) print(`Some tests are skipped: ${reason}.`);
+  const all: Totals[] = [{ ...NONE, failed: failures.length }];
+  const options = { env: skipEnvironment(missing), signal };
+  await mkdir(REPORTS, { recursive: true });
+  for (const kinds of selection.groups) {
+    // An interrupted run must not count as a success.
+    if (signal.aborted) return add([...all, { ...NONE, failed: 1 }]);
+    const title = kinds.join(' and ');
+    process.stdout.write(heading(title));
+    if (title === 'specs' && missing.has('chromium')) {
+      print(`SKIPPED: all specs: ${missing.get('chromium')}`);
+      all.push({ ...NONE, skipped: 1 });
+      continue;
+    }
+    const startedMs = performance.now();
+    const report = join(REPORTS, `${kinds.join('-')}.json`);
+    await rm(report, { force: true });
+    const result = await (title === 'specs'
+      ? playwright(selection, report, options)
+      : vitest(kinds, selection, report, options));
+    const { totals, failed, skipped } = summarizeRun(result, {
+      maySkipAll: missing.size > 0,
+      maySelectNone: selection.changedSince !== undefined,
     });
+    for (const what of skipped) print(`SKIPPED: ${what}`);
+    for (const what of failed) print(`FAILED: ${title}: ${what}`);
+    print(`--- ${title}: ${formatTotals(totals)} (${formatElapsed(startedMs)})`);
+    all.push(totals);
   }
-  const phase = PHASES.find(({ name }) => name === first);
-  if (phase !== undefined) return [{ phase, selection: { slow: true, filters: rest } }];
-  return first === '--full'
-    ? `npm run test:full takes --changed [COMMIT], not ${rest.join(' ')}.`
-    : `Unknown phase ${first}: use ${PHASES.map(({ name }) => name).join(', ')}.`;
+  return add(all);
 }
 
-async function runParts(chosen: readonly Part[]): Promise<Totals> {
-  const interrupted = untilInterrupted();
-  const needs = new Set<Need>(chosen.flatMap(({ phase }) => phase.needs));
-  const { missing, failures } = await preparePackages([...needs], (line) =>
-    process.stdout.write(`${line}\n`),
-  );
-  for (const failure of failures) process.stdout.write(`FAILED: ${failure}\n`);
-  for (const reason of missing.values()) process.stdout.write(`Some tests are skipped: ${reason}.\n`);
-
-  const totals: Totals[] = failures.map(() => ONE_FAILED);
-  if (chosen.some(({ phase }) => phase.web)) totals.push(await buildWeb(interrupted));
-  // Run sequentially: each phase uses two cores, and waiting pages and clusters would continue to poll.
-  for (const part of chosen) totals.push(await runPart(part, missing, interrupted));
-  return add(totals);
+async function vitest(
+  projects: readonly string[],
+  { includesSlow, filters, changedSince }: Selection,
+  report: string,
+  options: RunOptions,
+): Promise<RunnerResult> {
+  const args = [
+    ...projects.map((project) => `--project=${project}`),
+    ...(includesSlow ? [] : ['--exclude=**/*.slow.*', '--tags-filter=!slow']),
+    ...(changedSince === undefined ? [] : [`--changed=${changedSince}`, '--passWithNoTests']),
+    '--reporter=default',
+    '--reporter=json',
+    `--outputFile.json=${report}`,
+  ];
+  const exitCode = await run(dependencyBin('vitest'), ['run', ...args, ...filters], options);
+  return {
+    exitCode,
+    report: await readReport(report, (json) => readVitest(json, includesSlow ? undefined : 'slow')),
+  };
 }
 
-async function runPart(
-  { phase, selection }: Part,
-  missing: ReadonlyMap<Need, string>,
-  interrupted: AbortSignal,
-): Promise<Totals> {
-  // An interrupted run must not count as a success.
-  if (interrupted.aborted) return ONE_FAILED;
-  process.stdout.write(heading(phase.title));
-  const startedMs = performance.now();
-  if (phase.requires !== undefined && missing.has(phase.requires)) {
-    process.stdout.write(`--- ${phase.title}: skipped, ${missing.get(phase.requires)}\n`);
-    return { ...NONE, skipped: 1 };
-  }
-  const signal = AbortSignal.any([interrupted, AbortSignal.timeout(PHASE_TIMEOUT_MS)]);
-  const ending = await phase.run(selection, { env: skipEnvironment(missing), signal });
-  const { totals, failed } = summarizeRun(ending, missing.size > 0);
-  for (const what of failed) process.stdout.write(`FAILED: ${phase.title}: ${what}\n`);
-  process.stdout.write(`--- ${phase.title}: ${formatTotals(totals)} (${formatElapsed(startedMs)})\n`);
-  return totals;
-}
-
-/** A failed build counts as one failure. The browser tests still run. */
-async function buildWeb(signal: AbortSignal): Promise<Totals> {
-  const exitCode = await run(process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build'], { signal });
-  return exitCode === 0 ? NONE : ONE_FAILED;
+async function playwright(
+  { includesSlow, filters, changedSince }: Selection,
+  report: string,
+  { env, signal }: RunOptions,
+): Promise<RunnerResult> {
+  const args = [
+    ...(includesSlow ? [] : ['--project=daily']),
+    ...(changedSince === undefined ? [] : [`--only-changed=${changedSince}`, '--pass-with-no-tests']),
+    '--reporter=list,json',
+  ];
+  const options = { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: report }, signal };
+  const exitCode = await run(dependencyBin('playwright'), ['test', ...args, ...filters], options);
+  return { exitCode, report: await readReport(report, readPlaywright) };
 }

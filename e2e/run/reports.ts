@@ -6,13 +6,11 @@ import { ROOT } from './program.ts';
 
 export type Totals = { passed: number; failed: number; skipped: number };
 
-/** Each entry in `failed` has the test's location, name and first error. */
-export type Report = { totals: Totals; failed: readonly string[] };
+/** The lists have each test's location and name, and its first error or the reason to skip it. */
+export type Report = { totals: Totals; failed: readonly string[]; skipped: readonly string[] };
 
 const VitestReport = z.object({
   numPassedTests: z.int(),
-  numPendingTests: z.int(),
-  numTodoTests: z.int(),
   testResults: z.array(
     z.object({
       name: z.string(),
@@ -39,6 +37,7 @@ const PlaywrightSpec = z.object({
   tests: z.array(
     z.object({
       status: z.string(),
+      annotations: z.array(z.object({ description: z.string().optional() })).default([]),
       results: z.array(z.object({ errors: z.array(PlaywrightError) })),
     }),
   ),
@@ -63,26 +62,27 @@ const PlaywrightReport = z.object({
  */
 export function readVitest(json: unknown, excludedTag?: string): Report {
   const report = VitestReport.parse(json);
-  const excluded = report.testResults
-    .flatMap((file) => file.assertionResults)
-    .filter(({ status, tags }) => status === 'skipped' && tags.some((tag) => tag === excludedTag));
   const failed: string[] = [];
+  const skipped: string[] = [];
   for (const { name, status, message, assertionResults } of report.testResults) {
     const file = relative(ROOT, name);
     if (status === 'failed' && assertionResults.every((test) => test.status !== 'failed')) {
       failed.push(describe(file, message));
     }
-    for (const { fullName, status: outcome, failureMessages } of assertionResults) {
+    for (const { fullName, status: outcome, failureMessages, tags } of assertionResults) {
       if (outcome === 'failed') failed.push(describe(`${file}: ${fullName}`, failureMessages[0]));
+      else if (outcome !== 'passed' && !tags.some((tag) => tag === excludedTag))
+        skipped.push(`${file}: ${fullName}`);
     }
   }
   return {
     totals: {
       passed: report.numPassedTests,
       failed: failed.length,
-      skipped: report.numPendingTests + report.numTodoTests - excluded.length,
+      skipped: skipped.length,
     },
     failed,
+    skipped,
   };
 }
 
@@ -90,10 +90,12 @@ export function readPlaywright(json: unknown): Report {
   const { stats, suites, errors } = PlaywrightReport.parse(json);
   const specs = suites.flatMap(specsOf);
   const failed = errors.map(({ message }) => describe('browser tests', message));
+  const skipped: string[] = [];
   for (const { file, line, title, tests } of specs) {
-    for (const { status, results } of tests) {
-      if (status !== 'unexpected') continue;
-      failed.push(describe(`${file}:${line}: ${title}`, results[0]?.errors[0]?.message));
+    const test = `${file}:${line}: ${title}`;
+    for (const { status, results, annotations } of tests) {
+      if (status === 'unexpected') failed.push(describe(test, results[0]?.errors[0]?.message));
+      if (status === 'skipped') skipped.push(describe(test, annotations[0]?.description));
     }
   }
   return {
@@ -103,6 +105,7 @@ export function readPlaywright(json: unknown): Report {
       skipped: stats.skipped,
     },
     failed,
+    skipped,
   };
 }
 

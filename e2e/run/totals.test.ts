@@ -6,7 +6,8 @@ import { add, formatTotals, summarizeRun } from './totals.ts';
 
 const some = { passed: 3, failed: 0, skipped: 1 };
 const nothing = { passed: 0, failed: 0, skipped: 0 };
-const report = (totals = some) => ({ totals, failed: [] });
+const report = (totals = some) => ({ totals, failed: [], skipped: [] });
+const strict = { maySkipAll: false, maySelectNone: false };
 
 test('sums totals and formats them as one line', () => {
   expect(formatTotals(add([some, { passed: 1, failed: 2, skipped: 0 }]))).toBe(
@@ -35,11 +36,16 @@ test.each([
     0,
   ],
 ])('%s', (_title, ending, maySkipAll, failed) => {
-  expect(summarizeRun(ending, maySkipAll).totals.failed).toBe(failed);
+  expect(summarizeRun(ending, { ...strict, maySkipAll }).totals.failed).toBe(failed);
+});
+
+test('passes if a change affects no test of a kind', () => {
+  const result = { exitCode: 0, report: report(nothing) };
+  expect(summarizeRun(result, { ...strict, maySelectNone: true }).totals).toEqual(nothing);
 });
 
 test('reports a crash as a failed test', () => {
-  expect(summarizeRun({ exitCode: 137, report: null }, false).failed).toEqual([
+  expect(summarizeRun({ exitCode: 137, report: null }, strict).failed).toEqual([
     'the test runner exited with code 137 and no report',
   ]);
 });
@@ -49,8 +55,6 @@ const passed = { fullName: 'adds', status: 'passed', failureMessages: [] };
 test('counts a file that vitest could not load as a failure', () => {
   const { totals, failed } = readVitest({
     numPassedTests: 2,
-    numPendingTests: 1,
-    numTodoTests: 1,
     testResults: [
       { name: join(ROOT, 'web/a.test.ts'), status: 'passed', message: '', assertionResults: [passed] },
       {
@@ -74,7 +78,7 @@ test('counts a file that vitest could not load as a failure', () => {
       },
     ],
   });
-  expect(totals).toEqual({ passed: 2, failed: 2, skipped: 2 });
+  expect(totals).toEqual({ passed: 2, failed: 2, skipped: 0 });
   expect(failed).toEqual(['web/b.test.ts: subtracts: expected 1 to be 2', 'web/c.test.ts: no such module']);
 });
 
@@ -104,10 +108,11 @@ test('does not count tests with the excluded tag as skipped', () => {
   const assertionResults = [passed, skipped, { ...skipped, tags: ['slow'] }];
   const json = {
     numPassedTests: 1,
-    numPendingTests: 2,
-    numTodoTests: 0,
     testResults: [{ name: join(ROOT, 'web/a.test.ts'), status: 'passed', message: '', assertionResults }],
   };
-  expect(readVitest(json, 'slow').totals.skipped).toBe(1);
+  expect(readVitest(json, 'slow')).toMatchObject({
+    totals: { skipped: 1 },
+    skipped: ['web/a.test.ts: adds'],
+  });
   expect(readVitest(json).totals.skipped).toBe(2);
 });

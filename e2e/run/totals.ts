@@ -21,21 +21,29 @@ export function formatTotals({ passed, failed, skipped }: Totals): string {
 /** `report` is null if the test runner crashed or was stopped. */
 export type RunnerResult = { exitCode: number; report: Report | null };
 
-/**
- * Counts a crash, a load error or an empty run as one failure. `maySkipAll` allows every test to be skipped
- * when a dependency is known to be missing.
- */
-export function summarizeRun({ exitCode, report }: RunnerResult, maySkipAll: boolean): Report {
-  const { totals, failed } = report ?? { totals: NONE, failed: [] };
-  const problem = problemOf(exitCode, report?.totals, maySkipAll);
-  if (problem === undefined) return { totals, failed };
-  return { totals: { ...totals, failed: totals.failed + 1 }, failed: [...failed, problem] };
+type EmptyRunRules = {
+  /** Set if a dependency is known to be missing. */
+  maySkipAll: boolean;
+  /** Set if the tests were selected by the changed files. */
+  maySelectNone: boolean;
+};
+
+/** Counts a crash, a load error or an unexpectedly empty run as one failure. */
+export function summarizeRun({ exitCode, report }: RunnerResult, rules: EmptyRunRules): Report {
+  const { totals, failed, skipped } = report ?? { totals: NONE, failed: [], skipped: [] };
+  const problem = problemOf(exitCode, report?.totals, rules);
+  if (problem === undefined) return { totals, failed, skipped };
+  return { totals: { ...totals, failed: totals.failed + 1 }, failed: [...failed, problem], skipped };
 }
 
-function problemOf(exitCode: number, totals: Totals | undefined, maySkipAll: boolean): string | undefined {
+function problemOf(
+  exitCode: number,
+  totals: Totals | undefined,
+  { maySkipAll, maySelectNone }: EmptyRunRules,
+): string | undefined {
   if (totals === undefined) return `the test runner exited with code ${exitCode} and no report`;
   if (exitCode !== 0 && totals.failed === 0) return `the test runner exited with code ${exitCode}`;
   const ranNothing = totals.passed + totals.failed === 0;
-  if (ranNothing && !(maySkipAll && totals.skipped > 0)) return 'no tests were run';
+  if (ranNothing && !maySelectNone && !(maySkipAll && totals.skipped > 0)) return 'no tests were run';
   return undefined;
 }
