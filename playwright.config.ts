@@ -20,8 +20,6 @@ const offlineFlags = [
 
 /** File names and tags that `npm test` skips. */
 const SLOW = /\.slow\.e2e\.ts|@slow/;
-/** This test takes minutes. It has its own project so that it starts first. */
-const LONGEST = /wall-months\.slow\.e2e\.ts/;
 
 export default defineConfig({
   globalSetup: './e2e/fixtures/build.ts',
@@ -30,9 +28,8 @@ export default defineConfig({
   testDir: 'e2e/specs',
   testMatch: '**/*.e2e.ts',
   projects: [
-    { name: 'longest', testMatch: LONGEST },
     { name: 'daily', grepInvert: SLOW },
-    { name: 'slow', grep: SLOW, testIgnore: LONGEST },
+    { name: 'slow', grep: SLOW },
   ],
   outputDir: 'test-results',
   fullyParallel: true,

@@ -22,11 +22,13 @@ function requireBuiltPage(): void {
   if (!existsSync(BUILT_PAGE)) throw new Error('the page is not built: npm run build');
 }
 
-export async function startBrowser(scope: Scope): Promise<Browser> {
+export async function startBrowser(scope: Scope, flags: readonly string[] = []): Promise<Browser> {
   requireBuiltPage();
   // Chromium's sandbox does not work as root.
   const asRoot = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
-  return scope.own(await chromium.launch({ executablePath: CHROMIUM, args: [...CHROMIUM_FLAGS, ...asRoot] }));
+  return scope.own(
+    await chromium.launch({ executablePath: CHROMIUM, args: [...CHROMIUM_FLAGS, ...asRoot, ...flags] }),
+  );
 }
 
 /** Creates a browser context with an empty cache and storage. */

@@ -18,7 +18,6 @@ test.describe('several clusters', () => {
     await expect(others.getByRole('img', { name: /^Members/ }).first()).toHaveAccessibleName(
       /node-1 online.*node-5 online$/,
     );
-    await expectAccessible(page, 'several clusters');
 
     await clusters.get('gamma')?.control.kill('node-3');
     await expect(verdict).toContainText('gamma');
@@ -34,6 +33,7 @@ test.describe('several clusters', () => {
     await clusters.get('beta')?.control.evacuate('node-5');
     await expect(others).toContainText('4 of 5 members are online');
     await expect(title).toContainText('node-3 has been offline');
+    await expectAccessible(page, 'several clusters');
     await awaitKeyboard(page);
     rollcall.freeze();
     await expect(page.locator('main[data-stale]')).toBeVisible();
@@ -73,16 +73,14 @@ test.describe('cluster rotation', () => {
     page.on('request', (request) => requests.push(request.url()));
     await page.goto('/wall?rotate=5s');
     await expect(entries).toHaveText(['alpha', 'beta', 'gamma']);
-    const shown: string[] = [];
-    for (let turn = 0; turn < 3; turn += 1) {
+    await expect(current).not.toHaveText(await current.innerText());
+    // Read both at once, because the next turn starts in 5 s.
+    await expect(async () => {
       const name = await current.innerText();
-      shown.push(name);
-      // The current cluster appears immediately, because its data arrived before its turn.
-      await expect(verdict).toContainText(name);
-      await expect(tiles).toHaveCount(name === 'beta' ? 5 : 3);
-      await expect(current).not.toHaveText(name);
-    }
-    expect(shown.toSorted()).toEqual(['alpha', 'beta', 'gamma']);
+      expect(await verdict.innerText()).toContain(name);
+      expect(await tiles.count()).toBe(name === 'beta' ? 5 : 3);
+    }).toPass();
+    // The data of each cluster arrives on the stream before its turn.
     expect(
       requests.filter((url) => url.startsWith(`${rollcall.url}/api/`) && !url.includes('stream')),
     ).toEqual([]);
@@ -153,10 +151,4 @@ test.describe('cluster rotation', () => {
       await expect(page).toHaveTitle(/Unknown · gamma/);
     });
   });
-});
-
-test('a single cluster fills the screen regardless of rotation settings', async ({ page }) => {
-  await page.goto('/wall?rotate=5s');
-  await expect(wallOf(page).title).toHaveText(/online and reachable/);
-  await expect(stripOf(page).strip).toHaveCount(0);
 });

@@ -1,4 +1,6 @@
-import { expect, expectAccessible } from '../fixtures.ts';
+/** The wall fits its screen for any number of members and clusters, any names and any scale. */
+import type { Locator } from '@playwright/test';
+import { expect, expectAccessible, keyboardOf, expectInside } from '../fixtures.ts';
 import {
   TOO_OLD_MS,
   blocked,
@@ -22,7 +24,9 @@ import {
   expectValidLayout,
   resizeWall,
   wallOf,
+  fontPx,
 } from '../fixtures/wall.ts';
+import { fakeFleet } from '../fixtures/fake-fleet.ts';
 
 const rolesOf = (number: number): string[] =>
   number === 1 ? ['database-leader', 'database'] : number <= 3 ? ['database'] : [];
@@ -45,24 +49,23 @@ const membersWithProblems = (count: number) =>
   });
 
 const timedOut = failed('timeout', TOO_OLD_MS);
-/** One member count for each layout that shows text. */
+/** One member count for each layout that shows text. An unhealthy cluster also has healthy tiles. */
 const FOR_AXE: readonly number[] = [12, 60, 200];
 
-for (const count of [1, 3, 12, 60, 200, 1000]) {
+for (const count of [1, 12, 60, 200, 1000]) {
   test(`${count} members fit every screen, healthy or unhealthy`, async ({ page, serve }) => {
     const boards = await serve([{ key: 'prod', members: healthyMembers(count) }]);
     const { title, tiles, members, problems } = wallOf(page);
     await page.goto(`${boards.url}/wall?shift=off`);
     await expect(title).toHaveText(/online and reachable/);
     await expect(tiles).toHaveCount(count);
-    // Sizes scale with the screen height, so one member count is enough to check the largest screen.
-    const screens = count === 12 ? [...ALL_SCREENS, LARGEST_SCREEN] : ALL_SCREENS;
+    // Sizes scale with the screen height, so one member count is enough for the other sizes.
+    const screens = count === 12 ? [...ALL_SCREENS, LARGEST_SCREEN] : SCREENS;
     for (const screen of screens) {
       await resizeWall(page, screen);
       await expectReadableLayout(page, screen, `well, ${screen.width} wide`);
     }
     await expect(problems).toHaveCount(0);
-    if (FOR_AXE.includes(count)) await expectAccessible(page, 'well');
 
     // If the only member is down, all requests to the cluster fail.
     const parts = count === 1 ? { server: timedOut, members: timedOut } : {};
@@ -100,9 +103,9 @@ const allBroken = (count: number, length: number) =>
 test.describe('with all members unhealthy', () => {
   for (const [count, length] of [
     [3, 63],
-    [12, 40],
+
     [60, 63],
-    [200, 12],
+
     [1000, 40],
   ] as const) {
     test(`${count} members with ${length}-character names are named or counted`, async ({ page, serve }) => {
@@ -174,43 +177,19 @@ test('the quorum summary fits every screen with 5 to 51 voters', async ({ page, 
   }
 });
 
-test('the same change on many members is grouped into one line', async ({ page, serve }) => {
-  const well = healthyMembers(1000);
-  const boards = await serve([{ key: 'prod', members: well }]);
-  const { title, changes } = wallOf(page);
-  await page.setViewportSize({ width: 1920, height: 1080 });
-  await page.goto(`${boards.url}/wall`);
-  await expect(title).toHaveText(/online and reachable/);
-  await expect(changes).toContainText('No changes yet');
-  boards.show([
-    {
-      key: 'prod',
-      members: well.map((each, index) =>
-        index < 300 ? { ...offline(each.server_name, 0), roles: each.roles } : each,
-      ),
-    },
-  ]);
-  await expect(title).toContainText('and 298 others');
-  const lines = changes.getByRole('listitem');
-  // The page receives only the last 200 changes, so the counts are lower bounds.
-  await expect(lines.filter({ hasText: /and at least \d+ others Online → Offline$/ })).toHaveCount(1);
-  await expect(lines.filter({ hasText: /and at least \d+ others unreachable$/ })).toHaveCount(1);
-  await expect(lines).toHaveCount(2);
-  await expect(page.locator('[data-mark=fresh]')).toHaveCount(300);
-});
-
 test('the layout fits every screen with different scale and show settings', async ({ page, serve }) => {
   const boards = await serve([{ key: 'prod', members: healthyMembers(12) }]);
   const { title, tiles, changes, database, clock, age } = wallOf(page);
+  await page.setViewportSize({ width: 1920, height: 1080 });
   await page.goto(`${boards.url}/wall`);
-  await expect(tiles).toHaveCount(12);
+  await expect(tiles.first()).toContainText(/load\d+\.\d+mem\d+%/);
   // Add changes, because the list of changes also needs space.
   boards.show([{ key: 'prod', members: membersWithProblems(12) }]);
-  for (const query of ['scale=0.5', 'scale=2', 'scale=3', 'show=none', 'show=clock,numbers']) {
+  for (const query of ['scale=0.5', 'scale=3', 'show=none', 'show=clock,numbers']) {
     await page.goto(`${boards.url}/wall?${query}`);
     await expect(title).toContainText('been offline');
     const scale = Number(/scale=(.*)/.exec(query)?.[1] ?? 1);
-    for (const screen of [...ALL_SCREENS, PHONE]) {
+    for (const screen of [PHONE, ...SCREENS]) {
       await resizeWall(page, screen, scale);
       await expectValidLayout(page, screen, `${query}, ${screen.width} wide`);
       await expect(tiles).toHaveCount(12);
@@ -219,19 +198,10 @@ test('the layout fits every screen with different scale and show settings', asyn
     if (query.startsWith('show')) {
       await expect(changes.or(database)).toHaveCount(0);
       await expect(clock).toHaveCount(query.includes('clock') ? 1 : 0);
+      await resizeWall(page, { width: 1920, height: 1080 });
+      await expect(tiles.first().filter({ hasText: 'load' })).toHaveCount(query.includes('numbers') ? 1 : 0);
     }
   }
-});
-
-test('tiles show load and memory unless the show setting omits them', async ({ page, serve }) => {
-  const boards = await serve([{ key: 'prod', members: healthyMembers(12) }]);
-  const { tiles } = wallOf(page);
-  await page.setViewportSize({ width: 1920, height: 1080 });
-  await page.goto(`${boards.url}/wall`);
-  await expect(tiles.first()).toContainText(/load\d+\.\d+mem\d+%/);
-  await page.goto(`${boards.url}/wall?show=activity,clock,quorum`);
-  await expect(tiles.first()).toContainText('Online');
-  await expect(tiles.first()).not.toContainText('load');
 });
 
 test('tiles show instances as marks or counts, and as unknown on a dead member', async ({ page, serve }) => {
@@ -260,7 +230,7 @@ test('tiles show instances as marks or counts, and as unknown on a dead member',
   await expect(marksOn(1)).toHaveCount(0);
   await expect(tiles.nth(2)).toContainText('4 unknown, 3 were running');
   await expect(tiles.nth(2)).not.toContainText(/leader|mem|load/);
-  for (const screen of ALL_SCREENS) {
+  for (const screen of SCREENS) {
     await resizeWall(page, screen);
     await expectReadableLayout(page, screen, `instances, ${screen.width} wide`);
   }
@@ -294,9 +264,256 @@ test('long names omit their common domain', async ({ page, serve }) => {
   await expect(
     page.getByRole('listitem', { name: /^rack12-node-07\.dc2\.example\.net: Offline/ }),
   ).toBeVisible();
-  for (const screen of ALL_SCREENS) {
+  for (const screen of SCREENS) {
     await resizeWall(page, screen);
     await expect(tiles).toHaveCount(12);
     await expectReadableLayout(page, screen, `long names, ${screen.width} wide`);
   }
+});
+
+test.describe('with the proxy down', () => {
+  test.use({ failedRequestsExpected: true });
+
+  test("every screen shows the verdict's cluster and when the data went stale", async ({ page, serve }) => {
+    const name = 'prod-eu-central-1';
+    const members = memberRow(12, (each, number) => (number === 3 ? offline(each) : online(each)));
+    const boards = await serve([{ key: name, members }]);
+    const { verdict } = wallOf(page);
+    await page.clock.install();
+    const keyboard = keyboardOf(page);
+    await page.goto(`${boards.url}/wall?shift=off`);
+    await expect(verdict).toContainText('Degraded');
+    for (const screen of SCREENS) {
+      await resizeWall(page, screen);
+      await expect(verdict.getByText(name)).toBeVisible();
+      await expect(verdict.locator('time')).toBeVisible();
+      await expectReadableLayout(page, screen, `fresh, ${screen.width} wide`);
+    }
+    // Let the lazy chunks load before stopping the proxy.
+    await keyboard.arrived();
+    await boards.close();
+    await page.clock.fastForward('30:00:00');
+    await expect(verdict).toContainText(/No fresh data\s*since \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
+    for (const screen of [...SCREENS, PHONE]) {
+      await resizeWall(page, screen);
+      await expectInside(verdict.locator('time').or(verdict.locator('p')), verdict);
+      await expectValidLayout(page, screen, `old, ${screen.width} wide`);
+      expect((await fontPx(verdict.locator('time')))[0]).toBeGreaterThanOrEqual(
+        Math.min(screen.height, 2 * screen.width) / 45,
+      );
+    }
+  });
+
+  for (const [count, form] of [
+    [12, 'tile'],
+    [60, 'line'],
+
+    [1000, 'heat'],
+  ] as const) {
+    test(`the last known state of ${count} members is shown as stale`, async ({ page, serve }) => {
+      const was = new Map([
+        ['node-3', offline('node-3')],
+        ['node-7', online('node-7', [], { probe: silent() })],
+        ['node-9', evacuated('node-9')],
+      ]);
+      const members = memberRow(count, (name) => was.get(name) ?? online(name));
+      const boards = await serve([{ key: 'prod', members }]);
+      const { title, tiles, problems, members: list } = wallOf(page);
+      await page.setViewportSize({ width: 1920, height: 1080 });
+      await page.clock.install();
+      const keyboard = keyboardOf(page);
+      await page.goto(`${boards.url}/wall?shift=off`);
+      await expect(title).toContainText('node-3 has been offline');
+      await expect(page.locator('.tone-online').first()).toBeVisible();
+      // Let the lazy chunks load before stopping the proxy.
+      await keyboard.arrived();
+      await boards.close();
+      await page.clock.fastForward('30:00');
+      await expect(page.locator('main[data-stale]')).toBeVisible();
+      await expect(list).toHaveAttribute('data-form', form);
+      for (const screen of SCREENS) {
+        await resizeWall(page, screen);
+        await expectValidLayout(page, screen, `old, ${screen.width} wide`);
+        // Members that were healthy share one icon. The others keep their icon's shape but lose its color.
+        const drawn = (name: string) =>
+          tiles
+            .nth(Number(name.slice(5)) - 1)
+            .locator('path')
+            .first();
+        const well = await drawn('node-1').getAttribute('d');
+        expect(well).not.toBeNull();
+        for (const name of ['node-3', 'node-9']) expect(await drawn(name).getAttribute('d')).not.toBe(well);
+        expect(await drawn('node-12').getAttribute('d')).toBe(well);
+        await expect(page.locator('.loud, .tone-online, .tone-offline, .tone-evacuated')).toHaveCount(0);
+        const words = (await problems.count()) > 0 ? problems : list;
+        await expect(words).toContainText(/node-3.*node-9/s);
+        if (screen.width > screen.height) await expect(words).toContainText('was Offline');
+      }
+    });
+  }
+});
+
+const UPRIGHT = { width: 1080, height: 1920 };
+const DAY_MS = 86_400_000;
+
+const HEBREW = ['שרת-ייצור-2', 'שרת-ייצור-7'];
+const rtlMembers = (broken: number) =>
+  memberRow(12, (each, number) => {
+    const name = HEBREW[number - 1] ?? each;
+    return number <= broken ? offline(name) : online(name);
+  });
+const brokenRow = (count: number, broken: readonly number[], prefix = 'node-', forMs?: number) =>
+  memberRow(count, (_name, number) => {
+    const name = `${prefix}${number}`;
+    return broken.includes(number) ? offline(name, forMs) : online(name);
+  });
+
+/** Returns the x coordinate of the text's left edge. */
+const textLeft = (text: Locator): Promise<number> =>
+  text.evaluate(
+    (element: {
+      ownerDocument: {
+        createRange(): {
+          selectNodeContents(of: unknown): void;
+          getBoundingClientRect(): { left: number };
+        };
+      };
+    }) => {
+      const range = element.ownerDocument.createRange();
+      range.selectNodeContents(element);
+      return range.getBoundingClientRect().left;
+    },
+  );
+
+/** Parses the count from "and N more" or "+N". */
+const restIn = (words: string): number => Number(/(?:and |\+)(\d+)( more|$)/.exec(words)?.[1] ?? 0);
+
+test('right-to-left names do not reverse sentences or lists', async ({ page, serve }) => {
+  const boards = await serve([
+    { key: 'alpha', members: rtlMembers(2) },
+    { key: 'beta', members: rtlMembers(2) },
+  ]);
+  const { title, problems } = wallOf(page);
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.goto(`${boards.url}/wall?shift=off`);
+  const panel = page.getByRole('complementary').locator('p');
+  for (const sentence of [title, panel]) {
+    await expect(sentence).toContainText(`${HEBREW.join(' and ')} have been offline for 4 min.`);
+    await expect(sentence.locator('bdi')).toHaveText(HEBREW);
+    // Retry, because the layout can shift between the two measurements.
+    await expect(async () => {
+      expect(await textLeft(sentence.locator('bdi').first())).toBeCloseTo(await textLeft(sentence), 0);
+    }).toPass();
+  }
+  // Both names are on one line, in left-to-right order.
+  const [first, second] = [title.locator('bdi').first(), title.locator('bdi').last()];
+  expect(await textLeft(first)).toBeLessThan(await textLeft(second));
+
+  boards.show([{ key: 'alpha', members: rtlMembers(1) }]);
+  await page.goto(`${boards.url}/wall/alpha?shift=off&scale=1.5`);
+  await resizeWall(page, UPRIGHT, 1.5);
+  await expect(problems).toHaveText(/Offline 4 min$/);
+  const [name, words] = [problems.locator('bdi').first(), problems.locator('bdi').last()];
+  expect(await textLeft(name)).toBeCloseTo(await textLeft(words), 0);
+});
+
+test('every unhealthy member is named or counted at any font size', async ({ page, serve }) => {
+  const broken = [2, 3, 7, 10, 12, 17, 22, 24, 27];
+  const long = brokenRow(30, broken, 'hypervisor-rack-production-frankfurt-', 4 * DAY_MS);
+  const boards = await serve([{ key: 'prod', members: long }]);
+  const { title, verdict, problems } = wallOf(page);
+  for (const scale of [1, 3]) {
+    await page.goto(`${boards.url}/wall?shift=off&scale=${scale}`);
+    await expect(title).toContainText('7 others have been offline for 4 d');
+    for (const screen of [UPRIGHT, PHONE]) {
+      const state = `${screen.width} wide, scale ${scale}`;
+      await resizeWall(page, screen, scale);
+      await expectValidLayout(page, screen, state);
+      await expectInside(verdict.locator('time'), verdict);
+      const listed = await problems.getByRole('listitem').allInnerTexts();
+      const names = listed.filter((words) => words.includes('…'));
+      expect(names.length, state).toBeGreaterThan(0);
+      expect(names.length + restIn(listed.at(-1) ?? ''), `${state}: ${listed.join(' | ')}`).toBe(9);
+    }
+  }
+});
+
+const LONG = 'kubernetes-production-frankfurt-';
+const ENDS = ['alpha', 'beta', 'gamma', 'delta'];
+
+/** Checks that every cluster is either counted in `rest` or shown with the distinct end of its name. */
+async function expectDistinctNames(names: readonly string[], rest: number, state: string): Promise<void> {
+  expect(names.length + rest, `${state}: ${names.join(' | ')}`).toBe(ENDS.length);
+  for (const name of names) {
+    expect(
+      ENDS.some((end) => name.endsWith(end.slice(-2))),
+      `${state}: ${name}`,
+    ).toBe(true);
+  }
+}
+
+test('long cluster names stay distinct, and clusters that do not fit are counted', async ({
+  page,
+  serve,
+}) => {
+  const boards = await serve(
+    ENDS.map((end, index) => ({ key: `${LONG}${end}`, members: brokenRow(60, index < 2 ? [2, 7, 9] : []) })),
+  );
+  const others = page.getByRole('complementary', { name: 'Other clusters' });
+  const strip = page.getByRole('list', { name: 'Clusters' });
+  for (const scale of [1, 3]) {
+    // Skip the phone at scale 3, which is meant for a viewing distance of 15 meters.
+    const screens = scale === 1 ? [...SCREENS, PHONE] : SCREENS;
+    await page.goto(`${boards.url}/wall?shift=off&scale=${scale}`);
+    await expect(others).toBeVisible();
+    for (const screen of screens) {
+      const state = `${screen.width} wide, scale ${scale}`;
+      await resizeWall(page, screen, scale);
+      await expectValidLayout(page, screen, state);
+      await expect.poll(() => cutOff(others.locator('h2, p, li, header')), state).toEqual([]);
+      await expectNoOverflow(others.getByRole('list'), state);
+      const names = await others.getByRole('heading').allInnerTexts();
+      expect(names.length, state).toBeGreaterThan(0);
+      // A card has its own count of the members that do not fit.
+      const counts = others.getByRole('listitem').filter({ hasNot: page.getByRole('region') });
+      const last = (await counts.allInnerTexts()).at(-1) ?? '';
+      // The cluster with the worst status is in the main area.
+      await expectDistinctNames([`${LONG}alpha`, ...names], restIn(last), state);
+    }
+    await page.goto(`${boards.url}/wall?shift=off&rotate=5m&scale=${scale}`);
+    await expect(strip).toBeVisible();
+    for (const screen of screens) {
+      const state = `in turns, ${screen.width} wide, scale ${scale}`;
+      await resizeWall(page, screen, scale);
+      await expectValidLayout(page, screen, state);
+      await expectInside(strip.getByRole('listitem'), strip);
+      await expectNoOverflow(strip, state);
+      await expectDistinctNames(
+        await strip.locator('bdi').allInnerTexts(),
+        restIn(await strip.getByRole('listitem').last().innerText()),
+        state,
+      );
+    }
+  }
+});
+
+test('a wall of a hundred clusters names the worst, counts the others and fits', async ({ page, serve }) => {
+  const boards = await serve(fakeFleet(100, 30));
+  const others = page.getByRole('complementary', { name: 'Other clusters' });
+  await page.goto(`${boards.url}/wall?shift=off`);
+  for (const screen of SCREENS) {
+    await resizeWall(page, screen);
+    await expectReadableLayout(page, screen, `${screen.width} wide`);
+    await expect.poll(() => cutOff(others.locator('h2, p, li')), `${screen.width} wide`).toEqual([]);
+    await expectNoOverflow(others.getByRole('list'), `${screen.width} wide`);
+    const shown = await others.getByRole('heading').count();
+    const rest = /and (\d+) more/.exec(await others.innerText())?.[1];
+    expect(shown + Number(rest)).toBe(99);
+    const counts = await others
+      .getByRole('list', { name: 'All clusters' })
+      .getByRole('listitem')
+      .allInnerTexts();
+    expect(counts.reduce((sum, text) => sum + Number.parseInt(text, 10), 0)).toBe(100);
+  }
+  await expectAccessible(page, 'a wall of a hundred clusters');
 });

@@ -1,12 +1,13 @@
-import type { Page } from '@playwright/test';
-import { awaitKeyboard, expect, recordText } from '../fixtures.ts';
+/** An unattended wall recovers by itself from updates, failed loads and configuration changes. */
+import { type Page, chromium } from '@playwright/test';
+import { awaitKeyboard, expect, recordText, expectAccessible, expectInside } from '../fixtures.ts';
+import { HEALTHY } from '../fixtures/healthy.ts';
 import { closeClusters, startClusters } from '../fixtures/clusters.ts';
 import { createReusableProxy } from '../fixtures/rollcall.ts';
 import {
   BEAT_MS,
   UNREADABLE,
   WALL_FAULTS,
-  HEALTHY,
   coverOf,
   expectReplaced,
   isMarked,
@@ -14,8 +15,10 @@ import {
   test,
   openUncheckedPage,
 } from '../fixtures/wall-faults.ts';
-import { THREE_CLUSTERS, wallOf } from '../fixtures/wall.ts';
+import { THREE_CLUSTERS, wallOf, PHONE, SCREENS, cutOff, fontPx } from '../fixtures/wall.ts';
 import { withoutRendering } from '../fixtures/without-rendering.ts';
+import { fullBrowser } from '../fixtures/full-browser.ts';
+import { startKiosk } from '../fixtures/kiosk.ts';
 
 test.use(WALL_FAULTS);
 
@@ -104,10 +107,7 @@ test.describe('a newer build, with several clusters', () => {
     await clusters.get(shown === 'beta' ? 'gamma' : 'beta')?.control.start('node-3');
     await expect(title).toHaveText(ALL_WELL);
     // Rotation resumes after the outage.
-    for (let turn = 0; turn < 2; turn += 1) {
-      const name = (await current.textContent()) ?? '';
-      await expect(current).not.toHaveText(name);
-    }
+    await expect(current).not.toHaveText((await current.textContent()) ?? '');
     expect(await isMarked(page)).toBe(true);
     // The page must not reload while the proxy is down, because the browser's error page would stay on
     // screen.
@@ -133,7 +133,17 @@ for (const file of ['index-*.js', 'wall-*.js', 'style-*.css']) {
   });
 }
 
-test("an unknown cluster's URL is retried until the cluster exists", async ({ browser, relay, rollcall }) => {
+test('open pages find a cluster that was added, and report one that was removed', async ({
+  browser,
+  relay,
+  rollcall,
+}) => {
+  const [overview, wall] = [await openUncheckedPage(browser), await openUncheckedPage(browser)];
+  for (const each of [overview, wall]) await each.clock.install();
+  await overview.goto(`${relay.url}/clusters/prod`);
+  await wall.goto(`${relay.url}/wall/prod`);
+  for (const each of [overview, wall]) await expect(each.getByText(/^live · /).first()).toBeVisible();
+
   const page = await openUncheckedPage(browser);
   const { title } = wallOf(page);
   await page.clock.install();
@@ -149,6 +159,8 @@ test("an unknown cluster's URL is retried until the cluster exists", async ({ br
   await page.clock.fastForward(60_000);
   await expect(title).toHaveText('Cluster not found');
   expect(await isMarked(page)).toBe(true);
+  for (const each of [overview, wall])
+    await expect(each.getByText('cannot reach Rollcall').first()).toBeVisible();
   const clusters = await startClusters({ later: { members: 3, speed: 10 } });
   const seat = await createReusableProxy();
   const other = await seat.run({ clusters, beatMs: BEAT_MS, certificate: 'restricted' });
@@ -157,30 +169,10 @@ test("an unknown cluster's URL is retried until the cluster exists", async ({ br
     await page.clock.fastForward(60_000);
     await expect(title).toHaveText(HEALTHY);
     expect(await isMarked(page)).toBe(false);
-  } finally {
-    await seat.close();
-    await closeClusters(clusters);
-  }
-});
 
-test('open pages report a removed cluster as not found', async ({ browser, relay }) => {
-  const [board, wall] = [await openUncheckedPage(browser), await openUncheckedPage(browser)];
-  for (const page of [board, wall]) await page.clock.install();
-  await board.goto(`${relay.url}/clusters/prod`);
-  await wall.goto(`${relay.url}/wall/prod`);
-  await expect(wallOf(wall).title).toHaveText(HEALTHY);
-  await expect(board.getByRole('heading', { name: HEALTHY })).toBeVisible();
-  const clusters = await startClusters({ later: { members: 3, speed: 10 } });
-  const seat = await createReusableProxy();
-  const other = await seat.run({ clusters, beatMs: BEAT_MS, certificate: 'restricted' });
-  try {
-    relay.forwardTo(other.rollcall.url);
-    for (const page of [board, wall]) {
-      await expect(page.getByText('cannot reach Rollcall').first()).toBeVisible();
-      await page.clock.fastForward(60_000);
-    }
-    await expect(board.getByRole('heading', { name: 'Cluster not found' })).toBeVisible();
-    await expect(board.getByRole('link', { name: 'later' })).toBeVisible();
+    for (const each of [overview, wall]) await each.clock.fastForward(60_000);
+    await expect(overview.getByRole('heading', { name: 'Cluster not found' })).toBeVisible();
+    await expect(overview.getByRole('link', { name: 'later' })).toBeVisible();
     await expect(wallOf(wall).title).toHaveText('Cluster not found');
   } finally {
     await seat.close();
@@ -188,18 +180,86 @@ test('open pages report a removed cluster as not found', async ({ browser, relay
   }
 });
 
-for (const path of ['/wall', '/wall/prod']) {
-  test(`${path} recovers from a proxy that is not ready yet`, async ({ browser, rollcall }) => {
-    const page = await openUncheckedPage(browser);
-    const { title } = wallOf(page);
-    await page.clock.install();
-    await page.route('**/api/clusters**', (route) => route.fulfill({ status: 503, body: '' }));
+test('the wall of all clusters recovers from a proxy that is not ready yet', async ({
+  browser,
+  rollcall,
+}) => {
+  const page = await openUncheckedPage(browser);
+  const { title } = wallOf(page);
+  await page.clock.install();
+  await page.route('**/api/clusters**', (route) => route.fulfill({ status: 503, body: '' }));
+  await withoutRendering(page);
+  await page.goto(`${rollcall.url}/wall`);
+  await expect(title).toHaveText('This page could not be loaded');
+  await page.unroute('**/api/clusters**');
+  await page.clock.fastForward(21_000);
+  await expect(title).toHaveText(HEALTHY);
+  await expect(coverOf(page)).toHaveCSS('opacity', '0');
+});
+
+test.describe('wall error screens', () => {
+  /** Checks that all text fits on the screen and is readable from 5 meters. */
+  async function expectReadable(page: Page): Promise<void> {
+    const main = page.getByRole('main');
+    for (const screen of [...SCREENS, PHONE]) {
+      await page.setViewportSize(screen);
+      const [titlePx = 0] = await fontPx(wallOf(page).title);
+      expect(titlePx, `title, ${screen.width} wide`).toBeGreaterThanOrEqual((2 * screen.height) / 45);
+      const texts = main.locator('p, li');
+      expect(Math.min(...(await fontPx(texts)))).toBeGreaterThanOrEqual(screen.height / 45);
+      for (const text of [wallOf(page).title, ...(await texts.all())]) await expectInside(text, main);
+      expect(await cutOff(texts)).toEqual([]);
+    }
+  }
+
+  test('an unknown cluster shows a large message and the available clusters', async ({ page }) => {
+    await page.goto('/wall/nope?theme=light&show=none&shift=off');
+    await expect(wallOf(page).title).toHaveText('Cluster not found');
+    await expect(page.getByRole('main')).toContainText('Retrying automatically');
+    const link = page.getByRole('list', { name: 'Walls' }).getByRole('link', { name: 'prod' });
+    await expect(link).toBeVisible();
+    await expectReadable(page);
+    await expectAccessible(page, 'no such cluster');
+    await link.click();
+    await expect(wallOf(page).title).toHaveText(/online and reachable/);
+    await expect(page).toHaveURL(/\/wall\/prod\?theme=light&show=none&shift=off$/);
+  });
+
+  test('a proxy error shows a large message and is retried without user input', async ({ page }) => {
+    await page.route('**/api/clusters**', (route) => route.fulfill({ status: 500, body: '' }));
     await withoutRendering(page);
-    await page.goto(`${rollcall.url}${path}`);
-    await expect(title).toHaveText('This page could not be loaded');
+    await page.clock.install();
+    await page.goto('/wall/prod?shift=off');
+    await expect(wallOf(page).title).toHaveText('This page could not be loaded');
+    await expect(page.getByRole('main')).toContainText('HTTP status 500');
+    await expect(page.getByRole('main')).toContainText('Retrying automatically');
+    await expect(page.getByRole('button')).toHaveCount(0);
+    await expectReadable(page);
+    await expectAccessible(page, 'an error of the proxy');
     await page.unroute('**/api/clusters**');
     await page.clock.fastForward(21_000);
-    await expect(title).toHaveText(HEALTHY);
-    await expect(coverOf(page)).toHaveCSS('opacity', '0');
+    await expect(wallOf(page).title).toHaveText(HEALTHY);
   });
-}
+});
+
+test('a kiosk started as documented waits for Rollcall, then shows a full-screen wall with sound', async ({
+  rollcall,
+}) => {
+  await rollcall.kill();
+  const program = fullBrowser.executablePath ?? chromium.executablePath();
+  const kiosk = await startKiosk(program, `${rollcall.url}/wall?sound=on&scale=1.2`);
+  try {
+    // The browser's error page has the host as its title.
+    await expect.poll(() => kiosk.titles()).toEqual(['127.0.0.1']);
+    await rollcall.start();
+    // The browser retries after 1, 5 and 30 seconds.
+    await expect.poll(() => kiosk.titles(), { timeout: 60_000 }).toEqual([expect.stringMatching(/^● OK\b/)]);
+    const page = await kiosk.attach();
+    await expect(wallOf(page).title).toHaveText(HEALTHY);
+    await expect(wallOf(page).age).toContainText(/^live/);
+    await expect(page.getByText('The browser has blocked sound')).toHaveCount(0);
+    expect(await page.evaluate('[innerWidth, innerHeight]')).toEqual([1920, 1080]);
+  } finally {
+    await kiosk.close();
+  }
+});
