@@ -27,7 +27,7 @@ import { mountSmallDisk, type SmallDisk } from './system/small-disk.ts';
 export { expect } from '@playwright/test';
 export { accessSettings, loginPageOf as logInPageOf, openAs } from './fixtures/login.ts';
 export { logInAtProvider } from './fixtures/single-sign-on.ts';
-export { expectAccessible } from './fixtures/accessibility.ts';
+export { expectAccessible, expectAccessibleInBothThemes } from './fixtures/accessibility.ts';
 export { checkedStep, expectNoLeakedValues as expectNoSlips } from './fixtures/browser-errors.ts';
 export type { Sim } from '../proxy/sim/sim.ts';
 export { holdableClock } from '../proxy/sim/testing/holdable-clock.ts';

@@ -1,82 +1,97 @@
 import { randomUUID } from 'node:crypto';
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } }, certificate: 'admin' });
 
 test(
-  'lists events and changes, and filters them by type',
+  'the overview lists operations, events and changes',
   { tag: '@slow' },
-  async ({ board, sim, newVisitor }) => {
-    await board.open();
-    const { page } = board;
-    const { control } = sim;
-    await control.setDescription('node-2', 'seen by us');
-    for (const name of ['a', 'b', 'c']) await control.createInstance({ name, member: 'node-1' });
-    await control.startInstance({ name: 'b' });
-    await control.sendLifecycle({ action: 'gizmo-turned', source: '/1.0/gizmos/wheel', member: 'node-3' });
+  async ({ board, newVisitor, page, sim }) => {
+    await checkedStep(page, 'shows a running operation and its result', async () => {
+      await board.open();
 
-    const lines = board.activity.getByRole('listitem');
-    await expect(lines.filter({ hasText: 'created 3 instances' })).toContainText('a, b and c');
-    await expect(lines.filter({ hasText: 'started b' })).toContainText('on node-1');
-    await expect(lines.filter({ hasText: 'turned gizmo wheel' })).toContainText('on node-3');
-    await expect(board.activity).toContainText('description none → seen by us');
-    await expectAccessible(page, 'events');
+      const panel = page.getByRole('region', { name: 'Operations' });
+      await expect(panel).toHaveCount(0);
+      await sim.control.startOperation({
+        member: 'node-2',
+        description: 'Copying instance',
+        seconds: 600,
+        stage: 'create_instance_from_image_unpack',
+        instances: ['web-1'],
+        mayCancel: true,
+      });
+      await sim.control.startOperation({
+        member: 'node-3',
+        description: 'Creating snapshot',
+        seconds: 10,
+        error: 'no space left on device',
+      });
+      const operation = panel.getByRole('listitem').filter({ hasText: 'Copying instance' });
+      await expect(operation).toContainText('web-1');
+      await expect(operation).toContainText(/\d+%/);
+      await expect(operation).toContainText(/(?<!not )cancelable/);
+      await expect(operation).toContainText(/since \d\d:\d\d:\d\d UTC/);
+      const failed = panel.getByRole('listitem').filter({ hasText: 'Creating snapshot' });
+      await expect(failed).toContainText('Failure');
+      await expect(failed).toContainText('no space left on device');
+      await expect(panel).toContainText('1 running, 1 just ended');
+      for (const width of [390, 1440]) {
+        await page.setViewportSize({ width, height: 900 });
+        await expectNoSidewaysScroll(page, `operations and warnings, ${width} wide`);
+      }
+      await expectAccessible(page, 'operations');
+      await operation.getByRole('link', { name: 'node-2' }).click();
+      await expect(board.title).toHaveText('node-2');
+    });
 
-    const kinds = page.getByRole('group', { name: 'Activity type' });
-    await kinds.getByRole('button', { name: 'Changes' }).click();
-    await expect(page).toHaveURL(/[?&]activity=changes\b/);
-    await expect(board.activity).not.toContainText('started b');
-    await expect(board.activity).toContainText('description none → seen by us');
-    await kinds.getByRole('button', { name: 'Events' }).click();
-    await expect(board.activity).toContainText('started b');
-    await expect(board.activity).not.toContainText('description');
+    await checkedStep(page, 'lists events and changes, and filters them by type', async () => {
+      await board.open();
 
-    const other = await newVisitor();
-    await other.open(page.url());
-    await expect(other.activity).toContainText('started b');
-    await expect(other.activity).not.toContainText('description');
+      const { control } = sim;
+      await control.setDescription('node-2', 'seen by us');
+      for (const name of ['a', 'b', 'c']) await control.createInstance({ name, member: 'node-1' });
+      await control.startInstance({ name: 'b' });
+      await control.sendLifecycle({ action: 'gizmo-turned', source: '/1.0/gizmos/wheel', member: 'node-3' });
 
-    await board.activity.getByRole('link', { name: 'node-1' }).first().click();
-    await expect(board.title).toHaveText('node-1');
+      const lines = board.activity.getByRole('listitem');
+      await expect(lines.filter({ hasText: 'created 3 instances' })).toContainText('a, b and c');
+      await expect(lines.filter({ hasText: 'started b' })).toContainText('on node-1');
+      await expect(lines.filter({ hasText: 'turned gizmo wheel' })).toContainText('on node-3');
+      await expect(board.activity).toContainText('description none → seen by us');
+      await expectAccessible(page, 'events');
+
+      const kinds = page.getByRole('group', { name: 'Activity type' });
+      await kinds.getByRole('button', { name: 'Changes' }).click();
+      await expect(page).toHaveURL(/[?&]activity=changes\b/);
+      await expect(board.activity).not.toContainText('started b');
+      await expect(board.activity).toContainText('description none → seen by us');
+      await kinds.getByRole('button', { name: 'Events' }).click();
+      await expect(board.activity).toContainText('started b');
+      await expect(board.activity).not.toContainText('description');
+
+      const other = await newVisitor();
+      await other.open(page.url());
+      await expect(other.activity).toContainText('started b');
+      await expect(other.activity).not.toContainText('description');
+
+      await board.activity.getByRole('link', { name: 'node-1' }).first().click();
+      await expect(board.title).toHaveText('node-1');
+    });
+
+    await checkedStep(
+      page,
+      'shows an evacuation that was started outside Rollcall as one entry',
+      async () => {
+        await board.open();
+        await sim.control.evacuate('node-3');
+        const activity = board.page.getByRole('list', { name: 'Activity, newest first' });
+        await expect(activity.getByRole('listitem').filter({ hasText: 'node-3 evacuation' })).toHaveText([
+          /evacuation finished/,
+        ]);
+      },
+    );
   },
 );
-
-test('shows a running operation and its result', { tag: '@slow' }, async ({ board, sim }) => {
-  await board.open();
-  const { page } = board;
-  const panel = page.getByRole('region', { name: 'Operations' });
-  await expect(panel).toHaveCount(0);
-  await sim.control.startOperation({
-    member: 'node-2',
-    description: 'Copying instance',
-    seconds: 600,
-    stage: 'create_instance_from_image_unpack',
-    instances: ['web-1'],
-    mayCancel: true,
-  });
-  await sim.control.startOperation({
-    member: 'node-3',
-    description: 'Creating snapshot',
-    seconds: 10,
-    error: 'no space left on device',
-  });
-  const operation = panel.getByRole('listitem').filter({ hasText: 'Copying instance' });
-  await expect(operation).toContainText('web-1');
-  await expect(operation).toContainText(/\d+%/);
-  await expect(operation).toContainText(/(?<!not )cancelable/);
-  await expect(operation).toContainText(/since \d\d:\d\d:\d\d UTC/);
-  const failed = panel.getByRole('listitem').filter({ hasText: 'Creating snapshot' });
-  await expect(failed).toContainText('Failure');
-  await expect(failed).toContainText('no space left on device');
-  await expect(panel).toContainText('1 running, 1 just ended');
-  for (const width of [390, 1440, 1920]) {
-    await page.setViewportSize({ width, height: 900 });
-    await expectNoSidewaysScroll(page, `operations and warnings, ${width} wide`);
-    await expectAccessible(page, `operations and warnings, ${width} wide`);
-  }
-  await operation.getByRole('link', { name: 'node-2' }).click();
-  await expect(board.title).toHaveText('node-2');
-});
 
 const warnedTest = test.extend({
   // Warnings are polled infrequently, so raise them before the proxy's first poll.
@@ -114,15 +129,6 @@ warnedTest('lists cluster warnings by severity, with details', { tag: '@slow' },
   await expectAccessible(board.page, 'warnings');
   await warning.getByRole('link', { name: 'node-2' }).click();
   await expect(board.title).toHaveText('node-2');
-});
-
-test('shows an evacuation that was started outside Rollcall as one entry', async ({ board, sim }) => {
-  await board.open();
-  await sim.control.evacuate('node-3');
-  const activity = board.page.getByRole('list', { name: 'Activity, newest first' });
-  await expect(activity.getByRole('listitem').filter({ hasText: 'node-3 evacuation' })).toHaveText([
-    /evacuation finished/,
-  ]);
 });
 
 const DB = { project: 'default', name: 'db-1' };

@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import type { Response } from '@playwright/test';
-import { expect, expectAccessible, scrollTopOf, test } from '../fixtures.ts';
+import { awaitKeyboard, pressAll, expect, expectAccessible, scrollTopOf, test } from '../fixtures.ts';
+import { highlighted, openPalette, options, palette } from '../fixtures/palette.ts';
 
 const MEMBERS = 1000;
 const ENTRY_LIMIT_BYTES = 195_000;
@@ -12,6 +13,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
   page,
   sim,
 }) => {
+  test.slow();
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
 
@@ -76,5 +78,72 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
     await expect(board.names).toHaveText(['node-777']);
     await expect(page.getByRole('region', { name: 'Members' })).toContainText(`1 of ${MEMBERS}`);
     await expect(board.table).toHaveAttribute('aria-rowcount', '2');
+  });
+
+  await test.step('j, k, Home and End move from a visible row', async () => {
+    await board.open('/clusters/prod?sort=name');
+    await awaitKeyboard(page);
+    const link = (number: number) => board.row(`node-${number}`).getByRole('link');
+    await page.keyboard.press('k');
+    await expect(link(1)).toBeFocused();
+    for (let next = 2; next <= 40; next += 1) {
+      await page.keyboard.press('j');
+      await expect(link(next)).toBeFocused();
+    }
+    await expect(board.row('node-40')).toBeInViewport({ ratio: 0.9 });
+
+    await page.keyboard.press('End');
+    await expect(link(1000)).toBeFocused();
+    await expect(board.row('node-1000')).toBeInViewport({ ratio: 0.9 });
+    await page.keyboard.press('j');
+    await page.keyboard.press('k');
+    await expect(link(999)).toBeFocused();
+
+    await page.keyboard.press('Home');
+    await expect(link(1)).toBeFocused();
+    await expect(board.row('node-1')).toBeInViewport({ ratio: 0.9 });
+    await pressAll(page, 'j j Enter');
+    await expect(board.title).toHaveText('node-3');
+
+    await page.goBack();
+    await expect(board.row('node-1')).toBeVisible();
+    await board.table.hover();
+    await page.mouse.wheel(0, 10_000);
+    await expect(board.row('node-1')).toBeHidden();
+    await page.keyboard.press('j');
+    await expect(board.rows.locator(':focus')).toBeInViewport();
+    await expect(board.row('node-1')).toBeHidden();
+  });
+
+  await test.step('the palette shows at most 50 results', async () => {
+    await openPalette(page);
+    await expect(options(page)).toHaveCount(50);
+    await page.keyboard.type('node-7');
+    await expect(options(page)).toHaveCount(50);
+    await expect(options(page).first()).toHaveText('node-7prod');
+    await expect(options(page).nth(1)).toHaveText('node-70prod');
+    await expect(palette(page).getByRole('status')).toHaveText(
+      '221 more. Keep typing to narrow the results.',
+    );
+
+    // The highlighted option must survive the re-render after each poll.
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('ArrowDown');
+    await expect(highlighted(page)).toHaveText('node-71prod');
+    await sim.control.setDescription('node-999', 'edited');
+    await expect(page.getByText('description none → edited')).toBeVisible();
+    await expect(highlighted(page)).toHaveText('node-71prod');
+
+    await page.keyboard.type('77');
+    await expect(options(page)).toHaveText(['node-777prod']);
+    await expect(palette(page).getByRole('status')).toHaveText('');
+    await page.keyboard.type('x');
+    await expect(options(page)).toHaveCount(0);
+    await expect(palette(page).getByRole('status')).toHaveText('No results.');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Backspace');
+    await expect(highlighted(page)).toHaveText('node-777prod');
+    await page.keyboard.press('Enter');
+    await expect(board.title).toHaveText('node-777');
   });
 });

@@ -70,6 +70,6 @@ test('a changed cluster certificate is shown with both fingerprints and next ste
     await board.page.setViewportSize(viewport);
     await expect(board.page.getByText('presents a different certificate:').first()).toBeVisible();
     await expectNoSidewaysScroll(board.page, 'a changed certificate');
-    await expectAccessible(board.page, 'a changed certificate');
   }
+  await expectAccessible(board.page, 'a changed certificate');
 });

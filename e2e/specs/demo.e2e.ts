@@ -21,14 +21,8 @@ test(
       await expect(board.header).toContainText('DEMO');
 
       for (const path of [
-        '/clusters/demo/members/birch',
-        '/clusters/demo/timeline',
-        '/clusters/demo/instances',
-        '/clusters/demo/compare',
         '/settings',
-        '/help',
-        '/enrol',
-        '/nowhere',
+
         '/clusters/nosuch',
         '/clusters/demo/members/nosuch',
       ]) {

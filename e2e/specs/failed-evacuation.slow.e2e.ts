@@ -40,26 +40,6 @@ for (const version of ['lxd-5.21', 'lxd-6'] as const) {
   test.describe(version, () => {
     test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, version } } });
 
-    test('the panel shows where the instances are, and retries in the same mode', async ({ page, sim }) => {
-      const panel = await failEvacuation(page, sim);
-      const placements = panel.getByRole('group', { name: 'Instance locations afterward' });
-      await expect(placements).toContainText(/Running on node-2\s*shop\/web/);
-      await expect(placements).toContainText(/Running on node-[13]\s*api/);
-      const error = panel.getByText(/Failed to migrate/);
-      await expect(error).toBeHidden();
-      await panel.getByText('Error details').click();
-      await expect(error).toBeVisible();
-      await expectAccessible(page, 'a failed evacuation');
-
-      await panel.getByRole('button', { name: 'Retry evacuation' }).click();
-      const retry = actionDialog(page, 'Retry evacuation of node-2');
-      await expect(retry.dialog.getByRole('radio', { name: 'Migrate', exact: true })).toBeChecked();
-      await expect(retry.rows).toHaveText([/^web.*shop.*Restarts/]);
-      await confirm(retry);
-      await expect(panel).toContainText('An operator evacuated node-2');
-      await expect(panel).not.toContainText('Do not power off');
-    });
-
     test('the instances can be moved back', async ({ page, sim }) => {
       const panel = await failEvacuation(page, sim);
       await panel.getByRole('button', { name: 'Move instances back' }).click();
@@ -81,6 +61,30 @@ for (const version of ['lxd-5.21', 'lxd-6'] as const) {
     });
   });
 }
+
+test.describe('when the failure leaves the member Evacuated', () => {
+  test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, version: 'lxd-6' } } });
+
+  test('the panel shows where the instances are, and retries in the same mode', async ({ page, sim }) => {
+    const panel = await failEvacuation(page, sim);
+    const placements = panel.getByRole('group', { name: 'Instance locations afterward' });
+    await expect(placements).toContainText(/Running on node-2\s*shop\/web/);
+    await expect(placements).toContainText(/Running on node-[13]\s*api/);
+    const error = panel.getByText(/Failed to migrate/);
+    await expect(error).toBeHidden();
+    await panel.getByText('Error details').click();
+    await expect(error).toBeVisible();
+    await expectAccessible(page, 'a failed evacuation');
+
+    await panel.getByRole('button', { name: 'Retry evacuation' }).click();
+    const retry = actionDialog(page, 'Retry evacuation of node-2');
+    await expect(retry.dialog.getByRole('radio', { name: 'Migrate', exact: true })).toBeChecked();
+    await expect(retry.rows).toHaveText([/^web.*shop.*Restarts/]);
+    await confirm(retry);
+    await expect(panel).toContainText('An operator evacuated node-2');
+    await expect(panel).not.toContainText('Do not power off');
+  });
+});
 
 test.describe('on a phone', () => {
   test.use({

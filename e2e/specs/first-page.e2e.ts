@@ -1,8 +1,8 @@
 /** Server rendering: pages without JavaScript, and hydration. */
 import type { Page } from '@playwright/test';
+import { accessSettings, expect, openAs, test } from '../fixtures.ts';
 import { dashboardOf } from '../fixtures/dashboard.ts';
 import { HEALTHY, waitUntilHealthy } from '../fixtures/healthy.ts';
-import { accessSettings, expect, openAs, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } } });
 
@@ -75,38 +75,29 @@ test.describe('without JavaScript', () => {
   });
 });
 
-for (const [name, options, appearance, tag] of [
-  ['light, in UTC', { colorScheme: 'light' }, null, ['@slow']],
-  [
-    'dark, far from the proxy',
-    { colorScheme: 'dark', timezoneId: 'America/New_York' },
-    'zone=local&theme=dark',
-    [],
-  ],
-] as const) {
-  test(`hydrates the server-rendered page: ${name}`, { tag: [...tag] }, async ({ newVisitor, rollcall }) => {
-    const board = await newVisitor({ ...options, baseURL: rollcall.url });
-    const { page } = board;
-    if (appearance !== null) {
-      await page.addInitScript(`localStorage['rollcall appearance'] = '${appearance}'`);
-      await page.goto('/help');
-      await expect.poll(() => page.evaluate('document.cookie')).toContain('rollcall-appearance');
-    }
-    const takeover = await watchHydration(page);
-    for (const path of ['/wall/prod', '/clusters/prod/members/node-1', '/clusters/prod']) {
-      await page.goto(path);
-      await expect(page.getByText(/^live · /).first()).toBeVisible();
-      const { gone, movedPx } = await takeover();
-      expect([path, gone]).toEqual([path, 0]);
-      expect(movedPx).toBeLessThan(3);
-    }
-    const theme = appearance === null ? null : 'dark';
-    expect(await page.evaluate(`document.documentElement.getAttribute('data-theme')`)).toBe(theme);
-    await expect(page.getByRole('region', { name: 'Activity' })).toContainText(
-      appearance === null ? /\d\d:\d\d:\d\d UTC/ : /\d\d:\d\d:\d\d GMT-[45]/,
-    );
+test("hydrates the server-rendered page in the user's theme and time zone", async ({
+  newVisitor,
+  rollcall,
+}) => {
+  const { page } = await newVisitor({
+    colorScheme: 'dark',
+    timezoneId: 'America/New_York',
+    baseURL: rollcall.url,
   });
-}
+  await page.addInitScript(`localStorage['rollcall appearance'] = 'zone=local&theme=dark'`);
+  await page.goto('/help');
+  await expect.poll(() => page.evaluate('document.cookie')).toContain('rollcall-appearance');
+  const takeover = await watchHydration(page);
+  for (const path of ['/wall/prod', '/clusters/prod/members/node-1', '/clusters/prod']) {
+    await page.goto(path);
+    await expect(page.getByText(/^live · /).first()).toBeVisible();
+    const { gone, movedPx } = await takeover();
+    expect([path, gone]).toEqual([path, 0]);
+    expect(movedPx).toBeLessThan(3);
+  }
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(page.getByRole('region', { name: 'Activity' })).toContainText(/\d\d:\d\d:\d\d GMT-[45]/);
+});
 
 test(
   'a past view is server-rendered and unchanged by hydration',

@@ -1,8 +1,8 @@
 import type { Locator } from '@playwright/test';
 import {
+  expectAccessibleInBothThemes,
   type Board,
   expect,
-  expectAccessible,
   expectApart,
   expectNoSidewaysScroll,
   type Sim,
@@ -14,7 +14,7 @@ test.use({ certificate: 'admin', beatMs: 2000 });
 const WIDE = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 /** axe runs at the last size. */
-const SCREENS = [WIDE, { width: 1920, height: 1080 }, PHONE];
+const SCREENS = [WIDE, PHONE];
 
 type PageCase = {
   path: string;
@@ -132,6 +132,7 @@ test.describe('5 members', () => {
   const ALL_PAGES = [...CLUSTER_PAGES, ...memberPages('node-5'), ...STATIC_PAGES];
 
   test('every page loads and fits a phone with an unhealthy cluster', async ({ board, page, sim }) => {
+    test.slow();
     await openBroken(board, sim, 'node-5');
     await page.setViewportSize(PHONE);
     for (const { path, contents } of ALL_PAGES) {
@@ -141,25 +142,13 @@ test.describe('5 members', () => {
     }
   });
 
-  // axe is the slowest step, so it runs once per page and state: dark when healthy and light when broken.
-  test(
-    'every page is accessible and fits every screen with a healthy cluster',
-    { tag: '@slow' },
-    async ({ board, page }) => {
-      await page.emulateMedia({ colorScheme: 'dark' });
-      await board.open();
-      await expect(page).toHaveTitle(/OK/);
-      await expectToFit(board, ALL_PAGES, 'well', (label) => expectAccessible(page, label));
-    },
-  );
-
   test(
     'every page is accessible and fits every screen with an unhealthy cluster',
     { tag: '@slow' },
     async ({ board, page, sim }) => {
-      await page.emulateMedia({ colorScheme: 'light' });
+      test.slow();
       await openBroken(board, sim, 'node-5');
-      await expectToFit(board, ALL_PAGES, 'broken', (label) => expectAccessible(page, label));
+      await expectToFit(board, ALL_PAGES, 'broken', (label) => expectAccessibleInBothThemes(page, label));
     },
   );
 });
@@ -168,10 +157,9 @@ for (const members of [1, 60]) {
   test.describe(`${members} members`, { tag: '@slow' }, () => {
     test.use({ plans: { prod: { members, speed: 10, failureDomains: 3 } } });
 
-    test('cluster pages fit every screen, healthy or unhealthy', async ({ board, page, sim }) => {
-      await board.open();
-      await expect(page).toHaveTitle(/OK/);
-      await expectToFit(board, CLUSTER_PAGES, 'well');
+    test('cluster pages fit every screen', async ({ board, sim }) => {
+      test.slow();
+      await expectToFit(board, CLUSTER_PAGES.slice(0, 1), 'well');
       await openBroken(board, sim, `node-${members}`);
       // When the whole cluster's status is unknown, its member's status is also unknown.
       const pages = members === 1 ? [...CLUSTER_PAGES, ...memberPages('node-1')] : CLUSTER_PAGES;

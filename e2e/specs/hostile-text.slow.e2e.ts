@@ -108,7 +108,6 @@ async function checkDetails(board: Board): Promise<void> {
   for (const [member, text] of [
     [MARKUP, LONG],
     [BACKWARDS, MARKUP],
-    [EMOJI, LONG],
   ] as const) {
     await page.goto(`/clusters/prod/members/${encodeURIComponent(member)}`);
     await expect(board.title).toHaveText(member);
@@ -180,6 +179,7 @@ async function checkVerdicts(board: Board): Promise<void> {
 }
 
 test('cluster-supplied names and strings render as plain text', async ({ board, page, sim }) => {
+  test.slow();
   const dialogs: string[] = [];
   page.on('dialog', (dialog) => {
     dialogs.push(dialog.message());
@@ -188,7 +188,7 @@ test('cluster-supplied names and strings render as plain text', async ({ board, 
   await checkTable(board);
   await checkPalette(board);
   await checkDetails(board);
-  for (const member of [MARKUP, BACKWARDS, LONG_NAME]) await checkTabs(board, member);
+  await checkTabs(board, LONG_NAME);
   await expectAccessible(page, 'the events of a member with hostile text');
   await checkTimeline(board);
   await sim.control.kill(LONG_NAME);

@@ -41,7 +41,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expectNoSidewaysScroll(page, 'open incident');
 
   await sim.control.start('node-3');
-  await expect(panel('Summary')).toContainText(/node-3 came back.*resolved/, { timeout: 30_000 });
+  await expect(panel('Summary')).toContainText(/node-3 came back.*resolved/);
   await expect(panel('Problems')).toHaveCount(0);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
   expect(await (await page.request.get(href ?? '')).text()).toContain('The incident is resolved');

@@ -54,107 +54,109 @@ async function visit(browser: Browser, baseURL: string | undefined): Promise<Pag
   return context.newPage();
 }
 
-test('markup injected into the page has no effect', async ({ browser, baseURL }) => {
-  const page = await visit(browser, baseURL);
-  /**
-   * Record requests in a route handler, because the request event also fires for requests that the CSP
-   * blocks.
-   */
-  const reached: string[] = [];
-  await page.route('http://evil.example/**', (route) => {
-    reached.push(route.request().url());
-    return route.abort();
-  });
-  await page.route('**/clusters/prod', async (route) => {
-    const response = await route.fetch();
-    const body = (await response.text()).replace('<div id="root">', `${MARKUP}<div id="root">`);
-    // Keep the proxy's headers, except for the length and encoding.
-    const { 'content-length': _length, 'content-encoding': _encoding, ...headers } = response.headers();
-    await route.fulfill({ status: 200, headers, body });
-  });
-  await page.goto('/clusters/prod');
-  // The app still works.
-  await expect(page.getByRole('row', { name: /node-1/ })).toBeVisible();
-  await page.locator('#link').click();
-  await expect(page.locator('#styled')).toHaveCSS('position', 'static');
-  await expect(page.locator('body')).toHaveCSS('display', 'block');
-  await expect(page).toHaveTitle(/prod/);
-  const refused = page.waitForEvent('console', (message) => message.text().includes('form-action'));
-  await page.locator('#form').evaluate((form: { submit(): void }) => form.submit());
-  await refused;
-  expect(page.url()).toBe(`${baseURL}/clusters/prod`);
-  expect(reached).toEqual([]);
-  await page.context().close();
-});
-
-test('page scripts cannot evaluate strings as code', async ({ browser, baseURL }) => {
-  const page = await visit(browser, baseURL);
-  await page.route('**/assets/injected.js', (route) =>
-    route.fulfill({ contentType: 'text/javascript', body: SINKS }),
-  );
-  await page.route('**/clusters/prod', async (route) => {
-    const response = await route.fetch();
-    const body = (await response.text()).replace(
-      '</body>',
-      '<script src="/assets/injected.js"></script></body>',
-    );
-    const { 'content-length': _length, 'content-encoding': _encoding, ...headers } = response.headers();
-    await route.fulfill({ status: 200, headers, body });
-  });
-  await page.goto('/clusters/prod');
-  await expect(page.getByRole('row', { name: /node-1/ })).toBeVisible();
-  const results = await page.evaluate<Record<string, string>>('window.came');
-  expect(Object.keys(results).length).toBe(16);
-  expect(Object.entries(results).filter(([, ending]) => ending === 'done')).toEqual([]);
-  await expect(page).not.toHaveTitle(/ran/);
-  await page.context().close();
-});
-
-test('another site cannot frame the page, read it or keep its window handle', async ({
-  browser,
+test('the security headers neutralize injected content and other sites', async ({
   baseURL,
+  browser,
   rollcall,
 }) => {
-  const page = await visit(browser, baseURL);
-  const site = await startOtherSite(`<h1>other</h1><iframe src="${rollcall.url}/"></iframe>`);
-  const refused = page.waitForEvent('console', (message) => message.text().includes('frame-ancestors'));
-  await page.goto(site.url);
-  expect((await refused).text()).toContain(rollcall.url);
-  const tried = (code: string) =>
-    page.evaluate<string>(`(async () => { ${code} })().then(() => 'done', () => 'refused')`);
-  for (const path of [
-    '/',
-    '/api/clusters',
-    '/api/stream',
-    '/1.0/cluster',
-    '/healthz',
-    '/api/clusters/prod/export',
-  ]) {
-    expect([path, await tried(`await fetch('${rollcall.url}${path}')`)]).toEqual([path, 'refused']);
-    // Opaque no-cors requests must be blocked too.
-    expect([path, await tried(`await fetch('${rollcall.url}${path}', { mode: 'no-cors' })`)]).toEqual([
-      path,
-      'refused',
-    ]);
-  }
-  const event = (kind: string, code: string) =>
-    tried(
-      `await new Promise((resolve, reject) => { const it = ${code}; it.on${kind} = resolve; it.onerror = reject; })`,
+  await test.step('markup injected into the page has no effect', async () => {
+    const page = await visit(browser, baseURL);
+    /**
+     * Record requests in a route handler, because the request event also fires for requests that the CSP
+     * blocks.
+     */
+    const reached: string[] = [];
+    await page.route('http://evil.example/**', (route) => {
+      reached.push(route.request().url());
+      return route.abort();
+    });
+    await page.route('**/clusters/prod', async (route) => {
+      const response = await route.fetch();
+      const body = (await response.text()).replace('<div id="root">', `${MARKUP}<div id="root">`);
+      // Keep the proxy's headers, except for the length and encoding.
+      const { 'content-length': _length, 'content-encoding': _encoding, ...headers } = response.headers();
+      await route.fulfill({ status: 200, headers, body });
+    });
+    await page.goto('/clusters/prod');
+    // The app still works.
+    await expect(page.getByRole('row', { name: /node-1/ })).toBeVisible();
+    await page.locator('#link').click();
+    await expect(page.locator('#styled')).toHaveCSS('position', 'static');
+    await expect(page.locator('body')).toHaveCSS('display', 'block');
+    await expect(page).toHaveTitle(/prod/);
+    const refused = page.waitForEvent('console', (message) => message.text().includes('form-action'));
+    await page.locator('#form').evaluate((form: { submit(): void }) => form.submit());
+    await refused;
+    expect(page.url()).toBe(`${baseURL}/clusters/prod`);
+    expect(reached).toEqual([]);
+    await page.context().close();
+  });
+
+  await test.step('page scripts cannot evaluate strings as code', async () => {
+    const page = await visit(browser, baseURL);
+    await page.route('**/assets/injected.js', (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: SINKS }),
     );
-  const { host } = new URL(rollcall.url);
-  expect(await event('open', `new EventSource('${rollcall.url}/api/stream')`)).toBe('refused');
-  expect(await event('open', `new WebSocket('ws://${host}/1.0/events')`)).toBe('refused');
-  expect(await event('load', `Object.assign(new Image(), { src: '${rollcall.url}/icon.svg' })`)).toBe(
-    'refused',
-  );
-  const [popup] = await Promise.all([
-    page.context().waitForEvent('page'),
-    page.evaluate(`window.popup = window.open('${rollcall.url}/clusters/prod')`),
-  ]);
-  await expect(popup).toHaveTitle(/prod/);
-  // Cross-Origin-Opener-Policy makes the popup appear closed to its opener.
-  expect(await page.evaluate('window.popup.closed')).toBe(true);
-  expect(await popup.evaluate('window.opener')).toBeNull();
-  await page.context().close();
-  await site.close();
+    await page.route('**/clusters/prod', async (route) => {
+      const response = await route.fetch();
+      const body = (await response.text()).replace(
+        '</body>',
+        '<script src="/assets/injected.js"></script></body>',
+      );
+      const { 'content-length': _length, 'content-encoding': _encoding, ...headers } = response.headers();
+      await route.fulfill({ status: 200, headers, body });
+    });
+    await page.goto('/clusters/prod');
+    await expect(page.getByRole('row', { name: /node-1/ })).toBeVisible();
+    const results = await page.evaluate<Record<string, string>>('window.came');
+    expect(Object.keys(results).length).toBe(16);
+    expect(Object.entries(results).filter(([, ending]) => ending === 'done')).toEqual([]);
+    await expect(page).not.toHaveTitle(/ran/);
+    await page.context().close();
+  });
+
+  await test.step('another site cannot frame the page, read it or keep its window handle', async () => {
+    const page = await visit(browser, baseURL);
+    const site = await startOtherSite(`<h1>other</h1><iframe src="${rollcall.url}/"></iframe>`);
+    const refused = page.waitForEvent('console', (message) => message.text().includes('frame-ancestors'));
+    await page.goto(site.url);
+    expect((await refused).text()).toContain(rollcall.url);
+    const tried = (code: string) =>
+      page.evaluate<string>(`(async () => { ${code} })().then(() => 'done', () => 'refused')`);
+    for (const path of [
+      '/',
+      '/api/clusters',
+      '/api/stream',
+      '/1.0/cluster',
+      '/healthz',
+      '/api/clusters/prod/export',
+    ]) {
+      expect([path, await tried(`await fetch('${rollcall.url}${path}')`)]).toEqual([path, 'refused']);
+      // Opaque no-cors requests must be blocked too.
+      expect([path, await tried(`await fetch('${rollcall.url}${path}', { mode: 'no-cors' })`)]).toEqual([
+        path,
+        'refused',
+      ]);
+    }
+    const event = (kind: string, code: string) =>
+      tried(
+        `await new Promise((resolve, reject) => { const it = ${code}; it.on${kind} = resolve; it.onerror = reject; })`,
+      );
+    const { host } = new URL(rollcall.url);
+    expect(await event('open', `new EventSource('${rollcall.url}/api/stream')`)).toBe('refused');
+    expect(await event('open', `new WebSocket('ws://${host}/1.0/events')`)).toBe('refused');
+    expect(await event('load', `Object.assign(new Image(), { src: '${rollcall.url}/icon.svg' })`)).toBe(
+      'refused',
+    );
+    const [popup] = await Promise.all([
+      page.context().waitForEvent('page'),
+      page.evaluate(`window.popup = window.open('${rollcall.url}/clusters/prod')`),
+    ]);
+    await expect(popup).toHaveTitle(/prod/);
+    // Cross-Origin-Opener-Policy makes the popup appear closed to its opener.
+    expect(await page.evaluate('window.popup.closed')).toBe(true);
+    expect(await popup.evaluate('window.opener')).toBeNull();
+    await page.context().close();
+    await site.close();
+  });
 });

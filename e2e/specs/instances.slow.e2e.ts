@@ -14,6 +14,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
   rollcall,
   sim,
 }) => {
+  test.slow();
   const panel = page.getByRole('region', { name: 'On all members' });
   const table = page.getByRole('table', { name: 'Instances' });
   const rows = table.getByRole('row').filter({ has: page.getByRole('rowheader') });

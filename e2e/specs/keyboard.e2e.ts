@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, hasOutline, holdableClock, test } from '../fixtures.ts';
+import { checkedStep, expect, hasOutline, holdableClock, test } from '../fixtures.ts';
 import { startChat } from '../fixtures/receivers.ts';
 
 /**
@@ -110,42 +110,40 @@ test.describe('with access to operations', () => {
   );
 });
 
-test('the member page is navigable by keyboard', { tag: '@slow' }, async ({ board, page }) => {
-  await page.goto('/clusters/prod/members/node-2');
-  await expect(board.title).toHaveText('node-2');
-  await expect(page.getByRole('figure').locator('canvas')).toHaveCount(4);
-  const stops = await tabThrough(page);
-  const head = [
-    /prod, all members/,
-    /Previous member: node-1/,
-    /Next member: node-3/,
-    /Copy name/,
-    /Copy URL/,
-    'Silence',
-  ];
-  const tabs = [/Overview/, /Hardware/, /Instances/, /Storage/, /Events/, /Raw/];
-  const past = [/Show as table: status over time/, /Status over time/];
-  const charts = ['Load', 'Memory', 'Storage used', 'Latency'].flatMap((title) => [
-    new RegExp(`Show as table: ${title}`),
-    new RegExp(`${title} over time`),
-  ]);
-  const own = [...head, ...tabs, ...past, '1h', '24h', '7d', '30d', ...charts];
-  const first = stops.findIndex((stop) => stop.includes('all members'));
-  expectStops(stops.slice(first, first + own.length), own);
+test('the member page and the member table work by keyboard', { tag: '@slow' }, async ({ board, page }) => {
+  await checkedStep(page, 'the member page is navigable by keyboard', async () => {
+    await page.goto('/clusters/prod/members/node-2');
+    await expect(board.title).toHaveText('node-2');
+    await expect(page.getByRole('figure').locator('canvas')).toHaveCount(4);
+    const stops = await tabThrough(page);
+    const head = [
+      /prod, all members/,
+      /Previous member: node-1/,
+      /Next member: node-3/,
+      /Copy name/,
+      /Copy URL/,
+      'Silence',
+    ];
+    const tabs = [/Overview/, /Hardware/, /Instances/, /Storage/, /Events/, /Raw/];
+    const past = [/Show as table: status over time/, /Status over time/];
+    const charts = ['Load', 'Memory', 'Storage used', 'Latency'].flatMap((title) => [
+      new RegExp(`Show as table: ${title}`),
+      new RegExp(`${title} over time`),
+    ]);
+    const own = [...head, ...tabs, ...past, '1h', '24h', '7d', '30d', ...charts];
+    const first = stops.findIndex((stop) => stop.includes('all members'));
+    expectStops(stops.slice(first, first + own.length), own);
 
-  // Collapsed lists can also be expanded with the keyboard.
-  await page.getByText(/\d+ API extensions/).focus();
-  await page.keyboard.press('Enter');
-  const filter = page.getByRole('searchbox', { name: 'Filter API extensions' });
-  await expect(filter).toBeVisible();
-  await page.keyboard.press('Tab');
-  await expect(filter).toBeFocused();
-});
+    // Collapsed lists can also be expanded with the keyboard.
+    await page.getByText(/\d+ API extensions/).focus();
+    await page.keyboard.press('Enter');
+    const filter = page.getByRole('searchbox', { name: 'Filter API extensions' });
+    await expect(filter).toBeVisible();
+    await page.keyboard.press('Tab');
+    await expect(filter).toBeFocused();
+  });
 
-test(
-  'the keyboard sorts the table, hides columns and opens members',
-  { tag: '@slow' },
-  async ({ board, page }) => {
+  await checkedStep(page, 'the keyboard sorts the table, hides columns and opens members', async () => {
     await board.open();
     await board.columnHeader('Name').focus();
     await page.keyboard.press('Enter');
@@ -172,5 +170,5 @@ test(
     await page.getByRole('link', { name: /^Next member/ }).focus();
     await page.keyboard.press('Enter');
     await expect(board.title).toHaveText('node-3');
-  },
-);
+  });
+});

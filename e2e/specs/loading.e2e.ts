@@ -6,6 +6,9 @@ import { awaitKeyboard, expect, test } from '../fixtures.ts';
 /** A regression guard, about 15% above the size in docs/performance.md. */
 const MAX_OVERVIEW_KB = 280;
 
+/** With two round trips of 300 ms, this loads in less than 3 s at 50 kB/s. */
+const MAX_READABLE_KB = 100;
+
 // These options enable the optional parts of the overview.
 test.use({ certificate: 'viewer', acting: true, plans: { prod: { members: 3, version: 'lxd-6' } } });
 
@@ -28,45 +31,59 @@ const menuLink = (page: Page, name: string) =>
 test('a first visit to the overview stays within the size limit', async ({ board, page }) => {
   const requests = await openUntilIdle(page, '/');
   await expect(board.names).toHaveCount(3);
-  let totalKb = 0;
-  for (const request of requests) {
-    const response = await page.request.get(request.url(), { failOnStatusCode: true });
-    totalKb += gzipSync(await response.body(), { level: 9 }).length / 1000;
-  }
+  const kilobytesOf = async (urls: readonly string[]): Promise<number> => {
+    let bytes = 0;
+    for (const url of urls) {
+      const response = await page.request.get(url, { failOnStatusCode: true });
+      bytes += gzipSync(await response.body(), { level: 9 }).length;
+    }
+    return bytes / 1000;
+  };
+  const urls = requests.map((request) => request.url());
+  // The status is readable as soon as the document and its styles have loaded.
+  expect(await kilobytesOf(['/', ...urls.filter((url) => url.endsWith('.css'))])).toBeLessThanOrEqual(
+    MAX_READABLE_KB,
+  );
+  const totalKb = await kilobytesOf(urls);
   const files = requests.map((request) => new URL(request.url()).pathname).join(', ');
   process.stdout.write(`The overview loads ${totalKb.toFixed(1)} kB (gzip): ${files}\n`);
   expect(totalKb).toBeGreaterThan(0);
   expect(totalKb).toBeLessThanOrEqual(MAX_OVERVIEW_KB);
 });
 
-for (const intent of ['hover', 'focus'] as const) {
-  test(`preloads a page's code on ${intent} of its link`, { tag: '@slow' }, async ({ board, page }) => {
+test("preloads a page's code on focus or hover of its link", { tag: '@slow' }, async ({ board, page }) => {
+  for (const intent of ['focus', 'hover'] as const) {
     const requests = await openUntilIdle(page, '/');
     const isRequested = (): boolean => requests.some((request) => request.url().includes('/timeline-'));
     await expect(board.header).toContainText('live');
-    expect(isRequested()).toBe(false);
+    expect(isRequested(), intent).toBe(false);
     await menuLink(page, 'Timeline')[intent]();
-    await expect.poll(isRequested).toBe(true);
-  });
-}
+    await expect.poll(isRequested, intent).toBe(true);
+  }
+});
 
 test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
   test.use({ failedRequestsExpected: true });
 
-  for (const path of ['/clusters/prod', '/wall/prod']) {
-    test(`${path} reports the outage without loading more code`, async ({ board, page, rollcall }) => {
-      const requests = await openUntilIdle(page, path);
-      const { length } = requests;
-      await rollcall.kill();
-      await expect(page).toHaveTitle(/Unknown/);
-      await expect(board.title).toContainText('cannot reach Rollcall');
-      expect(requests).toHaveLength(length);
-    });
-  }
-
-  test('a hovered link still opens after the proxy recovers', async ({ board, page, rollcall }) => {
-    await openUntilIdle(page, '/');
+  test('pages report the outage without more code, and a hovered link opens afterward', async ({
+    board,
+    newVisitor,
+    page,
+    rollcall,
+  }) => {
+    const wall = await newVisitor();
+    const requests = [
+      await openUntilIdle(page, '/clusters/prod'),
+      await openUntilIdle(wall.page, '/wall/prod'),
+    ];
+    const counts = requests.map(({ length }) => length);
     await rollcall.kill();
+    for (const each of [board, wall]) {
+      await expect(each.page).toHaveTitle(/Unknown/);
+      await expect(each.title).toContainText('cannot reach Rollcall');
+    }
+    expect(requests.map(({ length }) => length)).toEqual(counts);
+
     await expect(board.staleBanner).toBeVisible();
     await menuLink(page, 'Timeline').hover();
     await rollcall.start();

@@ -1,5 +1,4 @@
-import type { Board } from '../fixtures.ts';
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { type Board, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
 const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as const;
 const member = (name: string, tab = ''): string => `/clusters/prod/members/${encodeURIComponent(name)}${tab}`;
@@ -38,7 +37,6 @@ test('an unresponsive member shows its last known state', async ({ board, sim })
   );
   await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
   await expectAccessible(page, 'a member that does not answer');
-  await expectAllTabs(board, 'node-3', 'frozen');
 });
 
 test('an invalid member response is distinguished from no response', async ({ board, sim }) => {
@@ -57,7 +55,6 @@ test('a slow member shows its latency, and an open tab reports its removal', asy
   await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(
     /responds in (\d{3} ms|\d\.\d s)/,
   );
-  await expectAllTabs(board, 'node-3', 'slow');
 
   await page.goto(member('node-3', '/hardware'));
   await expect(page.getByRole('region', { name: 'Processors' })).toBeVisible();

@@ -31,104 +31,98 @@ test.describe('a healthy member', () => {
   });
 
   describedTest(
-    'shows its API details and copies its name, URL and fingerprint',
+    'shows its details, with a URL per tab',
     { tag: '@slow' },
-    async ({ board, context, rollcall }) => {
-      await context.grantPermissions(['clipboard-write']);
-      const { page } = board;
-      await page.goto(member('node-2'));
-      const facts = page.getByRole('region', { name: 'Details' });
-      await expect(facts).toContainText('gpu: With graphics cards');
-      await expect(board.verdict).toContainText(
-        /node-2 is online and responds in \S+ ms\. Load \d+%, memory \d+%\./,
-      );
+    async ({ board, context, page, rollcall }) => {
+      await checkedStep(page, 'shows its API details and copies its name, URL and fingerprint', async () => {
+        await context.grantPermissions(['clipboard-write']);
 
-      const { snapshot } = await rollcall.cluster('prod');
-      const listed = snapshot.members.find(({ server_name }) => server_name === 'node-2');
-      if (listed === undefined) throw new Error('the API does not have node-2');
-      expect(await factsOf(facts)).toEqual({
-        Description: listed.description,
-        URL: listed.url,
-        Version: listed.probe.version,
-        Architecture: listed.architecture,
-        'Failure domain': `${listed.failure_domain}, with 1 other member`,
-        Groups: expect.stringContaining('gpu: With graphics cards'),
+        await page.goto(member('node-2'));
+        const facts = page.getByRole('region', { name: 'Details' });
+        await expect(facts).toContainText('gpu: With graphics cards');
+        await expect(board.verdict).toContainText(
+          /node-2 is online and responds in \S+ ms\. Load \d+%, memory \d+%\./,
+        );
+
+        const { snapshot } = await rollcall.cluster('prod');
+        const listed = snapshot.members.find(({ server_name }) => server_name === 'node-2');
+        if (listed === undefined) throw new Error('the API does not have node-2');
+        expect(await factsOf(facts)).toEqual({
+          Description: listed.description,
+          URL: listed.url,
+          Version: listed.probe.version,
+          Architecture: listed.architecture,
+          'Failure domain': `${listed.failure_domain}, with 1 other member`,
+          Groups: expect.stringContaining('gpu: With graphics cards'),
+        });
+        await expect(page.getByRole('region', { name: 'LXD status' })).toContainText(listed.status);
+        await expect(page.getByRole('region', { name: 'LXD status' })).toContainText(listed.message);
+        await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/responds in \d/);
+        await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/max \d/);
+        await expect(board.voters).toContainText(listed.roles.join(', '));
+        await expect(board.voters).toContainText(/node-2 stops/);
+
+        const { server } = await rollcall.detail('node-2');
+        const own = server.value;
+        if (own === null) throw new Error('the API does not have what node-2 says of itself');
+        expect(await factsOf(page.getByRole('region', { name: 'Server' }))).toMatchObject({
+          Server: expect.stringContaining(own.server_version),
+          Process: `PID ${own.server_pid}`,
+          OS: `${own.os_name} ${own.os_version}`,
+          Kernel: `${own.kernel} ${own.kernel_version} ${own.kernel_architecture}`,
+          Firewall: own.firewall,
+          'Event mode': own.server_event_mode,
+          Addresses: own.addresses.join(', '),
+          Certificate: expect.stringContaining(own.certificate_fingerprint),
+        });
+        const use = page.getByRole('region', { name: 'Load and memory' });
+        await expect(use).toContainText('Swap used');
+        await expect(use).toContainText('over 1, 5 and 15 min');
+
+        await page.getByText(`${own.api_extensions.length} API extensions`).click();
+        await page.getByRole('searchbox', { name: 'Filter API extensions' }).fill('cluster_member_state');
+        await expect(page.getByRole('list', { name: 'API extensions' })).toHaveText('cluster_member_state');
+        await expectAccessible(page, 'a member with its API extensions');
+
+        const clipboard = (): Promise<string> => pasted(page);
+        await page.getByRole('button', { name: 'Copy name' }).click();
+        await expect(board.verdict.getByRole('status').first()).toHaveText('Copied');
+        expect(await clipboard()).toBe('node-2');
+        await page.getByRole('button', { name: 'Copy URL' }).click();
+        await expect.poll(clipboard).toBe(listed.url);
+        await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
+        await expect.poll(clipboard).toBe('lxc cluster show node-2');
+        await page.getByRole('button', { name: 'Copy fingerprint' }).click();
+        await expect.poll(clipboard).toMatch(/^[0-9a-f]{64}$/);
       });
-      await expect(page.getByRole('region', { name: 'LXD status' })).toContainText(listed.status);
-      await expect(page.getByRole('region', { name: 'LXD status' })).toContainText(listed.message);
-      await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/responds in \d/);
-      await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/max \d/);
-      await expect(board.voters).toContainText(listed.roles.join(', '));
-      await expect(board.voters).toContainText(/node-2 stops/);
 
-      const { server } = await rollcall.detail('node-2');
-      const own = server.value;
-      if (own === null) throw new Error('the API does not have what node-2 says of itself');
-      expect(await factsOf(page.getByRole('region', { name: 'Server' }))).toMatchObject({
-        Server: expect.stringContaining(own.server_version),
-        Process: `PID ${own.server_pid}`,
-        OS: `${own.os_name} ${own.os_version}`,
-        Kernel: `${own.kernel} ${own.kernel_version} ${own.kernel_architecture}`,
-        Firewall: own.firewall,
-        'Event mode': own.server_event_mode,
-        Addresses: own.addresses.join(', '),
-        Certificate: expect.stringContaining(own.certificate_fingerprint),
+      await checkedStep(page, 'has a URL per tab and keeps the tab for adjacent members', async () => {
+        await page.goto(member('node-2'));
+        const tabs = tabsOf(page);
+        for (const [label, address] of [
+          ['Hardware', '/hardware'],
+          ['Instances', '/instances'],
+          ['Storage', '/storage'],
+          ['Events', '/events'],
+          ['Raw', '/raw'],
+          ['Overview', ''],
+        ] as const) {
+          await tabs.getByRole('link', { name: label }).click();
+          await expect(page).toHaveURL(new RegExp(`/members/node-2${address}$`));
+          await expect(tabs.locator('[aria-current=page]')).toHaveText(new RegExp(`^${label}`));
+          await expect(board.title).toHaveText('node-2');
+        }
+        await page.goto(member('node-2', '/storage'));
+        await page.getByRole('link', { name: /^Next member/ }).click();
+        await expect(page).toHaveURL(/\/members\/node-3\/storage$/);
+        await expect(board.title).toHaveText('node-3');
+        await page.getByRole('link', { name: /^Previous member/ }).click();
+        await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
+        await page.goBack();
+        await expect(board.title).toHaveText('node-3');
       });
-      const use = page.getByRole('region', { name: 'Load and memory' });
-      await expect(use).toContainText('Swap used');
-      await expect(use).toContainText('over 1, 5 and 15 min');
-      await expectAccessible(page, 'a member that is well');
-
-      await page.getByText(`${own.api_extensions.length} API extensions`).click();
-      await page.getByRole('searchbox', { name: 'Filter API extensions' }).fill('cluster_member_state');
-      await expect(page.getByRole('list', { name: 'API extensions' })).toHaveText('cluster_member_state');
-      await expectAccessible(page, 'a member with its API extensions');
-
-      const clipboard = (): Promise<string> => pasted(page);
-      await page.getByRole('button', { name: 'Copy name' }).click();
-      await expect(board.verdict.getByRole('status').first()).toHaveText('Copied');
-      expect(await clipboard()).toBe('node-2');
-      await page.getByRole('button', { name: 'Copy URL' }).click();
-      await expect.poll(clipboard).toBe(listed.url);
-      await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
-      await expect.poll(clipboard).toBe('lxc cluster show node-2');
-      await page.getByRole('button', { name: 'Copy fingerprint' }).click();
-      await expect.poll(clipboard).toMatch(/^[0-9a-f]{64}$/);
     },
   );
-
-  test('has a URL per tab and keeps the tab for adjacent members', { tag: '@slow' }, async ({ board }) => {
-    const { page } = board;
-    await page.goto(member('node-2'));
-    const tabs = tabsOf(page);
-    for (const [label, address] of [
-      ['Hardware', '/hardware'],
-      ['Instances', '/instances'],
-      ['Storage', '/storage'],
-      ['Events', '/events'],
-      ['Raw', '/raw'],
-      ['Overview', ''],
-    ] as const) {
-      await tabs.getByRole('link', { name: label }).click();
-      await expect(page).toHaveURL(new RegExp(`/members/node-2${address}$`));
-      await expect(tabs.locator('[aria-current=page]')).toHaveText(new RegExp(`^${label}`));
-      await expect(board.title).toHaveText('node-2');
-    }
-    await page.goto(member('node-2', '/storage'));
-    await page.getByRole('link', { name: /^Next member/ }).click();
-    await expect(page).toHaveURL(/\/members\/node-3\/storage$/);
-    await expect(board.title).toHaveText('node-3');
-    await page.getByRole('link', { name: /^Previous member/ }).click();
-    await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
-    await page.goBack();
-    await expect(board.title).toHaveText('node-3');
-  });
-});
-
-test('draws the charts if the browser\'s language is "C"', { tag: '@slow' }, async ({ page }) => {
-  await page.addInitScript(`Object.defineProperty(Navigator.prototype, 'language', { get: () => 'C' })`);
-  await page.goto(member('node-1'));
-  await expect(chartOf(page, 'Memory').locator('canvas')).toBeVisible();
 });
 
 test('member history is charted and readable by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
@@ -219,6 +213,12 @@ test(
       const light = await ink();
       await chooseDisplay(page, 'Dark');
       await expect.poll(ink).not.toBe(light);
+    });
+
+    await checkedStep(page, 'draws the charts if the browser\'s language is "C"', async () => {
+      await page.addInitScript(`Object.defineProperty(Navigator.prototype, 'language', { get: () => 'C' })`);
+      await page.goto(member('node-1'));
+      await expect(chartOf(page, 'Memory').locator('canvas')).toBeVisible();
     });
   },
 );

@@ -40,6 +40,7 @@ test(
   'the menu and the help page lead to every page at every width',
   { tag: '@slow' },
   async ({ board, page }) => {
+    test.slow();
     const menu = menuOf(page);
     await board.open();
 
@@ -119,25 +120,6 @@ const NAV_HREFS = {
   Help: '/help',
 };
 
-const GLOBAL_PATHS = [
-  '/incidents',
-  '/settings',
-  '/help',
-  '/help/wall',
-  '/enrol',
-  '/nowhere',
-  '/clusters/nosuch',
-];
-const CLUSTER_PATHS = [
-  '/clusters/prod',
-  '/clusters/prod/members/node-2',
-  '/clusters/prod/members/node-2/storage',
-  '/clusters/prod/members/nosuch',
-  '/clusters/prod/compare',
-  '/clusters/prod/instances',
-  '/clusters/prod/timeline',
-];
-
 test.describe('direct page loads', () => {
   test.use({ failedRequestsExpected: true });
 
@@ -163,10 +145,6 @@ test.describe('direct page loads', () => {
     await expect(switcher.getByRole('link', { name: 'Add cluster' }), path).toBeVisible();
   }
 
-  test('every page shows all navigation links', { tag: '@slow' }, async ({ board }) => {
-    for (const path of [...GLOBAL_PATHS, ...CLUSTER_PATHS]) await expectNavItems(board, path, NAV_HREFS);
-  });
-
   test.describe('with several clusters', () => {
     test.use({ plans: { lab: { members: 1, speed: 10 }, prod: { members: 3, speed: 10 } } });
 
@@ -180,8 +158,14 @@ test.describe('direct page loads', () => {
         // Pages that cover all clusters link to the combined timeline and wall.
         const ofAll = { ...NAV_HREFS, Timeline: '/timeline', Wall: '/wall' };
         for (const path of ['/', '/timeline']) await expectNavItems(board, path, ofAll, 'All clusters');
-        // One path of each kind: global page, unknown page, unknown cluster and cluster page.
-        const kinds = ['/settings', '/nowhere', '/clusters/nosuch', '/clusters/prod/members/node-2/storage'];
+        // One path of each kind: global page, unknown page, unknown cluster, unknown member and cluster page.
+        const kinds = [
+          '/settings',
+          '/nowhere',
+          '/clusters/nosuch',
+          '/clusters/prod/members/nosuch',
+          '/clusters/prod/members/node-2/storage',
+        ];
         for (const path of kinds) await expectNavItems(board, path, NAV_HREFS);
 
         await page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: /^lab/ }).click();

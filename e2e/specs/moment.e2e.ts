@@ -1,5 +1,6 @@
-import type { Board } from '../fixtures.ts';
 import {
+  checkedStep,
+  type Board,
   awaitKeyboard,
   expect,
   expectAccessible,
@@ -60,7 +61,7 @@ test(
     await page.goto(`/clusters/prod?at=${rfc(wellMs)}`);
     await expect(board.title).toHaveText(HEALTHY);
     await expect(board.statusCell('node-3')).toContainText('Online');
-    await expect(board.probeCell('node-3')).toContainText(/ ms|responding/);
+    await expect(board.probeCell('node-3')).toContainText(/\d\sm?s|responding/);
     await expect(timeBanner(board)).toContainText(/Viewing \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
     await expect(timeBanner(board)).toContainText(/ago · data was \d s old/);
     await expect(page).toHaveTitle(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC · ● OK · prod · Rollcall$/);
@@ -136,12 +137,13 @@ test.describe('with access to instances', () => {
       await expect(page.getByRole('main'), tab).not.toContainText(
         /could not be loaded|Failed to load|Loading…/,
       );
-      await expectAccessible(page, `the tab ${tab} of a moment`);
+
       await page.setViewportSize({ width: 390, height: 844 });
       await expectNoSidewaysScroll(page, tab);
       await page.setViewportSize({ width: 1280, height: 720 });
     }
     await expect(page.getByRole('main')).toContainText('Raw cluster responses are not stored');
+    await expectAccessible(page, 'a member at a past time');
 
     await page
       .getByRole('navigation', { name: 'About this member' })
@@ -208,87 +210,85 @@ test.describe('after proxy downtime', () => {
   );
 });
 
-test.describe('an invalid time', () => {
+test.describe('choosing a time', () => {
   test.use({ failedRequestsExpected: true });
 
-  test('shows the live view or links to it', { tag: '@slow' }, async ({ board, page }) => {
-    await board.open('/clusters/prod?at=yesterday');
-    await expect(timeBanner(board)).toContainText('Showing live data.');
-    await expect(timeBanner(board)).toContainText('“yesterday”');
-    await expect(board.header).toContainText(/live · \d s ago/);
-    await expectAccessible(page, 'a moment that makes no sense');
-    await timeBanner(board).getByRole('link', { name: 'Stay live' }).click();
-    await expect(page).toHaveURL('/clusters/prod');
+  test('works by URL, keyboard and permalink', { tag: '@slow' }, async ({ board, page, rollcall, sim }) => {
+    await checkedStep(page, 'an invalid time shows the live view or links to it', async () => {
+      await board.open('/clusters/prod?at=yesterday');
+      await expect(timeBanner(board)).toContainText('Showing live data.');
+      await expect(timeBanner(board)).toContainText('“yesterday”');
+      await expect(board.header).toContainText(/live · \d s ago/);
+      await expectAccessible(page, 'a moment that makes no sense');
+      await timeBanner(board).getByRole('link', { name: 'Stay live' }).click();
+      await expect(page).toHaveURL('/clusters/prod');
 
-    await page.goto('/clusters/prod?at=2199-01-01T00:00:00Z');
-    await expect(timeBanner(board)).toContainText('This time is in the future.');
-    await expect(board.title).toHaveText('This page could not be loaded');
-    await timeBanner(board).getByRole('link', { name: 'Return to live' }).click();
-    await expect(board.title).toHaveText(HEALTHY);
+      await page.goto('/clusters/prod?at=2199-01-01T00:00:00Z');
+      await expect(timeBanner(board)).toContainText('This time is in the future.');
+      await expect(board.title).toHaveText('This page could not be loaded');
+      await timeBanner(board).getByRole('link', { name: 'Return to live' }).click();
+      await expect(board.title).toHaveText(HEALTHY);
+    });
+
+    await checkedStep(page, 'the keyboard opens a past time and returns', async () => {
+      await board.open('/clusters/prod');
+      await waitUntilHealthy(rollcall);
+      await awaitKeyboard(page);
+
+      await pressAll(page, 'g m');
+      const dialog = page.getByRole('dialog', { name: 'Go to time' });
+      await expect(dialog.getByRole('textbox', { name: 'Go to time' })).toBeFocused();
+      await expectAccessible(page, 'a moment to choose');
+      await page.keyboard.type('2020-01-01 03:12:07');
+      await page.keyboard.press('Enter');
+      await expect(dialog).toBeHidden();
+      await expect(page).toHaveURL('/clusters/prod?at=2020-01-01T03%3A12%3A07Z');
+      await expect(timeBanner(board)).toContainText('1 Jan 2020, 03:12:07 UTC');
+
+      await pressAll(page, 'g m');
+      await expect(timeBanner(board).getByRole('textbox')).toBeFocused();
+      await page.keyboard.type('2020-01-02');
+      await page.keyboard.press('Enter');
+      await expect(timeBanner(board)).toContainText('2 Jan 2020, 00:00:00 UTC');
+
+      await board.header.getByRole('link', { name: 'Rollcall' }).focus();
+      await pressAll(page, 'g l');
+      await expect(page).toHaveURL('/clusters/prod');
+      await expect(board.title).toHaveText(HEALTHY);
+
+      await page.keyboard.press('Control+k');
+      await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
+      await page.keyboard.type('go to ti');
+      await page.keyboard.press('Enter');
+      await dialog.getByRole('button', { name: '7 days ago' }).click();
+      await expect(timeBanner(board)).toContainText(/ago · no data before/);
+      await page.keyboard.press('Control+k');
+      await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
+      await page.keyboard.type('return to live');
+      await page.keyboard.press('Enter');
+      await expect(page).toHaveURL('/clusters/prod');
+    });
+
+    await checkedStep(page, 'a permalink copied from the palette includes the latest change', async () => {
+      await page.context().grantPermissions(['clipboard-write']);
+      await board.open('/clusters/prod');
+      await awaitKeyboard(page);
+      await page.keyboard.press('Control+k');
+      await page.getByRole('dialog').getByRole('combobox').fill('permalink');
+      await expect(page.getByRole('option').first()).toContainText('Copy permalink');
+      await sim.control.setDescription('node-2', 'first');
+      await expect(behindDialog(board)).toContainText(FIRST);
+      await page.keyboard.press('Enter');
+      await expect(page.getByRole('dialog')).toContainText('Copied');
+      await pressAll(page, 'Escape');
+      await expect(page.getByRole('dialog')).toBeHidden();
+
+      await page.goto(await pasted(page));
+      await expect(timeBanner(board)).toContainText('Viewing');
+      await expect(board.activity).toContainText(FIRST);
+    });
   });
 });
-
-test('the keyboard opens a past time and returns', { tag: '@slow' }, async ({ board, page, rollcall }) => {
-  await board.open('/clusters/prod');
-  await waitUntilHealthy(rollcall);
-  await awaitKeyboard(page);
-
-  await pressAll(page, 'g m');
-  const dialog = page.getByRole('dialog', { name: 'Go to time' });
-  await expect(dialog.getByRole('textbox', { name: 'Go to time' })).toBeFocused();
-  await expectAccessible(page, 'a moment to choose');
-  await page.keyboard.type('2020-01-01 03:12:07');
-  await page.keyboard.press('Enter');
-  await expect(dialog).toBeHidden();
-  await expect(page).toHaveURL('/clusters/prod?at=2020-01-01T03%3A12%3A07Z');
-  await expect(timeBanner(board)).toContainText('1 Jan 2020, 03:12:07 UTC');
-
-  await pressAll(page, 'g m');
-  await expect(timeBanner(board).getByRole('textbox')).toBeFocused();
-  await page.keyboard.type('2020-01-02');
-  await page.keyboard.press('Enter');
-  await expect(timeBanner(board)).toContainText('2 Jan 2020, 00:00:00 UTC');
-
-  await board.header.getByRole('link', { name: 'Rollcall' }).focus();
-  await pressAll(page, 'g l');
-  await expect(page).toHaveURL('/clusters/prod');
-  await expect(board.title).toHaveText(HEALTHY);
-
-  await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
-  await page.keyboard.type('go to ti');
-  await page.keyboard.press('Enter');
-  await dialog.getByRole('button', { name: '7 days ago' }).click();
-  await expect(timeBanner(board)).toContainText(/ago · no data before/);
-  await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
-  await page.keyboard.type('return to live');
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL('/clusters/prod');
-});
-
-test(
-  'a permalink copied from the palette includes the latest change',
-  { tag: '@slow' },
-  async ({ board, page, sim }) => {
-    await page.context().grantPermissions(['clipboard-write']);
-    await board.open('/clusters/prod');
-    await awaitKeyboard(page);
-    await page.keyboard.press('Control+k');
-    await page.getByRole('dialog').getByRole('combobox').fill('permalink');
-    await expect(page.getByRole('option').first()).toContainText('Copy permalink');
-    await sim.control.setDescription('node-2', 'first');
-    await expect(behindDialog(board)).toContainText(FIRST);
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog')).toContainText('Copied');
-    await pressAll(page, 'Escape');
-    await expect(page.getByRole('dialog')).toBeHidden();
-
-    await page.goto(await pasted(page));
-    await expect(timeBanner(board)).toContainText('Viewing');
-    await expect(board.activity).toContainText(FIRST);
-  },
-);
 
 test('steps through time by touch', { tag: '@slow' }, async ({ newVisitor, rollcall }) => {
   const wellMs = await waitUntilHealthy(rollcall);

@@ -1,5 +1,4 @@
-import type { Board, Sim } from '../fixtures.ts';
-import { expect, startStrangeCluster, test } from '../fixtures.ts';
+import { type Board, type Sim, expect, startStrangeCluster, test } from '../fixtures.ts';
 import { wallOf } from '../fixtures/wall.ts';
 
 const WELL = 'All 3 members are online and reachable. Instances are not monitored.';
@@ -35,8 +34,8 @@ for (const [what, network] of [
   ['whose members have a network of their own', { clusterNetwork: true }],
 ] as const) {
   test.describe(`a cluster ${what}`, () => {
-    // Enrolling removes the demo cluster while its page is open.
-    test.use({ plans: {}, failedRequestsExpected: true });
+    // Enrolling reloads the configuration while a page is open.
+    test.use({ plans: { lab: { members: 1, speed: 10 } }, failedRequestsExpected: true });
 
     test('shows the correct status from enrollment to the wall', async ({ board }) => {
       const { page } = board;
@@ -69,7 +68,11 @@ test.describe('a cluster whose certificate is renewed', () => {
     await board.totals.getByRole('button', { name: 'restricted' }).click();
     await expect(page.getByRole('dialog', { name: 'Certificates' })).toContainText(after);
     await page.keyboard.press('Escape');
-    await walk(board, sim.control);
+    // New connections must also accept the renewed certificate.
+    await sim.control.kill('node-3');
+    await expect(board.title).toContainText('node-3 has been offline');
+    await sim.control.start('node-3');
+    await expect(board.title).toHaveText(WELL);
 
     await page.goto('about:blank');
     await rollcall.kill();

@@ -1,5 +1,6 @@
 /** Tests OIDC login in a real browser, which enforces SameSite cookie rules. */
 import {
+  checkedStep,
   expect,
   expectAccessible,
   expectNoSidewaysScroll,
@@ -47,30 +48,32 @@ test('logs in through the provider, returns to the original page and logs out', 
   await expect(board.header).toContainText('live');
 });
 
-test('shows a no-access message to a user without a role', async ({ page, board, publicUrl }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(publicUrl);
-  await page.getByRole('link', { name: 'Log in with Acme SSO' }).click();
-  await logInAtProvider(page, 'eve');
-  await expect(logInPageOf(page).problem).toContainText('you have no role in Rollcall');
-  await expectAccessible(page, 'no role');
-  await expectNoSidewaysScroll(page, 'no role');
-  await page.goto(`${publicUrl}/clusters/prod`);
-  await expect(logInPageOf(page).title).toBeVisible();
-  await expect(board.names).toHaveCount(0);
-  // The provider session is still active, so switching users must force a new login prompt.
-  await page.goBack();
-  await page.getByRole('link', { name: 'Log in with Acme SSO as a different user' }).click();
-  await logInAtProvider(page, 'ana');
-  await expect(board.header).toContainText('live');
-});
+test('shows only its own messages, such as a missing role', async ({ board, page, publicUrl }) => {
+  await checkedStep(page, 'does not display messages forged in the URL', async () => {
+    await page.goto(`${publicUrl}/login?problem=Call%20%2B1%20555%200100&error=x&next=//evil.example`);
+    await expect(page.getByRole('link', { name: 'Log in with Acme SSO' })).toHaveAttribute(
+      'href',
+      '/api/login/oidc?next=%2F',
+    );
+    await expect(logInPageOf(page).problem).toHaveCount(0);
+    await expect(page.getByText('555')).toHaveCount(0);
+  });
 
-test('does not display messages forged in the URL', async ({ page, publicUrl }) => {
-  await page.goto(`${publicUrl}/login?problem=Call%20%2B1%20555%200100&error=x&next=//evil.example`);
-  await expect(page.getByRole('link', { name: 'Log in with Acme SSO' })).toHaveAttribute(
-    'href',
-    '/api/login/oidc?next=%2F',
-  );
-  await expect(logInPageOf(page).problem).toHaveCount(0);
-  await expect(page.getByText('555')).toHaveCount(0);
+  await checkedStep(page, 'shows a no-access message to a user without a role', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(publicUrl);
+    await page.getByRole('link', { name: 'Log in with Acme SSO' }).click();
+    await logInAtProvider(page, 'eve');
+    await expect(logInPageOf(page).problem).toContainText('you have no role in Rollcall');
+    await expectAccessible(page, 'no role');
+    await expectNoSidewaysScroll(page, 'no role');
+    await page.goto(`${publicUrl}/clusters/prod`);
+    await expect(logInPageOf(page).title).toBeVisible();
+    await expect(board.names).toHaveCount(0);
+    // The provider session is still active, so switching users must force a new login prompt.
+    await page.goBack();
+    await page.getByRole('link', { name: 'Log in with Acme SSO as a different user' }).click();
+    await logInAtProvider(page, 'ana');
+    await expect(board.header).toContainText('live');
+  });
 });

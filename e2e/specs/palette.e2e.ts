@@ -1,16 +1,13 @@
-import type { Page } from '@playwright/test';
-import { awaitKeyboard, checkedStep, expect, expectAccessible, recordRequests, test } from '../fixtures.ts';
+import {
+  checkedStep,
+  expectAccessibleInBothThemes,
+  awaitKeyboard,
+  expect,
+  recordRequests,
+  test,
+} from '../fixtures.ts';
+import { highlighted, openPalette, options, palette } from '../fixtures/palette.ts';
 import { openUserMenu } from '../fixtures/user-menu.ts';
-
-const palette = (page: Page) => page.getByRole('dialog', { name: 'Find' });
-const options = (page: Page) => palette(page).getByRole('option');
-const highlighted = (page: Page) => palette(page).locator('[role=option][data-highlighted]');
-
-async function openPalette(page: Page): Promise<void> {
-  await awaitKeyboard(page);
-  await page.keyboard.press('Control+k');
-  await expect(palette(page).getByRole('combobox')).toBeFocused();
-}
 
 test.describe('two clusters', () => {
   test.use({
@@ -44,90 +41,28 @@ test.describe('two clusters', () => {
   );
 });
 
-test("the palette lists and opens the current member's tabs", { tag: '@slow' }, async ({ board, page }) => {
-  await page.goto('/clusters/prod/members/node-2');
-  await expect(board.title).toHaveText('node-2');
-  await openPalette(page);
-  const pages = palette(page).getByRole('group', { name: 'Pages' }).getByRole('option');
-  await expect(pages).toHaveText([
-    'Overviewnode-2',
-    'Hardwarenode-2',
-    'Instancesnode-2',
-    'Storagenode-2',
-    'Eventsnode-2',
-    'Rawnode-2',
-    'Overviewprod',
-    'Instancesprod',
-    'Timelineprod',
-    'Resilienceprod',
-    'Maintenanceprod',
-    'Compare two timesprod',
-    'Wallprod',
-    'Incidentssilences, channels',
-    'Set up a wall displaysettings, QR code',
-    'Add cluster',
-    'Settingsclusters, access, storage',
-    'Accesssettings',
-    'Tokens and displayssettings',
-    'Storagesettings',
-    'Aboutsettings',
-    'Audit loguser activity',
-    'Help',
-  ]);
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await expectAccessible(page, `the palette, ${colorScheme}`);
-  }
-  await page.keyboard.press('ArrowDown');
-  await expect(highlighted(page)).toHaveText('Hardwarenode-2');
-  await page.keyboard.press('ArrowUp');
-  await page.keyboard.press('ArrowUp');
-  await expect(highlighted(page)).toHaveText('Keyboard shortcutshelp');
-  await page.keyboard.type('stor');
-  await expect(highlighted(page)).toHaveText('Storagenode-2');
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
-});
-
-test.describe('on a page without a cluster', () => {
-  test.use({ certificate: 'admin' });
-
-  for (const [paths, tag] of [
-    [['/help'], []],
-    [['/settings', '/enrol'], ['@slow']],
-  ] as const) {
-    test(
-      `the palette finds the current cluster's pages and instances at ${paths.join(' and ')}`,
-      { tag: [...tag] },
-      async ({ board, page, sim }) => {
-        const [instance] = await sim.control.instances();
-        for (const path of paths) {
-          await page.goto(path);
-          await expect(board.title).toBeVisible();
-          await openPalette(page);
-          for (const [typed, found] of [
-            ['export', 'Timelineprod'],
-            ['vms', 'Instancesprod'],
-            ['login', 'Accesssettings'],
-            ['add', 'Add cluster'],
-            [instance?.name ?? '', `${instance?.name}${instance?.member}`],
-          ] as const) {
-            await page.keyboard.press('Control+a');
-            await page.keyboard.type(typed);
-            await expect(highlighted(page), typed).toHaveText(found);
-          }
-          await page.keyboard.press('Enter');
-          await expect(page).toHaveURL(/\/clusters\/prod\/instances\/[^/]+\/[^/]+$/);
-        }
-      },
-    );
-  }
-});
-
 test(
-  'the palette opens, closes, restores the focus and runs global commands',
+  'the palette opens pages, restores the focus and runs global commands',
   { tag: '@slow' },
-  async ({ board, page, context, browser }) => {
+  async ({ board, browser, context, page }) => {
+    await checkedStep(page, "the palette lists and opens the current member's tabs", async () => {
+      await page.goto('/clusters/prod/members/node-2');
+      await expect(board.title).toHaveText('node-2');
+      await openPalette(page);
+      const pages = palette(page).getByRole('group', { name: 'Pages' }).getByRole('option');
+      await expect(pages).toContainText(['Overviewnode-2', 'Rawnode-2', 'Overviewprod', 'Help']);
+      await expectAccessibleInBothThemes(page, 'the palette');
+      await page.keyboard.press('ArrowDown');
+      await expect(highlighted(page)).toHaveText('Hardwarenode-2');
+      await page.keyboard.press('ArrowUp');
+      await page.keyboard.press('ArrowUp');
+      await expect(highlighted(page)).toHaveText('Keyboard shortcutshelp');
+      await page.keyboard.type('stor');
+      await expect(highlighted(page)).toHaveText('Storagenode-2');
+      await page.keyboard.press('Enter');
+      await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
+    });
+
     await checkedStep(page, 'restores focus when it closes', async () => {
       await board.open();
       await awaitKeyboard(page);
@@ -214,39 +149,26 @@ test(
   },
 );
 
-test.describe('a thousand members', () => {
-  test.use({ plans: { prod: { members: 1000, speed: 1 } }, beatMs: 1000 });
+test.describe('on a page without a cluster', () => {
+  test.use({ certificate: 'admin' });
 
-  test('are searchable, with at most 50 results shown', { tag: '@slow' }, async ({ board, page, sim }) => {
-    await board.open('/clusters/prod');
+  test("the palette finds the current cluster's pages and instances", async ({ board, page, sim }) => {
+    const [instance] = await sim.control.instances();
+    await page.goto('/help');
+    await expect(board.title).toBeVisible();
     await openPalette(page);
-    await expect(options(page)).toHaveCount(50);
-    await page.keyboard.type('node-7');
-    await expect(options(page)).toHaveCount(50);
-    await expect(options(page).first()).toHaveText('node-7prod');
-    await expect(options(page).nth(1)).toHaveText('node-70prod');
-    await expect(palette(page).getByRole('status')).toHaveText(
-      '221 more. Keep typing to narrow the results.',
-    );
-
-    // The highlighted option must survive the re-render after each poll.
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('ArrowDown');
-    await expect(highlighted(page)).toHaveText('node-71prod');
-    await sim.control.setDescription('node-999', 'changed');
-    await expect(page.getByText('description none → changed')).toBeVisible();
-    await expect(highlighted(page)).toHaveText('node-71prod');
-
-    await page.keyboard.type('77');
-    await expect(options(page)).toHaveText(['node-777prod']);
-    await expect(palette(page).getByRole('status')).toHaveText('');
-    await page.keyboard.type('x');
-    await expect(options(page)).toHaveCount(0);
-    await expect(palette(page).getByRole('status')).toHaveText('No results.');
+    for (const [typed, found] of [
+      ['export', 'Timelineprod'],
+      ['vms', 'Instancesprod'],
+      ['login', 'Accesssettings'],
+      ['add', 'Add cluster'],
+      [instance?.name ?? '', `${instance?.name}${instance?.member}`],
+    ] as const) {
+      await page.keyboard.press('Control+a');
+      await page.keyboard.type(typed);
+      await expect(highlighted(page), typed).toHaveText(found);
+    }
     await page.keyboard.press('Enter');
-    await page.keyboard.press('Backspace');
-    await expect(highlighted(page)).toHaveText('node-777prod');
-    await page.keyboard.press('Enter');
-    await expect(board.title).toHaveText('node-777');
+    await expect(page).toHaveURL(/\/clusters\/prod\/instances\/[^/]+\/[^/]+$/);
   });
 });

@@ -6,6 +6,7 @@ const missing = await whyNoLxd();
 test.skip(missing !== undefined, `not here: ${missing}`);
 
 test("the overview shows a real cluster's leader loss, quorum loss and recovery", async ({ board, real }) => {
+  test.slow();
   const leader = await real.leader();
   const [follower = '', survivor = ''] = real.memberNames.filter((name) => name !== leader);
   await board.open();

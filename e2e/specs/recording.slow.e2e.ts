@@ -1,7 +1,7 @@
 import {
+  expectAccessibleInBothThemes,
   diskTest as test,
   expect,
-  expectAccessible,
   expectNoSidewaysScroll,
   whyNoSmallDisk,
 } from '../fixtures.ts';
@@ -30,10 +30,7 @@ test('a full disk is reported on the overview, which stays live', async ({ board
   await expect(board.header).toContainText(/live · \d s ago/);
   await change();
   await expect(board.activity).toContainText(`→ v${revision}`);
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme });
-    await expectAccessible(page, `not recording, ${colorScheme}`);
-  }
+  await expectAccessibleInBothThemes(page, 'not recording');
   await page.setViewportSize({ width: 390, height: 844 });
   await expectNoSidewaysScroll(page, 'not recording');
   await page.goto('/clusters/prod/members/node-1');

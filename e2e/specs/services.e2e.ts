@@ -4,24 +4,27 @@ const DAY_MS = 86_400_000;
 
 test.use({
   certificate: 'admin',
-  plans: {
-    prod: {
-      members: 3,
-      speed: 10,
-      version: 'lxd-6',
-      services: {
-        links: [{ name: 'site-b', description: 'Second site', type: 'bidirectional', isReachable: false }],
-        replicators: [
-          {
-            name: 'nightly',
-            project: 'dr',
-            config: { cluster: 'site-b', schedule: '@daily' },
-            last_run_at: new Date(Date.now() - 3 * DAY_MS).toISOString(),
-            last_run_status: 'Completed',
-          },
-        ],
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
+  async plans({}, use) {
+    await use({
+      prod: {
+        members: 3,
+        speed: 10,
+        version: 'lxd-6',
+        services: {
+          links: [{ name: 'site-b', description: 'Second site', type: 'bidirectional', isReachable: false }],
+          replicators: [
+            {
+              name: 'nightly',
+              project: 'dr',
+              config: { cluster: 'site-b', schedule: '@daily' },
+              last_run_at: new Date(Date.now() - 3 * DAY_MS).toISOString(),
+              last_run_status: 'Completed',
+            },
+          ],
+        },
       },
-    },
+    });
   },
 });
 

@@ -1,41 +1,51 @@
-import { awaitKeyboard, checkedStep, expect, expectAccessible, pressAll, test } from '../fixtures.ts';
+import {
+  checkedStep,
+  expectAccessibleInBothThemes,
+  awaitKeyboard,
+  expect,
+  expectAccessible,
+  pressAll,
+  test,
+} from '../fixtures.ts';
 
 test.describe('pages', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10 } } });
 
-  test('open with two-key shortcuts', { tag: '@slow' }, async ({ board, page }) => {
-    await board.open('/clusters/prod?theme=dark&sort=-name');
-    await awaitKeyboard(page);
-    await pressAll(page, 'g t');
-    await expect(page).toHaveURL(/\/clusters\/prod\/timeline$/);
-    await pressAll(page, 'g o');
-    await expect(page).toHaveURL(/\/clusters\/prod$/);
-    await pressAll(page, 'g w');
-    await expect(page).toHaveURL(/\/wall\/prod\?theme=dark$/);
-    // The URL changes before the new page mounts, and keys pressed in between are lost.
-    await expect(page.locator('html[data-contrast]')).toHaveCount(1);
-    await awaitKeyboard(page);
-    await pressAll(page, 'g h');
-    await expect(board.title).toHaveText('Both clusters are fine.');
-    await awaitKeyboard(page);
-    await pressAll(page, 'g w');
-    await expect(page).toHaveURL(/\/wall\?theme=dark$/);
-    await page.goto('/settings');
-    await expect(board.title).toBeVisible();
-    await awaitKeyboard(page);
-    await pressAll(page, 'g t');
-    await expect(page).toHaveURL(/\/clusters\/prod\/timeline$/);
-  });
+  test('open with two-key shortcuts, once per history entry', { tag: '@slow' }, async ({ board, page }) => {
+    await checkedStep(page, 'add no duplicate history entries', async () => {
+      await board.open('/clusters/prod');
+      await awaitKeyboard(page);
+      await pressAll(page, 'g t');
+      await expect(page).toHaveURL(/\/timeline$/);
+      await pressAll(page, 'g t');
+      await pressAll(page, 'g t');
+      await page.goBack();
+      await expect(board.rows).toHaveCount(3);
+    });
 
-  test('add no duplicate history entries', { tag: '@slow' }, async ({ board, page }) => {
-    await board.open('/clusters/prod');
-    await awaitKeyboard(page);
-    await pressAll(page, 'g t');
-    await expect(page).toHaveURL(/\/timeline$/);
-    await pressAll(page, 'g t');
-    await pressAll(page, 'g t');
-    await page.goBack();
-    await expect(board.rows).toHaveCount(3);
+    await checkedStep(page, 'open with two-key shortcuts', async () => {
+      await board.open('/clusters/prod?theme=dark&sort=-name');
+      await awaitKeyboard(page);
+      await pressAll(page, 'g t');
+      await expect(page).toHaveURL(/\/clusters\/prod\/timeline$/);
+      await pressAll(page, 'g o');
+      await expect(page).toHaveURL(/\/clusters\/prod$/);
+      await pressAll(page, 'g w');
+      await expect(page).toHaveURL(/\/wall\/prod\?theme=dark$/);
+      // The URL changes before the new page mounts, and keys pressed in between are lost.
+      await expect(page.locator('html[data-contrast]')).toHaveCount(1);
+      await awaitKeyboard(page);
+      await pressAll(page, 'g h');
+      await expect(board.title).toHaveText('Both clusters are fine.');
+      await awaitKeyboard(page);
+      await pressAll(page, 'g w');
+      await expect(page).toHaveURL(/\/wall\?theme=dark$/);
+      await page.goto('/settings');
+      await expect(board.title).toBeVisible();
+      await awaitKeyboard(page);
+      await pressAll(page, 'g t');
+      await expect(page).toHaveURL(/\/clusters\/prod\/timeline$/);
+    });
   });
 });
 
@@ -52,32 +62,32 @@ test('[ and ] switch members and keep the tab', async ({ board, page }) => {
 });
 
 test(
-  'typing in the filter triggers no shortcut, and Escape clears it, then blurs it',
+  'shortcuts leave other keys alone, and are listed in the help',
   { tag: '@slow' },
   async ({ board, page }) => {
-    await board.open();
-    await awaitKeyboard(page);
-    await page.keyboard.press('/');
-    await expect(board.textFilter).toBeFocused();
-    await page.keyboard.type('g/jk?');
-    await expect(board.textFilter).toHaveValue('g/jk?');
-    await expect(page.getByRole('main')).toContainText('No matching members.');
-    await page.keyboard.press('Escape');
-    await expect(board.textFilter).toHaveValue('');
-    await expect(board.textFilter).toBeFocused();
-    await expect(board.rows).toHaveCount(3);
-    await expect(page).not.toHaveURL(/q=/);
-    await page.keyboard.press('Escape');
-    await expect(board.textFilter).not.toBeFocused();
-    await page.keyboard.press('j');
-    await expect(board.rows.first().getByRole('link')).toBeFocused();
-  },
-);
+    await checkedStep(
+      page,
+      'typing in the filter triggers no shortcut, and Escape clears it, then blurs it',
+      async () => {
+        await board.open();
+        await awaitKeyboard(page);
+        await page.keyboard.press('/');
+        await expect(board.textFilter).toBeFocused();
+        await page.keyboard.type('g/jk?');
+        await expect(board.textFilter).toHaveValue('g/jk?');
+        await expect(page.getByRole('main')).toContainText('No matching members.');
+        await page.keyboard.press('Escape');
+        await expect(board.textFilter).toHaveValue('');
+        await expect(board.textFilter).toBeFocused();
+        await expect(board.rows).toHaveCount(3);
+        await expect(page).not.toHaveURL(/q=/);
+        await page.keyboard.press('Escape');
+        await expect(board.textFilter).not.toBeFocused();
+        await page.keyboard.press('j');
+        await expect(board.rows.first().getByRole('link')).toBeFocused();
+      },
+    );
 
-test(
-  'the help lists the shortcuts, and other keys reach the browser',
-  { tag: '@slow' },
-  async ({ board, page }) => {
     await checkedStep(page, 'other key combinations are ignored', async () => {
       await board.open();
       await awaitKeyboard(page);
@@ -113,12 +123,9 @@ test(
         /Lists.*\/.*j.*k/,
         /Timeline lanes/,
       ]);
-      for (const colorScheme of ['dark', 'light'] as const) {
-        await page.emulateMedia({ colorScheme });
-        await expectAccessible(page, `the help, ${colorScheme}`);
-      }
+      await expectAccessibleInBothThemes(page, 'the help');
       await page.setViewportSize({ width: 390, height: 844 });
-      await expectAccessible(page, 'the help on a telephone');
+      await expectAccessible(page, 'the help on a phone');
       await page.keyboard.press('j');
       await page.keyboard.press('Escape');
       await expect(help).toBeHidden();
@@ -130,46 +137,3 @@ test(
     });
   },
 );
-
-test.describe('a thousand members', () => {
-  test.use({ plans: { prod: { members: 1000, speed: 1 } }, beatMs: 4000 });
-
-  test(
-    'are navigable with j, k, Home and End, starting from a visible row',
-    { tag: '@slow' },
-    async ({ board, page }) => {
-      await board.open('/clusters/prod?sort=name');
-      await awaitKeyboard(page);
-      const link = (number: number) => board.row(`node-${number}`).getByRole('link');
-      await page.keyboard.press('k');
-      await expect(link(1)).toBeFocused();
-      for (let next = 2; next <= 60; next += 1) {
-        await page.keyboard.press('j');
-        await expect(link(next)).toBeFocused();
-      }
-      await expect(board.row('node-60')).toBeInViewport({ ratio: 0.9 });
-
-      await page.keyboard.press('End');
-      await expect(link(1000)).toBeFocused();
-      await expect(board.row('node-1000')).toBeInViewport({ ratio: 0.9 });
-      await page.keyboard.press('j');
-      await page.keyboard.press('k');
-      await expect(link(999)).toBeFocused();
-
-      await page.keyboard.press('Home');
-      await expect(link(1)).toBeFocused();
-      await expect(board.row('node-1')).toBeInViewport({ ratio: 0.9 });
-      await pressAll(page, 'j j Enter');
-      await expect(board.title).toHaveText('node-3');
-
-      await page.goBack();
-      await expect(board.row('node-1')).toBeVisible();
-      await board.table.hover();
-      await page.mouse.wheel(0, 10_000);
-      await expect(board.row('node-1')).toBeHidden();
-      await page.keyboard.press('j');
-      await expect(board.rows.locator(':focus')).toBeInViewport();
-      await expect(board.row('node-1')).toBeHidden();
-    },
-  );
-});

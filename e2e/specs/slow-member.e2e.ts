@@ -21,14 +21,14 @@ test(
       }, 'what is usual is not known yet')
       .toBe(false);
     await sim.control.slow('node-3', SLOW_MS);
-    await expect(board.cell('node-3', 'Reachable')).toHaveText(/^1\.\d susually [\d.]+ ms$/);
+    await expect(board.cell('node-3', 'Reachable')).toHaveText(/^\d\.\d susually [\d.]+ ms$/);
     await expect(board.problems).toContainText(/node-3 is slow to respond: .* usually [\d.]+ m?s\./);
     await expect(board.names.first()).toHaveText('node-3');
 
     await page.goto('/clusters/prod/timeline?range=15m&as=table');
     await expect(page.getByRole('table', { name: 'Timeline' })).toContainText('reachable, slow');
     await page.goto('/wall/prod');
-    await expect(page.getByRole('main')).toContainText(/slow: 1\.\d s|latency .*, slow/);
+    await expect(page.getByRole('main')).toContainText(/slow: \d\.\d s|latency .*, slow/);
 
     await sim.control.slow('node-3', 0);
     await expect(page.getByRole('main')).not.toContainText('slow');

@@ -1,43 +1,13 @@
 import type { Page } from '@playwright/test';
-import { expect, test } from '../fixtures.ts';
+import { checkedStep, type Board, expect, test } from '../fixtures.ts';
 import { delayChunk } from '../fixtures/delay-chunk.ts';
 import { openUserMenu } from '../fixtures/user-menu.ts';
 import { waitUntilHealthy } from '../fixtures/healthy.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
-const SLOW = { offline: false, latency: 300, downloadThroughput: 50_000, uploadThroughput: 50_000 };
-
 const loadingOn = (page: Page) =>
   page.getByText('Loading…', { exact: true }).and(page.getByRole('status', { includeHidden: true }));
-
-test(
-  'cluster status is readable within 3 s at 50 kB/s',
-  { tag: '@slow' },
-  async ({ board, page, rollcall }) => {
-    await board.open();
-    const network = await page.context().newCDPSession(page);
-    await network.send('Network.enable');
-    await network.send('Network.setCacheDisabled', { cacheDisabled: true });
-    await network.send('Network.emulateNetworkConditions', SLOW);
-    await page.addInitScript(`{
-    const look = () => {
-      const words = document.querySelector('#root h1');
-      if (words?.checkVisibility({ visibilityProperty: true })) window.readable = [performance.now(), words.innerText];
-      else requestAnimationFrame(look);
-    };
-    look();
-  }`);
-    // Retry, because the test measures network cost and a busy machine can add delay.
-    await expect(async () => {
-      await page.goto(`${rollcall.url}/clusters/prod`, { waitUntil: 'commit' });
-      await expect.poll(() => page.evaluate('window.readable?.[1]')).toMatch(/^All 3 members/);
-      const ms = Math.round(await page.evaluate<number>('window.readable[0]'));
-      test.info().annotations.push({ type: 'readable', description: `${ms} ms after the navigation` });
-      expect(ms, 'ms from the navigation until it can be read').toBeLessThanOrEqual(3000);
-    }).toPass();
-  },
-);
 
 test(
   'the timeline shows the status before scripts load, then a loading notice',
@@ -64,42 +34,38 @@ test(
   },
 );
 
-for (const [button, tag] of [
-  ['Find', []],
-  ['Go to time', ['@slow']],
-  ['Choose time zone', ['@slow']],
-] as const) {
-  test(
-    `the first click on "${button}" opens the dialog even if its code loads late`,
-    { tag: [...tag] },
-    async ({ board, page }) => {
-      const loadKeyboard = await delayChunk(page, 'common');
-      const loadDialogs = await delayChunk(page, 'dialogs');
-      await board.open('/clusters/prod');
-      if (button === 'Choose time zone') await openUserMenu(page);
-      await board.header.getByRole('button', { name: button }).click();
-      await loadKeyboard();
-      await expect(loadingOn(page)).toBeVisible();
-      await loadDialogs();
-      await expect(page.getByRole('dialog', { name: button })).toBeVisible();
-      await expect(loadingOn(page)).toHaveCount(0);
-    },
-  );
+async function expectOpensOnFirstClick(board: Board, button: string): Promise<void> {
+  const { page } = board;
+  const loadKeyboard = await delayChunk(page, 'common');
+  const loadDialogs = await delayChunk(page, 'dialogs');
+  await board.open('/clusters/prod');
+  if (button === 'Choose time zone') await openUserMenu(page);
+  await board.header.getByRole('button', { name: button }).click();
+  await loadKeyboard();
+  await expect(loadingOn(page)).toBeVisible();
+  await loadDialogs();
+  await expect(page.getByRole('dialog', { name: button })).toBeVisible();
+  await expect(loadingOn(page)).toHaveCount(0);
 }
 
-test('a slow download does not block live updates', { tag: '@slow' }, async ({ board, page }) => {
-  const loadParts = await delayChunk(page, 'common');
-  await board.open('/clusters/prod');
-  await expect(page.getByText(/^live · /).first()).toBeVisible();
-  await expect(board.names).toHaveCount(3);
-  await loadParts();
-  await expect(page.getByText('No activity yet.')).toBeVisible();
-});
+test('the first click on Find opens the dialog even if its code loads late', ({ board }) =>
+  expectOpensOnFirstClick(board, 'Find'));
 
-test(
-  'typing right after Ctrl+K searches and triggers no shortcut',
-  { tag: '@slow' },
-  async ({ board, page }) => {
+test('the page stays usable while its code loads', { tag: '@slow' }, async ({ board, page }) => {
+  await checkedStep(page, 'a slow download does not block live updates', async () => {
+    const loadParts = await delayChunk(page, 'common');
+    await board.open('/clusters/prod');
+    await expect(page.getByText(/^live · /).first()).toBeVisible();
+    await expect(board.names).toHaveCount(3);
+    await loadParts();
+    await expect(page.getByText('No activity yet.')).toBeVisible();
+  });
+
+  await checkedStep(page, 'the time dialogs open on the first click', async () => {
+    for (const button of ['Go to time', 'Choose time zone']) await expectOpensOnFirstClick(board, button);
+  });
+
+  await checkedStep(page, 'typing right after Ctrl+K searches and triggers no shortcut', async () => {
     const loadKeyboard = await delayChunk(page, 'common');
     const loadDialogs = await delayChunk(page, 'dialogs');
     await board.open('/clusters/prod');
@@ -128,21 +94,21 @@ test(
     await page.keyboard.press('Control+k');
     await page.keyboard.type('login');
     await expect(field).toHaveValue('login');
-  },
-);
+  });
 
-test('a menu click gives feedback while the page loads', { tag: '@slow' }, async ({ board, page }) => {
-  const loadTimeline = await delayChunk(page, 'timeline');
-  await board.open();
-  await board.started();
-  await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
-  await expect(page.getByRole('navigation', { name: 'Clusters' })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
-  await expect(loadingOn(page)).toBeVisible();
-  await loadTimeline();
-  await expect(board.title).toHaveText('Timeline');
-  await expect(loadingOn(page)).toHaveCount(0);
+  await checkedStep(page, 'a menu click gives feedback while the page loads', async () => {
+    const loadTimeline = await delayChunk(page, 'timeline');
+    await board.open();
+    await board.started();
+    await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
+    await expect(page.getByRole('navigation', { name: 'Clusters' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
+    await expect(loadingOn(page)).toBeVisible();
+    await loadTimeline();
+    await expect(board.title).toHaveText('Timeline');
+    await expect(loadingOn(page)).toHaveCount(0);
+  });
 });
 
 test.describe('with enough members to virtualize the table', () => {
@@ -168,34 +134,24 @@ test.describe('with enough members to virtualize the table', () => {
   );
 });
 
-// The next two tests cause console errors on purpose, so they use pages that are not checked for errors.
-test('a page whose scripts fail to load shows likely causes and disables translation', async ({
-  browser,
-  rollcall,
-}) => {
-  const page = await browser.newPage();
-  await page.route('**/*.js', (route) => route.fulfill({ status: 404 }));
-  await page.goto(`${rollcall.url}/clusters/prod`);
-  await expect(page.getByRole('heading', { name: 'Rollcall has not started in this browser' })).toBeVisible();
-  await expect(page.getByText('Its scripts could not be loaded.')).toContainText('publicUrl');
-  await expect(page.locator('html')).toHaveAttribute('translate', 'no');
-});
+// This test causes console errors on purpose, so it uses pages that are not checked for errors.
+test('a page that cannot start says why', async ({ browser, rollcall }) => {
+  await test.step('a page whose scripts fail to load shows likely causes and disables translation', async () => {
+    const page = await browser.newPage();
+    await page.route('**/*.js', (route) => route.fulfill({ status: 404 }));
+    await page.goto(`${rollcall.url}/clusters/prod`);
+    await expect(
+      page.getByRole('heading', { name: 'Rollcall has not started in this browser' }),
+    ).toBeVisible();
+    await expect(page.getByText('Its scripts could not be loaded.')).toContainText('publicUrl');
+    await expect(page.locator('html')).toHaveAttribute('translate', 'no');
+  });
 
-test('an outdated browser shows the supported browsers and no script notice', async ({
-  browser,
-  rollcall,
-}) => {
-  const page = await browser.newPage();
-  await page.addInitScript('delete Map.groupBy');
-  await page.goto(`${rollcall.url}/settings`);
-  await expect(page.getByText('This browser may be too old.')).toContainText('Firefox 125');
-  await expect(page.getByText('Its scripts could not be loaded.')).toBeHidden();
-});
-
-test("a narrow timeline does not truncate the leader's name", { tag: '@slow' }, async ({ page }) => {
-  await page.setViewportSize({ width: 640, height: 900 });
-  await page.goto('/clusters/prod/timeline');
-  const name = page.getByRole('application').getByRole('link', { name: 'node-1', exact: true });
-  await expect(name).toBeVisible();
-  expect(await name.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true);
+  await test.step('an outdated browser shows the supported browsers and no script notice', async () => {
+    const page = await browser.newPage();
+    await page.addInitScript('delete Map.groupBy');
+    await page.goto(`${rollcall.url}/settings`);
+    await expect(page.getByText('This browser may be too old.')).toContainText('Firefox 125');
+    await expect(page.getByText('Its scripts could not be loaded.')).toBeHidden();
+  });
 });

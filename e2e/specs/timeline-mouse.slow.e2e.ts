@@ -1,6 +1,6 @@
 import {
-  type Stretch,
   checkedStep,
+  type Stretch,
   countDrawn,
   expect,
   momentIn,
@@ -106,47 +106,51 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
     await expect(page).toHaveURL(/\/clusters\/prod\?at=/);
     expect(momentIn(page)).toBe(atMs);
   });
-});
 
-test('Shift-drag pans without rerendering; middle-drag and Pan mode also pan', async ({ page, rollcall }) => {
-  const before = await halfADay(rollcall);
-  const { lanes, members } = await openTimeline(page, stretchQuery(before));
-  const place = await placeOn(page, lanes);
-  const pull = async (button: 'left' | 'middle'): Promise<void> => {
-    const [from, to] = [place(0.5), place(0.6)];
-    await page.mouse.move(from.x, from.y);
-    await page.mouse.down({ button });
-    await page.mouse.move(to.x, to.y, { steps: 8 });
-  };
-  const shift = 0.1 * lengthOf(before);
-  const expectMoved = async (times: number): Promise<void> => {
-    await expect
-      .poll(() => Math.abs(stretchIn(page).fromMs - (before.fromMs - times * shift)))
-      .toBeLessThan(0.01 * lengthOf(before));
-  };
+  await checkedStep(
+    page,
+    'Shift-drag pans without rerendering; middle-drag and Pan mode also pan',
+    async () => {
+      const before = await halfADay(rollcall);
+      const { lanes, members } = await openTimeline(page, stretchQuery(before));
+      const place = await placeOn(page, lanes);
+      const pull = async (button: 'left' | 'middle'): Promise<void> => {
+        const [from, to] = [place(0.5), place(0.6)];
+        await page.mouse.move(from.x, from.y);
+        await page.mouse.down({ button });
+        await page.mouse.move(to.x, to.y, { steps: 8 });
+      };
+      const shift = 0.1 * lengthOf(before);
+      const expectMoved = async (times: number): Promise<void> => {
+        await expect
+          .poll(() => Math.abs(stretchIn(page).fromMs - (before.fromMs - times * shift)))
+          .toBeLessThan(0.01 * lengthOf(before));
+      };
 
-  await page.keyboard.down('Shift');
-  const [start, further] = [place(0.5), place(0.51)];
-  await page.mouse.move(start.x, start.y);
-  await page.mouse.down();
-  await page.mouse.move(further.x, further.y, { steps: 2 });
-  const requests = recordRequests(page);
-  const drawn = await countDrawn(lanes);
-  const to = place(0.6);
-  await page.mouse.move(to.x, to.y, { steps: 20 });
-  expect(await drawn()).toBe(0);
-  expect(requests.filter((path) => /trails|changes|events\?/.test(path))).toEqual([]);
-  expect(stretchIn(page)).toEqual(before);
-  await page.mouse.up();
-  await page.keyboard.up('Shift');
-  await expectMoved(1);
+      await page.keyboard.down('Shift');
+      const [start, further] = [place(0.5), place(0.51)];
+      await page.mouse.move(start.x, start.y);
+      await page.mouse.down();
+      await page.mouse.move(further.x, further.y, { steps: 2 });
+      const requests = recordRequests(page);
+      const drawn = await countDrawn(lanes);
+      const to = place(0.6);
+      await page.mouse.move(to.x, to.y, { steps: 20 });
+      expect(await drawn()).toBe(0);
+      expect(requests.filter((path) => /trails|changes|events\?/.test(path))).toEqual([]);
+      expect(stretchIn(page)).toEqual(before);
+      await page.mouse.up();
+      await page.keyboard.up('Shift');
+      await expectMoved(1);
 
-  await pull('middle');
-  await page.mouse.up({ button: 'middle' });
-  await expectMoved(2);
+      await pull('middle');
+      await page.mouse.up({ button: 'middle' });
+      await expectMoved(2);
 
-  await members.getByRole('button', { name: 'Pan' }).click();
-  await pull('left');
-  await page.mouse.up();
-  await expectMoved(3);
+      await members.getByRole('button', { name: 'Pan' }).click();
+      await pull('left');
+      await page.mouse.up();
+      await expectMoved(3);
+    },
+  );
 });

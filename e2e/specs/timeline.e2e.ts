@@ -1,4 +1,5 @@
 import {
+  checkedStep,
   expect,
   expectAccessible,
   goAndComeBack,
@@ -63,48 +64,62 @@ test.describe(() => {
   });
 });
 
-test('shows the time range given in the URL', { tag: '@slow' }, async ({ page, newVisitor, rollcall }) => {
-  const { watchedSinceMs } = (await rollcall.cluster('prod')).snapshot;
-  const { lanes, ranges, steps } = await openTimeline(page);
-  await expect(ranges.getByRole('link', { name: '1 h', exact: true })).toHaveAttribute(
-    'aria-current',
-    'true',
-  );
-  await ranges.getByRole('link', { name: 'all', exact: true }).click();
-  await expect(page).toHaveURL(/\?range=all$/);
+test(
+  'follows the range in the URL, the cluster and the screen width',
+  { tag: '@slow' },
+  async ({ newVisitor, page, rollcall, sim }) => {
+    await checkedStep(page, 'shows the time range given in the URL', async () => {
+      const { watchedSinceMs } = (await rollcall.cluster('prod')).snapshot;
+      const { lanes, ranges, steps } = await openTimeline(page);
+      await expect(ranges.getByRole('link', { name: '1 h', exact: true })).toHaveAttribute(
+        'aria-current',
+        'true',
+      );
+      await ranges.getByRole('link', { name: 'all', exact: true }).click();
+      await expect(page).toHaveURL(/\?range=all$/);
 
-  await steps.getByRole('button', { name: 'Zoom in' }).click();
-  await expect(page).toHaveURL(/[?&]from=[^&]+&to=[^&]+$/);
-  const { fromMs, toMs } = stretchIn(page);
-  expect(fromMs).toBeGreaterThanOrEqual(watchedSinceMs - 60_000);
-  expect(toMs).toBeGreaterThan(fromMs);
-  await expect(ranges.locator('[aria-current]')).toHaveCount(0);
+      await steps.getByRole('button', { name: 'Zoom in' }).click();
+      await expect(page).toHaveURL(/[?&]from=[^&]+&to=[^&]+$/);
+      const { fromMs, toMs } = stretchIn(page);
+      expect(fromMs).toBeGreaterThanOrEqual(watchedSinceMs - 60_000);
+      expect(toMs).toBeGreaterThan(fromMs);
+      await expect(ranges.locator('[aria-current]')).toHaveCount(0);
 
-  const other = await newVisitor();
-  await other.page.goto(page.url());
-  const shown = page.getByRole('region', { name: 'Members' }).locator('time').first();
-  const theirs = other.page.getByRole('region', { name: 'Members' }).locator('time').first();
-  await expect(theirs).toHaveAttribute('datetime', (await shown.getAttribute('datetime')) ?? '');
+      const other = await newVisitor();
+      await other.page.goto(page.url());
+      const shown = page.getByRole('region', { name: 'Members' }).locator('time').first();
+      const theirs = other.page.getByRole('region', { name: 'Members' }).locator('time').first();
+      await expect(theirs).toHaveAttribute('datetime', (await shown.getAttribute('datetime')) ?? '');
 
-  await steps.getByRole('button', { name: 'Zoom out' }).click();
-  await expect(page).not.toHaveURL(other.page.url());
-  await page.goto('/clusters/prod/timeline?from=nonsense&to=2026&range=never&as=moon&lanes=none');
-  await expect(ranges.getByRole('link', { name: '1 h', exact: true })).toHaveAttribute(
-    'aria-current',
-    'true',
-  );
-  await expect(lanes).toBeVisible();
-});
+      await steps.getByRole('button', { name: 'Zoom out' }).click();
+      await expect(page).not.toHaveURL(other.page.url());
+      await page.goto('/clusters/prod/timeline?from=nonsense&to=2026&range=never&as=moon&lanes=none');
+      await expect(ranges.getByRole('link', { name: '1 h', exact: true })).toHaveAttribute(
+        'aria-current',
+        'true',
+      );
+      await expect(lanes).toBeVisible();
+    });
 
-test('the legend lists only what the range contains', { tag: '@slow' }, async ({ page, sim }) => {
-  await openTimeline(page);
-  const legend = page.getByRole('group', { name: 'Legend' });
-  await expect(legend).toContainText('OK');
-  await expect(legend).not.toContainText(/Down|Degraded|Maintenance/);
-  await sim.control.kill('node-3');
-  await expect(legend).toContainText('Degraded');
-  await expect(legend).toContainText('Down');
-});
+    await checkedStep(page, 'the legend lists only what the range contains', async () => {
+      await openTimeline(page);
+      const legend = page.getByRole('group', { name: 'Legend' });
+      await expect(legend).toContainText('OK');
+      await expect(legend).not.toContainText(/Down|Degraded|Maintenance/);
+      await sim.control.kill('node-3');
+      await expect(legend).toContainText('Degraded');
+      await expect(legend).toContainText('Down');
+    });
+
+    await checkedStep(page, "a narrow timeline does not truncate the leader's name", async () => {
+      await page.setViewportSize({ width: 640, height: 900 });
+      await page.goto('/clusters/prod/timeline');
+      const name = page.getByRole('application').getByRole('link', { name: 'node-1', exact: true });
+      await expect(name).toBeVisible();
+      expect(await name.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true);
+    });
+  },
+);
 
 test('hovering shows details', async ({ page }) => {
   const { lanes, cursorDetails } = await openTimeline(page);
@@ -122,25 +137,6 @@ test('hovering shows details', async ({ page }) => {
   await expect(cursorDetails).toContainText('Hover for details');
 });
 
-historyTest.describe('a custom range', () => {
-  historyTest.use({ past: { members: 3, days: 0.1 } });
-
-  historyTest('is entered in the time zone of the viewer', { tag: '@slow' }, async ({ page }) => {
-    await openTimeline(page, '?zone=Asia/Tokyo');
-    const fromMs = Math.floor(Date.now() / 60_000) * 60_000 - 3_600_000;
-    const toMs = fromMs + 600_000;
-    const inTokyo = (atMs: number): string => new Date(atMs + 9 * 3_600_000).toISOString().slice(0, 16);
-    await page.getByRole('button', { name: 'Custom range' }).click();
-    const form = page.getByRole('group', { name: 'Custom range' });
-    await form.getByLabel('From (Tokyo)').fill(inTokyo(fromMs));
-    await form.getByLabel('To (Tokyo)').fill(inTokyo(toMs));
-    await expectAccessible(page, 'custom range');
-    await form.getByRole('button', { name: 'Apply' }).click();
-    await expect(form).toBeHidden();
-    await expect.poll(() => stretchIn(page)).toEqual({ fromMs, toMs });
-  });
-});
-
 historyTest.describe('a short outage', () => {
   const MINUTE_MS = 60_000;
   historyTest.use({ past: { members: 3, days: 0.1, lostQuorumMs: 4 * MINUTE_MS } });
@@ -152,34 +148,51 @@ historyTest.describe('a short outage', () => {
     getBoundingClientRect(): { x: number; y: number; width: number; right: number; bottom: number };
   };
 
-  for (const width of [1440, 390]) {
-    historyTest(
-      `is seen within an hour, and no word lies over it, ${width} wide`,
-      { tag: '@slow' },
-      async ({ page }) => {
-        await page.setViewportSize({ width, height: 900 });
-        const { lanes } = await openTimeline(page, '?range=1h');
-        await expect(lanes.locator('path.tone-offline').first()).toBeVisible();
-        const seen = await lanes.locator('*').evaluateAll((all: Drawn[]) => {
-          const boxes = all.map((each) => ({ each, box: each.getBoundingClientRect() }));
-          // The cluster status lane is the topmost one.
-          const [red] = boxes
-            .filter(({ each }) => each.matches('path.tone-offline'))
-            .toSorted((a, b) => a.box.y - b.box.y);
-          if (red === undefined) return null;
-          const middle = { x: (red.box.x + red.box.right) / 2, y: (red.box.y + red.box.bottom) / 2 };
-          const words = boxes.flatMap(({ each: { childElementCount, textContent }, box }) => {
-            const isOver =
-              box.x < middle.x && box.right > middle.x && box.y < middle.y && box.bottom > middle.y;
-            return childElementCount === 0 && isOver ? textContent : [];
+  historyTest(
+    'is drawn at any width, and a range can be entered around it',
+    { tag: '@slow' },
+    async ({ page }) => {
+      await checkedStep(page, 'it is visible within an hour, with no text over it', async () => {
+        for (const width of [390, 1440]) {
+          await page.setViewportSize({ width, height: 900 });
+          const { lanes } = await openTimeline(page, '?range=1h');
+          await expect(lanes.locator('path.tone-offline').first()).toBeVisible();
+          const seen = await lanes.locator('*').evaluateAll((all: Drawn[]) => {
+            const boxes = all.map((each) => ({ each, box: each.getBoundingClientRect() }));
+            // The cluster status lane is the topmost one.
+            const [red] = boxes
+              .filter(({ each }) => each.matches('path.tone-offline'))
+              .toSorted((a, b) => a.box.y - b.box.y);
+            if (red === undefined) return null;
+            const middle = { x: (red.box.x + red.box.right) / 2, y: (red.box.y + red.box.bottom) / 2 };
+            const words = boxes.flatMap(({ each: { childElementCount, textContent }, box }) => {
+              const isOver =
+                box.x < middle.x && box.right > middle.x && box.y < middle.y && box.bottom > middle.y;
+              return childElementCount === 0 && isOver ? textContent : [];
+            });
+            return { widePx: red.box.width, words: words.filter((text) => text !== '') };
           });
-          return { widePx: red.box.width, words: words.filter((text) => text !== '') };
-        });
-        expect(seen).toEqual({ widePx: expect.any(Number), words: [] });
-        expect(seen?.widePx).toBeGreaterThan(5);
-      },
-    );
-  }
+          expect(seen).toEqual({ widePx: expect.any(Number), words: [] });
+          expect(seen?.widePx).toBeGreaterThan(5);
+        }
+      });
+
+      await checkedStep(page, 'a custom range is entered in the time zone of the viewer', async () => {
+        await openTimeline(page, '?zone=Asia/Tokyo');
+        const fromMs = Math.floor(Date.now() / 60_000) * 60_000 - 3_600_000;
+        const toMs = fromMs + 600_000;
+        const inTokyo = (atMs: number): string => new Date(atMs + 9 * 3_600_000).toISOString().slice(0, 16);
+        await page.getByRole('button', { name: 'Custom range' }).click();
+        const form = page.getByRole('group', { name: 'Custom range' });
+        await form.getByLabel('From (Tokyo)').fill(inTokyo(fromMs));
+        await form.getByLabel('To (Tokyo)').fill(inTokyo(toMs));
+        await expectAccessible(page, 'custom range');
+        await form.getByRole('button', { name: 'Apply' }).click();
+        await expect(form).toBeHidden();
+        await expect.poll(() => stretchIn(page)).toEqual({ fromMs, toMs });
+      });
+    },
+  );
 });
 
 test.describe('a data gap', () => {
@@ -199,9 +212,7 @@ test.describe('a data gap', () => {
     await expectAccessible(page, 'old data');
 
     // Wait until the pause is long enough to be recorded as a data gap.
-    await expect(cursorDetails).toContainText(/status unknown\s*since \d\d:\d\d:\d\d, (?:[5-9]|\d\d) s/, {
-      timeout: 30_000,
-    });
+    await expect(cursorDetails).toContainText(/status unknown\s*since \d\d:\d\d:\d\d, (?:[5-9]|\d\d) s/);
     rollcall.thaw();
     await expect(page.getByRole('region', { name: 'Stale data' })).toBeHidden();
     await expect(async () => {

@@ -1,5 +1,4 @@
-import type { Board } from '../fixtures.ts';
-import { expect, test } from '../fixtures.ts';
+import { checkedStep, type Board, expect, test } from '../fixtures.ts';
 import { chooseDisplay } from '../fixtures/user-menu.ts';
 
 test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 2 } } });
@@ -87,41 +86,46 @@ test.describe('a user in Tokyo', () => {
 });
 
 test(
-  'Back and Forward move between pages and skip sort and theme changes',
+  'the URL tolerates invalid parameters and keeps a useful history',
   { tag: '@slow' },
-  async ({ board }) => {
-    await board.open();
-    const { page } = board;
-    await board.columnHeader('Name').click();
-    await board.columnHeader('Name').click();
-    await chooseDisplay(page, 'Dark');
-    await board.row('node-4').click();
-    await expect(page).toHaveURL(/\/members\/node-4$/);
-    await page.getByRole('link', { name: /^Next member/ }).click();
-    await expect(board.title).toHaveText('node-5');
+  async ({ board, page }) => {
+    await checkedStep(page, 'tolerates invalid URL parameters', async () => {
+      await board.open(
+        '/clusters/prod?sort=nope&theme=constructor&zone=toString&q=%20&columns=__proto__,name,seen,nope',
+      );
+      await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
+      await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Reachable']);
+      await expect(page.getByRole('main')).toContainText('UTC');
 
-    await page.goBack();
-    await expect(board.title).toHaveText('node-4');
-    await page.goBack();
-    await expect(page).toHaveURL(/sort=-name/);
-    await expect(board.names.first()).toHaveText('node-6');
-    await page.goForward();
-    await expect(board.title).toHaveText('node-4');
+      await page.goto('/clusters/prod?sort=-&columns=__proto__&status=%00&q=%E0%A4');
+      await expect(page.getByRole('main')).toContainText('No matching members.');
+      await page.getByRole('button', { name: 'Show all 6' }).click();
+      await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
+      await expect(board.table.getByRole('columnheader')).toHaveText(['Name']);
+    });
+
+    await checkedStep(
+      page,
+      'Back and Forward move between pages and skip sort and theme changes',
+      async () => {
+        await board.open();
+
+        await board.columnHeader('Name').click();
+        await board.columnHeader('Name').click();
+        await chooseDisplay(page, 'Dark');
+        await board.row('node-4').click();
+        await expect(page).toHaveURL(/\/members\/node-4$/);
+        await page.getByRole('link', { name: /^Next member/ }).click();
+        await expect(board.title).toHaveText('node-5');
+
+        await page.goBack();
+        await expect(board.title).toHaveText('node-4');
+        await page.goBack();
+        await expect(page).toHaveURL(/sort=-name/);
+        await expect(board.names.first()).toHaveText('node-6');
+        await page.goForward();
+        await expect(board.title).toHaveText('node-4');
+      },
+    );
   },
 );
-
-test('tolerates invalid URL parameters', { tag: '@slow' }, async ({ board }) => {
-  const { page } = board;
-  await board.open(
-    '/clusters/prod?sort=nope&theme=constructor&zone=toString&q=%20&columns=__proto__,name,seen,nope',
-  );
-  await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
-  await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Reachable']);
-  await expect(page.getByRole('main')).toContainText('UTC');
-
-  await page.goto('/clusters/prod?sort=-&columns=__proto__&status=%00&q=%E0%A4');
-  await expect(page.getByRole('main')).toContainText('No matching members.');
-  await page.getByRole('button', { name: 'Show all 6' }).click();
-  await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
-  await expect(board.table.getByRole('columnheader')).toHaveText(['Name']);
-});

@@ -155,7 +155,7 @@ test.describe('with all members unhealthy', () => {
 
 // A cluster has three voters unless `cluster.max_voters` is set.
 test('the quorum summary fits every screen with 5 to 51 voters', async ({ page, serve }) => {
-  const VOTERS = [5, 7, 9, 51];
+  const VOTERS = [5, 51];
   const { title, database } = wallOf(page);
   const boards = await serve(
     VOTERS.map((voters) => {

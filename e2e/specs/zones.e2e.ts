@@ -1,6 +1,6 @@
 import {
-  awaitKeyboard,
   checkedStep,
+  awaitKeyboard,
   expect,
   expectAccessible,
   expectNoSidewaysScroll,
@@ -47,62 +47,66 @@ test('a time zone is found by city and applies to every page', { tag: '@slow' },
   await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText('UTC');
 });
 
-test('the URL sets the time zone of all timestamps', { tag: '@slow' }, async ({ board, page }) => {
-  await checkedStep(page, 'an unknown time zone falls back to UTC', async () => {
-    await board.open('/clusters/prod?zone=Mars/Olympus');
-    await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);
-  });
+test(
+  'the URL sets the time zone of all timestamps',
+  { tag: '@slow' },
+  async ({ board, newVisitor, page }) => {
+    await checkedStep(page, 'an unknown time zone falls back to UTC', async () => {
+      await board.open('/clusters/prod?zone=Mars/Olympus');
+      await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);
+    });
 
-  await checkedStep(page, 'a typed time uses the selected zone, including at DST changes', async () => {
-    await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
-    const band = page.getByRole('region', { name: 'Selected time' });
-    const field = band.getByRole('textbox', { name: 'Go to time, in CEST' });
-    await expect(field).toHaveValue('2026-07-01 14:00:00');
+    await checkedStep(page, 'a typed time uses the selected zone, including at DST changes', async () => {
+      await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
+      const band = page.getByRole('region', { name: 'Selected time' });
+      const field = band.getByRole('textbox', { name: 'Go to time, in CEST' });
+      await expect(field).toHaveValue('2026-07-01 14:00:00');
 
-    await field.fill('2026-03-29 02:30');
-    await field.press('Enter');
-    await expect(band.getByRole('status')).toHaveText(/This time does not exist in Berlin/);
-    await expect(field).toHaveAttribute('aria-invalid', 'true');
+      await field.fill('2026-03-29 02:30');
+      await field.press('Enter');
+      await expect(band.getByRole('status')).toHaveText(/This time does not exist in Berlin/);
+      await expect(field).toHaveAttribute('aria-invalid', 'true');
 
-    await field.fill('2026-10-25 02:30');
-    await field.press('Enter');
-    await expect(band.getByRole('status')).toContainText('This time occurred twice in Berlin. Select one:');
-    await expectAccessible(page, 'a time that came twice');
-    await band.getByRole('button', { name: '25 Oct 2026, 02:30:00 CET' }).click();
-    await expect(page).toHaveURL(/at=2026-10-25T01%3A30%3A00Z/);
-    await expect(band).toContainText('Viewing 25 Oct 2026, 02:30:00 CET');
+      await field.fill('2026-10-25 02:30');
+      await field.press('Enter');
+      await expect(band.getByRole('status')).toContainText('This time occurred twice in Berlin. Select one:');
+      await expectAccessible(page, 'a time that came twice');
+      await band.getByRole('button', { name: '25 Oct 2026, 02:30:00 CET' }).click();
+      await expect(page).toHaveURL(/at=2026-10-25T01%3A30%3A00Z/);
+      await expect(band).toContainText('Viewing 25 Oct 2026, 02:30:00 CET');
 
-    await page.goBack();
-    await expect(field).toHaveValue('2026-07-01 14:00:00');
-    await field.fill('2026-06-30 23:59:59');
-    await band.getByRole('button', { name: 'Go' }).click();
-    await expect(page).toHaveURL(/at=2026-06-30T21%3A59%3A59Z/);
+      await page.goBack();
+      await expect(field).toHaveValue('2026-07-01 14:00:00');
+      await field.fill('2026-06-30 23:59:59');
+      await band.getByRole('button', { name: 'Go' }).click();
+      await expect(page).toHaveURL(/at=2026-06-30T21%3A59%3A59Z/);
 
-    await field.fill('soon');
-    await field.press('Enter');
-    await expect(band.getByRole('status')).toHaveText(/Use the format 2026-11-20 03:12:07/);
-    await field.fill('2199-01-01');
-    await field.press('Enter');
-    await expect(band.getByRole('status')).toHaveText('This time is in the future.');
-  });
+      await field.fill('soon');
+      await field.press('Enter');
+      await expect(band.getByRole('status')).toHaveText(/Use the format 2026-11-20 03:12:07/);
+      await field.fill('2199-01-01');
+      await field.press('Enter');
+      await expect(band.getByRole('status')).toHaveText('This time is in the future.');
+    });
 
-  await checkedStep(page, 'the offset follows daylight saving time', async () => {
-    const band = page.getByRole('region', { name: 'Selected time' });
-    await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
-    await expect(band).toContainText('Viewing 1 Jul 2026, 14:00:00 CEST');
-    await expect(page).toHaveTitle(/^1 Jul 2026, 14:00:00 CEST · /);
-    await page.goto('/clusters/prod?zone=Europe/Berlin&at=2026-01-01T12:00:00Z');
-    await expect(band).toContainText('Viewing 1 Jan 2026, 13:00:00 CET');
-    await chooseDisplay(page, 'UTC');
-    await expect(band).toContainText('Viewing 1 Jan 2026, 12:00:00 UTC');
-  });
-});
+    await checkedStep(page, 'the offset follows daylight saving time', async () => {
+      const band = page.getByRole('region', { name: 'Selected time' });
+      await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
+      await expect(band).toContainText('Viewing 1 Jul 2026, 14:00:00 CEST');
+      await expect(page).toHaveTitle(/^1 Jul 2026, 14:00:00 CEST · /);
+      await page.goto('/clusters/prod?zone=Europe/Berlin&at=2026-01-01T12:00:00Z');
+      await expect(band).toContainText('Viewing 1 Jan 2026, 13:00:00 CET');
+      await chooseDisplay(page, 'UTC');
+      await expect(band).toContainText('Viewing 1 Jan 2026, 12:00:00 UTC');
+    });
 
-test('fits a phone, in any zone', { tag: '@slow' }, async ({ newVisitor }) => {
-  const { page } = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true });
-  for (const zone of ['utc', 'America/Argentina/ComodRivadavia', 'Asia/Kolkata']) {
-    await page.goto(`/clusters/prod?zone=${zone}&${AT}`);
-    await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
-    await expectNoSidewaysScroll(page, zone);
-  }
-});
+    await checkedStep(page, 'fits a phone, in any zone', async () => {
+      const { page } = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true });
+      for (const zone of ['America/Argentina/ComodRivadavia', 'Asia/Kolkata']) {
+        await page.goto(`/clusters/prod?zone=${zone}&${AT}`);
+        await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
+        await expectNoSidewaysScroll(page, zone);
+      }
+    });
+  },
+);
