@@ -2,6 +2,7 @@
 import jsQR from 'jsqr';
 import type { Page } from '@playwright/test';
 import { checkedStep, expect, expectAccessible, test, awaitKeyboard } from '../fixtures.ts';
+import { HEALTHY_MEMBERS, NOW_MS, evacuated, fakeClustersTest, online } from '../fixtures/fake-clusters.ts';
 import {
   PHONE,
   SCREENS,
@@ -12,7 +13,6 @@ import {
   resizeWall,
   wallOf,
 } from '../fixtures/wall.ts';
-import { NOW_MS, evacuated, fakeClustersTest, memberRow, online } from '../fixtures/fake-clusters.ts';
 import { pauseClock } from '../fixtures/page-clock.ts';
 import { fullBrowserTest } from '../fixtures/full-browser.ts';
 import { readPng } from '../fixtures/png.ts';
@@ -80,7 +80,6 @@ fullBrowserTest('the wall can fill the screen, and keeps it awake', async ({ pag
   });
 });
 
-const MEMBERS = memberRow(3, (name) => online(name));
 /** How long the pointer must rest before the wall hides it. */
 const IDLE_MS = 3000;
 
@@ -120,7 +119,7 @@ const clockIn = (minutes: number): string => new Date(NOW_MS + minutes * 60_000)
 fakeClustersTest(
   'night mode dims the screen only at night, until something changes',
   async ({ page, serve }) => {
-    const boards = await serve([{ key: 'prod', members: MEMBERS }]);
+    const boards = await serve([{ key: 'prod', members: HEALTHY_MEMBERS }]);
     await page.goto(`${boards.url}/wall?night=${clockIn(60)}-${clockIn(120)}`);
     await expect(wallOf(page).age).toContainText(/^live/);
     await expect(dimOf(page)).toHaveCount(0);
@@ -134,14 +133,16 @@ fakeClustersTest(
     expect((box?.width ?? 0) >= width && (box?.height ?? 0) >= height).toBe(true);
     // All wall text is large, so it needs a 3:1 contrast ratio (WCAG 1.4.3).
     expect(await contrastUnder(page, '--color-soft')).toBeGreaterThan(3);
-    boards.show([{ key: 'prod', members: MEMBERS.with(2, evacuated('node-3', 0)) }]);
+    boards.show([
+      { key: 'prod', members: HEALTHY_MEMBERS.with(2, evacuated('node-3', 0, { roles: ['database'] })) },
+    ]);
     await expect(wallOf(page).changes).toContainText('Evacuated');
     await expect(dimOf(page)).toHaveCount(0);
   },
 );
 
 fakeClustersTest('pixel shifting keeps all text on screen', async ({ page, serve }) => {
-  const boards = await serve([{ key: 'prod', members: MEMBERS }]);
+  const boards = await serve([{ key: 'prod', members: HEALTHY_MEMBERS }]);
   await page.goto(`${boards.url}/wall`);
   await expect(wallOf(page).age).toContainText(/^live/);
   await expect(pictureOf(page)).toHaveAttribute('data-shifted', /^-?[0-4] -?[0-4]$/);

@@ -3,9 +3,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page, Browser } from '@playwright/test';
 import { expect, expectAccessible, keyboardOf, recordText } from '../fixtures.ts';
+import { HEALTHY_MEMBERS, fakeClustersTest, NOW_MS, TOO_OLD_MS } from '../fixtures/fake-clusters.ts';
 import { pauseClock } from '../fixtures/page-clock.ts';
 import { HEALTHY } from '../fixtures/healthy.ts';
-import { fakeClustersTest, NOW_MS, TOO_OLD_MS, memberRow, online } from '../fixtures/fake-clusters.ts';
 import {
   BEAT_MS,
   UNREADABLE,
@@ -191,7 +191,7 @@ fakeClustersTest(
   'the browser clock is ignored before the stream connects',
   { tag: '@slow' },
   async ({ page, serve }) => {
-    const boards = await serve([{ key: 'prod', members: memberRow(3, (name) => online(name)) }]);
+    const boards = await serve([{ key: 'prod', members: HEALTHY_MEMBERS }]);
     await page.addInitScript(`{
     window.titles = [];
     new MutationObserver(() => window.titles.push(document.title)).observe(document, { subtree: true, childList: true, characterData: true });
