@@ -1,5 +1,5 @@
 /** Input on a server-rendered page whose scripts have not loaded yet. */
-import { type Board, expect, test } from '../fixtures.ts';
+import { checkedStep, type Board, expect, test } from '../fixtures.ts';
 import { delayChunk } from '../fixtures/delay-chunk.ts';
 import { waitUntilHealthy } from '../fixtures/healthy.ts';
 
@@ -47,58 +47,52 @@ for (const [name, isReplaced, tag] of [
     });
 
     test(
-      'keeps the focus and the caret in a field during hydration',
+      'applies typed text, forms, menu choices and selected options',
       { tag: '@slow' },
       async ({ board, page, rollcall }) => {
-        await waitUntilHealthy(rollcall);
-        const start = await openWithoutScripts(board, '/clusters/prod');
-        await board.textFilter.pressSequentially('node3');
-        await page.keyboard.press('ArrowLeft');
-        await start();
-        await expect(page).toHaveURL(/node3/);
-        await page.keyboard.type('-');
-        await expect(board.names).toHaveText(['node-3']);
-      },
-    );
+        await checkedStep(page, 'keeps the focus and the caret in a field during hydration', async () => {
+          await waitUntilHealthy(rollcall);
+          const start = await openWithoutScripts(board, '/clusters/prod');
+          await board.textFilter.pressSequentially('node3');
+          await page.keyboard.press('ArrowLeft');
+          await start();
+          await expect(page).toHaveURL(/node3/);
+          await page.keyboard.type('-');
+          await expect(board.names).toHaveText(['node-3']);
+        });
 
-    test(
-      'applies an option selected before hydration',
-      { tag: '@slow' },
-      async ({ board, page, rollcall }) => {
-        await waitUntilHealthy(rollcall);
-        await page.setViewportSize({ width: 390, height: 844 });
-        const start = await openWithoutScripts(board, '/clusters/prod');
-        await page.getByRole('button', { name: 'Options' }).click();
-        const sort = page.getByRole('combobox', { name: 'Sort by' });
-        await sort.selectOption('name');
-        await start();
-        await expect(page).toHaveURL(/sort=name/);
-        await expect(sort).toHaveValue('name');
-      },
-    );
+        await checkedStep(page, 'handles a form submitted before hydration', async () => {
+          const at = new Date(await waitUntilHealthy(rollcall)).toISOString();
+          const start = await openWithoutScripts(board, `/clusters/prod?at=${at}`);
+          await page.getByRole('textbox', { name: 'Go to time' }).fill('2999-01-01 03:12:07');
+          await page.keyboard.press('Enter');
+          await start();
+          await expect(page.getByText('This time is in the future.')).toBeVisible();
+        });
 
-    test('handles a form submitted before hydration', { tag: '@slow' }, async ({ board, page, rollcall }) => {
-      const at = new Date(await waitUntilHealthy(rollcall)).toISOString();
-      const start = await openWithoutScripts(board, `/clusters/prod?at=${at}`);
-      await page.getByRole('textbox', { name: 'Go to time' }).fill('2999-01-01 03:12:07');
-      await page.keyboard.press('Enter');
-      await start();
-      await expect(page.getByText('This time is in the future.')).toBeVisible();
-    });
+        await checkedStep(page, 'opens a dialog requested from a menu before hydration', async () => {
+          await waitUntilHealthy(rollcall);
+          const start = await openWithoutScripts(board, '/clusters/prod');
+          await page.getByRole('button', { name: 'User menu' }).click();
+          await page.getByRole('button', { name: 'Dark' }).click();
+          await page.getByRole('button', { name: 'Choose time zone' }).click();
+          await start();
+          await expect(page.getByRole('dialog', { name: 'Choose time zone' })).toBeVisible();
+          await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+          await expect(page.locator(':popover-open')).toHaveCount(0);
+        });
 
-    test(
-      'opens a dialog requested from a menu before hydration',
-      { tag: '@slow' },
-      async ({ board, page, rollcall }) => {
-        await waitUntilHealthy(rollcall);
-        const start = await openWithoutScripts(board, '/clusters/prod');
-        await page.getByRole('button', { name: 'User menu' }).click();
-        await page.getByRole('button', { name: 'Dark' }).click();
-        await page.getByRole('button', { name: 'Choose time zone' }).click();
-        await start();
-        await expect(page.getByRole('dialog', { name: 'Choose time zone' })).toBeVisible();
-        await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-        await expect(page.locator(':popover-open')).toHaveCount(0);
+        await checkedStep(page, 'applies an option selected before hydration', async () => {
+          await waitUntilHealthy(rollcall);
+          await page.setViewportSize({ width: 390, height: 844 });
+          const start = await openWithoutScripts(board, '/clusters/prod');
+          await page.getByRole('button', { name: 'Options' }).click();
+          const sort = page.getByRole('combobox', { name: 'Sort by' });
+          await sort.selectOption('name');
+          await start();
+          await expect(page).toHaveURL(/sort=name/);
+          await expect(sort).toHaveValue('name');
+        });
       },
     );
   });

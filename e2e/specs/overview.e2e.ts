@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSlips, historyTest, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, expectNoSlips, historyTest, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
 
@@ -67,67 +67,68 @@ test.describe('metrics', () => {
         await control.setLoad('node-2', 0.5);
         await control.setMemoryUse('node-2', 0.42);
         await control.fillPool('node-2', 'local', 0.83);
+        await control.setMemoryUse('node-3', 0.94);
       }
       await use(clusters);
     },
   });
 
-  busyTest('are shown per member and as totals', { tag: '@slow' }, async ({ board, rollcall }) => {
-    await board.open();
-    await expect(board.cell('node-2', 'Memory')).toHaveText('42%');
-    await expect(board.cell('node-2', 'Storage')).toHaveText(/^83%\s*local$/);
-    await expect(board.cell('node-2', 'Load')).toHaveText(/^\d+\.\d\d$/);
-    await expect(board.cell('node-2', 'Uptime')).toHaveText(/^\d+ (d|h|min)/);
-
-    const { snapshot } = await rollcall.cluster('prod');
-    const counts = snapshot.members.find(({ server_name }) => server_name === 'node-2')?.vitals.instances;
-    const total = (counts?.containers ?? 0) + (counts?.virtualMachines ?? 0);
-    await expect(board.cell('node-2', 'Instances')).toHaveText(new RegExp(`^${counts?.running} of ${total}`));
-
-    await expect(board.statusFilter).toContainText(/Online\s*5/);
-    await expect(board.totals).toContainText(/Load\s*\d+\.\d\d on \d+ threads/);
-    await expect(board.totals).toContainText(/Memory\s*[\d.]+\sGiB free of \d+\sGiB/);
-    const named = board.page.getByRole('region', { name: 'Instances' }).getByRole('definition').nth(1);
-    await expect(named.getByRole('link')).toHaveCount(total);
-    await expect(board.totals).toContainText(/Running instances\s*\d+\s*of \d+/);
-
-    await board.columnHeader('Storage').click();
-    await expect(board.page).toHaveURL(/sort=-storage/);
-    await expect(board.names.first()).toHaveText('node-2');
-    await expectAccessible(board.page, 'numbers');
-  });
-
-  const fullTest = test.extend({
-    async clusters({ clusters }, use) {
-      for (const { control } of clusters.values()) await control.setMemoryUse('node-3', 0.94);
-      await use(clusters);
-    },
-  });
-
-  fullTest(
-    'raise a notice for high memory use and degrade the cluster for a full pool',
+  busyTest(
+    'are shown, raise problems and go stale',
     { tag: '@slow' },
-    async ({ board, sim }) => {
-      await board.open();
-      await expect(board.problems).toContainText('Memory is 94% used on node-3.');
-      await expect(board.page).toHaveTitle(/OK/);
-      await expect(board.cell('node-3', 'Memory')).toContainText('nearly full');
-      await sim.control.fillPool('node-3', 'local', 0.96);
-      await expect(board.title).toHaveText('Storage pool local is 96% full on node-3.');
-      await expect(board.page).toHaveTitle(/Degraded/);
-      await expectAccessible(board.page, 'little room');
+    async ({ board, page, rollcall, sim }) => {
+      await checkedStep(page, 'are shown per member and as totals', async () => {
+        await board.open();
+        await expect(board.cell('node-2', 'Memory')).toHaveText('42%');
+        await expect(board.cell('node-2', 'Storage')).toHaveText(/^83%\s*local$/);
+        await expect(board.cell('node-2', 'Load')).toHaveText(/^\d+\.\d\d$/);
+        await expect(board.cell('node-2', 'Uptime')).toHaveText(/^\d+ (d|h|min)/);
+
+        const { snapshot } = await rollcall.cluster('prod');
+        const counts = snapshot.members.find(({ server_name }) => server_name === 'node-2')?.vitals.instances;
+        const total = (counts?.containers ?? 0) + (counts?.virtualMachines ?? 0);
+        await expect(board.cell('node-2', 'Instances')).toHaveText(
+          new RegExp(`^${counts?.running} of ${total}`),
+        );
+
+        await expect(board.statusFilter).toContainText(/Online\s*5/);
+        await expect(board.totals).toContainText(/Load\s*\d+\.\d\d on \d+ threads/);
+        await expect(board.totals).toContainText(/Memory\s*[\d.]+\sGiB free of \d+\sGiB/);
+        const named = board.page.getByRole('region', { name: 'Instances' }).getByRole('definition').nth(1);
+        await expect(named.getByRole('link')).toHaveCount(total);
+        await expect(board.totals).toContainText(/Running instances\s*\d+\s*of \d+/);
+
+        await board.columnHeader('Storage').click();
+        await expect(board.page).toHaveURL(/sort=-storage/);
+        await expect(board.names.first()).toHaveText('node-2');
+      });
+
+      await checkedStep(
+        page,
+        'raise a notice for high memory use and degrade the cluster for a full pool',
+        async () => {
+          await board.open();
+          await expect(board.problems).toContainText('Memory is 94% used on node-3.');
+          await expect(board.page).toHaveTitle(/OK/);
+          await expect(board.cell('node-3', 'Memory')).toContainText('nearly full');
+          await sim.control.fillPool('node-3', 'local', 0.96);
+          await expect(board.title).toHaveText('Storage pool local is 96% full on node-3.');
+          await expect(board.page).toHaveTitle(/Degraded/);
+          await expectAccessible(board.page, 'little room');
+        },
+      );
+
+      await checkedStep(page, 'of a down member go stale and are excluded from totals', async () => {
+        await board.open();
+        await expect(board.cell('node-5', 'Load')).toHaveText(/\d/);
+        await sim.control.kill('node-5');
+        await expect(board.cell('node-5', 'Load')).toHaveText('–');
+        await expect(board.cell('node-5', 'Memory')).toContainText(/updated \d+ s ago/);
+        await expect(board.totals).toContainText('Load, 4 of 5 members');
+        await expectAccessible(board.page, 'old numbers');
+      });
     },
   );
-
-  test('of a down member go stale and are excluded from totals', { tag: '@slow' }, async ({ board, sim }) => {
-    await board.open();
-    await expect(board.cell('node-5', 'Load')).toHaveText(/\d/);
-    await sim.control.kill('node-5');
-    await expect(board.cell('node-5', 'Load')).toHaveText('–');
-    await expect(board.cell('node-5', 'Memory')).toContainText(/updated \d+ s ago/);
-    await expect(board.totals).toContainText('Load, 4 of 5 members');
-    await expectAccessible(board.page, 'old numbers');
-  });
 });
 
 historyTest.describe('a cluster with 95 days of history', () => {

@@ -120,18 +120,19 @@ test.describe('a newer build, with several clusters', () => {
   });
 });
 
-for (const file of ['index-*.js', 'wall-*.js', 'style-*.css']) {
-  test(`the wall reloads after ${file} failed to load`, async ({ browser, relay }) => {
+test('the wall reloads after a script or its styles failed to load', async ({ browser, relay }) => {
+  const expectReload = async (file: string): Promise<void> => {
     const page = await openUncheckedPage(browser);
     let loads = 0;
     page.on('request', (request) => (loads += Number(request.isNavigationRequest())));
     await page.route(`**/assets/${file}`, (route) => (loads < 2 ? route.abort() : route.continue()));
     await page.goto(`${relay.url}/wall`);
-    await expect.poll(() => loads).toBe(2);
-    await expect(wallOf(page).title).toHaveText(HEALTHY);
+    await expect.poll(() => loads, file).toBe(2);
+    await expect(wallOf(page).title, file).toHaveText(HEALTHY);
     await awaitKeyboard(page);
-  });
-}
+  };
+  await Promise.all(['index-*.js', 'wall-*.js', 'style-*.css'].map(expectReload));
+});
 
 test('open pages find a cluster that was added, and report one that was removed', async ({
   browser,

@@ -2,7 +2,7 @@
 import jsQR from 'jsqr';
 import type { Page } from '@playwright/test';
 import { checkedStep, expect, expectAccessible, test, awaitKeyboard } from '../fixtures.ts';
-import { HEALTHY_MEMBERS, NOW_MS, evacuated, fakeClustersTest, online } from '../fixtures/fake-clusters.ts';
+import { HEALTHY_MEMBERS, NOW_MS, evacuated, fakeClustersTest } from '../fixtures/fake-clusters.ts';
 import {
   PHONE,
   SCREENS,

@@ -101,11 +101,11 @@ test(
     });
 
     await checkedStep(page, 'fits a phone, in any zone', async () => {
-      const { page } = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true });
+      const { page: phone } = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true });
       for (const zone of ['America/Argentina/ComodRivadavia', 'Asia/Kolkata']) {
-        await page.goto(`/clusters/prod?zone=${zone}&${AT}`);
-        await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
-        await expectNoSidewaysScroll(page, zone);
+        await phone.goto(`/clusters/prod?zone=${zone}&${AT}`);
+        await expect(phone.getByRole('region', { name: 'Selected time' })).toBeVisible();
+        await expectNoSidewaysScroll(phone, zone);
       }
     });
   },
