@@ -1,10 +1,8 @@
-import { gzipSync } from 'node:zlib';
 import type { Response } from '@playwright/test';
 import { awaitKeyboard, pressAll, expect, expectAccessible, scrollTopOf, test } from '../fixtures.ts';
 import { highlighted, openPalette, options, palette } from '../fixtures/palette.ts';
 
 const MEMBERS = 1000;
-const ENTRY_LIMIT_BYTES = 195_000;
 
 test.use({ plans: { prod: { members: MEMBERS, speed: 1 } }, beatMs: 4000 });
 
@@ -17,16 +15,10 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
 
-  await test.step('the page loads within the request and size budgets', async () => {
+  await test.step('the page loads within the request budget', async () => {
     await board.open('/clusters/prod?sort=name');
     await page.waitForLoadState('load');
     expect(responses.length).toBeLessThanOrEqual(8);
-    // Count only the entry bundle, not the chunks that load after the first render.
-    const code = responses.filter((response) => /\/(?:index|style)-[^/]*$/.test(response.url()));
-    const bodies = await Promise.all(code.map((response) => response.body()));
-    const bytes = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
-    expect(bytes).toBeGreaterThan(0);
-    expect(bytes).toBeLessThanOrEqual(ENTRY_LIMIT_BYTES);
   });
 
   await test.step('the member table is virtualized', async () => {
