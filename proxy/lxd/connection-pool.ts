@@ -25,6 +25,8 @@ export type Borrower = {
   onBytes(bytes: Buffer): void;
   /** The connection ended or could not be opened. `error` is null if the server closed it. */
   onEnded(error: Error | null): void;
+  /** A new connection failed the pin check, so the request waits for one that passed it earlier. */
+  onDeferred(mismatch: Error): void;
 };
 
 export type ConnectionPool = {
@@ -40,7 +42,17 @@ export type ConnectionPool = {
   close(): void;
 };
 
-type Server = { origin: string; url: URL; connections: Connection[]; waiting: Borrower[] };
+type Server = {
+  origin: string;
+  url: URL;
+  connections: Connection[];
+  waiting: Borrower[];
+  /**
+   * Set while requests wait because the server has replaced its certificate. Its open connections passed the
+   * pin check and still work, and only they can announce the new certificate.
+   */
+  mismatch: Error | null;
+};
 type Connection = {
   server: Server;
   /** Null while connecting. */
@@ -81,11 +93,22 @@ export function createConnectionPool(options: PinnedConnectorOptions): Connectio
     if (idleMs >= IDLE_TIMEOUT_MS) end(connection, null);
     else connection.idleTimer = setTimeout(closeWhenIdle, IDLE_TIMEOUT_MS - idleMs, connection).unref();
   };
+  const onConnectFailed = (connection: Connection, error: Error): void => {
+    const { server, borrower } = connection;
+    const isMismatch = error instanceof ConnectionError && error.kind === 'pin-mismatch';
+    if (isMismatch && borrower !== null && server.connections.some(isOpen)) {
+      server.mismatch = error;
+      connection.borrower = null;
+      server.waiting.push(borrower);
+      borrower.onDeferred(error);
+    }
+    end(connection, error);
+  };
   const open = (server: Server, borrower: Borrower): void => {
     const connection: Connection = { server, socket: null, borrower, usedAtMs: performance.now() };
     server.connections.push(connection);
     connector.connect(server.url, (error, socket) => {
-      if (error !== null) return end(connection, error);
+      if (error !== null) return onConnectFailed(connection, error);
       connection.socket = socket;
       bySocket.set(socket, connection);
       // Only a request's deadline timer may keep the process alive, not an idle connection.
@@ -106,7 +129,8 @@ export function createConnectionPool(options: PinnedConnectorOptions): Connectio
     else if (free !== undefined) {
       free.borrower = borrower;
       if (free.socket !== null) borrower.onConnected(free.socket, url.host);
-    } else if (connections.length < MAX_CONNECTIONS) open(server, borrower);
+    } else if (server.mismatch !== null && connections.some(isOpen)) return false;
+    else if (connections.length < MAX_CONNECTIONS) open(server, borrower);
     else return false;
     return true;
   };
@@ -116,6 +140,7 @@ export function createConnectionPool(options: PinnedConnectorOptions): Connectio
       server.waiting.unshift(next);
       return;
     }
+    server.mismatch = null;
     if (server.connections.length === 0) servers.delete(server.origin);
   };
 
@@ -126,9 +151,17 @@ export function createConnectionPool(options: PinnedConnectorOptions): Connectio
         borrower.onEnded(new ConnectionError('unreachable', `"${origin}" is not a usable address`));
         return;
       }
-      const server = servers.get(origin) ?? { origin, url: new URL(origin), connections: [], waiting: [] };
+      const server = servers.get(origin) ?? {
+        origin,
+        url: new URL(origin),
+        connections: [],
+        waiting: [],
+        mismatch: null,
+      };
       servers.set(origin, server);
-      if (!serve(server, borrower)) server.waiting.push(borrower);
+      if (serve(server, borrower)) return;
+      server.waiting.push(borrower);
+      if (server.mismatch !== null) borrower.onDeferred(server.mismatch);
     },
     release(origin, borrower, isClean) {
       const server = servers.get(origin);
@@ -151,6 +184,7 @@ export function createConnectionPool(options: PinnedConnectorOptions): Connectio
   };
 }
 
+const isOpen = ({ socket }: Connection): boolean => socket?.destroyed === false;
 const isReady = ({ borrower, socket }: Connection): boolean =>
   borrower === null && socket?.destroyed === false;
 const isConnectingUnclaimed = ({ borrower, socket }: Connection): boolean =>

@@ -58,6 +58,9 @@ export function exchange(
   const shorten = shortener?.();
   const body = createBodyBuffer(likely);
   let bodyBytes = 0;
+  /** Set if the request had to wait for a connection that cannot be replaced. */
+  let mismatch: Error | null = null;
+  let isSent = false;
 
   const end = (result: Result<LxdResponse, Failure>): void => {
     cancelDeadline();
@@ -71,7 +74,17 @@ export function exchange(
     const { status, contentType, etag, date } = parser;
     end(ok({ status, contentType, etag, date, body: bytesOf(body), ms: performance.now() - startedMs }));
   };
-  const onAbort = (): void => fail('timeout', 'request canceled');
+  const giveUp = (reason: string): void => {
+    if (mismatch === null) return fail('timeout', reason);
+    // A timeout would blame the server for the wait.
+    const result = err(toFailure(mismatch));
+    if (!isSent) return end(result);
+    // The wait used up some of the deadline. Discard the response instead of closing the connection.
+    cancelDeadline();
+    cancelDeadline = setUnrefTimeout(deadlineMs, () => end(result));
+    resolve(result);
+  };
+  const onAbort = (): void => giveUp('request canceled');
   const onBody = (piece: Buffer): void => {
     bodyBytes += piece.length;
     // Pass a copy to `shorten`, because it retains incomplete entries and `piece` is overwritten by the next
@@ -79,7 +92,15 @@ export function exchange(
     addPiece(body, shorten === undefined ? piece : shorten(Buffer.from(piece)));
   };
   const borrower: Borrower = {
-    onConnected: (socket, host) => void socket.write(serializeRequest(request, host), 'latin1'),
+    onConnected(socket, host) {
+      isSent = true;
+      socket.write(serializeRequest(request, host), 'latin1');
+    },
+    onDeferred(error) {
+      // A write never waits, because its mismatch must mean that it was not sent.
+      if (request.method === 'GET') mismatch = error;
+      else end(err(toFailure(error)));
+    },
     onBytes(bytes) {
       const fault = readBytes(parser, bytes, onBody);
       if (fault !== null) fail('garbage', `invalid HTTP response: ${fault}`);
@@ -92,8 +113,8 @@ export function exchange(
       else end(err({ kind: 'reset', message: 'the server closed the connection' }));
     },
   };
-  const cancelDeadline = (unref ? setUnrefTimeout : atDeadline)(deadlineMs, () =>
-    fail('timeout', `no response within ${Math.round(deadlineMs)} ms`),
+  let cancelDeadline = (unref ? setUnrefTimeout : atDeadline)(deadlineMs, () =>
+    giveUp(`no response within ${Math.round(deadlineMs)} ms`),
   );
 
   if (signal?.aborted === true) onAbort();

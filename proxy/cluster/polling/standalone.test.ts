@@ -109,6 +109,26 @@ describe('a standalone server', () => {
       { kind: 'member-renamed', before, after: 'founder' },
     ]);
   });
+
+  it('stays OK when it becomes a cluster while its connections are busy', async () => {
+    const { sim, identity, watch, until, pass, during } = await startServer();
+    const watching = watch({ follows: true });
+    await watching.settled();
+    await pass(5000);
+    // Closes the spare connections from the start.
+    watching.use(identity());
+    await pass(5000);
+    const from = watching.snapshots.length;
+    await during(sim.control.enableClustering({ name: 'founder' }));
+    await until(() => expect(watching.latest().trust.pinBy).toBe('cluster'));
+    await pass(5000);
+    const verdicts = watching.snapshots.slice(from).map(verdictOf);
+    expect(new Set(verdicts.map(({ level }) => level))).toEqual(new Set(['ok']));
+    // Cluster info and groups are requested together, so one of them finds no free connection.
+    expect(verdicts.flatMap(({ reasons }) => reasons.map(({ code }) => code))).not.toContain(
+      'groups-failing',
+    );
+  });
 });
 
 it('does not mistake a member that responds as standalone for the whole cluster', async () => {
