@@ -5,6 +5,7 @@ import type { Member } from './member.ts';
 import type { Roster } from './roster.ts';
 
 const Projects = z.array(z.object({ name: z.string() }));
+const Instances = z.array(z.object({ name: z.string(), location: z.string() }));
 /** A stopped instance has the PID 0 or -1, which `kill` would apply to many processes. */
 const RunningState = z.object({ pid: z.int().check(z.gt(1)) });
 /** Projects share images and profiles with `default`, which has the image. */
@@ -31,7 +32,13 @@ export function realInstances(
       ]);
     },
     async killInit({ name, project = 'default' }) {
-      const state = await roster.agent().client(['query', `/1.0/instances/${name}/state?project=${project}`]);
+      // Ask the instance's own member. The others cannot forward the request from a restart of that member
+      // until a heartbeat restores their event connection to it. The list does not need that connection.
+      const list = await roster.agent().client(['query', `/1.0/instances?recursion=1&project=${project}`]);
+      const instance = Instances.parse(JSON.parse(list)).find((each) => each.name === name);
+      if (instance === undefined) throw new Error(`the project ${project} has no instance ${name}`);
+      const host = roster.named(instance.location);
+      const state = await host.client(['query', `/1.0/instances/${name}/state?project=${project}`]);
       process.kill(RunningState.parse(JSON.parse(state)).pid, 'SIGKILL');
     },
     async deleteInstance({ name, project = 'default' }) {

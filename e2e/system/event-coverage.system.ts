@@ -17,8 +17,9 @@ import { KEY } from './cluster-fixture.ts';
 import { type ServerApi, connectToServer, instancePath } from './placement/server-api.ts';
 import { startRestartableProxy } from './restartable-proxy.ts';
 
-/** Longer than the slowest poll of the instance list. */
-const WAIT = { withinMs: 150_000, pauseMs: 100 };
+const WAIT = { withinMs: 60_000, pauseMs: 200 };
+/** A test takes about 80 s. */
+const TIMEOUT_MS = 240_000;
 const Server = z.object({ api_extensions: z.array(z.string()) });
 
 /** Returns a view-only identity if the server supports one, because its events are filtered by project. */
@@ -44,78 +45,85 @@ for (const software of [await findLxd(), await findIncus(7)]) {
     continue;
   }
 
-  it(`${software.label} reports stops in other projects after every daemon restarted`, async ({
-    annotate,
-  }) => {
-    const dir = await mkdtemp(join(tmpdir(), 'rollcall-event-coverage-'));
-    onTestFinished(() => rm(dir, { recursive: true, force: true }));
-    const cluster = await startReal(software);
-    onTestFinished(() => cluster.close());
-    const [first = '', second = ''] = cluster.memberNames;
-    const api = connectToServer(cluster, first);
-    const launch = async (project: string, name: string): Promise<void> => {
-      await cluster.createInstance({ project, name, member: second });
-      await api.request('PATCH', instancePath({ project, name }), { config: { 'boot.autostart': 'true' } });
-      await api.operate('PUT', instancePath({ project, name }, '/state'), { action: 'start' });
-    };
-    await launch('default', 'web');
-    await launch('shop', 'db');
-    const files = await writeFiles(dir, await monitoringIdentity(cluster, api), cluster.serverCertPem);
-    const env = environmentOf({ endpoints: cluster.endpoints, files });
-    const proxy = await startRestartableProxy({ key: KEY, cwd: dir, env });
-    onTestFinished(async () => void (await proxy.stop()));
+  it(
+    `${software.label} reports stops in other projects after every daemon restarted`,
+    { timeout: TIMEOUT_MS },
+    async () => {
+      const dir = await mkdtemp(join(tmpdir(), 'rollcall-event-coverage-'));
+      onTestFinished(() => rm(dir, { recursive: true, force: true }));
+      const cluster = await startReal(software);
+      onTestFinished(() => cluster.close());
+      const [first = '', second = ''] = cluster.memberNames;
+      const api = connectToServer(cluster, first);
+      const launch = async (project: string, name: string): Promise<void> => {
+        await cluster.createInstance({ project, name, member: second });
+        await api.request('PATCH', instancePath({ project, name }), { config: { 'boot.autostart': 'true' } });
+        await api.operate('PUT', instancePath({ project, name }, '/state'), { action: 'start' });
+      };
+      await launch('default', 'web');
+      await launch('shop', 'db');
+      const files = await writeFiles(dir, await monitoringIdentity(cluster, api), cluster.serverCertPem);
+      const env = environmentOf({ endpoints: cluster.endpoints, files });
+      const proxy = await startRestartableProxy({ key: KEY, cwd: dir, env });
+      onTestFinished(async () => void (await proxy.stop()));
 
-    const observes = (running: number): Promise<void> =>
-      eventually(async () => {
-        const { members, parts, rings } = (await proxy.cluster()).snapshot;
-        expect(parts.members.status).toBe('ok');
-        for (const member of members)
-          expect(member).toMatchObject({ status: 'Online', probe: { state: 'answering' } });
-        expect(members.find(({ server_name }) => server_name === second)?.vitals.instances?.running).toBe(
-          running,
-        );
-        expect(rings.events).toMatchObject({ status: 'ok', failure: null });
-      }, WAIT);
-    const killAndExpectEvent = async (project: string, name: string): Promise<void> => {
-      await cluster.killInit({ project, name });
-      const killedAtMs = Date.now();
-      const problem = await eventually(async () => {
-        const { snapshot, verdict } = await proxy.cluster();
-        const found = snapshot.instanceProblems?.find((each) => each.name === name);
-        expect(found).toBeDefined();
-        expect(verdict.level).toBe('degraded');
-        return found;
-      }, WAIT);
-      // The time depends on the machine. `witnessed` proves that an event reported the stop, and not a poll.
-      const eventMs = Number(problem?.since.atMs) - killedAtMs;
-      await annotate(
-        `${project}/${name}: event after ${eventMs} ms, reported after ${Date.now() - killedAtMs} ms`,
-      );
-      expect(problem).toMatchObject({ project, kind: 'stopped', watched: true, since: { witnessed: true } });
-    };
+      const observes = (running: number): Promise<void> =>
+        eventually(async () => {
+          const { members, parts, rings } = (await proxy.cluster()).snapshot;
+          expect(parts.members.status).toBe('ok');
+          for (const member of members)
+            expect(member).toMatchObject({ status: 'Online', probe: { state: 'answering' } });
+          expect(members.find(({ server_name }) => server_name === second)?.vitals.instances?.running).toBe(
+            running,
+          );
+          expect(rings.events).toMatchObject({ status: 'ok', failure: null });
+        }, WAIT);
+      const killAndExpectEvent = async (project: string, name: string): Promise<void> => {
+        await cluster.killInit({ project, name });
+        const problem = await eventually(async () => {
+          const { snapshot, verdict } = await proxy.cluster();
+          const found = snapshot.instanceProblems?.find((each) => each.name === name);
+          expect(found).toBeDefined();
+          expect(verdict.level).toBe('degraded');
+          return found;
+        }, WAIT);
+        // `witnessed` proves that an event reported the stop, and not a poll.
+        expect(problem).toMatchObject({
+          project,
+          kind: 'stopped',
+          watched: true,
+          since: { witnessed: true },
+        });
+      };
 
-    await observes(2);
-    for (const name of cluster.memberNames) {
-      await cluster.stop(name);
-      await eventually(async () => {
-        const { members } = (await proxy.cluster()).snapshot;
-        expect(members.find(({ server_name }) => server_name === name)?.probe.state).toBe('silent');
-      }, WAIT);
-      await cluster.start(name);
       await observes(2);
-    }
-    await killAndExpectEvent('shop', 'db');
+      for (const name of cluster.memberNames) {
+        await cluster.stop(name);
+        await eventually(async () => {
+          const { members } = (await proxy.cluster()).snapshot;
+          expect(members.find(({ server_name }) => server_name === name)?.probe.state).toBe('silent');
+        }, WAIT);
+        await cluster.start(name);
+        await observes(2);
+      }
+      await killAndExpectEvent('shop', 'db');
 
-    // This project did not exist when the event socket opened. Snapshots show when its events start to arrive.
-    await launch('new', 'cache');
-    await observes(2);
-    await eventually(
-      async () => {
-        await api.operate('POST', instancePath({ project: 'new', name: 'cache' }, '/snapshots'), {});
-        expect((await proxy.cluster()).events.map(({ project }) => project)).toContain('new');
-      },
-      { ...WAIT, pauseMs: 1000 },
-    );
-    await killAndExpectEvent('new', 'cache');
-  });
+      // A member forwards requests only once a heartbeat has restored its event connection to the target.
+      await eventually(
+        () => api.request('GET', instancePath({ project: 'default', name: 'web' }, '/state')),
+        WAIT,
+      );
+      // This project did not exist when the event socket opened. Snapshots show when its events start to arrive.
+      await launch('new', 'cache');
+      await observes(2);
+      await eventually(
+        async () => {
+          await api.operate('POST', instancePath({ project: 'new', name: 'cache' }, '/snapshots'), {});
+          expect((await proxy.cluster()).events.map(({ project }) => project)).toContain('new');
+        },
+        { ...WAIT, pauseMs: 1000 },
+      );
+      await killAndExpectEvent('new', 'cache');
+    },
+  );
 }
