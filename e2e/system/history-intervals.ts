@@ -4,15 +4,8 @@ import { expect } from 'vitest';
 /** A null `word` means that the state is unknown. */
 export type StateInterval = { fromMs: number; toMs: number; word: string | null };
 
-/** A transition at `atMs` that must be recorded within `lateMs`. */
-export type ExpectedTransition = { word: string; atMs: number; lateMs: number };
-
-/** Tolerance for recorded times, in addition to the machine's measured delays. */
-export const LATE_MS = 3000;
-/** The probe timeout, after which a member counts as unreachable. */
-export const SILENT_AFTER_MS = 2000;
-/** Rollcall may see a transition before the test does, which polls each member four times per second. */
-export const EARLY_MS = 1000;
+/** From just before the test caused something until it saw the effect. A busy machine only widens it. */
+export type Window = { fromMs: number; toMs: number };
 
 /**
  * Converts consecutive spans to intervals and merges neighbors with the same value. The last one ends at
@@ -38,10 +31,19 @@ function join(before: readonly StateInterval[], next: StateInterval): StateInter
   return [...before.slice(0, -1), { ...last, toMs: next.toMs }];
 }
 
-/** Asserts that the known values are exactly `first` and then `turns`, each within its tolerance. */
+export function expectDuring(
+  atMs: number | null | undefined,
+  { fromMs, toMs }: Window,
+  story?: string,
+): void {
+  expect(atMs, story).toBeGreaterThanOrEqual(fromMs);
+  expect(atMs, story).toBeLessThanOrEqual(toMs);
+}
+
+/** Asserts that the known values are exactly `first` and then `turns`, each starting within its window. */
 export function expectSequence(
   stretches: readonly StateInterval[],
-  { first, turns, earlyMs }: { first: string; turns: readonly ExpectedTransition[]; earlyMs: number },
+  { first, turns }: { first: string; turns: readonly (Window & { word: string })[] },
   story: string,
 ): void {
   const known = stretches.filter(({ word }) => word !== null).reduce<StateInterval[]>(join, []);
@@ -49,10 +51,6 @@ export function expectSequence(
     known.map(({ word }) => word),
     story,
   ).toEqual([first, ...turns.map(({ word }) => word)]);
-  for (const [index, { word, atMs, lateMs }] of turns.entries()) {
-    const offMs = (known[index + 1]?.fromMs ?? Number.NaN) - atMs;
-    const title = `${word} was recorded ${offMs} ms after it occurred\n${story}`;
-    expect(offMs, title).toBeGreaterThanOrEqual(-earlyMs);
-    expect(offMs, title).toBeLessThanOrEqual(lateMs);
-  }
+  for (const [index, turn] of turns.entries())
+    expectDuring(known[index + 1]?.fromMs, turn, `${turn.word}\n${story}`);
 }

@@ -69,7 +69,7 @@ export async function startRestartableProxy({
 }
 
 /** Whether the response reflects the event. */
-export function shows({ snapshot }: ClusterResponse, { kind, member, word }: IncidentEvent): boolean {
+function shows({ snapshot }: ClusterResponse, { kind, member, word }: IncidentEvent): boolean {
   const found = snapshot.members.find(({ server_name }) => server_name === member);
   switch (kind) {
     case 'daemon':

@@ -1,5 +1,4 @@
 /** Formats observations for test failure messages, one line per change. */
-import type { MemberListSample } from './lxd-observer.ts';
 import type { ClusterView } from '../../proxy/wire/delta.ts';
 import type { Verdict } from '../../proxy/wire/verdict.ts';
 
@@ -12,17 +11,6 @@ export function describeViews(samples: readonly ViewSample[], sinceMs: number): 
     samples.map((sample) => ({ atMs: sample.atMs, text: describeView(sample) })),
     sinceMs,
   );
-}
-
-/** Lists the leader and the statuses that each member reported. */
-export function describeMemberLists(samples: readonly MemberListSample[], sinceMs: number): string {
-  const lines = samples.map(({ atMs, by, list }) => {
-    const leader = list.find(({ roles }) => roles.includes('database-leader'))?.server_name ?? 'nobody';
-    const statuses = list.map(({ server_name, status }) => `${server_name} ${status}`);
-    return { atMs, by, text: `${by} reports: ${leader} leads, ${statuses.join(', ')}` };
-  });
-  const byMember = Map.groupBy(lines, ({ by }) => by);
-  return [...byMember.values()].map((theirs) => formatChanges(theirs, sinceMs)).join('');
 }
 
 type Line = { atMs: number; text: string };

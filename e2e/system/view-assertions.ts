@@ -2,7 +2,6 @@
 import { expect } from 'vitest';
 import type { Member } from '../../proxy/wire/snapshot.ts';
 import type { Reason, ReasonCode } from '../../proxy/wire/verdict.ts';
-import type { LiveView } from './live-view.ts';
 import { type ViewSample, describeViews } from './timeline.ts';
 
 export function memberIn({ view }: ViewSample, name: string): Member | undefined {
@@ -16,11 +15,6 @@ export const isSilent =
   (name: string) =>
   (sample: ViewSample): boolean =>
     memberIn(sample, name)?.probe.state === 'silent';
-
-export const hasStatus =
-  (name: string, status: string) =>
-  (sample: ViewSample): boolean =>
-    memberIn(sample, name)?.status === status;
 
 /** Whether the latest poll of the member list succeeded. */
 export const isListed = ({ view }: ViewSample): boolean => view.snapshot.parts.members.status === 'ok';
@@ -41,12 +35,9 @@ export const isHealthy =
     );
   };
 
-/**
- * Asserts that since `sinceMs` every survivor has responded to a probe and was never missing or Offline in a
- * view.
- */
-export function expectSurvivorsLive(live: LiveView, survivors: readonly string[], sinceMs: number): void {
-  const samples = live.since(sinceMs);
+/** Asserts that every survivor responded to a probe after the first view, and was never missing or Offline. */
+export function expectSurvivorsLive(samples: readonly ViewSample[], survivors: readonly string[]): void {
+  const sinceMs = samples[0]?.atMs ?? 0;
   const story = describeViews(samples, sinceMs);
   for (const name of survivors) {
     const seen = samples.map((sample) => memberIn(sample, name));
@@ -61,9 +52,8 @@ export function expectSurvivorsLive(live: LiveView, survivors: readonly string[]
 }
 
 /** Asserts that a stale list with every member Offline was never shown as the cluster's state. */
-export function expectNoMassOutage(live: LiveView, sinceMs: number): void {
-  const samples = live.since(sinceMs);
-  const story = describeViews(samples, sinceMs);
+export function expectNoMassOutage(samples: readonly ViewSample[]): void {
+  const story = describeViews(samples, samples[0]?.atMs ?? 0);
   for (const sample of samples) {
     const { members } = sample.view.snapshot;
     const allOffline = members.every(({ status }) => status === 'Offline');

@@ -1,48 +1,27 @@
-// Kills two members of a real LXD cluster one after the other, with the default alert settings, and compares
-// the notifications and the report with the times at which the test acted.
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { formatDuration, formatPreciseDuration } from '../../proxy/domain/text/duration.ts';
-import { AlertMessage } from '../../proxy/wire/alerts.ts';
-import { IncidentResponse } from '../../proxy/wire/incident.ts';
-import { writeFiles } from '../clusters/credentials.ts';
-import { environmentOf } from '../clusters/environment.ts';
-import { startLxd } from '../clusters/lxd.ts';
-import { eventually } from '../contract/eventually.ts';
-import { startChat, startMailbox } from '../fixtures/receivers.ts';
-import { getJson, getText } from './http.ts';
-import { createWorkload } from './instance-monitoring/workload.ts';
-import { followCluster } from './live-view.ts';
-import { whyNoLxd } from './lxd-available.ts';
-import { startRestartableProxy } from './restartable-proxy.ts';
-import type { ViewSample } from './timeline.ts';
+/** Kills two members one after the other, and compares the views, notifications and report with the faults. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { formatDuration, formatPreciseDuration } from '../../../proxy/domain/text/duration.ts';
+import { AlertMessage } from '../../../proxy/wire/alerts.ts';
+import { IncidentResponse } from '../../../proxy/wire/incident.ts';
+import { environmentOf } from '../../clusters/environment.ts';
+import { eventually } from '../../contract/eventually.ts';
+import { startProxy } from '../../proxy-process.ts';
+import { type Window, expectDuring } from '../history-intervals.ts';
+import { getJson, getText } from '../http.ts';
+import { followCluster } from '../live-view.ts';
+import { describeViews } from '../timeline.ts';
+import {
+  expectNoMassOutage,
+  expectSurvivorsLive,
+  isHealthy,
+  isSilent,
+  reasonIn,
+} from '../view-assertions.ts';
+import { KEY, type OutageFixture } from './fixture.ts';
 
-const KEY = 'prod';
-/** Below the offline threshold of 20 s, with room for a busy machine. Probes run every 2 s. */
-const DETECTION_MS = 8000;
-/** A daemon's start, an election and two heartbeat rounds. */
-const RECOVERY_MS = 45_000;
 const COMMENT = 'Replacing the power supply';
-
-type Cleanup = () => unknown;
-type Mail = { headers: ReadonlyMap<string, string>; subject: string; text: string };
-
-/** Parses a plain-text message as the mail receiver stores it. */
-function parseMail(raw: string): Mail {
-  const [head = '', ...body] = raw.split('\r\n\r\n');
-  const lines = head.replaceAll(/\r\n\s+/g, ' ').split('\r\n');
-  const headers = new Map(
-    lines.map((line) => [line.slice(0, line.indexOf(':')).toLowerCase(), line.slice(line.indexOf(':') + 2)]),
-  );
-  const text = body
-    .join('\n\n')
-    .replaceAll('=\r\n', '')
-    .replaceAll(/=([\dA-F]{2})/g, (_match, hex: string) => String.fromCodePoint(Number.parseInt(hex, 16)))
-    .replaceAll('\r\n', '\n');
-  return { headers, subject: headers.get('subject') ?? '', text: text.trim() };
-}
+/** The outage takes about two minutes. */
+const TIMEOUT_MS = 360_000;
 
 const textsOf = (messages: readonly { text: string }[]): string =>
   messages.map(({ text }) => text).join('\n');
@@ -50,96 +29,80 @@ const textsOf = (messages: readonly { text: string }[]): string =>
 const soon = <T>(attempt: () => T | Promise<T>): Promise<T> =>
   eventually(attempt, { withinMs: 90_000, pauseMs: 300 });
 
-async function playOutage(cleanups: Cleanup[]) {
-  const cwd = await mkdtemp(join(tmpdir(), 'rollcall-outage-'));
-  cleanups.push(() => rm(cwd, { recursive: true, force: true }));
-  const cluster = await startLxd();
-  cleanups.push(() => cluster.close());
-  await createWorkload(cluster);
-  const [webhook, mailbox] = await Promise.all([startChat(), startMailbox()]);
-  cleanups.push(
-    () => webhook.close(),
-    () => mailbox.close(),
-  );
-  const channels = [
-    { type: 'webhook', url: webhook.url },
-    { type: 'email', url: mailbox.url, to: 'ops@example.org' },
-  ];
-  await writeFile(join(cwd, 'rollcall.yaml'), `alerts: ${JSON.stringify({ channels })}\n`);
-  const files = await writeFiles(cwd, cluster.restrictedWithProjects, cluster.serverCertPem);
-  const env = { LXD_CLUSTER_NAME: KEY, ...environmentOf({ endpoints: cluster.endpoints, files }) };
-  const proxy = await startRestartableProxy({ key: KEY, cwd, env });
-  cleanups.push(() => proxy.stop());
-  const live = await followCluster(proxy.url, KEY);
-  cleanups.push(() => live.close());
-  const isHealthy = ({ verdict, view }: ViewSample): boolean =>
-    verdict.level === 'ok' &&
-    view.snapshot.members.every(
-      ({ probe, vitals }) => probe.state === 'answering' && vitals.instances !== null,
-    );
-  await live.until(isHealthy, { what: 'a healthy cluster' });
-
-  const mails = (): Mail[] => mailbox.messages.map(parseMail);
-  /** Waits until the mails since the step match the patterns. Returns the time of the step. */
-  const step = async (act: () => Promise<unknown>, ...patterns: RegExp[]): Promise<number> => {
+async function playOutage(fixture: OutageFixture) {
+  const { cluster, proxy } = fixture;
+  const live = fixture.live();
+  const [mailsBefore, webhooksBefore] = [fixture.mails().length, fixture.webhook.messages.length];
+  const mails = () => fixture.mails().slice(mailsBefore);
+  /** Waits until the mails since the step match the patterns. */
+  const step = async (act: () => Promise<unknown>, ...patterns: RegExp[]): Promise<Window> => {
     const before = mails().length;
-    const atMs = Date.now();
+    const fromMs = Date.now();
     await act();
     for (const pattern of patterns) await soon(() => expect(textsOf(mails().slice(before))).toMatch(pattern));
-    return atMs;
+    return { fromMs, toMs: Date.now() };
   };
+
   const secondKilled = await step(() => cluster.kill('lxd-2'), /lxd-2/);
-  await live.until(({ verdict }) => verdict.reasons.some(({ code }) => code === 'offline'), {
-    what: 'LXD to report lxd-2 as Offline',
-  });
+  await live.until((sample) => reasonIn(sample, 'offline') !== undefined, { what: 'lxd-2 as Offline' });
+
+  const other = await startProxy({ cwd: await fixture.newDir(), env: environmentOf(cluster) });
+  const otherView = await followCluster(other.url, 'lxd');
   const thirdKilled = await step(() => cluster.kill('lxd-3'), /Quorum is lost/);
+  const ask = (path: string) => getJson(proxy.url + path);
+  const [readyz, healthz, server, list, otherExit] = await Promise.all([
+    ask('/readyz'),
+    ask('/healthz'),
+    ask('/1.0'),
+    ask('/1.0/cluster/members?recursion=1'),
+    other.stop(),
+    otherView.ended,
+  ]);
+
   const thirdStarted = await step(() => cluster.start('lxd-3'), /Quorum restored/, /lxd-3 is back/);
   const id = live.latest().view.snapshot.incident?.id ?? '';
-  const acknowledge = async (): Promise<void> => {
+  await step(async () => {
     const response = await fetch(`${proxy.url}/api/incidents/${id}/acknowledge`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', 'x-rollcall': '1' },
       body: JSON.stringify({ comment: COMMENT }),
     });
     expect(response.status, await response.text()).toBe(200);
-  };
-  const acknowledged = await step(acknowledge, /Acknowledged/);
+  }, /Acknowledged/);
   const secondStarted = await step(() => cluster.start('lxd-2'), /Resolved/);
   const incident = await soon(async () => {
-    const found = IncidentResponse.parse((await getJson(`${proxy.url}/api/incidents/${id}`)).body);
+    const found = IncidentResponse.parse((await ask(`/api/incidents/${id}`)).body);
     expect(found.endedAtMs).not.toBeNull();
     expect(found.deliveries.filter(({ state }) => state !== 'delivered')).toEqual([]);
     return found;
   });
   const report = await getText(`${proxy.url}/api/clusters/${KEY}/export?format=md&incident=${id}`);
+  await live.until(isHealthy(cluster.memberNames), { what: 'a healthy cluster' });
 
   return {
-    at: { secondKilled, thirdKilled, thirdStarted, acknowledged, secondStarted },
-    views: live.since(secondKilled),
+    at: { secondKilled, thirdKilled, thirdStarted, secondStarted },
+    views: live.since(secondKilled.fromMs),
+    withoutQuorum: { readyz, healthz, server, list, otherExit },
+    readyzAfterward: await ask('/readyz'),
     mails: mails(),
-    webhooks: webhook.messages.map((body) => AlertMessage.parse(JSON.parse(body))),
+    webhooks: fixture.webhook.messages
+      .slice(webhooksBefore)
+      .map((body) => AlertMessage.parse(JSON.parse(body))),
     incident,
     // Markdown escapes punctuation in text from the cluster.
     report: report.replaceAll('\\', ''),
   };
 }
 
-const missing = await whyNoLxd();
+export function describeTwoMembers(fixture: () => OutageFixture): void {
+  describe('with two dead members', () => defineTests(fixture));
+}
 
-describe('an outage of two members of a real LXD cluster', () => {
-  if (missing !== undefined) {
-    it.skip(`not here: ${missing}`);
-    return;
-  }
-  const cleanups: Cleanup[] = [];
+function defineTests(fixture: () => OutageFixture): void {
   let outage: Awaited<ReturnType<typeof playOutage>>;
-
   beforeAll(async () => {
-    outage = await playOutage(cleanups);
-  });
-  afterAll(async () => {
-    for (const cleanup of cleanups.toReversed()) await cleanup();
-  });
+    outage = await playOutage(fixture());
+  }, TIMEOUT_MS);
 
   const problem = (key: string) => {
     const found = outage.incident.problems.find((each) => each.key === key);
@@ -157,13 +120,16 @@ describe('an outage of two members of a real LXD cluster', () => {
   it('records one incident whose problems start and end when the daemons did', () => {
     const { at, incident } = outage;
     const { second, third, quorum } = problems();
-    expect(incident.problems).toHaveLength(3);
-    expectSoonAfter(second.startedAtMs, at.secondKilled, DETECTION_MS);
-    expectSoonAfter(third.startedAtMs, at.thirdKilled, DETECTION_MS);
-    expectSoonAfter(quorum.startedAtMs, at.thirdKilled, DETECTION_MS);
-    expectSoonAfter(third.endedAtMs, at.thirdStarted, RECOVERY_MS);
-    expectSoonAfter(quorum.endedAtMs, at.thirdStarted, RECOVERY_MS);
-    expectSoonAfter(second.endedAtMs, at.secondStarted, RECOVERY_MS);
+    expect(
+      incident.problems.map(({ key }) => key).toSorted(),
+      describeViews(outage.views, at.secondKilled.fromMs),
+    ).toEqual(['cluster/database', 'member-down/lxd-2', 'member-down/lxd-3']);
+    expectDuring(second.startedAtMs, at.secondKilled);
+    expectDuring(third.startedAtMs, at.thirdKilled);
+    expectDuring(quorum.startedAtMs, at.thirdKilled);
+    expectDuring(third.endedAtMs, at.thirdStarted);
+    expectDuring(quorum.endedAtMs, at.thirdStarted);
+    expectDuring(second.endedAtMs, at.secondStarted);
     expect(incident).toMatchObject({
       severity: 'critical',
       startedAtMs: second.startedAtMs,
@@ -174,15 +140,63 @@ describe('an outage of two members of a real LXD cluster', () => {
 
   it('keeps the dead member and the start of its outage in the headline', () => {
     const { startedAtMs } = problems().second;
-    const during = outage.views.filter(
-      ({ atMs }) => atMs > startedAtMs + DETECTION_MS && atMs < outage.at.secondStarted,
-    );
+    const during = outage.views
+      .slice(outage.views.findIndex(isSilent('lxd-2')))
+      .filter(({ atMs }) => atMs < outage.at.secondStarted.fromMs);
     expect(during.length).toBeGreaterThan(10);
     for (const { verdict } of during) expect(verdict.sentence).toContain('lxd-2');
     const offline = during.filter(({ verdict }) => verdict.sentence.startsWith('lxd-2 has been offline'));
     expect(offline.length).toBeGreaterThan(0);
     for (const { atMs, verdict } of offline)
       expect(verdict.sentence).toContain(`offline for ${formatDuration(atMs - startedAtMs)}.`);
+  });
+
+  it("is critical while quorum is lost, with each member's probe result", () => {
+    const { views, at } = outage;
+    const during = views
+      .slice(views.findIndex((sample) => reasonIn(sample, 'quorum-lost') !== undefined))
+      .filter(({ atMs }) => atMs < at.thirdStarted.fromMs);
+    const story = describeViews(views, at.secondKilled.fromMs);
+    expect(during[0]?.verdict.quorum, story).toMatchObject({ state: 'lost', present: 1, needed: 2 });
+    expect(during[0]?.view.snapshot.members.map(({ probe }) => probe.state)).toEqual([
+      'answering',
+      'silent',
+      'silent',
+    ]);
+    expect(new Set(during.map(({ verdict }) => verdict.level)), story).toEqual(new Set(['critical']));
+  });
+
+  it('never shows the surviving member as Offline', () => {
+    expectSurvivorsLive(outage.views, ['lxd-1']);
+    expectNoMassOutage(outage.views);
+  });
+
+  it('is alive but not ready while quorum is lost', () => {
+    const { readyz, healthz } = outage.withoutQuorum;
+    expect(readyz).toEqual({
+      status: 503,
+      body: { status: 'unready', reasons: [expect.stringMatching(/^prod: .*member list/)] },
+    });
+    expect([healthz.status, outage.readyzAfterward.status]).toEqual([200, 200]);
+  });
+
+  it("forwards LXD's responses while quorum is lost", () => {
+    const { server, list } = outage.withoutQuorum;
+    expect(server).toMatchObject({ status: 200, body: { metadata: { auth: 'trusted' } } });
+    expect([500, 503]).toContain(list.status);
+    expect(list.body).toMatchObject({
+      type: 'error',
+      error_code: list.status,
+      status: '',
+      status_code: 0,
+      operation: '',
+      metadata: null,
+      error: expect.stringMatching(/\S/),
+    });
+  });
+
+  it('shuts down cleanly with an open stream while quorum is lost', () => {
+    expect(outage.withoutQuorum.otherExit.code).toBe(0);
   });
 
   it('sends one mail per change, each with the current state', () => {
@@ -248,11 +262,6 @@ describe('an outage of two members of a real LXD cluster', () => {
     expect(new Set(durations.map(([, duration]) => duration))).toEqual(new Set([problems().quorum.duration]));
     expect(outage.report).not.toContain('ongoing');
   });
-});
+}
 
 const timeOf = (atMs: number): string => new Date(atMs).toISOString().slice(11, 19);
-
-function expectSoonAfter(recordedMs: number, actualMs: number, withinMs: number): void {
-  expect(recordedMs - actualMs).toBeGreaterThanOrEqual(0);
-  expect(recordedMs - actualMs).toBeLessThanOrEqual(withinMs);
-}

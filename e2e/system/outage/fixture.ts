@@ -1,0 +1,116 @@
+/** A real LXD cluster with instances, and a Rollcall with the default settings and four alert channels. */
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { writeFiles } from '../../clusters/credentials.ts';
+import { startLxd } from '../../clusters/lxd.ts';
+import { eventually } from '../../contract/eventually.ts';
+import { startAlertmanager } from '../../fixtures/alertmanager.ts';
+import { startChat, startMailbox } from '../../fixtures/receivers.ts';
+import { runProxy } from '../../proxy-process.ts';
+import { createWorkload } from '../instance-monitoring/workload.ts';
+import { followCluster } from '../live-view.ts';
+import { startRestartableProxy } from '../restartable-proxy.ts';
+import { isHealthy } from '../view-assertions.ts';
+
+export const KEY = 'prod';
+/** A follower, and the only member in the configuration. Rollcall must discover and remember the others. */
+export const CONFIGURED = 'lxd-2';
+
+const MANUAL = join(import.meta.dirname, '../../../docs/alerts.md');
+
+export type OutageFixture = Awaited<ReturnType<typeof startOutageFixture>>;
+
+/** Pushes a cleanup step to `undo` for each resource. */
+export async function startOutageFixture(undo: (() => unknown)[]) {
+  const cwd = await mkdtemp(join(tmpdir(), 'rollcall-outage-'));
+  undo.push(() => rm(cwd, { recursive: true, force: true }));
+  // Use the default offline threshold. After it is changed, LXD 5.0 members apply different values and
+  // contradict each other for several seconds.
+  const cluster = await startLxd();
+  undo.push(() => cluster.close());
+  await createWorkload(cluster);
+  const [chat, webhook, mailbox] = await Promise.all([startChat(), startChat(), startMailbox()]);
+  undo.push(chat.close, webhook.close, mailbox.close);
+  const hasPrometheus = process.env['ROLLCALL_SKIP_PROMETHEUS'] === undefined;
+  const alertmanager = hasPrometheus ? await startAlertmanager() : undefined;
+  undo.push(() => alertmanager?.close());
+
+  const { clientCert, clientKey } = await writeFiles(
+    cwd,
+    cluster.restrictedWithProjects,
+    cluster.serverCertPem,
+  );
+  const { serverFingerprint } = cluster;
+  const endpoints = [cluster.endpointOf(CONFIGURED)];
+  const settings = [
+    `clusters: ${JSON.stringify([{ name: KEY, endpoints, clientCert, clientKey, serverFingerprint }])}`,
+    await documentedAlerts(mailbox.url, chat.url),
+    `    - { type: webhook, url: '${webhook.url}' }`,
+    alertmanager === undefined ? '' : `    - { type: alertmanager, url: '${alertmanager.url}' }`,
+  ];
+  await writeFile(join(cwd, 'rollcall.yaml'), settings.join('\n'));
+  const proxy = await startRestartableProxy({ key: KEY, cwd });
+  undo.push(() => proxy.kill());
+  let live = await followCluster(proxy.url, KEY);
+  undo.push(() => live.close());
+  await live.until(
+    (sample) =>
+      isHealthy(cluster.memberNames)(sample) &&
+      sample.view.snapshot.members.every(({ vitals }) => vitals.instances !== null),
+    { what: 'a healthy cluster' },
+  );
+
+  return {
+    cluster,
+    proxy,
+    chat,
+    webhook,
+    /** The stream of the current Rollcall process. */
+    live: () => live,
+    async startAgain(): Promise<void> {
+      await live.ended;
+      await proxy.start();
+      live = await followCluster(proxy.url, KEY);
+    },
+    run: (args: readonly string[]) => runProxy({ cwd, args }),
+    newDir: () => mkdtemp(join(cwd, 'run-')),
+    mails: (): Mail[] => mailbox.messages.map(parseMail),
+    /** Waits until exactly these severities are firing. Does nothing if Alertmanager is not installed. */
+    async expectFiring(severities: readonly string[]): Promise<void> {
+      if (alertmanager === undefined) return;
+      const firing = async (): Promise<unknown> =>
+        (await alertmanager.firing()).flatMap(({ alertname, severity }) =>
+          alertname === 'Rollcall' ? severity : [],
+        );
+      await eventually(async () => expect(await firing()).toEqual(severities), { withinMs: 30_000 });
+    },
+  };
+}
+
+/** The first example in the manual, pointed at receivers on loopback. */
+async function documentedAlerts(mailUrl: string, chatUrl: string): Promise<string> {
+  const [, example = ''] = /```yaml\n(alerts:\n[^`]*)```/.exec(await readFile(MANUAL, 'utf8')) ?? [];
+  expect(example.trim().split('\n').length).toBeLessThanOrEqual(5);
+  const settings = example.replace(/smtp:[^'"\s]*/, mailUrl).replace(/https:[^'"\s]*/, chatUrl);
+  expect(settings.match(/\w+:\/\/[^'"\s]*/g)).toEqual([mailUrl, chatUrl]);
+  return settings.trimEnd();
+}
+
+type Mail = { headers: ReadonlyMap<string, string>; subject: string; text: string };
+
+/** Parses a plain-text message as the mail receiver stores it. */
+function parseMail(raw: string): Mail {
+  const [head = '', ...body] = raw.split('\r\n\r\n');
+  const lines = head.replaceAll(/\r\n\s+/g, ' ').split('\r\n');
+  const headers = new Map(
+    lines.map((line) => [line.slice(0, line.indexOf(':')).toLowerCase(), line.slice(line.indexOf(':') + 2)]),
+  );
+  const text = body
+    .join('\n\n')
+    .replaceAll('=\r\n', '')
+    .replaceAll(/=([\dA-F]{2})/g, (_match, hex: string) => String.fromCodePoint(Number.parseInt(hex, 16)))
+    .replaceAll('\r\n', '\n');
+  return { headers, subject: headers.get('subject') ?? '', text: text.trim() };
+}
