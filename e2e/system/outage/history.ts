@@ -233,7 +233,11 @@ function defineTests(fixture: () => OutageFixture): void {
     for (const name of members()) {
       const statuses = intervalsOf(spansOf(name), ({ status }) => status, range.toMs);
       expectSequence(statuses, { first: 'Online', turns: turnsOf('status', name) }, `${name}\n${story()}`);
-      const probes = intervalsOf(spansOf(name), ({ ours }) => (ours === 'unknown' ? null : ours), range.toMs);
+      const probes = intervalsOf(
+        spansOf(name),
+        ({ ours }) => (ours === 'unknown' || ours === 'pending' ? null : ours),
+        range.toMs,
+      );
       expectSequence(
         probes,
         { first: 'answering', turns: turnsOf('answering', name) },
@@ -360,8 +364,8 @@ function defineTests(fixture: () => OutageFixture): void {
     const readRows = () =>
       found.evaluateAll((elements) =>
         elements.map((row) => ({
-          who: row.querySelector<HTMLElement>('th, [role=rowheader]')?.innerText,
-          what: row.querySelectorAll<HTMLElement>('td, [role=cell]')[1]?.innerText,
+          who: row.querySelector('th, [role=rowheader]')?.innerText,
+          what: row.querySelectorAll('td, [role=cell]')[1]?.innerText,
           atMs: Date.parse(row.querySelector('time')?.dateTime ?? ''),
         })),
       );
