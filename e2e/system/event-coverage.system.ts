@@ -106,13 +106,13 @@ for (const software of [await findLxd(), await findIncus(7)]) {
         await cluster.start(name);
         await observes(2);
       }
+      // Members neither relay events from a restarted member nor forward requests to it until a heartbeat
+      // restores their connection. A forwarded request shows that it is back.
+      const state = instancePath({ project: 'shop', name: 'db' }, '/state');
+      for (const name of cluster.memberNames)
+        await eventually(() => connectToServer(cluster, name).request('GET', state), WAIT);
       await killAndExpectEvent('shop', 'db');
 
-      // A member forwards requests only once a heartbeat has restored its event connection to the target.
-      await eventually(
-        () => api.request('GET', instancePath({ project: 'default', name: 'web' }, '/state')),
-        WAIT,
-      );
       // This project did not exist when the event socket opened. Snapshots show when its events start to arrive.
       await launch('new', 'cache');
       await observes(2);
