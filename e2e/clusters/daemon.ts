@@ -25,11 +25,11 @@ export type Daemon = {
   /** Sends SIGSTOP and waits until every thread has stopped. */
   freeze(): Promise<void>;
   thaw(): void;
-  /** Resolves when the daemon accepts connections. Rejects if it exits first, or after four minutes. */
+  /** Resolves when the daemon accepts connections. Rejects if it exits first, or after 100 s. */
   listening(): Promise<void>;
 };
 
-const TIMEOUT_MS = 240_000;
+const TIMEOUT_MS = 100_000;
 
 /**
  * A private mount namespace releases the daemon's mounts when it exits. `unshare` calls exec(), so the

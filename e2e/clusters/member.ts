@@ -54,7 +54,7 @@ export function startMember(software: Software, { name, dir, host, port }: Membe
       );
     },
     init: async (preseed) => {
-      await run([...software.daemon, 'waitready', '--timeout', '240'], env);
+      await run([...software.daemon, 'waitready', '--timeout', '100'], env);
       await run(software.init, env, { input: preseed });
     },
   };

@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const TIMEOUT_MS = 240_000;
+/** Shorter than the test timeout, so that a failure names the condition. */
+const TIMEOUT_MS = 100_000;
 
-/** Polls until a value is returned. After four minutes, throws "the cluster" followed by `timeoutMessage`. */
+/** Polls until a value is returned. After 100 s, throws "the cluster" followed by `timeoutMessage`. */
 export async function pollFor<T>(attempt: () => Promise<T | undefined>, timeoutMessage: string): Promise<T> {
   const deadlineAtMs = Date.now() + TIMEOUT_MS;
   for (;;) {

@@ -40,7 +40,7 @@ describe.skipIf(process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined)('a real A
     cluster.nowMs = Date.now() - 600_000;
     for (const member of ['node-4', 'node-5']) {
       for (const message of cluster.stop(member).run(30)) await firingAfter(message);
-      await expect.poll(() => receiver.requests.at(-1)?.body, { timeout: 60_000 }).toContain(member);
+      await expect.poll(() => receiver.requests.at(-1)?.body, { timeout: 30_000 }).toContain(member);
     }
     for (const message of cluster.start('node-5').run(30)) await firingAfter(message);
     expect(await alertmanager.firing()).toEqual([labels('degraded', cluster.state.incident?.id)]);

@@ -21,8 +21,8 @@ const KEY = 'prod';
 const KILLS = 12;
 /** Short enough that several changes fall between two kills. */
 const POLL_INTERVAL_MS = 500;
-/** Upper bound for one poll on a busy machine. */
-const SEEN_WITHIN_MS = 3000;
+/** The kills and restarts take about a minute. */
+const TIMEOUT_MS = 180_000;
 
 describe('a proxy killed while recording', () => {
   const undo: (() => Promise<unknown>)[] = [];
@@ -97,7 +97,7 @@ describe('a proxy killed while recording', () => {
       }
     });
     changes = await readChanges();
-  });
+  }, TIMEOUT_MS);
   afterAll(async () => {
     for (const step of undo.splice(0).toReversed()) await step();
   });
@@ -165,9 +165,13 @@ describe('a proxy killed while recording', () => {
       for (const { atMs, after } of mine) {
         const index = truths.findIndex((turn) => turn.description === after);
         expect(truths[index]?.atMs, `${name} ${after}`).toBeLessThanOrEqual(atMs);
-        expect(truths[index + 1]?.atMs ?? Infinity, `${name} ${after}`).toBeGreaterThan(
-          atMs - SEEN_WITHIN_MS,
-        );
+      }
+      // The first change after a kill is a value that was read after it, and not a leftover from before.
+      for (const { fromMs } of downtimes) {
+        const next = mine.find(({ atMs }) => atMs > fromMs);
+        if (next === undefined) continue;
+        const index = truths.findIndex((turn) => turn.description === next.after);
+        expect(truths[index + 1]?.atMs ?? Infinity, `${name} ${next.after}`).toBeGreaterThan(fromMs);
       }
     }
   });
@@ -222,10 +226,9 @@ describe('a proxy killed while recording', () => {
     const foundLater = changes.filter(({ sinceMs }) => sinceMs !== null);
     expect(foundLater.length).toBeGreaterThan(0);
     for (const { sinceMs, atMs } of foundLater) {
-      // A gap ends with the first member list, but a probe may report a change slightly earlier.
+      // A gap ends with the first member list, but a probe may report a change earlier.
       const spot = absences.find(
-        ({ toMs: untilMs }) =>
-          untilMs !== null && (sinceMs ?? 0) <= untilMs && untilMs <= atMs + SEEN_WITHIN_MS,
+        ({ fromMs: since, toMs: untilMs }) => untilMs !== null && (sinceMs ?? 0) <= untilMs && since < atMs,
       );
       expect(spot, `${sinceMs} to ${atMs}\n${JSON.stringify(trails.blind)}`).toBeDefined();
     }

@@ -109,15 +109,19 @@ describe('history recording', () => {
       expect(failing.sinceMs).toBeGreaterThanOrEqual(fullAtMs - BEAT_MS);
       // The live state still updates, including for open streams.
       const meanwhile = await change(watch);
-      const { snapshot } = live.latest().view;
-      expect(snapshot.members[0]?.description).toBe(meanwhile);
-      expect(snapshot.recording.state).toBe('failing');
+      const { view: streamed } = await live.until(
+        ({ view }) => view.snapshot.members[0]?.description === meanwhile,
+        { what: 'the change in the stream' },
+      );
+      expect(streamed.snapshot.recording.state).toBe('failing');
       const { status } = await fetch(`${watch.url}/healthz`);
       expect(status).toBe(200);
 
       await disk.free();
       await changeUntil(watch, 'recording');
-      expect(live.latest().view.snapshot.recording).toMatchObject({ state: 'recording', reason: null });
+      await eventually(() =>
+        expect(live.latest().view.snapshot.recording).toMatchObject({ state: 'recording', reason: null }),
+      );
       const last = await change(watch);
       await eventually(async () => {
         expect((await descriptions(watch)).at(-1)?.after).toBe(last);

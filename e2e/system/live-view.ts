@@ -9,7 +9,7 @@ import { type ViewSample, describeViews } from './timeline.ts';
 /** `what` describes the condition in the timeout error. */
 export type ViewWaitOptions = { what: string; sinceMs?: number };
 
-const TIMEOUT_MS = 240_000;
+const TIMEOUT_MS = 90_000;
 
 export type LiveView = {
   /** All views since `sinceMs`, oldest first, including the one that was current then. */

@@ -18,7 +18,7 @@ export type LxdObserver = {
   close(): Promise<void>;
 };
 
-const TIMEOUT_MS = 240_000;
+const TIMEOUT_MS = 90_000;
 const POLL_INTERVAL_MS = 250;
 const DEADLINE_MS = 4000;
 /** Requests block during an election. This per-member limit gives precise times without a backlog. */

@@ -14,7 +14,7 @@ import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
 const execute = promisify(execFile);
-const POLL_OPTIONS = { timeout: 100_000, interval: 200 };
+const POLL_OPTIONS = { timeout: 60_000, interval: 200 };
 const DOCS = join(import.meta.dirname, '../../docs/metrics');
 const RULES = join(DOCS, 'alerts.yaml');
 

@@ -24,7 +24,7 @@ const PRODUCTS = [
 
 const KEY = 'lxd';
 /** Must cover the 15 s retry of a denied request and the one-minute hardware poll. */
-const POLL_OPTIONS = { timeout: 240_000 };
+const POLL_OPTIONS = { timeout: 90_000 };
 
 type CertificateKind = 'admin' | 'restricted' | 'restrictedWithProjects';
 

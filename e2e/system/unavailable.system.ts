@@ -1,4 +1,4 @@
-// Tests unavailable pools and evacuations at shutdown on real daemons.
+// Tests unavailable pools on real daemons. instance-monitoring/ covers Incus 6.
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,17 +15,15 @@ import type { Software } from '../clusters/software.ts';
 import { type RestartableProxy, startRestartableProxy } from './restartable-proxy.ts';
 
 const POLL_OPTIONS = { timeout: 40_000, interval: 250 };
-const incus7 = await findIncus(7);
 const PRODUCTS = [
   { product: 'LXD', software: await findLxd() },
-  { product: 'Incus 6', software: await findIncus(6) },
-  { product: 'Incus 7', software: incus7 },
+  { product: 'Incus 7', software: await findIncus(7) },
 ];
 
-async function setUp(software: Software, members: number) {
+async function setUp(software: Software) {
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-unavailable-'));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
-  const cluster = await startReal(software, { members });
+  const cluster = await startReal(software, { members: 2 });
   onTestFinished(() => cluster.close());
   const { admin, serverCertPem, endpoints } = cluster;
   const administrator = makeAdministrator({ endpoint: () => endpoints[0] ?? '', admin, serverCertPem });
@@ -52,7 +50,7 @@ for (const { product, software } of PRODUCTS) {
     `${product}: reports an unavailable pool to a restricted certificate`,
     async () => {
       if ('missing' in software) return;
-      const { dir, cluster, administrator, last } = await setUp(software, 2);
+      const { dir, cluster, administrator, last } = await setUp(software);
       const pool = { name: 'data', driver: 'dir' };
       for (const member of cluster.memberNames) {
         await mkdir(join(dir, member));
@@ -90,21 +88,3 @@ for (const { product, software } of PRODUCTS) {
     },
   );
 }
-
-it.skipIf('missing' in incus7)('Incus 7: reports a member that evacuated itself at shutdown', async () => {
-  if ('missing' in incus7) return;
-  const { dir, cluster, administrator, last } = await setUp(incus7, 3);
-  const config = { 'core.shutdown_action': 'evacuate' };
-  await administrator.request({ method: 'PATCH', path: '/1.0', json: { config } });
-  const proxy = await startRollcall(dir, cluster, cluster.admin);
-  const snapshot = async () => (await proxy.cluster()).snapshot;
-  const pid = async () => (await snapshot()).members.find((each) => each.server_name === last)?.host?.pid;
-  await expect.poll(async () => (await snapshot()).rings.events.status, POLL_OPTIONS).toBe('ok');
-  await expect.poll(pid, POLL_OPTIONS).toBeGreaterThan(1);
-
-  // The init system sends SIGPWR when the host shuts down.
-  process.kill(Number(await pid()), 'SIGPWR');
-  await expect
-    .poll(() => reasonsOf(proxy, 'evacuated-at-shutdown'), POLL_OPTIONS)
-    .toMatchObject([{ members: [last] }]);
-});

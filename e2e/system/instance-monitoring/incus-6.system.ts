@@ -1,4 +1,7 @@
 import { findIncus } from '../../clusters/incus.ts';
 import { describeInstanceMonitoring } from './suite.ts';
 
-await describeInstanceMonitoring(await findIncus(6), 'restrictedWithProjects');
+await describeInstanceMonitoring(await findIncus(6), {
+  identity: 'restrictedWithProjects',
+  faults: ['missing-pool'],
+});

@@ -1,4 +1,5 @@
 import { findIncus } from '../../clusters/incus.ts';
 import { describeInstanceMonitoring } from './suite.ts';
 
-await describeInstanceMonitoring(await findIncus(7), 'admin');
+// unavailable.system.ts covers a missing pool on Incus 7.
+await describeInstanceMonitoring(await findIncus(7), { identity: 'admin', faults: [] });

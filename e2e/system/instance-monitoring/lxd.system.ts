@@ -1,4 +1,7 @@
 import { findLxd } from '../../clusters/lxd.ts';
 import { describeInstanceMonitoring } from './suite.ts';
 
-await describeInstanceMonitoring(await findLxd(), 'restrictedWithProjects');
+await describeInstanceMonitoring(await findLxd(), {
+  identity: 'restrictedWithProjects',
+  faults: ['killed-daemon', 'missing-pool', 'missed-stop'],
+});

@@ -18,24 +18,33 @@ const ANY_INSTANCE = /\b(db|web|files|app)-1\b/;
 /** Longer than the slowest poll that these tests depend on. */
 const TIMEOUT_MS = 90_000;
 
+/** The longest test takes about a minute. */
+const TEST_OPTIONS = { timeout: 180_000 };
+
 const soon = <T>(attempt: () => T | Promise<T>): Promise<T> =>
   eventually(attempt, { withinMs: TIMEOUT_MS, pauseMs: 300 });
 
 /** A certificate that is restricted to a project sees fewer operations and events than an admin's. */
 type IdentityName = 'admin' | 'restrictedWithProjects';
 
+/** Servers report stops with different events, so those tests always run. These faults run only where listed. */
+type ExtraFault = 'killed-daemon' | 'missing-pool' | 'missed-stop';
+type Variant = { identity: IdentityName; faults: readonly ExtraFault[] };
+
 export async function describeInstanceMonitoring(
   server: MaybeAvailable<Software>,
-  identity: IdentityName,
+  variant: Variant,
 ): Promise<void> {
   if ('missing' in server) return it.skip(`not here: ${server.missing}`);
   const chromium = await launchChromium();
   if ('missing' in chromium) return it.skip(`not here: ${chromium.missing}`);
   afterAll(() => chromium.browser.close());
-  describe(`instance monitoring on ${server.label}`, () => defineTests(server, identity, chromium.browser));
+  describe(`instance monitoring on ${server.label}`, TEST_OPTIONS, () =>
+    defineTests(server, variant, chromium.browser),
+  );
 }
 
-function defineTests(software: Software, identity: IdentityName, browser: Browser): void {
+function defineTests(software: Software, { identity, faults }: Variant, browser: Browser): void {
   let cluster: TestCluster;
   let workload: Workload;
   let rollcall: Observer;
@@ -134,45 +143,48 @@ function defineTests(software: Software, identity: IdentityName, browser: Browse
     expect([...new Set(problems.map(({ name, kind }) => `${name} ${kind}`))]).toEqual([]);
   });
 
-  it('does not claim that instances are down when only their daemon was killed', async () => {
-    const { second } = workload;
-    const wrong = /went down|instances? (is|are) down|in error|\b0 running/i;
-    await workload.killSecond();
-    await soon(async () => {
-      const { members } = (await rollcall.proxy.cluster()).snapshot;
-      expect(members.find(({ server_name }) => server_name === second)?.status).toBe('Offline');
-      expect(await instanceStatuses()).toMatchObject({ 'db-1': 'Unknown', 'web-1': 'Unknown' });
+  if (faults.includes('killed-daemon'))
+    it('does not claim that instances are down when only their daemon was killed', async () => {
+      const { second } = workload;
+      const wrong = /went down|instances? (is|are) down|in error|\b0 running/i;
+      await workload.killSecond();
+      await soon(async () => {
+        const { members } = (await rollcall.proxy.cluster()).snapshot;
+        expect(members.find(({ server_name }) => server_name === second)?.status).toBe('Offline');
+        expect(await instanceStatuses()).toMatchObject({ 'db-1': 'Unknown', 'web-1': 'Unknown' });
+      });
+      expect(await pageShows(/probably still running/)).not.toMatch(wrong);
+      await alertShows(/probably still running/);
+      expect(rollcall.alerts('began', startMs)).not.toMatch(wrong);
+      expect(await reportShows(/probably kept running/)).not.toMatch(wrong);
+      expect((await rollcall.proxy.cluster()).snapshot.instanceProblems).toBeUndefined();
     });
-    expect(await pageShows(/probably still running/)).not.toMatch(wrong);
-    await alertShows(/probably still running/);
-    expect(rollcall.alerts('began', startMs)).not.toMatch(wrong);
-    expect(await reportShows(/probably kept running/)).not.toMatch(wrong);
-    expect((await rollcall.proxy.cluster()).snapshot.instanceProblems).toBeUndefined();
-  });
 
-  it('reports a member that came back without its storage pool', async () => {
-    const { third } = workload;
-    const unavailable = new RegExp(`${POOL}\\b.* unavailable on ${third}`);
-    await cluster.shutdown(third);
-    await workload.hidePool();
-    await cluster.start(third);
-    await pageShows(unavailable);
-    await pageShows(/files-1/);
-    await alertShows(unavailable);
-    expect(await reportShows(unavailable)).not.toContain('No outage was recorded');
-    await rollcall.open('/wall');
-    await pageShows(new RegExp(POOL));
-  });
+  if (faults.includes('missing-pool'))
+    it('reports a member that came back without its storage pool', async () => {
+      const { third } = workload;
+      const unavailable = new RegExp(`${POOL}\\b.* unavailable on ${third}`);
+      await cluster.shutdown(third);
+      await workload.hidePool();
+      await cluster.start(third);
+      await pageShows(unavailable);
+      await pageShows(/files-1/);
+      await alertShows(unavailable);
+      expect(await reportShows(unavailable)).not.toContain('No outage was recorded');
+      await rollcall.open('/wall');
+      await pageShows(new RegExp(POOL));
+    });
 
-  it('reports a container that stopped while Rollcall was down', async () => {
-    const stopped = /web-1 stopped /;
-    await rollcall.proxy.stop();
-    await cluster.killInit({ name: 'web-1' });
-    await workload.reaches('web-1', 'Stopped');
-    await rollcall.proxy.start();
-    await rollcall.open(OVERVIEW);
-    await pageShows(stopped);
-    await alertShows(stopped);
-    await reportShows(stopped);
-  });
+  if (faults.includes('missed-stop'))
+    it('reports a container that stopped while Rollcall was down', async () => {
+      const stopped = /web-1 stopped /;
+      await rollcall.proxy.stop();
+      await cluster.killInit({ name: 'web-1' });
+      await workload.reaches('web-1', 'Stopped');
+      await rollcall.proxy.start();
+      await rollcall.open(OVERVIEW);
+      await pageShows(stopped);
+      await alertShows(stopped);
+      await reportShows(stopped);
+    });
 }

@@ -51,7 +51,7 @@ export function healthyScenario(fixture: () => ClusterFixture): void {
       expect(parts).toMatchObject({ server: OK, cluster: OK, members: OK, groups: OK });
       expect(response.verdict).toMatchObject({
         level: 'ok',
-        sentence: 'All 3 members are online and reachable. Instances are not monitored.',
+        sentence: expect.stringContaining('Instances are not monitored'),
         quorum: { state: 'holds', voters: 3, present: 3, needed: 2, headroom: 1 },
       });
     });

@@ -24,7 +24,7 @@ const PylxdOutput = z.object({
 const MEMBER_ATTRIBUTES = ['url', 'database', 'server_name', 'status', 'message'];
 
 const run = promisify(execFile);
-const TIMEOUT_OPTIONS = { timeout: 240_000 };
+const TIMEOUT_OPTIONS = { timeout: 60_000 };
 
 /** The reason to skip pylxd tests, or undefined if it is available. */
 export async function whyNoPylxd(): Promise<string | undefined> {

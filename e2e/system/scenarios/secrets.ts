@@ -13,7 +13,7 @@ const TokenOperation = z.object({
 /** A token is valid as long as its operation exists. */
 type Token = { what: string; id: string; secret: string };
 
-const POLL_OPTIONS = { timeout: 240_000 };
+const POLL_OPTIONS = { timeout: 30_000 };
 const QUERY = 'type=lifecycle,operation&all-projects=true';
 
 export function secretsScenario(fixture: () => ClusterFixture): void {
