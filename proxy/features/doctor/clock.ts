@@ -12,6 +12,7 @@ import type { DoctorContext } from './context.ts';
 
 const SAMPLES = 4;
 const SLOW_MS = 500;
+const SLOW_REMEDY = 'check the load on that machine and the network path to it';
 
 /** Local send and receive times of one request, and the server time from its `Date` header. */
 export type ClockSample = { sentAtMs: number; receivedAtMs: number; dateMs: number };
@@ -39,7 +40,8 @@ const rangeOf = ({ sentAtMs, receivedAtMs, dateMs }: ClockSample): [number, numb
   dateMs + 1000 - sentAtMs,
 ];
 
-export type ClockMeasurement = { roundTripsMs: number[]; samples: ClockSample[] };
+/** `failure` is the error of the request that ended the measurement early. */
+export type ClockMeasurement = { roundTripsMs: number[]; samples: ClockSample[]; failure: string | null };
 
 /** Sends several requests over one connection, and stops at the first failure. */
 export async function measure(
@@ -47,12 +49,12 @@ export async function measure(
   origin: string,
   { now, signal, timeouts }: Pick<DoctorContext, 'now' | 'signal' | 'timeouts'>,
 ): Promise<ClockMeasurement> {
-  const measured: ClockMeasurement = { roundTripsMs: [], samples: [] };
+  const measured: ClockMeasurement = { roundTripsMs: [], samples: [], failure: null };
   for (let count = 0; count < SAMPLES && !signal.aborted; count += 1) {
     if (count > 0) await pause(timeouts.sampleIntervalMs);
     const sentAtMs = now();
     const response = await client.get(origin, '/1.0', { deadlineMs: timeouts.clockMs, signal });
-    if (!response.ok) break;
+    if (!response.ok) return { ...measured, failure: response.error.message };
     const receivedAtMs = now();
     measured.roundTripsMs.push(response.value.ms);
     const dateMs = Date.parse(response.value.date ?? '');
@@ -78,16 +80,20 @@ export function checkClock(reporter: FindingReporter, samples: readonly ClockSam
 }
 
 /**
- * Returns null without samples. The first request includes connection setup, so it counts only if it is the
+ * Returns null if no request was sent. The first request includes connection setup, so it counts only if it is the
  * only one.
  */
-export function checkRoundTrip(reporter: FindingReporter, roundTripsMs: readonly number[]): Finding | null {
+export function checkRoundTrip(
+  reporter: FindingReporter,
+  roundTripsMs: readonly number[],
+  failure: string | null = null,
+): Finding | null {
+  if (failure !== null) return reporter.warning('round-trip', `a request failed: ${failure}`, SLOW_REMEDY);
   const warm = roundTripsMs.length > 1 ? roundTripsMs.slice(1) : roundTripsMs;
   const roundTripMs = warm.toSorted((a, b) => a - b)[Math.floor(warm.length / 2)];
   if (roundTripMs === undefined) return null;
   const what = `responds in ${formatMs(roundTripMs)}`;
-  const remedy = 'check the load on that machine and the network path to it';
   return roundTripMs < SLOW_MS
     ? reporter.ok('round-trip', what, { roundTripMs })
-    : reporter.warning('round-trip', what, remedy, { roundTripMs });
+    : reporter.warning('round-trip', what, SLOW_REMEDY, { roundTripMs });
 }

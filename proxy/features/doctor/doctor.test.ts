@@ -1,8 +1,9 @@
 import { mkdir } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { makePair } from '../../config/testing/certificates.ts';
+import { DAY_MS } from '../../domain/time.ts';
 import { acquireLock } from '../../history/location/lock.ts';
-import { startStandaloneServer } from '../../lxd/testing/servers.ts';
+import { httpResponse, startStandaloneServer, startTlsServer } from '../../lxd/testing/servers.ts';
 import { type Sim, type SimOptions, startSim } from '../../sim/sim.ts';
 import { worstOf } from './finding.ts';
 import {
@@ -107,6 +108,24 @@ test('checks previously known members if lost quorum blocks the member list', { 
   expect(findingsAtLevel(findings, 'problem')).toEqual([
     'problem members prod',
     ...others.map((origin) => `problem tcp prod ${origin}`),
+  ]);
+});
+
+test('warns about a server that responds once and then times out', async () => {
+  const { cert, key } = await makePair('root@lonely', new Date(0), new Date(Date.now() + DAY_MS));
+  const pair = { certPem: cert, keyPem: key };
+  const environment = { server: 'lxd', server_name: 'a', server_version: '5.0.2', server_clustered: false };
+  const metadata = { auth: 'trusted', api_extensions: [], environment };
+  const body = JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });
+  const { origin } = await startTlsServer(pair, (socket, request) => {
+    if (request === 1) socket.write(httpResponse(body));
+  });
+  await configureCluster(ward, { restricted: pair, serverCertPem: cert, endpoints: [origin] });
+  const findings = await ward.examine({ clockMs: 20, listMs: 20 });
+  expect(findings.filter(({ subject }) => subject === `prod ${origin}`).slice(-3)).toMatchObject([
+    { check: 'trust', finding: 'ok' },
+    { check: 'round-trip', finding: 'warning' },
+    { check: 'clock', finding: 'note' },
   ]);
 });
 

@@ -39,8 +39,10 @@ export async function examineEndpoint(
   const server = await examineTrust(reporter, target, tools, report);
   if (server !== null) listener.trusted(server);
   // Check the clock even if the server does not trust the certificate, because clock skew may be the cause.
-  const { roundTripsMs, samples } = await measure(client, origin, tools);
-  const roundTrip = checkRoundTrip(reporter, roundTripsMs);
+  const { roundTripsMs, samples, failure } = await measure(client, origin, tools);
+  // If the first request failed too, the trust check has reported the cause.
+  if (server === null && roundTripsMs.length === 0) return;
+  const roundTrip = checkRoundTrip(reporter, roundTripsMs, failure);
   if (roundTrip === null) return;
   report(roundTrip);
   report(checkClock(reporter, samples));

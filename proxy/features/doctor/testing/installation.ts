@@ -42,7 +42,10 @@ const failingLookup: Lookup = async (host) => {
 };
 
 export async function createInstallation(): Promise<TestInstallation> {
-  const dir = await mkdtemp(join(tmpdir(), 'rollcall-doctor-'));
+  return installationIn(await mkdtemp(join(tmpdir(), 'rollcall-doctor-')));
+}
+
+export function installationIn(dir: string): TestInstallation {
   const path = (name: string): string => join(dir, name);
   const settings = (): ConfigResult =>
     parseConfig({ env: {}, flags: {}, cwd: dir, files: systemFiles, nowMs: Date.now() });
