@@ -2,19 +2,21 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
 import { run } from '../clusters/software.ts';
 import { startStandalone } from '../clusters/standalone.ts';
 import { type ProcessResult, runProxy, startProxy } from '../proxy-process.ts';
 import { clientEnvironment } from './client-environment.ts';
+import { examine } from './doctor.ts';
 
 const products = { LXD: await findLxd(), 'Incus 6': await findIncus(6), 'Incus 7': await findIncus(7) };
 
 for (const [label, software] of Object.entries(products)) {
   it.skipIf('missing' in software)(
     `${label}: unenroll removes what enroll added, and nothing else`,
-    { timeout: 600_000 },
+    { timeout: 180_000 },
     async (context) => {
       if ('missing' in software) return;
       const server = await startStandalone(software);
@@ -61,7 +63,9 @@ for (const [label, software] of Object.entries(products)) {
       if (label === 'Incus 6') {
         const denied = await rollcall('second', `enroll --name prod --actions ${await token('later')}`, 1);
         expect(denied.stderr).toContain('scriptlet denies');
-        expect((await rollcall('second', 'doctor', 2)).stdout).toContain('scriptlet denies');
+        expect(messagesOf(await examine(join(server.dir, 'second')), 'actions')).toEqual([
+          expect.stringMatching(/^problem .*scriptlet denies/),
+        ]);
         await installScriptlet();
       } else await rollcall('second', `enroll --actions ${remote}`);
       await token('rollcall-9');

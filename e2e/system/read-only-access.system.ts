@@ -3,6 +3,7 @@ import { mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, expect, it } from 'vitest';
+import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
 import { makeAdministrator } from '../clusters/administrator.ts';
 import type { Identity } from '../clusters/cluster.ts';
 import { makeIdentity } from '../clusters/identity.ts';
@@ -12,6 +13,7 @@ import { startReal } from '../clusters/real.ts';
 import { type Software, run } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
+import { examine } from './doctor.ts';
 import { prodAt } from './enroll-fixture.ts';
 import { FORBIDDEN_TO_ROLLCALL, rightsOf, send } from './rights.ts';
 
@@ -49,7 +51,7 @@ async function enrolledCluster(software: Software, context: TestContext) {
 for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': incus7 })) {
   it.skipIf('missing' in software)(
     `${label}: the scriptlet gives Rollcall read access and keeps the rights of other clients`,
-    { timeout: 400_000 },
+    { timeout: 300_000 },
     async (context) => {
       if ('missing' in software) return;
       const { dir, cluster, shell, client, rollcall, enrolled, pair } = await enrolledCluster(
@@ -143,8 +145,9 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
       await cluster.add('incus-3');
       expect(await client('cluster', 'list', '--format=csv')).toContain('incus-3');
 
-      const doctor = await rollcall('doctor');
-      expect.soft(doctor.stdout).toContain('scriptlet that lets it view every project, and is read-only');
+      expect
+        .soft(messagesOf(await examine(dir), 'rights'))
+        .toContainEqual(expect.stringMatching(/^ok .*scriptlet.*every project.*read-only/));
 
       // The proxy was started before the scriptlet was installed.
       await expect.poll(snapshot, { timeout: 90_000 }).toMatchObject({
@@ -172,20 +175,19 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
 for (const [label, software] of Object.entries({ LXD: lxd, 'Incus 7': incus7 })) {
   it.skipIf('missing' in software)(
     `${label}: the printed command trusts a metrics certificate that can read only metrics`,
-    { timeout: 300_000 },
     async (context) => {
       if ('missing' in software) return;
       const { dir, cluster, shell, rollcall, pair } = await enrolledCluster(software, context);
       const created = await rollcall('enroll', '--metrics', '--name', 'prod');
       expect((await stat(join(dir, 'prod-metrics.key'))).mode & 0o777).toBe(0o600);
       expect(created.stdout).not.toContain('PRIVATE KEY');
-      expect((await rollcall('doctor')).stdout).toContain('does not trust the metrics certificate');
+      expect(messagesOf(await examine(dir), 'metrics')).toEqual([expect.stringMatching(/^problem /)]);
 
       await shell(/^cat >.*--type=metrics$/ms.exec(created.stdout)?.[0] ?? 'false');
       await eventually(async () =>
         expect((await rollcall('enroll', '--metrics', '--name', 'prod')).stdout).toContain('prod accepts'),
       );
-      expect((await rollcall('doctor')).stdout).toContain('the metrics certificate can read');
+      expect(messagesOf(await examine(dir), 'metrics')).toEqual([expect.stringMatching(/^ok /)]);
       expect(await rightsOf(cluster, await pair('prod-metrics'))).toEqual({
         ...(await rightsOf(cluster, await makeIdentity('untrusted'))),
         'GET /1.0/metrics': ['db', 'web'],
