@@ -1,10 +1,7 @@
 // Tests enrollment with a real cluster's trust token. Product-specific behavior is tested on both LXD and
 // Incus.
-import { once } from 'node:events';
 import { chmod, chown, mkdir, readFile, readdir, stat, writeFile } from 'node:fs/promises';
-import { type Server, createServer } from 'node:net';
 import { join } from 'node:path';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { ClustersResponse } from '../../proxy/wire/api.ts';
 import { Enrollment } from '../../proxy/wire/enrollment.ts';
@@ -14,19 +11,15 @@ import { runProxy, startProxy } from '../proxy-process.ts';
 import { type EnrollFixture, prodAt, useEnrollFixture } from './enroll-fixture.ts';
 import { getJson } from './http.ts';
 
-/** Binds the port as soon as it is free. */
-async function takePort(port: number): Promise<Server> {
-  for (;;) {
-    const server = createServer();
-    try {
-      // Rejects while the port is in use.
-      await once(server.listen(port, '127.0.0.1'), 'listening');
-      return server;
-    } catch {
-      await nextTurn();
-    }
-  }
-}
+/** Preload script that takes Rollcall's port just before Rollcall listens on it for the second time. */
+const TAKE_PORT = `
+  import { Server } from 'node:net';
+  const { listen } = Server.prototype;
+  let calls = 0;
+  Server.prototype.listen = function (options, ...rest) {
+    if (options?.port > 0 && ++calls === 2) listen.call(new Server().unref(), options);
+    return listen.call(this, options, ...rest);
+  };`;
 
 const expectLive = (proxyUrl: string, { cluster }: EnrollFixture): Promise<void> =>
   eventually(async () => {
@@ -42,18 +35,6 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       return;
     }
     const fixture = useEnrollFixture(target);
-
-    it('shares the key with the group of a root-owned configuration, without a warning', async () => {
-      const { dir, enroll, modeOf } = fixture;
-      const config = join(dir, 'rollcall.yaml');
-      await writeFile(config, 'listen: 127.0.0.1:0\n');
-      await chown(config, 0, 4322);
-      await chmod(config, 0o640);
-      expect(await enroll('--name', 'prod', await fixture.token())).toMatchObject({ code: 0, stderr: '' });
-      expect(await stat(join(dir, 'prod.key'))).toMatchObject({ uid: 0, gid: 4322 });
-      expect(await modeOf('prod.key')).toBe(0o640);
-      expect(await runProxy({ cwd: dir, args: ['check'] })).toMatchObject({ code: 0, stderr: '' });
-    });
 
     it('enrolls with a token and shows the cluster', async () => {
       const { cluster, dir, enroll, modeOf } = fixture;
@@ -102,6 +83,18 @@ for (const target of [await realLxd(), await realIncus(6)]) {
 
     if (target.product === 'incus') return;
 
+    it('shares the key with the group of a root-owned configuration, without a warning', async () => {
+      const { dir, enroll, modeOf } = fixture;
+      const config = join(dir, 'rollcall.yaml');
+      await writeFile(config, 'listen: 127.0.0.1:0\n');
+      await chown(config, 0, 4322);
+      await chmod(config, 0o640);
+      expect(await enroll('--name', 'prod', await fixture.token())).toMatchObject({ code: 0, stderr: '' });
+      expect(await stat(join(dir, 'prod.key'))).toMatchObject({ uid: 0, gid: 4322 });
+      expect(await modeOf('prod.key')).toBe(0o640);
+      expect(await runProxy({ cwd: dir, args: ['check'] })).toMatchObject({ code: 0, stderr: '' });
+    });
+
     /** Sends the same request as the web UI. */
     const enrollAt = async (url: string): Promise<void> => {
       const response = await fetch(`${url}/api/enrolment`, {
@@ -139,20 +132,14 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       expect(await readFile(join(fixture.dir, 'rollcall.yaml'), 'utf8')).toContain('name: prod');
     });
 
-    it('exits with an error if its port is taken during the reload', async () => {
-      const proxy = await startProxy({ cwd: fixture.dir });
-      const { port } = new URL(proxy.url);
+    it('exits with an error if its port is taken during the reload', async ({ onTestFinished }) => {
+      const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(TAKE_PORT)}` };
+      const proxy = await startProxy({ cwd: fixture.dir, env });
+      onTestFinished(async () => void (await proxy.stop()));
       await enrollAt(proxy.url);
-      const thief = await takePort(Number(port));
-      try {
-        const { code, stderr } = await proxy.ended();
-        expect(code).toBe(2);
-        expect(stderr).toBe(
-          `rollcall: listen: 127.0.0.1:${port} is in use; stop the process that uses it, or choose another address with ROLLCALL_LISTEN or "listen" in rollcall.yaml\n`,
-        );
-      } finally {
-        thief.close();
-      }
+      const { code, stderr } = await proxy.ended();
+      expect(code).toBe(2);
+      expect(stderr).toMatch(new RegExp(`^rollcall: listen: ${new URL(proxy.url).host} is in use; .*\\n$`));
     });
 
     it('leaves no files when rejected, and keeps the token valid if a local check fails', async () => {

@@ -8,7 +8,7 @@ import { remnantFinder } from '../../proxy/testing/key-remnants.ts';
 import { makeIdentity } from '../clusters/identity.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
 
-const POLL_OPTIONS = { timeout: 240_000 };
+const POLL_OPTIONS = { timeout: 60_000 };
 const BEAT = 'intervals: { rollCall: 500ms, probe: 500ms }\n';
 /** Preload script that throws an uncaught error containing the key and the TLS options. */
 const CRASH = `

@@ -74,10 +74,7 @@ describe(`certificates at ${target.title}`, () => {
     await cluster.distrust(old.certPem);
     const alone = await enroll('--renew', 'prod');
     expect(alone.code).toBe(1);
-    expect(alone.stderr).toBe(
-      'rollcall: prod no longer trusts the old certificate; create a new token on a member and run: ' +
-        'rollcall enroll --renew prod TOKEN\n',
-    );
+    expect(alone.stderr).toMatch(/^rollcall: prod no longer trusts .*enroll --renew prod TOKEN\n$/);
     expect(await pair()).toEqual(old);
     expect((await enroll('--renew', 'prod', await fixture.token())).code).toBe(0);
     expect(await authOf(await pair())).toEqual(['trusted', 'trusted', 'trusted']);

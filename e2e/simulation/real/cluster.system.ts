@@ -41,7 +41,7 @@ describe('the ground truth of a real cluster', () => {
     expect(cluster.truth().instances[1]).toMatchObject({ member: 'node-3', stopped: null });
     await cluster.repair();
     expect(cluster.truth().instances[1]).toMatchObject({ member: 'node-2', stopped: null });
-    await expect.poll(() => cluster.truth().members[1]?.isVoter, { timeout: 150_000 }).toBe(true);
+    await expect.poll(() => cluster.truth().members[1]?.isVoter, { timeout: 90_000 }).toBe(true);
   });
 
   it('repairs an instance that died but not one that a user stopped', async () => {
@@ -65,6 +65,6 @@ describe('the ground truth of a real cluster', () => {
     expect(cluster.truth().database).toBe('lost');
     expect(stops()).toEqual(['host', 'host']);
     await undo?.();
-    await expect.poll(stops, { timeout: 150_000, interval: 500 }).toEqual([null, 'host']);
+    await expect.poll(stops, { timeout: 90_000, interval: 500 }).toEqual([null, 'host']);
   });
 });
