@@ -12,7 +12,6 @@ import { startReal } from '../clusters/real.ts';
 import type { Software } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
 import { startProxy } from '../proxy-process.ts';
-import { runDoctorToCompletion } from './doctor.ts';
 import { commandsBelow, makeShell } from './documented.ts';
 
 const SHORT_THRESHOLD_S = 11;
@@ -64,9 +63,6 @@ export async function startActionsFixture(
   expect(await readFile(join(dir, 'rollcall.yaml'), 'utf8')).toMatch(
     /actions:\s+clientCert: prod-actions\.crt\s+clientKey: prod-actions\.key/,
   );
-  const doctorOutput = await runDoctorToCompletion(() => shell('rollcall doctor || echo "ended with $?"'));
-  expect(doctorOutput).toMatch(/operators can change .*cluster members/);
-  expect(doctorOutput).not.toContain('ended with');
 
   let proxy = await startProxy({ cwd: dir });
   onFinished(async () => void (await proxy.stop()));

@@ -1,7 +1,8 @@
 // Tests the commands in docs/actions.md, concurrent operators, and members joining and leaving a real
 // cluster.
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
 import type { Action } from '../../proxy/wire/action.ts';
 import { freeNetwork } from '../clusters/addresses.ts';
 import { findIncus } from '../clusters/incus.ts';
@@ -14,25 +15,38 @@ import { openAs } from '../fixtures/login.ts';
 import { openMemberAction } from '../fixtures/action-dialog.ts';
 import { type ActionsFixture, startActionsFixture } from './actions-fixture.ts';
 import { launchChromium } from './chromium.ts';
+import { examine, faultsOf } from './doctor.ts';
 import { commandsBelow } from './documented.ts';
+import { useSharedFixture } from './shared-fixture.ts';
 
-for (const [title, software] of [
-  ['LXD', await findLxd()],
-  ['Incus 6', await findIncus(6)],
-  ['Incus 7', await findIncus(7)],
-] as const) {
-  const missing = 'missing' in software ? `: ${software.missing}` : '';
-  it.skipIf('missing' in software)(
-    `${title}: operators evacuate, restore, add and remove members${missing}`,
-    async ({ onTestFinished }) => {
-      if ('missing' in software) return;
-      const fixture = await startActionsFixture(software, onTestFinished);
-      await actFromPage(fixture);
-      await actFromProgram(fixture);
-      await actAtOnce(fixture);
-      await joinAndLeave(fixture, software);
-    },
-  );
+const products = { LXD: await findLxd(), 'Incus 6': await findIncus(6), 'Incus 7': await findIncus(7) };
+
+for (const [title, software] of Object.entries(products)) {
+  describe(`actions on ${title}`, () => {
+    if ('missing' in software) {
+      it.skip(`not here: ${software.missing}`);
+      return;
+    }
+    const fixture = useSharedFixture((onFinished) => startActionsFixture(software, onFinished));
+
+    it('the doctor accepts the actions certificate', async () => {
+      const findings = await examine(fixture().dir);
+      expect(faultsOf(findings)).toEqual([]);
+      expect(messagesOf(findings, 'actions')).toEqual([expect.stringMatching(/^ok .*cluster members/)]);
+    });
+
+    // The contract tests evacuate and restore on every server.
+    if (software.product === 'lxd') {
+      it('an operator evacuates and restores a member from its page', () => actFromPage(fixture()));
+      it('a program evacuates a member with the documented command', () => actFromProgram(fixture()));
+      it('two operators can evacuate different members at once, but not the same', () =>
+        actAtOnce(fixture()));
+    }
+
+    it('a member joins and leaves, and a dead one is removed by force', { timeout: 180_000 }, () =>
+      joinAndLeave(fixture(), software),
+    );
+  });
 }
 
 const restore = async ({ runAction, statuses }: ActionsFixture, member: string): Promise<void> => {
@@ -40,7 +54,7 @@ const restore = async ({ runAction, statuses }: ActionsFixture, member: string):
   await eventually(async () => expect(await statuses()).toMatchObject({ [member]: 'Online' }));
 };
 
-const TIMEOUT_MS = 240_000;
+const TIMEOUT_MS = 60_000;
 
 async function actFromPage({ url, cluster }: ActionsFixture): Promise<void> {
   const launched = await launchChromium();
@@ -74,7 +88,14 @@ async function actFromProgram(fixture: ActionsFixture): Promise<void> {
   await fixture.done(JSON.parse(await fixture.shell(typed)), 'scripts');
   await eventually(async () => expect(await fixture.statuses()).toMatchObject({ [member]: 'Evacuated' }));
   await restore(fixture, member);
+  await expectInSummary(fixture, `scripts evacuated ${member}`);
 }
+
+const expectInSummary = ({ read }: ActionsFixture, ...phrases: string[]): Promise<void> =>
+  eventually(async () => {
+    const [, paragraph] = (await read('/export?format=md')).split('\n\n');
+    for (const phrase of phrases) expect(paragraph).toContain(phrase);
+  });
 
 async function actAtOnce(fixture: ActionsFixture): Promise<void> {
   const [, one = '', other = ''] = fixture.cluster.memberNames;
@@ -93,11 +114,7 @@ async function actAtOnce(fixture: ActionsFixture): Promise<void> {
   await fixture.done(beside.body, 'carl');
   await restore(fixture, one);
   await restore(fixture, other);
-  await eventually(async () => {
-    const [, paragraph] = (await fixture.read('/export?format=md')).split('\n\n');
-    for (const told of [`scripts evacuated ${one}`, `${first} evacuated ${one}`, `carl evacuated ${other}`])
-      expect(paragraph).toContain(told);
-  });
+  await expectInSummary(fixture, `${first} evacuated ${one}`, `carl evacuated ${other}`);
 }
 
 async function joinAndLeave(fixture: ActionsFixture, software: Software): Promise<void> {

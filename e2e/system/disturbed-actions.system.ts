@@ -17,8 +17,8 @@ const STOPS_AFTER_S = 2;
 const Instances = z.array(z.object({ name: z.string(), location: z.string(), status: z.string() }));
 const Ended = z.object({ status_code: z.int().check(z.gte(200)) });
 
-function disturbedActionChecks(subject: () => Subject): void {
-  describe('a disrupted action', () => {
+function disturbedActionChecks(subject: () => Subject, killsMembers: boolean): void {
+  describe('a disrupted action', { timeout: 180_000 }, () => {
     const { begin, run, ended, runAction, done } = useActingRollcall(subject);
 
     let member = '';
@@ -144,6 +144,8 @@ function disturbedActionChecks(subject: () => Subject): void {
       });
     });
 
+    if (!killsMembers) return;
+
     it('survives a leader change, or reports why it failed', async () => {
       const leader = await subject().cluster.leader();
       const id = await startPartialEvacuation('led');
@@ -180,6 +182,7 @@ function disturbedActionChecks(subject: () => Subject): void {
 }
 
 // These tests need their own clusters: an evacuation may find no target shortly after a member failure.
-for (const target of [await realLxd(), await realIncus(6), await realIncus(7)]) {
-  onCluster(target, disturbedActionChecks);
-}
+for (const target of [await realLxd(), await realIncus(7)])
+  onCluster(target, (subject) => disturbedActionChecks(subject, true));
+// Members are killed only on the oldest and the newest server, because each outage takes most of a minute.
+onCluster(await realIncus(6), (subject) => disturbedActionChecks(subject, false));

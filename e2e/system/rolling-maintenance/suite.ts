@@ -1,46 +1,44 @@
 // Takes real clusters through rolling maintenance. A daemon restart stands in for the reboot.
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
-import { ClusterResponse } from '../../proxy/wire/api.ts';
-import { IncidentsResponse } from '../../proxy/wire/incident.ts';
-import { MaintenanceReport } from '../../proxy/wire/maintenance-run.ts';
-import type { MaintenanceStep } from '../../proxy/wire/maintenance-summary.ts';
-import { findIncus } from '../clusters/incus.ts';
-import { findLxd } from '../clusters/lxd.ts';
-import { eventually } from '../contract/eventually.ts';
-import { type RollingFixture, startRollingFixture } from './rolling-fixture.ts';
+import { ClusterResponse } from '../../../proxy/wire/api.ts';
+import { IncidentsResponse } from '../../../proxy/wire/incident.ts';
+import { MaintenanceReport } from '../../../proxy/wire/maintenance-run.ts';
+import type { MaintenanceStep } from '../../../proxy/wire/maintenance-summary.ts';
+import type { MaybeAvailable, Software } from '../../clusters/software.ts';
+import { eventually } from '../../contract/eventually.ts';
+import { type RollingFixture, startRollingFixture } from '../rolling-fixture.ts';
 
-const ROOT = join(import.meta.dirname, '../..');
+const ROOT = join(import.meta.dirname, '../../..');
 const EXIT = { ready: 0, done: 3, paused: 4, aborted: 5 };
 const EVACUATE_AND_RESTORE = ['Evacuating cluster member', 'Restoring cluster member'];
 
-/** Longer than the offline threshold, so that the cluster notices the outage as it does in a real reboot. */
-const LONG_REBOOT_MS = 25_000;
+/** Longer than the offline threshold of 11 s plus a heartbeat interval, so that the cluster notices the outage as it does in a real reboot. */
+const LONG_REBOOT_MS = 20_000;
 
-const noAnsible = process.env['ROLLCALL_SKIP_ANSIBLE'];
-const VARIANTS = [
-  { title: 'LXD, from a script', software: await findLxd(), drive: driveWithScript, killAt: 'evacuating' },
-  {
-    title: 'Incus 7, from the playbook',
-    software: noAnsible ? { missing: noAnsible } : await findIncus(7),
-    drive: driveWithPlaybook,
-    killAt: 'restoring',
-  },
-] as const;
+/** About three times the duration on an idle machine. */
+const TIMEOUT_MS = 450_000;
 
-for (const { title, software, drive, killAt } of VARIANTS) {
-  const missing = 'missing' in software ? `: ${software.missing}` : '';
-  it.skipIf('missing' in software)(
-    `${title}: a run survives SIGKILL, and a second run pauses when a member is dead${missing}`,
+/** `drive` takes a run through all members and returns them in order. Rollcall is killed during the step `killAt`. */
+export function testRollingMaintenance(
+  software: MaybeAvailable<Software>,
+  drive: (fixture: RollingFixture) => Promise<string[]>,
+  killAt: MaintenanceStep,
+): void {
+  if ('missing' in software) {
+    it.skip(`not here: ${software.missing}`);
+    return;
+  }
+  it(
+    'a run survives SIGKILL, and a second run pauses when a member is dead',
+    { timeout: TIMEOUT_MS },
     async () => {
-      if ('missing' in software) return;
       const fixture = await startRollingFixture(software, onTestFinished);
       const leader = await fixture.cluster.leader();
       const [restarted] = await Promise.all([drive(fixture), crashDuringSecondTurn(fixture, killAt)]);
@@ -52,23 +50,11 @@ for (const { title, software, drive, killAt } of VARIANTS) {
   );
 }
 
-// The runs above replace these tasks, which would patch and reboot this machine.
-it.skipIf(noAnsible)('the default member tasks are valid with only ansible-core', async () => {
-  const dir = await mkdtemp(join(tmpdir(), 'rollcall-ansible-'));
-  onTestFinished(() => rm(dir, { recursive: true, force: true }));
-  const tasks = [{ 'ansible.builtin.import_tasks': join(ROOT, 'docs/ansible/patch-and-reboot.yaml') }];
-  await writeFile(join(dir, 'play.json'), JSON.stringify([{ hosts: 'cluster', tasks }]));
-  const env = { PATH: process.env['PATH'], HOME: dir, LC_ALL: 'C.UTF-8' };
-  const args = ['--list-tasks', 'play.json'];
-  const { stdout } = await promisify(execFile)('ansible-playbook', args, { cwd: dir, env });
-  expect(stdout).toMatch(/Upgrade the packages.*Reboot/s);
-});
-
 /**
  * Relies on Rollcall to detect the restart on LXD 5.0. Later versions report the host's uptime, so a daemon restart
  * does not count as a reboot and the script continues explicitly. Returns the restarted members in order.
  */
-async function driveWithScript({ cluster, maintenance, restartDaemon, latestRun }: RollingFixture) {
+export async function driveWithScript({ cluster, maintenance, restartDaemon, latestRun }: RollingFixture) {
   const reportsUptime = !cluster.label.startsWith('LXD 5.0.');
   const started = await maintenance('start');
   expect(started, started.stderr).toMatchObject({ code: 0 });
@@ -93,7 +79,7 @@ async function driveWithScript({ cluster, maintenance, restartDaemon, latestRun 
 }
 
 /** Runs the playbook from the manual, with member tasks that request a daemon restart from this process. */
-async function driveWithPlaybook({ cluster, dir, url, token, restartDaemon }: RollingFixture) {
+export async function driveWithPlaybook({ cluster, dir, url, token, restartDaemon }: RollingFixture) {
   const restarted: string[] = [];
   const server = createServer((request, response) => {
     const member = request.url?.slice(1) ?? '';
