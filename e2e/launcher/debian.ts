@@ -3,9 +3,9 @@
  * systemd-nspawn.
  */
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { copyFile, mkdir, rename, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { DOWNLOADS } from '../downloads.ts';
 
@@ -20,14 +20,22 @@ export const DEBIAN_SKIP_REASON =
     ? process.env['ROLLCALL_SKIP_DEBOOTSTRAP']
     : 'creating a Debian requires root on x86-64 Linux';
 
-/** The packages that each variant adds to the base system. Only `npm` contains Node. */
-const VARIANTS = { minimal: '', npm: 'npm', lxd: 'lxd lxd-client iproute2 sudo' } as const;
+/** The packages that each variant adds to the base system. None contains Node. */
+const VARIANTS = { minimal: '', lxd: 'lxd lxd-client iproute2 sudo' } as const;
 export type DebianVariant = keyof typeof VARIANTS;
 
-/** `path` must not exist yet. */
-export async function installDebian(path: string, variant: DebianVariant): Promise<void> {
-  await copyRoot(await cachedDebian(variant), path);
-  await copyFile('/etc/ssl/certs/ca-certificates.crt', join(path, CA_BUNDLE));
+/** Writes a tar archive of a root file system, with the files of the directory `overlay` added. */
+export async function packDebian(archive: string, variant: DebianVariant, overlay: string): Promise<void> {
+  await mkdir(dirname(join(overlay, CA_BUNDLE)), { recursive: true });
+  await copyFile('/etc/ssl/certs/ca-certificates.crt', join(overlay, CA_BUNDLE));
+  const base = await cachedDebian(variant);
+  // Podman rejects an archive that lists a directory twice.
+  const addedIn = (directory: string): string[] =>
+    readdirSync(join(overlay, directory))
+      .map((name) => `${directory}/${name}`)
+      .flatMap((path) => (existsSync(join(base, path)) ? addedIn(path) : [path]));
+  const sources = ['--directory', base, '.', '--directory', overlay, ...addedIn('.')];
+  await execute('tar', ['--create', '--one-file-system', '--file', archive, ...sources]);
 }
 
 async function cachedDebian(variant: DebianVariant): Promise<string> {
@@ -66,7 +74,7 @@ async function copyRoot(from: string, to: string): Promise<void> {
 }
 
 /** Runs a shell command as root in /root. Returns its stdout, or throws if it fails. */
-export async function runInDebian(path: string, command: string): Promise<string> {
+async function runInDebian(path: string, command: string): Promise<string> {
   const options = [
     `--directory=${path}`,
     '--chdir=/root',
@@ -75,6 +83,6 @@ export async function runInDebian(path: string, command: string): Promise<string
     '--quiet',
     '--pipe',
   ];
-  const env = [`--setenv=NPM_CONFIG_CAFILE=${CA_BUNDLE}`, '--setenv=DEBIAN_FRONTEND=noninteractive'];
+  const env = ['--setenv=DEBIAN_FRONTEND=noninteractive'];
   return (await execute('systemd-nspawn', [...options, ...env, 'sh', '-c', command], LARGE_OUTPUT)).stdout;
 }

@@ -20,23 +20,19 @@ export async function freshClone(): Promise<{ path: string; remove(): Promise<vo
   return { path, remove: () => rm(path, { recursive: true, force: true }) };
 }
 
-/** Runs `npm pack` in a fresh clone and returns the path of the tarball. */
-export async function packRollcall(directory: string): Promise<string> {
+/** Runs `npm pack` with the Git URL of a repository that has this checkout's files. Returns the path of the tarball. */
+export async function packFromGit(directory: string): Promise<string> {
   const clone = await freshClone();
-  const args = ['pack', '--silent', '--pack-destination', directory];
-  const { stdout } = await execute('npm', args, { cwd: clone.path });
-  await clone.remove();
-  return join(directory, stdout.trim().split('\n').at(-1) ?? '');
-}
-
-/** Commits this checkout's files to a new repository and returns its git URL for npm. */
-export async function commitClone(directory: string): Promise<string> {
-  const clone = await freshClone();
-  const git = (...args: string[]) => execute('git', args, { cwd: clone.path });
-  await git('init', '--quiet');
-  await git('add', '--all');
-  await git('-c', 'user.name=test', '-c', 'user.email=test@example.org', 'commit', '--quiet', '-m', 'All');
-  await git('clone', '--quiet', '--bare', '.', directory);
-  await clone.remove();
-  return `git+file://${directory}`;
+  try {
+    const git = (...args: string[]) => execute('git', args, { cwd: clone.path });
+    await git('init', '--quiet');
+    await git('add', '--all');
+    await git('-c', 'user.name=test', '-c', 'user.email=test@example.org', 'commit', '--quiet', '-m', 'All');
+    const { stdout } = await execute('npm', ['pack', '--silent', `git+file://${clone.path}`], {
+      cwd: directory,
+    });
+    return join(directory, stdout.trim().split('\n').at(-1) ?? '');
+  } finally {
+    await clone.remove();
+  }
 }

@@ -13,28 +13,40 @@ export type DebianInstance = {
   publishAt(address: string): Promise<void>;
 };
 
-/** Resolves when the instance has booted. `rootfs` is the path of a tar archive, and `config` contains `KEY=VALUE` settings. */
+/** Connects to the first member's Unix socket. */
+function clientOf({ files: { dir } }: TestCluster): (...args: string[]) => Promise<string> {
+  const env = { ...process.env, LXD_DIR: join(dir, 'm1'), LXD_CONF: join(dir, 'm1.client') };
+  return (...args) => run(['lxc', ...args], env);
+}
+
+/** `rootfs` is the path of a tar archive. */
+export async function importImage(cluster: TestCluster, alias: string, rootfs: string): Promise<void> {
+  const { dir } = cluster.files;
+  const lxc = clientOf(cluster);
+  const metadata = join(dir, 'metadata.yaml');
+  await writeFile(metadata, '{ "architecture": "x86_64", "creation_date": 1 }');
+  await run(['tar', '-C', dir, '-cf', `${metadata}.tar`, 'metadata.yaml'], process.env);
+  // Instances run on the first member, so the others need no copy.
+  await lxc('config', 'set', 'cluster.images_minimal_replica=1');
+  await lxc('image', 'import', `${metadata}.tar`, rootfs, '--alias', alias);
+}
+
+/** Resolves when the instance has booted. `config` contains `KEY=VALUE` settings. */
 export async function launchInstance(
   cluster: TestCluster,
+  image: string,
   name: string,
-  rootfs: string,
   config: readonly string[] = [],
 ): Promise<DebianInstance> {
-  const { dir } = cluster.files;
-  // Connect to the first member's Unix socket.
-  const env = { ...process.env, LXD_DIR: join(dir, 'm1'), LXD_CONF: `${rootfs}.client` };
-  const lxc = (...args: string[]) => run(['lxc', ...args], env);
+  const lxc = clientOf(cluster);
   const addDevice = (device: string, ...settings: string[]) =>
     lxc('config', 'device', 'add', name, device, 'proxy', ...settings);
   const inside = (command: string) => lxc('exec', name, '--', 'sh', '-c', command);
 
   // The instance's root user is unprivileged on the host, but must reach its files.
-  await chmod(dir, 0o711);
-  const metadata = join(dir, 'metadata.yaml');
-  await writeFile(metadata, '{ "architecture": "x86_64", "creation_date": 1 }');
-  await run(['tar', '-C', dir, '-cf', `${metadata}.tar`, 'metadata.yaml'], process.env);
-  await lxc('image', 'import', `${metadata}.tar`, rootfs, '--alias', name);
-  await lxc('launch', name, name, ...config.map((setting) => `--config=${setting}`));
+  await chmod(cluster.files.dir, 0o711);
+  const settings = config.map((setting) => `--config=${setting}`);
+  await lxc('launch', image, name, `--target=${cluster.memberNames[0]}`, ...settings);
   // The members listen on the host's loopback interface, which the instance cannot reach directly.
   for (const [index, endpoint] of cluster.endpoints.entries()) {
     const { host } = new URL(endpoint);

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 
@@ -30,12 +30,23 @@ export function start(
   };
 }
 
-export const TIMEOUT_MS = 240_000;
+/** For a condition after a start. */
+export const TIMEOUT_MS = 60_000;
+/** For a step that installs or builds, and may have to download first. */
+export const INSTALL_TIMEOUT_MS = 600_000;
 
 /** Waits until the program prints its URL and responds there. Returns the URL. */
-export async function waitUntilServing(program: RunningProgram): Promise<string> {
+export async function waitUntilServing(program: RunningProgram, timeout = TIMEOUT_MS): Promise<string> {
   const addressOf = (): string => /http:\/\/127\.0\.0\.1:\d+/.exec(program.output().stdout)?.[0] ?? '';
-  await expect.poll(() => isResponding(addressOf()), { timeout: TIMEOUT_MS, interval: 20 }).toBe(true);
+  let hasEnded = false;
+  void program.ended.then(() => (hasEnded = true));
+  await vi.waitUntil(
+    () => {
+      if (hasEnded) throw new Error(`the program ended: ${program.output().stderr}`);
+      return isResponding(addressOf());
+    },
+    { timeout },
+  );
   return addressOf();
 }
 
