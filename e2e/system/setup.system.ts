@@ -72,11 +72,15 @@ for (const [label, software, program, access] of products) {
     const state = async (): Promise<string[]> =>
       Promise.all([server.member.client(['config', 'trust', 'list']), ...(await readdir(cwd)).map(read)]);
 
+    const invalid = [
+      ['--alert-type', 'email', '--alert-url', 'smtp://127.0.0.1'],
+      ['--alive-url', 'not a URL'],
+      ['--tls-cert', 'missing.crt', '--tls-key', 'missing.key'],
+    ];
     it.for([
       { options: ['--dry-run'], code: 0 },
-      { options: ['--alert-type', 'email', '--alert-url', 'smtp://127.0.0.1'], code: 2 },
-      { options: ['--alive-url', 'not a URL'], code: 2 },
-      { options: ['--tls-cert', 'missing.crt', '--tls-key', 'missing.key'], code: 2 },
+      // Options are validated in the same way for every product.
+      ...(program === 'lxc' ? invalid.map((options) => ({ options, code: 2 })) : []),
     ])('changes nothing with $options', async ({ options, code }) => {
       const before = await state();
       expect(await setup(...options)).toMatchObject({ code });
