@@ -8,9 +8,9 @@ import { connectClient } from '../sql/postgres-connect.ts';
 import { attempt } from '../sql/store-error.ts';
 import { PRIMARY_KEYS } from '../sql/tables.ts';
 import type { StoreResult } from '../store.ts';
+import { backendOf, sharesSessions } from './postgres-pooling.ts';
 
 const QUERY_TIMEOUT_MS = 5000;
-const POOLING_ROUNDS = 3;
 
 export const POOLING_PROBLEM =
   'the database is behind a pooler in transaction or statement mode, such as PgBouncer: notifications between Rollcall processes are lost, locks do not protect the history, and queries can fail';
@@ -24,27 +24,13 @@ export const inspectConnection = (
     withClient(location, true, (first, server) =>
       withClient({ ...location, servers: [server] }, true, async (second) => ({
         server,
-        sharesSessions: await sharesSessions(first, second),
+        sharesSessions: await sharesSessions(
+          () => backendOf(first),
+          () => backendOf(second),
+        ),
       })),
     ),
   );
-
-/**
- * A dedicated session keeps its server process. A pooler that reuses the last idle process gives both clients
- * the same one, and a pooler that rotates them gives one client different ones.
- */
-async function sharesSessions(first: Client, second: Client): Promise<boolean> {
-  const [ofFirst, ofSecond] = [await backendOf(first), await backendOf(second)];
-  if (ofFirst === ofSecond) return true;
-  for (let round = 0; round < POOLING_ROUNDS; round += 1)
-    if ((await backendOf(second)) !== ofSecond || (await backendOf(first)) !== ofFirst) return true;
-  return false;
-}
-
-async function backendOf(client: Client): Promise<number | undefined> {
-  const { rows } = await client.query<{ pid: number }>('select pg_backend_pid() as pid');
-  return rows[0]?.pid;
-}
 
 /** `partial` is an interrupted `history move`. Tables without rows count as `empty`. */
 export const inspectContents = (location: PostgresLocation): StoreResult<'empty' | 'partial' | 'history'> =>
