@@ -14,8 +14,8 @@ export type Asking = { method?: string; headers?: Record<string, string>; body?:
 
 export type StreamRecording = {
   headers(): Record<string, unknown>;
-  /** The frames received so far for an event name, with their arrival times. */
-  frames(event: string): readonly { arrivedAtMs: number; data: unknown }[];
+  /** The data of the frames received so far for an event name. */
+  frames(event: string): readonly unknown[];
   ended(): boolean;
   close(): void;
 };
@@ -97,10 +97,10 @@ function createRecording(close: () => void) {
   let headers: Record<string, unknown> = {};
   let pending = '';
   let ended = false;
-  const frames: { event: string; arrivedAtMs: number; data: unknown }[] = [];
+  const frames: { event: string; data: unknown }[] = [];
   const recording: StreamRecording = {
     headers: () => headers,
-    frames: (event) => frames.filter((frame) => frame.event === event),
+    frames: (event) => frames.filter((frame) => frame.event === event).map(({ data }) => data),
     ended: () => ended,
     close,
   };
@@ -109,13 +109,12 @@ function createRecording(close: () => void) {
       headers = found;
     },
     text(text: string) {
-      const arrivedAtMs = Date.now();
       const whole = (pending + text).split('\n\n');
       pending = whole.pop() ?? '';
       for (const frame of whole) {
         const [, event = ''] = /^event: (.*)$/m.exec(frame) ?? [];
         const [, data = 'null'] = /^data: (.*)$/m.exec(frame) ?? [];
-        frames.push({ event, arrivedAtMs, data: JSON.parse(data) });
+        frames.push({ event, data: JSON.parse(data) });
       }
     },
     end() {

@@ -29,6 +29,8 @@ export type FrontOptions = {
   key: string;
   /** Additional replacements in the documented configuration. Each must match. */
   changes?: readonly (readonly [from: string, to: string])[];
+  /** Keeps the documented timeouts for a hung Rollcall, which a busy machine can exceed. */
+  detectsHangs?: boolean;
 };
 
 /** Daemons are installed in sbin, which may not be in PATH. */
@@ -56,6 +58,7 @@ export async function startFront(kind: Kind, options: FrontOptions): Promise<Fro
   const { written, lines } = kind.upstream;
   const config = adapt(documented, [
     ...(options.changes ?? []),
+    ...(options.detectsHangs === true ? [] : kind.longTimeouts),
     [written, lines(options.upstreams)],
     ...kind.changes(place),
   ]);

@@ -28,6 +28,8 @@ export type Kind = {
    * The documented per-address connection limit (200) and a lower one for tests. Null if there is no limit.
    */
   limit: { written: string; lowered: string } | null;
+  /** Replacements that lengthen the timeouts with which it detects a hung Rollcall. */
+  longTimeouts: readonly (readonly [from: string, to: string])[];
 };
 
 /** A minimal main configuration that includes the site's file. */
@@ -89,6 +91,7 @@ export const KINDS: readonly Kind[] = [
     files: (config, { dir }) => ({ 'rollcall.conf': config, 'nginx.conf': nginxMain(dir) }),
     args: ({ dir }) => ['-p', dir, '-c', `${dir}/nginx.conf`],
     limit: { written: 'limit_conn            rollcall 200;', lowered: 'limit_conn rollcall 3;' },
+    longTimeouts: [['proxy_read_timeout 5s;', 'proxy_read_timeout 2m;']],
   },
   {
     title: 'HAProxy',
@@ -108,6 +111,7 @@ export const KINDS: readonly Kind[] = [
     files: (config) => ({ 'haproxy.cfg': HAPROXY_DEFAULTS + config }),
     args: ({ dir }) => ['-db', '-f', `${dir}/haproxy.cfg`],
     limit: { written: 'sc0_conn_cur gt 200', lowered: 'sc0_conn_cur gt 3' },
+    longTimeouts: [['timeout check 2s', 'timeout check 2m']],
   },
   {
     title: 'Caddy',
@@ -119,5 +123,6 @@ export const KINDS: readonly Kind[] = [
     files: (config, layout) => ({ Caddyfile: caddyGlobal(layout) + config }),
     args: ({ dir }) => ['run', '--config', `${dir}/Caddyfile`, '--adapter', 'caddyfile'],
     limit: null,
+    longTimeouts: [],
   },
 ];

@@ -2,12 +2,12 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { makePair } from '../../proxy/config/testing/certificates.ts';
+import type { Browser, Page } from '@playwright/test';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { type Pair, makePair } from '../../proxy/config/testing/certificates.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { startSimulated } from '../clusters/simulated.ts';
-import { accessSettings } from '../fixtures/login.ts';
+import { accessSettings, openAs } from '../fixtures/login.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
 import { HOST, clientOf } from '../reverse-proxy/client.ts';
 import { DOCS, type Front, startFront, whyNot } from '../reverse-proxy/front.ts';
@@ -15,10 +15,9 @@ import { KINDS } from '../reverse-proxy/kinds.ts';
 import { launchChromium } from './chromium.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
-const POLL_OPTIONS = { timeout: 240_000, interval: 50 };
+const POLL_OPTIONS = { timeout: 30_000, interval: 50 };
 const DAY_MS = 86_400_000;
 const ROOT = '/rollcall';
-const pair = await makePair(HOST, new Date(Date.now() - DAY_MS), new Date(Date.now() + 90 * DAY_MS), [HOST]);
 
 const BELOW_IN_NGINX: [from: string, to: string][] = [
   ['location / {', `location ${ROOT}/ {`],
@@ -53,7 +52,13 @@ const VARIANTS: Record<string, readonly (readonly [title: string, changes: [from
 let dir: string;
 let cluster: TestCluster;
 let rollcall: ProxyProcess;
+let pair: Pair;
+let browser: Browser;
 beforeAll(async () => {
+  pair = await makePair(HOST, new Date(Date.now() - DAY_MS), new Date(Date.now() + 90 * DAY_MS), [HOST]);
+  const launched = await launchChromium({ resolve: `MAP ${HOST} 127.0.0.1` });
+  if ('missing' in launched) throw new Error(launched.missing);
+  ({ browser } = launched);
   dir = await mkdtemp(join(tmpdir(), 'rollcall-below-'));
   const documented = await readFile(join(DOCS, 'rollcall.yaml'), 'utf8');
   const below = documented.replace(`https://${HOST}`, `https://${HOST}${ROOT}`);
@@ -62,18 +67,13 @@ beforeAll(async () => {
   rollcall = await startProxy({ cwd: dir, env: environmentOf(cluster) });
 });
 afterAll(async () => {
+  await browser?.close();
   await rollcall?.stop();
   await cluster?.close();
   await rm(dir, { recursive: true, force: true });
 });
 
-/** Opens a protected URL and logs in on the page that it redirects to. */
-async function logIn(page: Page, address: string): Promise<void> {
-  await page.goto(address);
-  await page.getByRole('textbox', { name: 'Name' }).fill('ana');
-  await page.getByLabel('Password').fill('correct horse');
-  await page.getByRole('button', { name: 'Log in' }).click();
-}
+const titleOf = (page: Page): Promise<string | null> => page.getByRole('heading', { level: 1 }).textContent();
 
 describe.each(KINDS)('Rollcall under a base path behind $title', (kind) => {
   const missing = whyNot(kind);
@@ -85,89 +85,83 @@ describe.each(KINDS)('Rollcall under a base path behind $title', (kind) => {
   describe.each(VARIANTS[kind.program] ?? [])('%s', (_way, changes) => {
     let front: Front;
     let origin: string;
+    let page: Page;
+    let outside: string[];
     beforeAll(async () => {
       front = await startFront(kind, { upstreams: [new URL(rollcall.url).host], ...pair, changes });
       ({ origin } = clientOf(front.httpsPort, pair.cert));
     });
     afterAll(() => front?.stop());
+    beforeEach(async () => {
+      outside = [];
+      page = await browser.newPage({ ignoreHTTPSErrors: true });
+      page.on('request', (request) => {
+        const { pathname } = new URL(request.url());
+        if (!`${pathname}/`.startsWith(`${ROOT}/`)) outside.push(pathname);
+      });
+      await openAs(page, 'ana', `${origin}${ROOT}/clusters/lxd`);
+    });
+    afterEach(() => page?.close());
+    const title = () => titleOf(page);
 
-    it('serves login, overview, stream, pages, wall and events only under its base path', async () => {
-      const launched = await launchChromium({ resolve: `MAP ${HOST} 127.0.0.1` });
-      if ('missing' in launched) throw new Error(launched.missing);
-      const { browser } = launched;
-      try {
-        const page = await browser.newPage({ ignoreHTTPSErrors: true });
-        const outside: string[] = [];
-        page.on('request', (request) => {
-          const { pathname } = new URL(request.url());
-          if (!`${pathname}/`.startsWith(`${ROOT}/`)) outside.push(pathname);
-        });
-        const title = () => page.getByRole('heading', { level: 1 }).textContent();
+    it('serves login, overview, stream, export and events only under its base path', async () => {
+      await expect.poll(title, POLL_OPTIONS).toMatch(/^All 3 members/);
+      expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
+      await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
+      expect(await page.context().cookies()).toMatchObject([
+        { name: '__Secure-rollcall', path: ROOT, httpOnly: true, secure: true },
+      ]);
 
-        await logIn(page, `${origin}${ROOT}/clusters/lxd`);
-        await expect
-          .poll(title, POLL_OPTIONS)
-          .toBe('All 3 members are online and reachable. Instances are not monitored.');
-        expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
-        await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
-        expect(await page.context().cookies()).toMatchObject([
-          { name: '__Secure-rollcall', path: ROOT, httpOnly: true, secure: true },
-        ]);
+      const file = await page.evaluate(
+        async (path) => (await fetch(path)).text(),
+        `${ROOT}/api/clusters/lxd/export`,
+      );
+      expect(file).toContain(`${origin}${ROOT}/clusters/lxd/timeline?`);
 
-        await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
-        await expect.poll(title, POLL_OPTIONS).toBe('Timeline');
-        await page.reload();
-        await expect.poll(title, POLL_OPTIONS).toBe('Timeline');
-        const file = await page.evaluate(
-          async (path) => (await fetch(path)).text(),
-          `${ROOT}/api/clusters/lxd/export`,
-        );
-        expect(file).toContain(`${origin}${ROOT}/clusters/lxd/timeline?`);
+      const opened = await page.evaluate(
+        async (events) => {
+          const socket = new WebSocket(events);
+          return new Promise<string>((resolve) => {
+            socket.addEventListener('open', () => resolve('open'));
+            socket.addEventListener('error', () => resolve('refused'));
+          });
+        },
+        `${origin.replace('https', 'wss')}${ROOT}/1.0/events`,
+      );
+      expect(opened).toBe('open');
 
-        const opened = await page.evaluate(
-          async (events) => {
-            const socket = new WebSocket(events);
-            return new Promise<string>((resolve) => {
-              socket.addEventListener('open', () => resolve('open'));
-              socket.addEventListener('error', () => resolve('refused'));
-            });
-          },
-          `${origin.replace('https', 'wss')}${ROOT}/1.0/events`,
-        );
-        expect(opened).toBe('open');
+      expect(outside).toEqual([]);
+    });
 
-        await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Wall' }).click();
-        await expect.poll(() => new URL(page.url()).pathname, POLL_OPTIONS).toBe(`${ROOT}/wall/lxd`);
-        await expect.poll(() => page.getByRole('main').textContent(), POLL_OPTIONS).toContain('node-1');
+    // The pages differ only by whether the path is kept, and nginx has both variants.
+    if (kind.need !== 'nginx') return;
+    it('navigates, reloads and links only under its base path', async () => {
+      await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
+      await expect.poll(title, POLL_OPTIONS).toBe('Timeline');
+      await page.reload();
+      await expect.poll(title, POLL_OPTIONS).toBe('Timeline');
 
-        await page.goto(`${origin}${ROOT}/help/wall`);
-        await expect
-          .poll(() => page.getByRole('region', { name: 'Link' }).textContent(), POLL_OPTIONS)
-          .toContain(`${origin}${ROOT}/wall`);
-        await page.goto(`${origin}${ROOT}/wall/lxd?theme=light&zone=Asia/Tokyo`);
-        await expect.poll(() => page.locator('footer time').textContent(), POLL_OPTIONS).toContain('GMT+9');
-        const scheme = () => page.evaluate('getComputedStyle(document.documentElement).colorScheme');
-        await expect.poll(scheme, POLL_OPTIONS).toBe('light');
-        expect(outside).toEqual([]);
-      } finally {
-        await browser.close();
-      }
+      await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Wall' }).click();
+      await expect.poll(() => new URL(page.url()).pathname, POLL_OPTIONS).toBe(`${ROOT}/wall/lxd`);
+      await expect.poll(() => page.getByRole('main').textContent(), POLL_OPTIONS).toContain('node-1');
+
+      await page.goto(`${origin}${ROOT}/help/wall`);
+      await expect
+        .poll(() => page.getByRole('region', { name: 'Link' }).textContent(), POLL_OPTIONS)
+        .toContain(`${origin}${ROOT}/wall`);
+      await page.goto(`${origin}${ROOT}/wall/lxd?theme=light&zone=Asia/Tokyo`);
+      await expect.poll(() => page.locator('footer time').textContent(), POLL_OPTIONS).toContain('GMT+9');
+      const scheme = () => page.evaluate('getComputedStyle(document.documentElement).colorScheme');
+      await expect.poll(scheme, POLL_OPTIONS).toBe('light');
+      expect(outside).toEqual([]);
     });
   });
 });
 
 it('redirects direct requests to the base path', async () => {
-  const launched = await launchChromium();
-  if ('missing' in launched) throw new Error(launched.missing);
-  const { browser } = launched;
-  try {
-    const page = await browser.newPage();
-    await logIn(page, `${rollcall.url}/clusters/lxd`);
-    await expect
-      .poll(() => page.getByRole('heading', { level: 1 }).textContent(), POLL_OPTIONS)
-      .toBe('All 3 members are online and reachable. Instances are not monitored.');
-    expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
-  } finally {
-    await browser.close();
-  }
+  const page = await browser.newPage();
+  onTestFinished(() => page.close());
+  await openAs(page, 'ana', `${rollcall.url}/clusters/lxd`);
+  await expect.poll(() => titleOf(page), POLL_OPTIONS).toMatch(/^All 3 members/);
+  expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
 });

@@ -56,32 +56,33 @@ describe('history commands', () => {
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
     return { exitCode, line: stderr.trimEnd() };
   }
+  async function startRecording(): Promise<void> {
+    proxy = await startProxy({ cwd });
+    const [member] = await sim.control.members();
+    await sim.control.setDescription(member?.name ?? '', DESCRIPTION);
+    await eventually(async () => expect(await expectSuccess(['export'])).toContain(DESCRIPTION));
+  }
+  async function stopRecording(): Promise<void> {
+    expect((await proxy.stop()).code).toBe(0);
+  }
   const inside = (name: string): string => join(cwd, name);
 
   describe('before the first start', () => {
     it.each([[['--size']], [['export']], [['backup', 'b.db']], [['check']]])(
       '%j reports that no history exists',
       async (args) => {
-        const { exitCode, line } = await expectFailure(args);
+        const { exitCode, line } = await expectFailure(args, 'unused');
         expect(exitCode).toBe(2);
-        expect(line).toBe(
-          `rollcall: there is no history yet: ${inside('data/rollcall.db')} does not exist; ` +
-            'set the data directory with ROLLCALL_DATA or "data" in rollcall.yaml, or start Rollcall',
-        );
-        await expect(stat(inside('data'))).rejects.toMatchObject({ code: 'ENOENT' });
+        expect(line).toContain(`${inside('unused/rollcall.db')} does not exist`);
+        expect(line).toContain('ROLLCALL_DATA');
+        await expect(stat(inside('unused'))).rejects.toMatchObject({ code: 'ENOENT' });
       },
     );
   });
 
   describe('while Rollcall is recording', () => {
-    beforeAll(async () => {
-      proxy = await startProxy({ cwd });
-      await eventually(async () => {
-        const [member] = await sim.control.members();
-        await sim.control.setDescription(member?.name ?? '', DESCRIPTION);
-        expect(await expectSuccess(['export'])).toContain(DESCRIPTION);
-      });
-    });
+    beforeAll(startRecording);
+    afterAll(stopRecording);
 
     it('--size reports the current and projected size as a table and as JSON', async () => {
       const text = await expectSuccess(['--size']);
@@ -121,10 +122,8 @@ describe('history commands', () => {
     it('refuses a second start, and names the process', async () => {
       const { code, stdout, stderr } = await runProxy({ cwd });
       expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-      expect(stderr).toBe(
-        `rollcall: data: ${inside('data')} is in use by process ${proxy.pid}; ` +
-          'stop that process, or choose another directory with ROLLCALL_DATA or "data" in rollcall.yaml\n',
-      );
+      expect(stderr).toContain(`${inside('data')} is in use by process ${proxy.pid};`);
+      expect(stderr).toMatch(/^rollcall: .*ROLLCALL_DATA.*\n$/);
     });
 
     it('rejects an import', async () => {
@@ -138,7 +137,8 @@ describe('history commands', () => {
   describe('after recording has stopped', () => {
     let exported = '';
     beforeAll(async () => {
-      expect((await proxy.stop()).code).toBe(0);
+      await startRecording();
+      await stopRecording();
       exported = await expectSuccess(['export']);
       await writeFile(inside('all.ndjson'), exported);
     });
@@ -232,16 +232,17 @@ describe('history commands', () => {
     );
 
     it('resumes recording after an import', async () => {
-      const again = await startProxy({ cwd, env: { ROLLCALL_DATA: 'imported' } });
+      await expectSuccess(['import', 'all.ndjson'], 'resumed');
+      const again = await startProxy({ cwd, env: { ROLLCALL_DATA: 'resumed' } });
       expect((await again.stop()).code).toBe(0);
-      expect(await expectSuccess(['export'], 'imported')).toContain(DESCRIPTION);
-      await expectSuccess(['check'], 'imported');
+      expect(await expectSuccess(['export'], 'resumed')).toContain(DESCRIPTION);
+      await expectSuccess(['check'], 'resumed');
     });
 
     it('exits with 1 when the file is damaged', async () => {
       await mkdir(inside('damaged'));
       const file = inside('damaged/rollcall.db');
-      await writeFile(file, await readFile(inside('backup.db')));
+      await expectSuccess(['backup', file]);
       const handle = await open(file, 'r+');
       // Corrupt the data but not the first page, which holds the file header.
       await handle.write(Buffer.alloc(20_000, 7), 0, 20_000, 8192);

@@ -25,13 +25,15 @@ export type TestDatabase = PostgresLocation & { port: number };
 
 export type PostgresServer = {
   readonly port: number;
-  makeDatabase(): Promise<TestDatabase>;
+  /** Creates an empty database. The default name is unique. */
+  makeDatabase(name?: string): Promise<TestDatabase>;
   /** The CA certificate (PEM) for the server's `localhost` certificate. */
   readonly authority: string;
   /** Runs SQL as the database owner. */
   query(place: { database: string }, sql: string): Promise<Record<string, unknown>[]>;
   /** Stops the server and closes all connections. */
   stop(): Promise<void>;
+  /** Has no effect if the server is running. */
   start(): Promise<void>;
   /** Makes the next start a read-only standby. */
   demote(): Promise<void>;
@@ -113,6 +115,7 @@ export async function startPostgres({
 
   let server: ChildProcess | undefined;
   const start = async (): Promise<void> => {
+    if (server?.exitCode === null) return;
     const settings = {
       port,
       listen_addresses: '127.0.0.1',
@@ -129,7 +132,9 @@ export async function startPostgres({
       stdio: 'ignore',
     });
     server = started;
-    process.once('exit', () => started.kill('SIGQUIT'));
+    const orphaned = () => started.kill('SIGQUIT');
+    process.once('exit', orphaned);
+    started.once('close', () => process.off('exit', orphaned));
     await pollFor(async () => {
       if (started.exitCode !== null) throw new Error(`PostgreSQL ended with code ${started.exitCode}`);
       return query({ database: 'postgres' }, 'select 1').catch(() => undefined);
@@ -149,9 +154,7 @@ export async function startPostgres({
     port,
     authority: pair.cert,
     demote: () => writeFile(join(data, 'standby.signal'), ''),
-    async makeDatabase() {
-      databases += 1;
-      const database = `rollcall_${databases}`;
+    async makeDatabase(database = `rollcall_${(databases += 1)}`) {
       await query({ database: 'postgres' }, `create database ${database}`);
       return { ...place, database };
     },

@@ -55,6 +55,7 @@ describe.skipIf(whyNot !== undefined)(
     });
     afterEach(async () => {
       for (const step of undo.splice(0).toReversed()) await step();
+      await server.start();
     });
 
     const settings = (more: Record<string, unknown>) =>
@@ -100,6 +101,14 @@ describe.skipIf(whyNot !== undefined)(
       eventually(async () => {
         expect((await recorded(watch)).at(-1)?.after).toBe(description);
       });
+    /** Repeats the change, because one that falls into a takeover or a reload may become the new baseline. */
+    const changeUntilRecorded = async (watch: RestartableProxy): Promise<void> => {
+      const values: string[] = [];
+      await eventually(async () => {
+        values.push(await change(watch));
+        expect(values).toContain((await recorded(watch)).at(-1)?.after);
+      });
+    };
     /** Changes are only detected once a baseline has been recorded. */
     const firstRecorded = async (watch: RestartableProxy): Promise<string> => {
       await changeUntil(watch, 'recording');
@@ -107,6 +116,8 @@ describe.skipIf(whyNot !== undefined)(
       await untilRecorded(watch, description);
       return description;
     };
+    const storeOf = async (watch: RestartableProxy) =>
+      SettingsResponse.parse(await (await fetch(`${watch.url}/api/settings`)).json()).record;
     const command = async (...args: string[]) => {
       const { code, stdout, stderr } = await runProxy({ cwd, args });
       const output = stdout + stderr;
@@ -154,9 +165,7 @@ describe.skipIf(whyNot !== undefined)(
       const before = await change(second);
       await untilRecorded(second, before);
       await first.kill();
-      await eventually(async () => {
-        await untilRecordedSoon(second, await change(second));
-      });
+      await changeUntilRecorded(second);
       const all = await recorded(second);
       expect(new Set(all.map(({ after }) => after)).size).toBe(all.length);
       expect(StatusHistory.parse(await second.ask('/trails')).blind.map(({ cause }) => cause)).toContain(
@@ -164,13 +173,6 @@ describe.skipIf(whyNot !== undefined)(
       );
       expect((await command('history', 'check')).code).toBe(0);
     });
-    const untilRecordedSoon = (watch: RestartableProxy, description: string) =>
-      eventually(
-        async () => {
-          expect((await recorded(watch)).at(-1)?.after).toBe(description);
-        },
-        { withinMs: 2000 },
-      );
 
     it('moves its history from SQLite while running', async () => {
       const watch = await watchFrom();
@@ -186,10 +188,8 @@ describe.skipIf(whyNot !== undefined)(
       expect(output).toMatch(/: [\d,]+ rows, matching .*rollcall\.db as of /);
       expect(code).toBe(0);
       await settings(store());
-      await eventually(async () => {
-        expect(watch.output()).toContain('the configuration has changed and is being applied');
-      });
-      await eventually(async () => untilRecordedSoon(watch, await change(watch)));
+      await eventually(async () => expect((await storeOf(watch)).file).toBe(url));
+      await changeUntilRecorded(watch);
       expect((await recorded(watch)).map(({ after }) => after)).toContain(before);
       const values = await (await fetch(`${watch.url}/api/settings`)).text();
       expect(values).toContain(url);
@@ -225,8 +225,6 @@ describe.skipIf(whyNot !== undefined)(
         undo.push(() => watch.kill());
         return watch;
       };
-      const storeOf = async (watch: RestartableProxy) =>
-        SettingsResponse.parse(await (await fetch(`${watch.url}/api/settings`)).json()).record;
       let before = '';
       beforeEach(async () => {
         const watch = await watchFrom();
@@ -279,7 +277,6 @@ describe.skipIf(whyNot !== undefined)(
         expect((await storeOf(watch)).file).toBe(url);
         await watch.stop();
         await server.stop();
-        undo.push(() => server.start());
         await watch.start();
         expect((await storeOf(watch)).file).toBe(url);
         expect(watch.output()).not.toContain('DATABASE_URL');
@@ -359,7 +356,6 @@ describe.skipIf(whyNot !== undefined)(
         code: 1,
         output: expect.stringMatching(/^rollcall: .*ECONNREFUSED.*\n$/),
       });
-      await server.start();
     });
   },
 );

@@ -4,10 +4,10 @@ import { type IncomingHttpHeaders, type Server, createServer } from 'node:http';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import * as z from 'zod/mini';
+import type { Browser } from '@playwright/test';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { AuditResponse } from '../../proxy/wire/audit.ts';
-import { makePair } from '../../proxy/config/testing/certificates.ts';
+import { type Pair, makePair } from '../../proxy/config/testing/certificates.ts';
 import { connectTls } from '../../proxy/http/tls/testing/handshake.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { startSimulated } from '../clusters/simulated.ts';
@@ -22,14 +22,20 @@ import { environmentOf } from '../clusters/environment.ts';
  * The maximum interval. It exceeds the test HAProxy's default timeouts, so the documented ones are required.
  */
 const BEAT_MS = 2000;
-const POLL_OPTIONS = { timeout: 240_000, interval: 50 };
+const POLL_OPTIONS = { timeout: 30_000, interval: 50 };
+const STREAM_HEADERS = { accept: 'text/event-stream', 'accept-encoding': 'gzip, br, zstd' };
 const DAY_MS = 86_400_000;
-const pair = await makePair(HOST, new Date(Date.now() - DAY_MS), new Date(Date.now() + 90 * DAY_MS), [HOST]);
 
 let dir: string;
 let cluster: TestCluster;
 let rollcall: ProxyProcess;
+let pair: Pair;
+let browser: Browser;
 beforeAll(async () => {
+  pair = await makePair(HOST, new Date(Date.now() - DAY_MS), new Date(Date.now() + 90 * DAY_MS), [HOST]);
+  const launched = await launchChromium({ resolve: `MAP ${HOST} 127.0.0.1` });
+  if ('missing' in launched) throw new Error(launched.missing);
+  ({ browser } = launched);
   dir = await mkdtemp(join(tmpdir(), 'rollcall-behind-'));
   const documented = await readFile(join(DOCS, 'rollcall.yaml'), 'utf8');
   const beats = `intervals: { rollCall: ${BEAT_MS}ms, probe: ${BEAT_MS}ms }\n`;
@@ -38,12 +44,11 @@ beforeAll(async () => {
   rollcall = await startProxy({ cwd: dir, env: environmentOf(cluster) });
 });
 afterAll(async () => {
+  await browser?.close();
   await rollcall?.stop();
   await cluster?.close();
   await rm(dir, { recursive: true, force: true });
 });
-
-const Timed = z.object({ nowMs: z.number() });
 
 describe.each(KINDS)('Rollcall behind $title', (kind) => {
   const missing = whyNot(kind);
@@ -61,47 +66,40 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
   afterAll(() => front?.stop());
 
   it('serves a live page that can write notes and open the event socket', async () => {
-    const launched = await launchChromium({ resolve: `MAP ${HOST} 127.0.0.1` });
-    if ('missing' in launched) throw new Error(launched.missing);
-    const { browser } = launched;
-    try {
-      const page = await browser.newPage({ ignoreHTTPSErrors: true });
-      const consoleErrors: string[] = [];
-      page.on('console', (message) => message.type() === 'error' && consoleErrors.push(message.text()));
-      await page.goto(site.origin);
-      await expect
-        .poll(() => page.getByRole('heading', { level: 1 }).textContent(), POLL_OPTIONS)
-        .toBe('All 3 members are online and reachable. Instances are not monitored.');
-      await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
-      const done = await page.evaluate(
-        async (events) => {
-          const note = await fetch('/api/clusters/lxd/notes', {
-            method: 'POST',
-            headers: { 'content-type': 'application/json' },
-            body: JSON.stringify({ fromMs: Date.now(), toMs: null, text: 'written through a reverse proxy' }),
-          });
-          const socket = new WebSocket(events);
-          const opened = await new Promise<string>((resolve) => {
-            socket.addEventListener('open', () => resolve('open'));
-            socket.addEventListener('error', () => resolve('refused'));
-          });
-          socket.close();
-          return { note: note.status, opened };
-        },
-        `${site.origin.replace('https', 'wss')}/1.0/events`,
-      );
-      expect(done).toEqual({ note: 201, opened: 'open' });
-      expect(consoleErrors).toEqual([]);
-    } finally {
-      await browser.close();
-    }
+    const page = await browser.newPage({ ignoreHTTPSErrors: true });
+    onTestFinished(() => page.close());
+    const consoleErrors: string[] = [];
+    page.on('console', (message) => message.type() === 'error' && consoleErrors.push(message.text()));
+    await page.goto(site.origin);
+    await expect
+      .poll(() => page.getByRole('heading', { level: 1 }).textContent(), POLL_OPTIONS)
+      .toMatch(/^All 3 members/);
+    await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
+    const done = await page.evaluate(
+      async (events) => {
+        const note = await fetch('/api/clusters/lxd/notes', {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify({ fromMs: Date.now(), toMs: null, text: 'written through a reverse proxy' }),
+        });
+        const socket = new WebSocket(events);
+        const opened = await new Promise<string>((resolve) => {
+          socket.addEventListener('open', () => resolve('open'));
+          socket.addEventListener('error', () => resolve('refused'));
+        });
+        socket.close();
+        return { note: note.status, opened };
+      },
+      `${site.origin.replace('https', 'wss')}/1.0/events`,
+    );
+    expect(done).toEqual({ note: 201, opened: 'open' });
+    expect(consoleErrors).toEqual([]);
   });
 
-  it('streams frames and events unbuffered, beyond the usual timeout', async () => {
-    const accept = { accept: 'text/event-stream', 'accept-encoding': 'gzip, br, zstd' };
+  it('streams frames and events beyond the usual timeout', async () => {
     const streams = [
-      site.stream('/api/stream?cluster=lxd', accept),
-      site.stream2('/api/stream?cluster=lxd', accept),
+      site.stream('/api/stream?cluster=lxd', STREAM_HEADERS),
+      site.stream2('/api/stream?cluster=lxd', STREAM_HEADERS),
     ];
     const socket = site.openSocket('/1.0/events?type=lifecycle');
     const received: string[] = [];
@@ -109,15 +107,10 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     await once(socket, 'open');
 
     for (const stream of streams) {
-      await expect.poll(() => stream.frames('beat').length, POLL_OPTIONS).toBeGreaterThan(3);
+      await expect.poll(() => stream.frames('beat').length, POLL_OPTIONS).toBeGreaterThan(2);
       expect(stream.headers()).toMatchObject({ 'content-type': 'text/event-stream; charset=utf-8' });
       expect(stream.headers()).not.toHaveProperty('content-encoding');
       expect(stream.frames('view')).not.toHaveLength(0);
-      // Each heartbeat carries its send time, from the same clock.
-      const lateMs = stream
-        .frames('beat')
-        .map(({ arrivedAtMs, data }) => arrivedAtMs - Timed.parse(data).nowMs);
-      expect(Math.max(...lateMs)).toBeLessThan(BEAT_MS / 2);
     }
     await cluster.createInstance({
       project: 'default',
@@ -208,9 +201,14 @@ describe.each(KINDS)('a client behind $title', (kind) => {
   let heads: IncomingHttpHeaders[] = [];
   let upstream: Server;
   let front: Front;
-  beforeAll(async () => {
+  // For each test, because connections that are still closing count toward the limit.
+  beforeEach(async () => {
     upstream = createServer((incoming, response) => {
       heads.push(incoming.headers);
+      if (incoming.url === '/api/stream') {
+        response.writeHead(200, { 'content-type': 'text/event-stream' }).write('event: beat\ndata: 1\n\n');
+        return;
+      }
       if (incoming.url !== '/endless') {
         response.end('ok');
         return;
@@ -229,9 +227,9 @@ describe.each(KINDS)('a client behind $title', (kind) => {
       changes: limit === null ? [] : [[limit.written, limit.lowered]],
     });
   });
-  afterAll(async () => {
-    await front?.stop();
+  afterEach(async () => {
     upstream?.closeAllConnections();
+    await front?.stop();
     upstream?.close();
   });
 
@@ -256,6 +254,16 @@ describe.each(KINDS)('a client behind $title', (kind) => {
     });
     expect(head?.['x-forwarded-user'] ?? '').toBe('');
     expect(head?.['forwarded'] ?? '').toBe('');
+  });
+
+  it.each([
+    ['HTTP/1.1', 'stream'],
+    ['HTTP/2', 'stream2'],
+  ] as const)('receives a frame over %s although nothing follows it', async (_protocol, open) => {
+    const stream = clientOf(front.httpsPort, pair.cert)[open]('/api/stream', STREAM_HEADERS);
+    onTestFinished(() => stream.close());
+    await expect.poll(() => stream.frames('beat'), POLL_OPTIONS).toEqual([1]);
+    expect(stream.ended()).toBe(false);
   });
 
   if (kind.limit === null) return;

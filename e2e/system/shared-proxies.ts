@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { type Relay, startRelay } from '../fixtures/relay.ts';
-import { PASSWORD, type PostgresServer, type TestDatabase, startPostgres } from './postgres-server.ts';
+import { PASSWORD, type PostgresServer, type TestDatabase } from './postgres-server.ts';
 import { type RestartableProxy, startRestartableProxy } from './restartable-proxy.ts';
 
 export const KEY = 'prod';
-const NAMES = ['one', 'two', 'three', 'four', 'five'] as const;
+const NAMES = ['one', 'two', 'three'] as const;
 
 export type Proxy = {
   name: string;
@@ -21,7 +21,6 @@ export type Proxy = {
 };
 
 export type SharedProxies = {
-  server: PostgresServer;
   place: TestDatabase;
   /** The cluster `KEY`. */
   sim: Sim;
@@ -36,7 +35,7 @@ export type SharedProxies = {
 
 export type SharedProxiesOptions = {
   /** Defaults to 3. */
-  count?: number;
+  count?: 2 | 3;
   beatMs: number;
   /** Enables actions without login. */
   acting?: boolean;
@@ -47,14 +46,10 @@ export type SharedProxiesOptions = {
   others?: readonly string[];
 };
 
-export async function startSharedProxies({
-  count = 3,
-  beatMs,
-  acting = false,
-  more = {},
-  cluster = {},
-  others = [],
-}: SharedProxiesOptions): Promise<SharedProxies> {
+export async function startSharedProxies(
+  server: PostgresServer,
+  { count = 3, beatMs, acting = false, more = {}, cluster = {}, others = [] }: SharedProxiesOptions,
+): Promise<SharedProxies> {
   const undo: (() => Promise<unknown>)[] = [];
   const close = async (): Promise<void> => {
     for (const step of undo.splice(0).toReversed()) await step();
@@ -62,8 +57,6 @@ export async function startSharedProxies({
   try {
     const cwd = await mkdtemp(join(tmpdir(), 'rollcall-three-'));
     undo.push(() => rm(cwd, { recursive: true, force: true }));
-    const server = await startPostgres();
-    undo.push(() => server.close());
     const place = await server.makeDatabase();
     const sims = new Map<string, Sim>();
     for (const key of [KEY, ...others]) {
@@ -112,7 +105,6 @@ export async function startSharedProxies({
       return leadsNot.every((at) => at < (leads ?? -1));
     };
     return {
-      server,
       place,
       sim,
       sims,

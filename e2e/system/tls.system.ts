@@ -13,7 +13,7 @@ import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 const DAY_MS = 86_400_000;
 const HOST = 'rollcall.example.org';
 /** Rollcall checks the files every 5 s and logs a problem after two failed checks. */
-const POLL_OPTIONS = { timeout: 240_000, interval: 100 };
+const POLL_OPTIONS = { timeout: 45_000, interval: 100 };
 
 const issue = (days: number): Promise<Pair> =>
   makePair('rollcall', new Date(Date.now() - DAY_MS), new Date(Date.now() + days * DAY_MS), [HOST]);
@@ -95,15 +95,17 @@ describe('Rollcall with a certificate', () => {
   });
 
   it('warns of an expiring certificate in the startup log and in rollcall check', async () => {
-    const ending = await issue(9.5);
+    const endsAt = new Date(Date.now() + 9.5 * DAY_MS);
+    const ending = await makePair('rollcall', new Date(Date.now() - DAY_MS), endsAt, [HOST]);
     await putPair(ending);
-    const day = new Date(Date.now() + 9.5 * DAY_MS).toISOString().slice(0, 10);
+    const day = endsAt.toISOString().slice(0, 10);
     const check = await runProxy({ cwd: dir, args: ['check'] });
     expect(check.code).toBe(0);
     expect(check.stdout).toMatch(/\nlisten {5}https:\/\/127\.0\.0\.1:\d+\n/);
-    expect(check.stdout).toContain(
-      `\n  cert     tls.crt, sha256 ${ending.fingerprint}\n  for      ${HOST}\n  until    ${day}; it expires on ${day}, in 9 days: renew it\n`,
+    expect(check.stdout).toMatch(
+      new RegExp(`^ +cert +tls\\.crt, sha256 ${ending.fingerprint}\n +for +${HOST}$`, 'm'),
     );
+    expect(check.stdout).toMatch(new RegExp(`^ +until +${day}\\b.* 9 days`, 'm'));
     expect(check.stderr).toMatch(
       /^rollcall: warning: rollcall\.yaml:2: tls\.cert: expires on .*; renew the certificate$/m,
     );

@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
@@ -15,7 +15,7 @@ import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-proc
 import { whyNoPylxd } from './scenarios/pylxd.ts';
 
 const execute = promisify(execFile);
-const POLL_OPTIONS = { timeout: 100_000, interval: 200 };
+const POLL_OPTIONS = { timeout: 45_000, interval: 200 };
 const noPrometheus = process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined;
 const noPylxd = (await whyNoPylxd()) !== undefined;
 
@@ -91,6 +91,11 @@ describe('with login required', () => {
       ],
       { stdio: 'ignore' },
     );
+    const ended = once(prometheus, 'close');
+    onTestFinished(async () => {
+      prometheus.kill();
+      await ended;
+    });
     const found = async (): Promise<string> => {
       const response = await fetch(`http://${listen}/api/v1/query?query=rollcall_member_online`).catch(
         () => null,
@@ -98,8 +103,5 @@ describe('with login required', () => {
       return response === null ? '' : response.text();
     };
     for (const name of cluster.memberNames) await expect.poll(found, POLL_OPTIONS).toContain(`"${name}"`);
-    const ended = once(prometheus, 'close');
-    prometheus.kill();
-    await ended;
   });
 });

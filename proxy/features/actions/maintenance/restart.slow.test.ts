@@ -1,4 +1,4 @@
-// Restarts Rollcall during a run. A takeover by another proxy: e2e/system/postgres-maintenance.system.ts.
+// Restarts Rollcall during a run. A takeover by another proxy: e2e/system/postgres-takeover.system.ts.
 import { expect, it } from 'vitest';
 import { DAY_MS } from '../../../domain/time.ts';
 import type { StoredRecord } from '../../../history/store.ts';
