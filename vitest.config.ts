@@ -41,6 +41,9 @@ export default defineConfig({
           include: ['{web,proxy,bench,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
           isolate: false,
+          restoreMocks: true,
+          unstubEnvs: true,
+          unstubGlobals: true,
           // Speeds up the processes and worker threads that tests start repeatedly.
           env: { NODE_COMPILE_CACHE: `${import.meta.dirname}/.cache/compiled` },
           // More workers than cores, because some tests wait for sockets and processes.
