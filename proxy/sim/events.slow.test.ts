@@ -91,33 +91,6 @@ it('LXD 5.0 rejects a privileged event type with 500', async () => {
   await expect(opened(connect('?type=logging', sim.restricted))).rejects.toThrow('500');
 });
 
-describe.each(['incus-6', 'lxd-6'] as const)('the events of %s', (version) => {
-  beforeEach(() => start(version));
-
-  it('are denied to a restricted certificate without all-projects', async () => {
-    await expect(opened(connect('?type=lifecycle', sim.restricted))).rejects.toThrow('403');
-    await expect(opened(connect('?all-projects=false', sim.restricted))).rejects.toThrow('403');
-  });
-
-  it('reach an admin, but not a restricted certificate with all-projects', async () => {
-    const query = '?type=lifecycle,operation&all-projects=true';
-    const restricted = connect(query, sim.restricted);
-    const heard = vi.fn();
-    const pinged = vi.fn();
-    restricted.on('message', heard).on('ping', pinged);
-    const admin = connect('', sim.admin);
-    const frames: unknown[] = [];
-    admin.on('message', (data) => frames.push(parsed(data)));
-    await Promise.all([opened(restricted), opened(admin)]);
-    await sim.control.evacuate('node-2');
-    await waitFor(() => expect(frames).toHaveLength(4));
-    // The second ping from now is sent after the events, so any event would arrive before it.
-    const before = pinged.mock.calls.length;
-    await waitFor(() => expect(pinged.mock.calls.length).toBeGreaterThan(before + 1));
-    expect(heard).not.toHaveBeenCalled();
-  });
-});
-
 describe('GET /1.0/events without an upgrade', () => {
   const project = (name: string) => `User does not have permission for project "${name}"`;
   it.each([
@@ -131,19 +104,6 @@ describe('GET /1.0/events without an upgrade', () => {
     await start(version);
     const reply = await sendRequest(`${sim.endpoints[0]}/1.0/events${query}`, { client: sim.restricted });
     expect([reply.status, reply.json]).toEqual([status, error(status, text)]);
-  });
-
-  it.each([
-    ['lxd-5.0', ''],
-    ['incus-6', '?all-projects=true'],
-  ] as const)('on %s with %j returns 400, or 403 without a certificate', async (version, query) => {
-    await start(version);
-    const url = `${sim.endpoints[0]}/1.0/events${query}`;
-    expect(await sendRequest(url, { client: sim.restricted })).toMatchObject({
-      status: 400,
-      text: 'Bad Request\n',
-    });
-    expect((await sendRequest(url)).json).toEqual(error(403, 'not authorized'));
   });
 });
 

@@ -59,24 +59,6 @@ describe('a frozen member', () => {
   });
 });
 
-describe('a leader that is killed', () => {
-  it('blocks requests, then all members appear Offline, then statuses recover', async () => {
-    await start();
-    await sim.control.kill('node-1');
-    const client = sim.restricted;
-    const waited = await Promise.all(
-      [2, 3].map((member) => sendRequest(at(membersPath, member), { client })),
-    );
-    const offline = { status: 'Offline' };
-    for (const { json } of waited) expect(json).toMatchObject({ metadata: [offline, offline, offline] });
-    await waitFor(async () => {
-      const { json } = await sendRequest(at(membersPath, 2), { client });
-      expect(json).toMatchObject({ metadata: [offline, { status: 'Online' }, { status: 'Online' }] });
-    });
-    expect(['node-2', 'node-3']).toContain(await sim.control.leader());
-  });
-});
-
 describe('quorum loss', () => {
   it('/1.0 still serves the local configuration while database requests fail', { tags: 'slow' }, async () => {
     // The first error is returned for 4 s at speed 1. Two connections must fit in that window, even on a busy

@@ -76,7 +76,7 @@ export function instanceFaults(cluster: Cluster) {
       },
     ),
     oomKill: faultWith(
-      'Increments the OOM counter of a running instance. The counter disappears when the instance stops.',
+      'Increments the OOM counter of a running instance. The counter disappears when the instance stops, and a VM always reports 0.',
       shop,
       InstanceRef,
       (ref) => {

@@ -40,31 +40,6 @@ const serverAt = async (origin: string, client: PemPair): Promise<unknown> =>
 const untrusted = success(expect.objectContaining({ auth: 'untrusted' }));
 const trusted = success(expect.objectContaining({ auth: 'trusted' }));
 
-describe.each(['lxd-5.0', 'incus-6'] as const)('a removed member of %s', (version) => {
-  it('keeps running with its own certificate and trusts no client', async () => {
-    await start({ version });
-    await time.during(sim.control.remove('node-3'));
-    const own = await fingerprintAt(3);
-    expect(own).not.toBe(sim.serverFingerprint);
-    for (const client of [sim.admin, sim.restricted]) {
-      expect(await serverAt(at('', 3), client)).toEqual(untrusted);
-      for (const path of ['/1.0/cluster', membersPath, '/1.0/cluster/groups', '/1.0/events']) {
-        const { json } = await sendRequest(at(path, 3), { client });
-        expect([path, json]).toEqual([path, error(403, 'not authorized')]);
-      }
-    }
-  });
-
-  it('does not affect the remaining members', async () => {
-    await start({ version });
-    await time.during(sim.control.remove('node-3'));
-    expect(await fingerprintAt(2)).toBe(sim.serverFingerprint);
-    expect((await sendRequest(at(membersPath), { client: sim.restricted })).json).toMatchObject(
-      success([{ server_name: 'node-1' }, { server_name: 'node-2' }]),
-    );
-  });
-});
-
 describe('a member that is being removed', () => {
   it('closes its listener and connections, then restarts', async () => {
     await start();

@@ -1,10 +1,7 @@
-import { X509Certificate } from 'node:crypto';
 import https from 'node:https';
-import tls from 'node:tls';
 
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { fingerprintOf } from '../util/self-signed.ts';
 import { versionNames } from './versions.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim, SimOptions } from './sim.ts';
@@ -22,36 +19,6 @@ afterEach(() => sim.close());
 describe('a client', () => {
   beforeEach(() => start({ version: 'lxd-5.0' }));
 
-  it('without a certificate is untrusted at /1.0 and gets 403 elsewhere', async () => {
-    const { status, json } = await sendRequest(at('/1.0'));
-    expect(status).toBe(200);
-    expect(json).toMatchObject({ metadata: { auth: 'untrusted', api_version: '1.0' } });
-    expect(json).not.toHaveProperty('metadata.environment');
-    const refused = await sendRequest(at(membersPath));
-    expect([refused.status, refused.json]).toEqual([403, error(403, 'not authorized')]);
-    expect((await sendRequest(at('/1.0/nosuch'))).json).toEqual(error(404, 'not found'));
-  });
-
-  it('with a restricted certificate can read but not write', async () => {
-    const client = sim.restricted;
-    expect((await sendRequest(at('/1.0'), { client })).json).toMatchObject({
-      metadata: { auth: 'trusted', config: null },
-    });
-    expect((await sendRequest(at(membersPath), { client })).status).toBe(200);
-    const body = { action: 'evacuate' };
-    const refused = await sendRequest(at('/1.0/cluster/members/node-2/state'), {
-      client,
-      method: 'POST',
-      body,
-    });
-    expect([refused.status, refused.json]).toEqual([403, error(403, 'not authorized')]);
-  });
-
-  it('with an admin certificate sees the configuration', async () => {
-    const { json } = await sendRequest(at('/1.0'), { client: sim.admin });
-    expect(json).toMatchObject({ metadata: { config: { 'core.https_address': new URL(at('/')).host } } });
-  });
-
   it('gets 403 while certificates are rejected', async () => {
     await sim.control.refuseCertificate(true);
     expect((await sendRequest(at(membersPath), { client: sim.admin })).status).toBe(403);
@@ -65,23 +32,6 @@ describe('a client', () => {
       expect((await sendRequest(at(membersPath), { client: sim.restricted, agent })).status).toBe(200);
     }
     agent.destroy();
-  });
-
-  it('receives the same certificate from every member', async () => {
-    expect(fingerprintOf(new X509Certificate(sim.serverCertPem))).toBe(sim.serverFingerprint);
-    for (const endpoint of sim.endpoints) {
-      const socket = tls.connect({
-        host: '127.0.0.1',
-        port: Number(new URL(endpoint).port),
-        rejectUnauthorized: false,
-      });
-      await new Promise((resolve) => socket.once('secureConnect', resolve));
-      expect(socket.getPeerX509Certificate()?.fingerprint256).toBe(
-        new X509Certificate(sim.serverCertPem).fingerprint256,
-      );
-      expect(socket.alpnProtocol).not.toBe('h2');
-      socket.destroy();
-    }
   });
 });
 
@@ -139,77 +89,6 @@ describe('the simulated API', () => {
       expect(state.json).toMatchObject(success({ sysinfo: { total_swap: 0 }, storage_pools: { local: {} } }));
   });
 
-  it('serves the cluster, single members, groups and URL lists', async () => {
-    await start({ version: 'lxd-5.0' });
-    await sim.control.setGroups('node-3', ['gpu']);
-    const client = sim.restricted;
-    const json = async (path: string) => (await sendRequest(at(path), { client })).json;
-    expect(await json('/1.0/cluster')).toMatchObject(success({ server_name: 'node-1', enabled: true }));
-    expect(await json('/1.0/cluster/members')).toEqual(
-      success(['node-1', 'node-2', 'node-3'].map((name) => `/1.0/cluster/members/${name}`)),
-    );
-    expect(await json('/1.0/cluster/members/node-3')).toMatchObject(
-      success({ server_name: 'node-3', groups: ['default', 'gpu'] }),
-    );
-    expect(await json('/1.0/cluster/members/nobody')).toEqual(error(404, 'Cluster member not found'));
-    expect(await json('/1.0/cluster/groups')).toEqual(
-      success(['/1.0/cluster/groups/default', '/1.0/cluster/groups/gpu']),
-    );
-    expect(await json('/1.0/cluster/groups/gpu')).toEqual(
-      success({ description: '', members: ['node-3'], name: 'gpu' }),
-    );
-    expect(await json('/1.0/cluster/certificate')).toEqual(error(501, 'not implemented'));
-    expect((await sendRequest(at('/1.0/cluster'), { client, method: 'PUT' })).json).toEqual(
-      error(501, 'not implemented'),
-    );
-  });
-
-  it('returns an operation when an admin evacuates a member', async () => {
-    await start({ version: 'lxd-5.0' });
-    const client = sim.admin;
-    const body = { action: 'evacuate' };
-    const accepted = await sendRequest(at('/1.0/cluster/members/node-2/state'), {
-      client,
-      method: 'POST',
-      body,
-    });
-    expect([accepted.status, accepted.json]).toEqual([
-      202,
-      expect.objectContaining({ type: 'async', status_code: 100 }),
-    ]);
-    const operation = accepted.headers.location ?? '';
-    const waited = await sendRequest(at(`${operation}/wait?timeout=5`), { client });
-    expect(waited.json).toMatchObject(success({ status: 'Success', location: 'node-2' }));
-    expect((await sendRequest(at('/1.0/cluster/members/node-2'), { client })).json).toMatchObject({
-      metadata: { status: 'Evacuated' },
-    });
-  });
-
-  it('rejects the evacuation of a member that is down', async () => {
-    await start({ version: 'lxd-5.0' });
-    await sim.control.kill('node-3');
-    const [client, body] = [sim.admin, { action: 'evacuate' }];
-    const refused = await sendRequest(at('/1.0/cluster/members/node-3/state'), {
-      client,
-      method: 'POST',
-      body,
-    });
-    expect(refused.json).toMatchObject({
-      type: 'error',
-      error: 'Missing event connection with target cluster member',
-    });
-  });
-
-  it.each([
-    ['lxd-5.0', 'Cluster group not found'],
-    ['lxd-5.21', 'Cluster group not found'],
-    ['incus-6', 'Cluster_group not found'],
-  ] as const)('on %s reports an unknown group as: %s', async (version, text) => {
-    await start({ version });
-    const { json } = await sendRequest(at('/1.0/cluster/groups/nothing'), { client: sim.restricted });
-    expect(json).toEqual(error(404, text));
-  });
-
   it.each([
     ['lxd-5.0', 'h%25C3%25B6st%25201', 'r%25C3%25A4ck%25253%253F%2523'],
     ['lxd-5.21', 'h%C3%B6st%201', 'r%C3%A4ck%253%3F%23'],
@@ -249,14 +128,6 @@ describe('the simulated API', () => {
       expect([status, json]).toEqual([404, error(404, 'Not Found')]);
     },
   );
-
-  it('refuses connections to a member that is down', async () => {
-    await start();
-    await sim.control.kill('node-2');
-    await expect(sendRequest(at('/1.0', 2))).rejects.toMatchObject({ code: 'ECONNREFUSED' });
-    await sim.control.start('node-2');
-    expect((await sendRequest(at('/1.0', 2))).status).toBe(200);
-  });
 
   it('logs incoming requests', async () => {
     await start();

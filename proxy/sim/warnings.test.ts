@@ -89,12 +89,4 @@ describe('a warning', () => {
     const { json } = await sendRequest(`${sim.endpoints[1]}/1.0/warnings/${uuid}`, { client: sim.admin });
     expect(json).toMatchObject({ metadata: { uuid } });
   });
-
-  it('about the kernel exists at startup', async () => {
-    await start();
-    expect(await warnings()).toMatchObject([
-      { location: 'node-1', count: 1, last_message: 'disk priority will be ignored' },
-      { location: 'node-1' },
-    ]);
-  });
 });

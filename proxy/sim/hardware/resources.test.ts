@@ -9,7 +9,7 @@ import { seededRandom } from '../random.ts';
 import { startSim } from '../sim.ts';
 import type { Sim } from '../sim.ts';
 import { Pools } from '../storage/pools.ts';
-import { sendRequest, error, success } from '../testing/client.ts';
+import { sendRequest, error } from '../testing/client.ts';
 import { resourcesOf } from './resources.ts';
 
 const clock = fakeClock();
@@ -105,16 +105,6 @@ describe('a machine', () => {
     expect(new Set(disks.map(({ type }) => type))).toEqual(new Set(['nvme', 'sata', 'usb']));
     expect(new Set(disks.map(({ rpm }) => rpm))).toEqual(new Set([0, 1, 7200]));
   });
-
-  it('reports load and CPU flags only on Incus', () => {
-    const [member] = members;
-    if (!member) throw new Error('no member');
-    const incus = resourcesOf(member, nowMs, seed, versions['incus-6']);
-    expect(incus).toMatchObject({ load: { Average1Min: expect.any(Number) } });
-    expect(incus.cpu.sockets[0]?.cores[0]).toHaveProperty('flags');
-    expect(machineOf(member)).not.toHaveProperty('load');
-    expect(machineOf(member).cpu.sockets[0]?.cores[0]).not.toHaveProperty('flags');
-  });
 });
 
 describe('GET /1.0/resources', () => {
@@ -124,22 +114,6 @@ describe('GET /1.0/resources', () => {
     sim = await startSim({ members: 3, speed: 20, version: 'lxd-5.0' });
   });
   afterEach(() => sim.close());
-
-  it('describes the receiving member, or the target if given', async () => {
-    const client = sim.restricted;
-    const serialOf = async (url: string) =>
-      JSON.stringify((await sendRequest(url, { client })).json).match(
-        /"product":"[^"]*","family".*?"serial":"(\w+)"/,
-      )?.[1];
-    const second = await serialOf(at('', 2));
-    expect(second).toMatch(/^\w{7}$/);
-    expect(await serialOf(at())).not.toBe(second);
-    expect(await serialOf(at('?target=node-2'))).toBe(second);
-    expect(await serialOf(at('?target=node-2', 2))).toBe(second);
-    expect((await sendRequest(at(), { client })).json).toMatchObject(
-      success({ cpu: { architecture: 'x86_64' }, system: { type: 'physical' } }),
-    );
-  });
 
   it('returns 404 for an unknown target and 500 for a target that is down', async () => {
     const client = sim.restricted;

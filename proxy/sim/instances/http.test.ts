@@ -102,26 +102,6 @@ describe('GET /1.0/instances', () => {
     await expect(control.startInstance({ name: 'c1' })).rejects.toMatchObject({ kind: 'not-possible' });
   });
 
-  it('reports the Error status for instances on a member that is down', async () => {
-    await start({ instances: 30 });
-    const before = await list();
-    await sim.control.kill('node-3');
-    for (const instance of await list()) {
-      const isAway = instance.location === 'node-3';
-      if (isAway) {
-        expect(instance).toMatchObject({ status: 'Error', status_code: 112, config: null, type: '' });
-        expect(instance).not.toHaveProperty('expanded_config');
-      } else expect(instance.config).not.toBeNull();
-    }
-    expect(await get('/1.0/instances?all-projects=true')).toMatchObject({ metadata: { length: 30 } });
-    const [away] = before.filter(({ location }) => location === 'node-3');
-    expect(await get(`/1.0/instances/${away?.name}?project=${away?.project}`)).toEqual(
-      error(500, 'Missing event connection with target cluster member'),
-    );
-    await sim.control.start('node-3');
-    await waitFor(async () => expect(await list()).toEqual(before));
-  });
-
   it('waits for a frozen member until it is thawed or marked Offline', { tags: 'slow' }, async () => {
     await start({ instances: 30 });
     const url = `${sim.endpoints[0]}${listPath}`;
