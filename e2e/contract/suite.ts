@@ -42,6 +42,7 @@ export function onCluster(target: Target, checks: (subject: () => Subject) => vo
 
 /** Runs the same checks on real and simulated clusters, which verifies the simulator. */
 export function checkCluster(target: Target): void {
+  const isReal = 'real' in target && target.real;
   onCluster(target, (current) => {
     // Ordered from least to most disruptive. The checks up to maintenance restore the cluster's state.
     serverChecks(current);
@@ -55,11 +56,12 @@ export function checkCluster(target: Target): void {
     visibilityChecks(current);
     warningChecks(current);
     operationChecks(current);
-    if ('real' in target && target.real) writeAccessChecks(current);
+    if (isReal) writeAccessChecks(current);
     eventChecks(current);
     workEventChecks(current);
     maintenanceChecks(current);
-    actionChecks(current);
+    // In `npm test`, proxy/features/actions covers actions on the simulator.
+    actionChecks(current, isReal ? [] : ['slow']);
     joiningChecks(current);
     faultChecks(current);
     leavingChecks(current);

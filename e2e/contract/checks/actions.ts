@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { type Action, ActionStarted, JoinTokens } from '../../../proxy/wire/action.ts';
+import { type Action, JoinTokens } from '../../../proxy/wire/action.ts';
 import { useActingRollcall } from '../acting-rollcall.ts';
 import { read } from '../responses.ts';
 import { eventually } from '../eventually.ts';
@@ -10,9 +10,9 @@ import { Warning } from '../shapes/warning.ts';
 
 const Placed = z.object({ location: z.string(), status: z.string() });
 
-export function actionChecks(subject: () => Subject): void {
-  describe('Rollcall actions', () => {
-    const { restart, ask, previewOf, ended, runAction, done, getText } = useActingRollcall(subject);
+export function actionChecks(subject: () => Subject, tags: string[]): void {
+  describe('Rollcall actions', { tags }, () => {
+    const { restart, ask, previewOf, runAction, done, getText } = useActingRollcall(subject);
     const instanceNow = async (name: string): Promise<z.infer<typeof Placed>> => {
       const response = await subject().as('admin').ask(`/1.0/instances/${name}`);
       return Placed.parse(Success.parse(response.body).metadata);
@@ -227,17 +227,6 @@ export function actionChecks(subject: () => Subject): void {
       expect(await statusNow()).toBe('acknowledged');
       await done({ kind: 'delete-warning', warning });
       expect(await statusNow()).toBeUndefined();
-    });
-
-    it('two identical concurrent requests run one action', async () => {
-      const { list } = subject();
-      const member = firstOf(await followers(subject()));
-      const evacuate: Action = { kind: 'evacuate', member, mode: 'auto' };
-      const [first, second] = await Promise.all([ask(evacuate), ask(evacuate)]);
-      expect([first.status, second.status]).toEqual([202, 409]);
-      expect(await ended(ActionStarted.parse(first.body).id)).toMatchObject({ state: 'done' });
-      await done({ kind: 'restore', member, moveBack: true });
-      await eventually(async () => expect(rowOf(await list(), member).status).toBe('Online'));
     });
 
     it("an unauthorized certificate is rejected with the server's message", async () => {

@@ -3,3 +3,4 @@ import { simulated } from './targets.ts';
 
 checkCluster(simulated('lxd-5.21'));
 checkCluster(simulated('lxd-6'));
+checkCluster(simulated('incus-6'));
