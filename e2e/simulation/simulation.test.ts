@@ -2,7 +2,6 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { scenarioOf } from './generate.ts';
-import { seedRange } from './options.ts';
 import { allViolations, violationsOf } from './output.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadScenario } from './scenario-file.ts';
@@ -41,10 +40,20 @@ test('gives the same result in a new thread and in a used one', { tags: 'slow' }
   expect(await runner.run(scenario)).toEqual(first);
 });
 
-test.each(seedRange(1, 4))('seed %i violates no invariant', async (seed) => {
-  expect(allViolations(seed, await runner.run(scenarioOf(seed)))).toEqual([]);
+test('seed 1 violates no invariant', async () => {
+  expect(allViolations(1, await runner.run(scenarioOf(1)))).toEqual([]);
 });
 
-test.each(filesIn('regressions'))('%s no longer violates its invariant', { tags: 'slow' }, async (file) => {
+test.each(filesIn('regressions'))('%s no longer violates its invariant', async (file) => {
   expect(await replay(file)).toEqual([]);
+});
+
+test.each(filesIn('own-host'))('%s violates no invariant', async (file) => {
+  const saved = loadScenario(join(import.meta.dirname, file));
+  const result = await runner.run(saved);
+  expect(allViolations(saved.seed, result)).toEqual([]);
+  expect(result.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(saved.steps));
+  expect(result.invariants.find(({ invariant }) => invariant === saved.invariant)?.applied).toBeGreaterThan(
+    0,
+  );
 });
