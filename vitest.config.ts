@@ -37,7 +37,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           tags,
-          setupFiles: ['./proxy/testing/seed.ts'],
+          setupFiles: ['./proxy/testing/setup.ts'],
           include: ['{web,proxy,bench,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
           isolate: false,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { sendHostileRequests } from '../testing/hostile-run.ts';
 
-/** A fixed seed. app.hostile.fuzz.slow.test.ts sends many more requests with a random seed. */
+/** app.hostile.fuzz.slow.test.ts sends many more requests with another seed. */
 const SEED = 1;
 
 it('fuzzed requests neither bypass the allowlist nor leak secrets', async () => {

@@ -80,7 +80,7 @@ describe.each([
   });
 
   it('passes no preflight on any route', async () => {
-    for (const { url } of routes) {
+    for (const url of new Set(routes.map((route) => route.url))) {
       for (const method of ['GET', 'POST', 'DELETE']) {
         const head = await headOf({ method: 'OPTIONS', url }, [
           'Host: localhost',

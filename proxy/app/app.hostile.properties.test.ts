@@ -5,7 +5,7 @@ import { listen, makeForwardingApp } from '../testing/app.ts';
 import { exchange } from '../testing/raw-http.ts';
 import { startUpstream } from '../testing/upstream.ts';
 
-it('forwards only allowlisted requests and never fails', { timeout: 60_000 }, async () => {
+it('forwards only allowlisted requests and never fails', async () => {
   const upstream = await startUpstream({ members: 1 });
   // Advance the clock on every call to expire all caches, so that every accepted name reaches the cluster.
   let nowMs = 0;

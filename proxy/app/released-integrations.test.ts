@@ -49,8 +49,8 @@ it('exposes every released metric with the same type and labels', async () => {
     const current = [...describeMetrics((await service.app.inject('/metrics')).body), ...CONDITIONAL_METRICS];
     return released.filter((metric) => !current.includes(metric.trim()));
   };
-  await expect.poll(missing, { timeout: 30_000 }).toEqual([]);
-}, 60_000);
+  await expect.poll(missing).toEqual([]);
+});
 
 /** Returns the request that a webhook receives for a message. */
 async function receive(message: AlertMessage): Promise<{ headers: unknown; body: string }> {

@@ -10,7 +10,7 @@ import { AuditResponse } from '../wire/audit.ts';
 import { InstancesResponse } from '../wire/detail.ts';
 import type { Service } from './serve.ts';
 
-const POLL = { timeout: 20_000, interval: 50 };
+const POLL = { interval: 50 };
 const DB = { name: 'ledger' };
 
 let dataDir: string;
@@ -57,7 +57,7 @@ beforeEach(async () => {
     config: { 'boot.autostart': 'true' },
   });
   await start();
-}, 30_000);
+});
 afterEach(async () => {
   await service.close();
   await sim.close();
@@ -85,7 +85,7 @@ it('records an unexpected stop, keeps it across a restart, and dismisses it for 
   expect(await problems()).toEqual([]);
   expect(await problems(snapshot.observedAtMs)).toEqual(snapshot.instanceProblems);
   expect((await cluster()).changes.filter(({ kind }) => kind === 'instance-problem')).toHaveLength(2);
-}, 60_000);
+});
 
 it('detects a stop that happened while it was not running', async () => {
   await service.close();
@@ -94,7 +94,7 @@ it('detects a stop that happened while it was not running', async () => {
   await expect
     .poll(() => problems(), POLL)
     .toMatchObject([{ ...DB, kind: 'stopped', since: { witnessed: false } }]);
-}, 60_000);
+});
 
 it('shows the instances of a stopped daemon as Unknown: live, after a restart and in history', async () => {
   const unknown = { status: 'Unknown', lastKnown: { status: 'Running' }, autostart: true };
@@ -111,4 +111,4 @@ it('shows the instances of a stopped daemon as Unknown: live, after a restart an
   await expect.poll(() => ledger(), POLL).toMatchObject({ status: 'Running' });
   expect(await ledger(duringMs)).toMatchObject(unknown);
   expect(await problems()).toEqual([]);
-}, 60_000);
+});

@@ -9,7 +9,7 @@ import { clusterOf, startService } from '../testing/service.ts';
 import { InstanceHistory } from '../wire/instance-history.ts';
 import { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
 
-const WAIT = { timeout: 20_000, interval: 200 };
+const WAIT = { timeout: 30_000, interval: 200 };
 
 async function start(configure: (sim: Sim) => ClusterConfig) {
   const [scratch, sim] = await Promise.all([makeScratch(), startSim({ members: 3, instances: 12 })]);
@@ -34,54 +34,46 @@ async function start(configure: (sim: Sim) => ClusterConfig) {
   return { sim, request, get, ...recorded };
 }
 
-test(
-  'an instance has its history and usage after it stopped and was deleted',
-  { timeout: 60_000 },
-  async () => {
-    const { sim, request, get, project, name, member, at, path } = await start((each) =>
-      clusterOf(each, 'prod', each.viewer),
-    );
-    // On a busy machine, a late probe splits a span with an unknown one.
-    const statuses = async () =>
-      (await get(InstanceHistory, path)).spans
-        .flatMap(({ state, status }) => (state === 'unknown' ? [] : [status ?? state]))
-        .filter((status, index, all) => status !== all[index - 1]);
-    await sim.control.exitInstance({ project, name });
-    await vi.waitFor(async () => expect(await statuses()).toEqual(['Running', 'Stopped']), WAIT);
-    const live = await get(InstanceUsageResponse, `instance-usage?member=${member}`);
-    expect(live.value).not.toContainEqual(expect.objectContaining({ project, name }));
+test('an instance has its history and usage after it stopped and was deleted', async () => {
+  const { sim, request, get, project, name, member, at, path } = await start((each) =>
+    clusterOf(each, 'prod', each.viewer),
+  );
+  // On a busy machine, a late probe splits a span with an unknown one.
+  const statuses = async () =>
+    (await get(InstanceHistory, path)).spans
+      .flatMap(({ state, status }) => (state === 'unknown' ? [] : [status ?? state]))
+      .filter((status, index, all) => status !== all[index - 1]);
+  await sim.control.exitInstance({ project, name });
+  await vi.waitFor(async () => expect(await statuses()).toEqual(['Running', 'Stopped']), WAIT);
+  const live = await get(InstanceUsageResponse, `instance-usage?member=${member}`);
+  expect(live.value).not.toContainEqual(expect.objectContaining({ project, name }));
 
-    await sim.control.deleteInstance({ project, name });
-    await vi.waitFor(async () => expect(await statuses()).toEqual(['Running', 'Stopped', 'absent']), WAIT);
-    expect(await get(InstanceHistory, path)).toMatchObject({
-      value: null,
-      events: [{ action: 'instance-deleted' }, { action: 'instance-shutdown' }],
-    });
-    expect(await get(InstanceHistory, `${path}?${at}`)).toMatchObject({
-      value: { status: 'Running', location: member },
-      events: [],
-    });
-    const { memoryBytes } = await get(InstanceSeries, `${path}/series?range=hour`);
-    expect(memoryBytes).toContainEqual(expect.any(Number));
-    expect((await request(`${path}-other`)).status).toBe(404);
-    expect((await request('instance-usage?member=node-9')).status).toBe(404);
-  },
-);
+  await sim.control.deleteInstance({ project, name });
+  await vi.waitFor(async () => expect(await statuses()).toEqual(['Running', 'Stopped', 'absent']), WAIT);
+  expect(await get(InstanceHistory, path)).toMatchObject({
+    value: null,
+    events: [{ action: 'instance-deleted' }, { action: 'instance-shutdown' }],
+  });
+  expect(await get(InstanceHistory, `${path}?${at}`)).toMatchObject({
+    value: { status: 'Running', location: member },
+    events: [],
+  });
+  const { memoryBytes } = await get(InstanceSeries, `${path}/series?range=hour`);
+  expect(memoryBytes).toContainEqual(expect.any(Number));
+  expect((await request(`${path}-other`)).status).toBe(404);
+  expect((await request('instance-usage?member=node-9')).status).toBe(404);
+});
 
-test(
-  'a metrics certificate provides usage while the instance list is denied',
-  { timeout: 60_000 },
-  async () => {
-    const { get, project, name, path } = await start((sim) => ({
-      ...clusterOf(sim),
-      metrics: {
-        clientCertPem: sim.metrics.certPem,
-        clientKeyPem: sim.metrics.keyPem,
-        clientCertNotAfterMs: 4e12,
-      },
-    }));
-    const { value } = await get(InstanceUsageResponse, 'instance-usage');
-    expect(value).toContainEqual(expect.objectContaining({ project, name }));
-    expect(await get(InstanceHistory, path)).toMatchObject({ part: { status: 'refused' }, value: null });
-  },
-);
+test('a metrics certificate provides usage while the instance list is denied', async () => {
+  const { get, project, name, path } = await start((sim) => ({
+    ...clusterOf(sim),
+    metrics: {
+      clientCertPem: sim.metrics.certPem,
+      clientKeyPem: sim.metrics.keyPem,
+      clientCertNotAfterMs: 4e12,
+    },
+  }));
+  const { value } = await get(InstanceUsageResponse, 'instance-usage');
+  expect(value).toContainEqual(expect.objectContaining({ project, name }));
+  expect(await get(InstanceHistory, path)).toMatchObject({ part: { status: 'refused' }, value: null });
+});

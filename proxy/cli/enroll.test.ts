@@ -96,4 +96,4 @@ it('--local enrolls an identity without exposing its token', async () => {
   expect(visible).not.toContain(secrets[0]);
   // Base64-encoded JSON, such as a token, starts with these characters.
   expect(JSON.stringify([calls, output])).not.toContain('eyJ');
-}, 30_000);
+});

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { contentOf, editConfigText } from './edit-file.ts';
 import { fileWith, parse, problemsOf } from './testing/settings.ts';
@@ -79,8 +79,6 @@ it.each([
 });
 
 describe('an edit', () => {
-  afterEach(() => vi.unstubAllEnvs());
-
   it('keeps the variables of the strings that it writes back', () => {
     vi.stubEnv('HOST', 'secret');
     const text = 'hosts:\n  - ${HOST}\ndata: ${HOST}\n';

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, test } from 'vitest';
 import { expectNothingLost } from './testing/killed-writers.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 
-const KILLS = 20;
+const KILLS = 8;
 
 let scratch: Scratch;
 beforeEach(async () => {

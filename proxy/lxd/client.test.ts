@@ -45,9 +45,7 @@ describe('the User-Agent header', () => {
     const { socket, end } = connect().openEvents(recording.origin, '/1.0/events');
     socket.addEventListener('error', () => {});
     onTestFinished(end);
-    await expect
-      .poll(() => recording.received.join(''), { timeout: 10_000 })
-      .toContain(`\r\nuser-agent: ${USER_AGENT}\r\n`);
+    await expect.poll(() => recording.received.join('')).toContain(`\r\nuser-agent: ${USER_AGENT}\r\n`);
   });
 });
 
@@ -135,7 +133,7 @@ describe('connections', () => {
     await connect().get(origin, '/1.0', DEADLINE);
     const socket = await connected;
     socket.write(httpResponse('"unsolicited"'));
-    await expect.poll(() => socket.destroyed, { timeout: 10_000 }).toBe(true);
+    await expect.poll(() => socket.destroyed).toBe(true);
   });
 
   it.each([

@@ -22,7 +22,8 @@ const TOLERANCE_MS = 400;
 /** For requests whose deadline is not under test. */
 const LONG_MS = 60_000;
 
-const SERVER = { commonName: 'root@test', usage: 'server', fromMs: Date.now(), years: 1 } as const;
+const serverCertificate = () =>
+  selfSigned({ commonName: 'root@test', usage: 'server', fromMs: Date.now(), years: 1 });
 
 let sim: Sim;
 let member: string;
@@ -75,7 +76,7 @@ describe('a slow connection attempt', () => {
   let relay: HeldRelay;
 
   beforeEach(async () => {
-    const certificate = await selfSigned(SERVER);
+    const certificate = await serverCertificate();
     const server = await startTlsServer(certificate, (socket) => void socket.write(httpResponse('{}')));
     relay = await startHeldRelay(server.origin);
     client = connectAs({ ...identityFor(sim), serverFingerprint: certificate.fingerprint });
@@ -114,7 +115,7 @@ it('times out at the deadline if the body stalls', async () => {
 });
 
 it('limits a retry to the remaining time', async () => {
-  const certificate = await selfSigned(SERVER);
+  const certificate = await serverCertificate();
   const { origin, received } = await startTlsServer(certificate, (socket, request) => {
     if (request === 1) setTimeout(() => socket.destroy(), 600);
   });
@@ -147,7 +148,7 @@ describe('an aborted request', () => {
 });
 
 it('accepts a response that arrived in time while the event loop was blocked', async () => {
-  const certificate = await selfSigned(SERVER);
+  const certificate = await serverCertificate();
   const step = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(new URL('testing/delayed-response.ts', import.meta.url), {
     workerData: { ...certificate, step },

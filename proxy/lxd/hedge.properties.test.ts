@@ -1,6 +1,6 @@
 /** Properties of hedged requests for arbitrary server behavior. */
 import fc from 'fast-check';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Failure } from '../wire/snapshot.ts';
 import { hedge } from './hedge.ts';
@@ -8,7 +8,6 @@ import { hedge } from './hedge.ts';
 const HEDGE_AFTER_MS = 100;
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
 
 /** A server's behavior on every request. Slow responses still arrive before an attempt can be replaced. */
 type Manner = { kind: 'answers' | 'fails'; afterMs: number } | { kind: 'hangs' };

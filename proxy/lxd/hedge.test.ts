@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type HedgeOptions, hedge } from './hedge.ts';
@@ -6,7 +6,6 @@ import { type HedgeOptions, hedge } from './hedge.ts';
 const OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 10_000, maxInFlight: 3 };
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
 
 type Asked = {
   origin: string;

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { ClustersResponse } from '~wire/api.ts';
 import { get } from './client.ts';
 
@@ -9,10 +9,6 @@ const answer = (body: string, status = 200) =>
 
 beforeEach(() => {
   vi.spyOn(console, 'error').mockReturnValue(undefined);
-});
-afterEach(() => {
-  vi.unstubAllGlobals();
-  vi.restoreAllMocks();
 });
 
 describe('an API request', () => {

@@ -104,7 +104,6 @@ beforeEach(async () => {
 afterEach(() => {
   live.close();
   queryClient.clear();
-  vi.restoreAllMocks();
   onOutdated.mockReset();
   vi.useRealTimers();
 });

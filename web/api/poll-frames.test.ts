@@ -14,7 +14,6 @@ beforeEach(() => {
 afterEach(() => {
   closed.abort();
   fetched.mockReset();
-  vi.unstubAllGlobals();
   vi.useRealTimers();
 });
 

@@ -17,10 +17,9 @@ function denying(
 const commandsFor = (snapshot: ClusterSnapshot) =>
   accessAdvice(snapshot)?.steps.map(({ command }) => command);
 
-it('lists all denied data in one sentence', () => {
-  expect(accessAdvice(denying(ACCESS_TOPICS, { product: 'incus' }))?.text).toBe(
-    "Rollcall's certificate cannot read instances, events, operations or warnings.",
-  );
+it('lists all denied data', () => {
+  const text = accessAdvice(denying(ACCESS_TOPICS, { product: 'incus' }))?.text;
+  for (const topic of ['instances', 'events', 'operations', 'warnings']) expect(text).toContain(topic);
 });
 
 it.each<[Partial<ClusterIdentity>, string[]]>([

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ClockReading, createProxyClock, estimateMs } from './clock.ts';
 
 const START = 1_700_000_000_250;
@@ -33,7 +33,6 @@ describe('createProxyClock', () => {
     vi.useFakeTimers();
     reading = { monotonicMs: 0, wallMs: 5000 };
   });
-  afterEach(() => vi.useRealTimers());
   const pass = (ms: number): void => {
     reading = { monotonicMs: reading.monotonicMs + ms, wallMs: reading.wallMs + ms };
     vi.advanceTimersByTime(ms);

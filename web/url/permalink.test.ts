@@ -1,8 +1,6 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { parseAt } from './at.tsx';
 import { permalinkAt } from './permalink.ts';
-
-afterEach(() => void vi.unstubAllGlobals());
 
 it('links to the exact millisecond and preserves other parameters', () => {
   vi.stubGlobal('location', { href: 'https://rollcall.example/clusters/prod?sort=name' });

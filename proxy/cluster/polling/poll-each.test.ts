@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { sleep, systemClock } from '../../util/clock.ts';
 import { createPollEach } from './poll-each.ts';
 
@@ -6,7 +6,6 @@ const EVERY_MS = 10_000;
 const PROBE_MS = 2000;
 
 beforeEach(() => vi.useFakeTimers());
-afterEach(() => vi.useRealTimers());
 
 /** Simulates members that respond to a probe now and then every 2 s. */
 function begin(

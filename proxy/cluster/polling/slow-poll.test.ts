@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { systemClock } from '../../util/clock.ts';
 import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts';
 
@@ -32,7 +32,6 @@ function begin(differs: Partial<SlowPollDeps> & { tookMs?: () => number | null }
 }
 
 beforeEach(() => vi.useFakeTimers());
-afterEach(() => vi.useRealTimers());
 
 describe('a slow poll', () => {
   it('runs immediately, then at its interval', async () => {

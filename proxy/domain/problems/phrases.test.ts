@@ -1,15 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Since } from '../../wire/snapshot.ts';
 import { MINUTE, NOW_MS, SECOND, memberRow, online } from '../testing/snapshots.ts';
-import {
-  singularOrPlural,
-  earliestSince,
-  durationSuffix,
-  nameList,
-  namesOf,
-  namesWithBe,
-  namesWithHave,
-} from './phrases.ts';
+import { earliestSince, durationSuffix, nameList } from './phrases.ts';
 
 describe('nameList', () => {
   it.each([
@@ -63,18 +55,4 @@ describe('durationSuffix', () => {
 it('earliestSince returns the earliest start among members', () => {
   expect(earliestSince(lastingFor(SECOND, MINUTE), since)?.atMs).toBe(NOW_MS - MINUTE);
   expect(earliestSince([], since)).toBeUndefined();
-});
-
-it('uses singular or plural to match the number of members', () => {
-  const [one, both] = [lastingFor(1), lastingFor(1, 1)];
-  expect([namesWithBe(one), namesWithHave(one), singularOrPlural(one, 'it', 'they')]).toEqual([
-    'node-1 is',
-    'node-1 has',
-    'it',
-  ]);
-  expect([namesWithBe(both), singularOrPlural(both, 'it', 'they')]).toEqual([
-    'node-1 and node-2 are',
-    'they',
-  ]);
-  expect(namesWithHave(both)).toBe(`${namesOf(both)} have`);
 });

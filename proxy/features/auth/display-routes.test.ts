@@ -166,18 +166,21 @@ describe('creating a display link', () => {
     }
   });
 
-  it.each([
-    [{ name: ' ', clusters: 'all' }, 'bad-name'],
-    [{ name: '\ud800', clusters: 'all' }, 'bad-name'],
-    [{ name: 'x'.repeat(65), clusters: 'all' }, 'bad-request'],
-    [{ name: 'x', clusters: [] }, 'bad-clusters'],
-    [{ name: 'x', clusters: ['lab', 'nope'] }, 'unknown-cluster'],
-    [{ name: 'x', clusters: 'lab' }, 'bad-request'],
-    [{ name: 'x' }, 'bad-request'],
-    [{ clusters: 'all' }, 'bad-request'],
-  ])('rejects %j', async (draft, code) => {
-    const answer = await send('POST', '/api/displays', draft, { cookie: await loggedIn() });
-    expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, code]);
+  it('rejects an invalid name or scope', async () => {
+    const cookie = await loggedIn();
+    for (const [draft, code] of [
+      [{ name: ' ', clusters: 'all' }, 'bad-name'],
+      [{ name: '\ud800', clusters: 'all' }, 'bad-name'],
+      [{ name: 'x'.repeat(65), clusters: 'all' }, 'bad-request'],
+      [{ name: 'x', clusters: [] }, 'bad-clusters'],
+      [{ name: 'x', clusters: ['lab', 'nope'] }, 'unknown-cluster'],
+      [{ name: 'x', clusters: 'lab' }, 'bad-request'],
+      [{ name: 'x' }, 'bad-request'],
+      [{ clusters: 'all' }, 'bad-request'],
+    ] as const) {
+      const answer = await send('POST', '/api/displays', draft, { cookie });
+      expect([draft, answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([draft, 400, code]);
+    }
     expect(await listed()).toEqual([]);
   });
 
@@ -285,38 +288,39 @@ describe('a display session', () => {
     stream.socket.destroy();
   });
 
-  it.each([
-    '/api/clusters/lab/members/node-1',
-    '/api/clusters/lab/members/node-1/hardware',
-    '/api/clusters/lab/members/node-1/instances',
-    '/api/clusters/lab/members/node-1/series',
-    '/api/clusters/lab/instances',
-    '/api/clusters/lab/notes',
-    '/api/clusters/lab/notes/1/revisions',
-    '/api/clusters/lab/export',
-    '/api/clusters/lab/changes',
-    '/api/clusters/lab/events',
-    '/api/clusters/lab/samples',
-    '/api/clusters/lab/trails',
-    '/api/clusters?at=2026-11-23T03:00:00Z',
-    '/api/clusters/lab?at=2026-11-23T03:00:00Z',
-    '/api/clusters/lab?%61t=2026-11-23T03:00:00Z',
-    '/api/clusters?other=1',
-    '/api/stream?cluster=lab&at=2026-11-23T03:00:00Z',
-    '/api/audit',
-    '/api/displays',
-    '/api/settings',
-    '/api/openapi.json',
-    '/api/nonsense',
-    '/1.0',
-    '/1.0/cluster/members',
-    '/1.0/events',
-    '/lxd/lab/1.0',
-    '/lxd/lab/1.0/cluster/members/node-1',
-  ])('cannot read %s', async (url) => {
+  it('cannot read anything but the wall data', async () => {
     const { cookie } = await entered();
-    for (const method of ['GET', 'HEAD'] as const) {
-      expect((await send(method, url, undefined, { cookie })).statusCode).toBe(403);
+    for (const url of [
+      '/api/clusters/lab/members/node-1',
+      '/api/clusters/lab/members/node-1/hardware',
+      '/api/clusters/lab/members/node-1/instances',
+      '/api/clusters/lab/members/node-1/series',
+      '/api/clusters/lab/instances',
+      '/api/clusters/lab/notes',
+      '/api/clusters/lab/notes/1/revisions',
+      '/api/clusters/lab/export',
+      '/api/clusters/lab/changes',
+      '/api/clusters/lab/events',
+      '/api/clusters/lab/samples',
+      '/api/clusters/lab/trails',
+      '/api/clusters?at=2026-11-23T03:00:00Z',
+      '/api/clusters/lab?at=2026-11-23T03:00:00Z',
+      '/api/clusters/lab?%61t=2026-11-23T03:00:00Z',
+      '/api/clusters?other=1',
+      '/api/stream?cluster=lab&at=2026-11-23T03:00:00Z',
+      '/api/audit',
+      '/api/displays',
+      '/api/settings',
+      '/api/openapi.json',
+      '/api/nonsense',
+      '/1.0',
+      '/1.0/cluster/members',
+      '/1.0/events',
+      '/lxd/lab/1.0',
+      '/lxd/lab/1.0/cluster/members/node-1',
+    ]) {
+      for (const method of ['GET', 'HEAD'] as const)
+        expect((await send(method, url, undefined, { cookie })).statusCode, `${method} ${url}`).toBe(403);
     }
   });
 

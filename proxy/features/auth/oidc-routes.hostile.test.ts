@@ -1,5 +1,5 @@
 /** Tests OIDC login with an unreachable, slow, broken or impersonated provider, and with forged callbacks. */
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type HostileProvider, startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
 import { seal } from '../../auth/seal.ts';
@@ -70,7 +70,6 @@ async function outcome(bend: (answer: URLSearchParams) => void = () => {}): Prom
   return problem ?? viewer;
 }
 const ANA = { name: 'ana', role: 'operator', by: 'oidc' };
-const SECONDS = () => Math.floor(Date.now() / 1000);
 
 it('accepts a valid login and exchanges the code with a PKCE verifier', async () => {
   expect(await outcome()).toEqual(ANA);
@@ -142,23 +141,19 @@ describe('an invalid callback', () => {
 });
 
 describe('an ID token', () => {
-  it.each<[string, Record<string, unknown>, string]>([
-    ['with the wrong nonce', { nonce: 'x'.repeat(43) }, 'wrong-answer'],
-    ['without a nonce', { nonce: undefined }, 'wrong-answer'],
-    ['for another client', { aud: 'other' }, 'wrong-answer'],
-    [
-      'with another client as the authorized party',
-      { aud: [clientId, 'other'], azp: 'other' },
-      'wrong-answer',
-    ],
-    ['from another issuer', { iss: 'https://evil.example' }, 'wrong-answer'],
-    ['without a subject', { sub: undefined }, 'wrong-answer'],
-    ['that has expired', { exp: SECONDS() - 600 }, 'clock'],
-    ['that is not valid yet', { nbf: SECONDS() + 600 }, 'clock'],
-    ['without an expiry', { exp: undefined }, 'wrong-answer'],
-  ])('%s is rejected', async (_what, claims, problem) => {
-    provider.bent.claims = claims;
-    expect(await outcome()).toBe(problem);
+  it('with a wrong or missing claim is rejected', async () => {
+    for (const [what, claims] of [
+      ['with the wrong nonce', { nonce: 'x'.repeat(43) }],
+      ['without a nonce', { nonce: undefined }],
+      ['for another client', { aud: 'other' }],
+      ['with another client as the authorized party', { aud: [clientId, 'other'], azp: 'other' }],
+      ['from another issuer', { iss: 'https://evil.example' }],
+      ['without a subject', { sub: undefined }],
+      ['without an expiry', { exp: undefined }],
+    ] as const) {
+      provider.bent.claims = claims;
+      expect(await outcome(), what).toBe('wrong-answer');
+    }
   });
 
   it.each(['the key of another', 'unsigned', 'the secret'] as const)(
@@ -169,12 +164,16 @@ describe('an ID token', () => {
     },
   );
 
-  it.each([
-    ['a clock that is a little behind', { exp: SECONDS() - 30, iat: SECONDS() - 330 }],
-    ['a clock that is a little ahead', { nbf: SECONDS() + 30, iat: SECONDS() + 30 }],
-  ])('is accepted from %s', async (_what, claims) => {
-    provider.bent.claims = claims;
-    expect(await outcome()).toEqual(ANA);
+  it.each<[string, Record<string, number>, unknown]>([
+    ['that has expired is rejected', { exp: -600 }, 'clock'],
+    ['that is not valid yet is rejected', { nbf: 600 }, 'clock'],
+    ['from a clock that is a little behind is accepted', { exp: -30, iat: -330 }, ANA],
+    ['from a clock that is a little ahead is accepted', { nbf: 30, iat: 30 }, ANA],
+  ])('%s', async (_what, offsetsS, expected) => {
+    vi.setSystemTime(Date.now());
+    const nowS = Math.floor(Date.now() / 1000);
+    for (const [claim, offsetS] of Object.entries(offsetsS)) provider.bent.claims[claim] = nowS + offsetS;
+    expect(await outcome()).toEqual(expected);
   });
 
   it("is verified with the provider's current keys after a rotation", async () => {
@@ -187,36 +186,39 @@ describe('an ID token', () => {
 });
 
 describe('user claims', () => {
-  it.each<[Record<string, unknown>, unknown]>([
-    [{ groups: 'operators' }, ANA],
-    [{ groups: 'staff operators' }, 'no-role'],
-    [{ groups: ['guests', 'staff'] }, { ...ANA, role: 'viewer' }],
-    [{ groups: [['operators']] }, 'no-role'],
-    [{ groups: { operators: true } }, 'no-role'],
-    [{ groups: ['Operators', 'operators '] }, 'no-role'],
-    [{ groups: true }, 'no-role'],
-    [{ groups: null }, 'no-role'],
-    [
-      { preferred_username: undefined, email: 'ana@example.org' },
-      { ...ANA, name: 'sub-1' },
-    ],
-    [
-      { preferred_username: undefined, email: 'ana@example.org', email_verified: true },
-      { ...ANA, name: 'ana@example.org' },
-    ],
-    [
-      { preferred_username: 7, email: undefined },
-      { ...ANA, name: 'sub-1' },
-    ],
-    [
-      { preferred_username: 'a\u202eb', email: 'ana@example.org', email_verified: true },
-      { ...ANA, name: 'ana@example.org' },
-    ],
-    [{ preferred_username: '<b>ana</b>' }, { ...ANA, name: '<b>ana</b>' }],
-    [{ preferred_username: 'x'.repeat(65), sub: 'y'.repeat(65) }, 'no-name'],
-  ])('maps %j to %j', async (claims, expected) => {
-    provider.bent.claims = claims;
-    expect(await outcome()).toEqual(expected);
+  it('are mapped to a name and a role', async () => {
+    const cases: [Record<string, unknown>, unknown][] = [
+      [{ groups: 'operators' }, ANA],
+      [{ groups: 'staff operators' }, 'no-role'],
+      [{ groups: ['guests', 'staff'] }, { ...ANA, role: 'viewer' }],
+      [{ groups: [['operators']] }, 'no-role'],
+      [{ groups: { operators: true } }, 'no-role'],
+      [{ groups: ['Operators', 'operators '] }, 'no-role'],
+      [{ groups: true }, 'no-role'],
+      [{ groups: null }, 'no-role'],
+      [
+        { preferred_username: undefined, email: 'ana@example.org' },
+        { ...ANA, name: 'sub-1' },
+      ],
+      [
+        { preferred_username: undefined, email: 'ana@example.org', email_verified: true },
+        { ...ANA, name: 'ana@example.org' },
+      ],
+      [
+        { preferred_username: 7, email: undefined },
+        { ...ANA, name: 'sub-1' },
+      ],
+      [
+        { preferred_username: 'a\u202eb', email: 'ana@example.org', email_verified: true },
+        { ...ANA, name: 'ana@example.org' },
+      ],
+      [{ preferred_username: '<b>ana</b>' }, { ...ANA, name: '<b>ana</b>' }],
+      [{ preferred_username: 'x'.repeat(65), sub: 'y'.repeat(65) }, 'no-name'],
+    ];
+    for (const [claims, expected] of cases) {
+      provider.bent.claims = claims;
+      expect(await outcome(), JSON.stringify(claims)).toEqual(expected);
+    }
   });
 
   it('logs that the provider omitted groups', async () => {

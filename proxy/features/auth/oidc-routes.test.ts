@@ -38,7 +38,6 @@ beforeEach(async () => {
   app = await start();
 });
 afterEach(async () => {
-  vi.restoreAllMocks();
   for (const each of running) await each.close();
   await provider.close();
   await history.store.close();

@@ -138,19 +138,25 @@ describe('logging in', () => {
     expect(answer.headers).not.toHaveProperty('set-cookie');
   });
 
-  it.each([
-    {},
-    { name: 'ana' },
-    { name: 'ana', password: 1 },
-    { name: ['ana'], password: PASSWORD },
-    { name: 'x'.repeat(65), password: PASSWORD },
-    { name: 'ana', password: 'x'.repeat(513) },
-    null,
-    [],
-    'ana',
-  ])('returns 400 for the body %j', async (body) => {
-    const answer = await send('POST', '/api/session', body);
-    expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, 'bad-request']);
+  it('returns 400 for a malformed body', async () => {
+    for (const body of [
+      {},
+      { name: 'ana' },
+      { name: 'ana', password: 1 },
+      { name: ['ana'], password: PASSWORD },
+      { name: 'x'.repeat(65), password: PASSWORD },
+      { name: 'ana', password: 'x'.repeat(513) },
+      null,
+      [],
+      'ana',
+    ]) {
+      const answer = await send('POST', '/api/session', body);
+      expect([body, answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([
+        body,
+        400,
+        'bad-request',
+      ]);
+    }
   });
 
   it('rejects cross-site requests', async () => {
@@ -299,16 +305,17 @@ describe('a session', () => {
     expect(client.head()).toMatch(/\r\nset-cookie: rollcall=/i);
   });
 
-  it.each([
-    '',
-    'rollcall=',
-    'rollcall',
-    'rollcall=a.b.c.d.e',
-    `rollcall=${'x'.repeat(8000)}`,
-    ';;;=;',
-    'rollcall="x"',
-  ])('is rejected for the malformed cookie %j', async (cookie) => {
-    expect(await status(cookie)).toBe(401);
+  it('is rejected if its cookie is malformed', async () => {
+    for (const cookie of [
+      '',
+      'rollcall=',
+      'rollcall',
+      'rollcall=a.b.c.d.e',
+      `rollcall=${'x'.repeat(8000)}`,
+      ';;;=;',
+      'rollcall="x"',
+    ])
+      expect(await status(cookie), cookie.slice(0, 20)).toBe(401);
   });
 });
 

@@ -56,7 +56,6 @@ const writeOidc = (issuer: string): Promise<void> =>
 describe('the OIDC provider check', () => {
   test('passes for a valid discovery document', async () => {
     for (const level of ['info', 'warn'] as const) vi.spyOn(console, level).mockReturnValue();
-    onTestFinished(() => void vi.restoreAllMocks());
     const provider = await startRealProvider({
       people: {},
       redirectUri: 'https://board.example.org/api/login/oidc/callback',

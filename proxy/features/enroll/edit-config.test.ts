@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { clusterIn, clustersIn } from './edit-config.ts';
 
 const OLD = `# Ours; ask before you change it.
@@ -33,7 +33,6 @@ test.each([
 
 test('clusterIn follows merge keys and variables', () => {
   vi.stubEnv('KEYS', '/keys');
-  onTestFinished(() => void vi.unstubAllEnvs());
   const text = `x-a: &a { clientCert: '\${KEYS}/a.crt', endpoints: [b] }\nclusters: [{ <<: *a, name: lab }]`;
   expect(clusterIn(text, 'lab')).toMatchObject({ value: { clientCert: '/keys/a.crt', endpoints: ['b'] } });
 });

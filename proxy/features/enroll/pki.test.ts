@@ -43,7 +43,7 @@ const tokenFor = (origin: string): string =>
   ).toString('base64');
 
 const CONFIG = '/etc/rollcall/rollcall.yaml';
-const request = { name: 'prod', configPath: CONFIG, nowMs: Date.now(), pause: async () => {} };
+const request = () => ({ name: 'prod', configPath: CONFIG, nowMs: Date.now(), pause: async () => {} });
 const failureWithHint = { ok: false, error: { kind: 'server', remedy: expect.stringContaining(PKI_HINT) } };
 
 const configuredFiles = (origin: string) => ({
@@ -65,14 +65,14 @@ const configuredFiles = (origin: string) => ({
 describe.each(['accepts', 'rejects'] as const)('a cluster in PKI mode that %s the token', (tokens) => {
   it('fails enrollment with a hint about PKI mode', async () => {
     const { origin } = await startPkiServer(tokens);
-    const outcome = await enroll({ ...request, token: tokenFor(origin), place: memoryFileSystem() });
+    const outcome = await enroll({ ...request(), token: tokenFor(origin), place: memoryFileSystem() });
     expect(outcome).toMatchObject(failureWithHint);
   });
 
   it('fails enrollment for actions with the hint', async () => {
     const { origin } = await startPkiServer(tokens);
     const place = memoryFileSystem(configuredFiles(origin));
-    expect(await enrollActions({ ...request, token: tokenFor(origin), place })).toMatchObject(
+    expect(await enrollActions({ ...request(), token: tokenFor(origin), place })).toMatchObject(
       failureWithHint,
     );
   });
@@ -80,7 +80,7 @@ describe.each(['accepts', 'rejects'] as const)('a cluster in PKI mode that %s th
   it('fails renewal with the hint and keeps the old files', async () => {
     const { origin } = await startPkiServer(tokens);
     const place = memoryFileSystem(configuredFiles(origin));
-    expect(await renew({ ...request, token: tokenFor(origin), place })).toMatchObject(failureWithHint);
+    expect(await renew({ ...request(), token: tokenFor(origin), place })).toMatchObject(failureWithHint);
     expect(Object.fromEntries(place.files)).toMatchObject(configuredFiles(origin));
   });
 });
@@ -88,7 +88,7 @@ describe.each(['accepts', 'rejects'] as const)('a cluster in PKI mode that %s th
 it('does not replace a CA-signed certificate without a token', async () => {
   const { origin, received } = await startPkiServer('accepts');
   const place = memoryFileSystem(configuredFiles(origin));
-  expect(await renew({ ...request, token: null, place })).toMatchObject(failureWithHint);
+  expect(await renew({ ...request(), token: null, place })).toMatchObject(failureWithHint);
   expect(received.filter((each) => !each.startsWith('GET '))).toEqual([]);
   expect(Object.fromEntries(place.files)).toEqual(configuredFiles(origin));
 });

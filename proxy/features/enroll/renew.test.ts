@@ -8,14 +8,13 @@ import { type Scene, CONFIG, at, scene } from '../../testing/enrollment.ts';
 let here: Scene;
 afterEach(() => here.sim.close());
 
-const NOW_MS = Date.now();
 const DAY_MS = 86_400_000;
 const renewed = (more: Partial<RenewRequest> = {}) =>
   renew({
     name: 'prod',
     token: null,
     configPath: CONFIG,
-    nowMs: NOW_MS + DAY_MS,
+    nowMs: Date.now() + DAY_MS,
     place: here.place,
     pause: async () => {},
     ...more,

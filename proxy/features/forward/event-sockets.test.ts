@@ -97,8 +97,7 @@ async function connect(mine: EventFilter = ALL, options: { autoPong?: boolean } 
   return heard;
 }
 
-const until = (condition: () => boolean) =>
-  expect.poll(condition, { timeout: 20_000, interval: 10 }).toBe(true);
+const until = (condition: () => boolean) => expect.poll(condition).toBe(true);
 
 it('closes a socket with 1001 when its cluster is removed', async () => {
   await begin();

@@ -6,8 +6,7 @@ import { type Sim, startSim } from '../../sim/sim.ts';
 import { clusterOf, startService } from '../../testing/service.ts';
 import { Resilience, ResilienceSummary, ScenarioDetail } from '../../wire/resilience.ts';
 
-const WAIT = { timeout: 15_000, interval: 100 };
-const OPTIONS = { timeout: 40_000 };
+const WAIT = { timeout: 30_000, interval: 100 };
 const HEALING = { 'cluster.healing_threshold': '30' };
 
 type Setup = {
@@ -66,7 +65,7 @@ const HEALED = {
   shared: 'local-device',
 };
 
-test('uses the healing setting of the server, and keeps the earlier one in history', OPTIONS, async () => {
+test('uses the healing setting of the server, and keeps the earlier one in history', async () => {
   const { sim, get, request, waitFor, metrics } = await start({
     certificate: 'admin',
     monitoring: { healing: false },
@@ -109,7 +108,7 @@ test('uses the healing setting of the server, and keeps the earlier one in histo
     expect(await (await request(path)).text()).not.toMatch(/placement|srv\/private/);
 });
 
-test('shows both outcomes to a viewer, who cannot read the setting', OPTIONS, async () => {
+test('shows both outcomes to a viewer, who cannot read the setting', async () => {
   const { get, waitFor } = await start({ certificate: 'viewer' });
   await waitFor({ instancesReadable: true, healing: { state: 'unknown' } });
   await vi.waitFor(async () => {
@@ -124,13 +123,13 @@ test('shows both outcomes to a viewer, who cannot read the setting', OPTIONS, as
   });
 });
 
-test('warns a viewer that healing can crash the leader of LXD 5.21', OPTIONS, async () => {
+test('warns a viewer that healing can crash the leader of LXD 5.21', async () => {
   const { waitFor } = await start({ version: 'lxd-5.21', certificate: 'viewer' });
   const finding = expect.objectContaining({ code: 'healing-crash', members: ['node-2'] });
   await waitFor({ findings: expect.arrayContaining([finding]) });
 });
 
-test('uses the configured setting, live and in history, with a restricted certificate', OPTIONS, async () => {
+test('uses the configured setting, live and in history, with a restricted certificate', async () => {
   const { waitFor, metrics } = await start({
     version: 'incus-7',
     certificate: 'restricted',
@@ -153,7 +152,7 @@ test('uses the configured setting, live and in history, with a restricted certif
   }, WAIT);
 });
 
-test('reports healing as off on LXD 5.0, and names the visible projects', OPTIONS, async () => {
+test('reports healing as off on LXD 5.0, and names the visible projects', async () => {
   const { waitFor } = await start({
     version: 'lxd-5.0',
     certificate: 'restrictedWithProjects',
@@ -165,7 +164,7 @@ test('reports healing as off on LXD 5.0, and names the visible projects', OPTION
   });
 });
 
-test('rejects invalid requests and predicts nothing before recording started', OPTIONS, async () => {
+test('rejects invalid requests and predicts nothing before recording started', async () => {
   const { request, get, waitFor } = await start({ certificate: 'viewer' });
   await waitFor({});
   const before = 'at=2020-01-01T00:00:00Z';

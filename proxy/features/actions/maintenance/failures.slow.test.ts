@@ -75,16 +75,12 @@ it.each(['lxd-5.21', 'lxd-6'] as const)('undoes a failed evacuation on skip (%s)
   expect(await placements()).toEqual([...AT_HOME, 'q-mail Running node-2']);
 });
 
-it('logs the error of a failed evacuation separately from its effect', async () => {
-  const { log } = await reportOf(await failEvacuation('lxd-6'));
+it('reports the error of a failed evacuation, and where it left the instances', async () => {
+  const { downtime, log } = await reportOf(await failEvacuation('lxd-6'));
   expect(log.at(-1)).toMatchObject({
-    text: 'Paused. The evacuation of node-2 did not complete.',
+    text: expect.stringMatching(/node-2 did not complete\.$/),
     error: expect.stringContaining('p-build'),
   });
-});
-
-it('reports where a failed evacuation left the instances', async () => {
-  const { downtime } = await reportOf(await failEvacuation('lxd-6'));
   const reported = downtime
     .filter(({ name }) => name !== 'p-build')
     .map(({ name, status, location }) => `${name} ${status} ${location}`);

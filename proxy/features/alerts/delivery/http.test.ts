@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import { connect, createServer as createTcpServer } from 'node:net';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { testChannel } from '../../../testing/alert-channel.ts';
 import { listen, startReceiver } from '../../../testing/http-receiver.ts';
 import { pingUrl } from '../send.ts';
@@ -20,8 +20,6 @@ async function closedPort(): Promise<number> {
   server.close();
   return port;
 }
-
-afterEach(() => void vi.unstubAllEnvs());
 
 it.each([
   [{ login: { user: 'me', password: 'p/ss' } }, `Basic ${btoa('me:p/ss')}`],

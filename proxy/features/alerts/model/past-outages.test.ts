@@ -1,5 +1,5 @@
 import os from 'node:os';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { trackProblems } from '../../../cluster/problems/tracker.ts';
 import { createInstances } from '../../../cluster/state/instances.ts';
 import { detectMissedHealing } from '../../../cluster/state/missed-healing.ts';
@@ -174,8 +174,7 @@ describe('a data gap', () => {
     { hasUptime: false, rebooted: ['node-1'], code: 'healed' },
     { hasUptime: true, rebooted: [], code: 'evacuated' },
   ])('explains an evacuation as $code (uptime: $hasUptime)', ({ hasUptime, rebooted, code }) => {
-    const uptime = vi.spyOn(os, 'uptime').mockReturnValue(5);
-    onTestFinished(() => uptime.mockRestore());
+    vi.spyOn(os, 'uptime').mockReturnValue(5);
     const hosts = Object.assign(new Hosts(), { hasUptime });
     hosts.memberOverrides = {
       'node-1': { status: 'Evacuated', statusSince: { atMs: NOW_MS, witnessed: false } },

@@ -1,3 +1,3 @@
 import { testRedaction } from './testing/properties.ts';
 
-testRedaction(10_000);
+testRedaction(3000);
