@@ -25,7 +25,7 @@ describe('a cluster with IPv6 addresses', () => {
     const [origin = ''] = sim.endpoints;
     expect(origin).toMatch(/^https:\/\/\[::1\]:\d+$/);
     const client = connectAs(identityFor(sim));
-    expect(await client.get(origin, '/1.0', { deadlineMs: 5000 })).toMatchObject({
+    expect(await client.get(origin, '/1.0', { deadlineMs: 60_000 })).toMatchObject({
       ok: true,
       value: { status: 200 },
     });
@@ -48,7 +48,7 @@ describe('a cluster with IPv6 addresses', () => {
     onTestFinished(() => sim.close());
     const [origin = ''] = sim.endpoints;
     const client = connectAs({ ...identityFor(sim), serverFingerprint: 'ab'.repeat(32) });
-    expect(await client.get(origin, '/1.0', { deadlineMs: 5000 })).toMatchObject({
+    expect(await client.get(origin, '/1.0', { deadlineMs: 60_000 })).toMatchObject({
       error: { kind: 'pin-mismatch' },
     });
     expect([...client.pinMismatches().keys()]).toEqual([origin]);

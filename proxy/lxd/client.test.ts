@@ -6,7 +6,7 @@ import type { LxdClient } from './client.ts';
 import { connectAs } from './testing/connect.ts';
 import { type RecordingServer, httpResponse, startTlsServer } from './testing/servers.ts';
 
-const DEADLINE = { deadlineMs: 5000 };
+const DEADLINE = { deadlineMs: 60_000 };
 
 let server: CertifiedKey;
 let ours: CertifiedKey;

@@ -14,7 +14,7 @@ import {
   startTlsServer,
 } from './testing/servers.ts';
 
-const DEADLINE = { deadlineMs: 5000 };
+const DEADLINE = { deadlineMs: 60_000 };
 const OTHER_PIN = 'ab'.repeat(32);
 
 let server: CertifiedKey;

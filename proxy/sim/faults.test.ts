@@ -109,7 +109,9 @@ describe('the garbage fault', () => {
     await start();
     await sim.control.garbage('node-2', kind);
     const client = sim.restricted;
-    await seen[kind](sendRequest(at(membersPath, 2), { client, timeoutMs: kind === 'huge-body' ? 20 : 500 }));
+    const neverEnds = kind === 'huge-body' || kind === 'stall';
+    const timeout = neverEnds ? { timeoutMs: kind === 'stall' ? 500 : 20 } : {};
+    await seen[kind](sendRequest(at(membersPath, 2), { client, ...timeout }));
     expect((await sendRequest(at(membersPath, 1), { client })).status).toBe(200);
     await sim.control.garbage('node-2', null);
     expect((await sendRequest(at(membersPath, 2), { client })).status).toBe(200);

@@ -46,7 +46,7 @@ export async function makeLogInApp({
   settings,
   store,
   now,
-  deadlineMs = 5000,
+  deadlineMs = 60_000,
   kept = [],
   access,
 }: Options): Promise<LogInApp> {

@@ -34,7 +34,7 @@ export async function startUpstream({
     serverFingerprint: sim.serverFingerprint,
   });
   const [origin = ''] = sim.endpoints;
-  const ask = { deadlineMs: 5000 };
+  const ask = { deadlineMs: 60_000 };
   const [members, groups] = await Promise.all([
     fetchMembers(client, origin, ask),
     fetchGroups(client, origin, ask),

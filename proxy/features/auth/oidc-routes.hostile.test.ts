@@ -344,13 +344,14 @@ describe('provider requests', () => {
   });
 
   it('allows at most 16 logins to wait for a slow provider', async () => {
-    await app.close();
-    app = await start({}, 1000);
-    await expect.poll(() => outcome()).toEqual(ANA);
+    expect(await outcome()).toEqual(ANA);
     provider.bent.answers = { '/token': 'nothing' };
-    const many = await Promise.all(Array.from({ length: 20 }, () => outcome()));
-    const howMany = (problem: string) => many.filter((each) => each === problem).length;
-    expect([howMany('busy'), howMany('provider-away')]).toEqual([4, 16]);
+    const outcomes: unknown[] = [];
+    const logins = Array.from({ length: 20 }, async () => outcomes.push(await outcome()));
+    await expect.poll(() => outcomes).toEqual(Array(4).fill('busy'));
+    await provider.close();
+    await Promise.all(logins);
+    expect(outcomes.slice(4)).toEqual(Array(16).fill('provider-away'));
   });
 });
 

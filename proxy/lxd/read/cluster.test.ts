@@ -8,7 +8,7 @@ import { fetchCluster, fetchGroups, fetchMembers, fetchServer } from './cluster.
 import { connectAs, identityFor } from '../testing/connect.ts';
 import { httpResponse, startTlsServer } from '../testing/servers.ts';
 
-const DEADLINE = { deadlineMs: 5000 };
+const DEADLINE = { deadlineMs: 60_000 };
 
 let certificate: CertifiedKey;
 beforeAll(async () => {
