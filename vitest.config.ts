@@ -17,7 +17,7 @@ const alias = {
 
 /** These files take minutes. They start first to shorten the whole run. */
 const LONG_RUNNING =
-  /\.slow\.|\/lxd\.contract\.ts$|\/simulation\.test\.ts$|\/(?:package|release|launcher|placement|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
+  /\.slow\.|\/lxd\.contract\.ts$|\/simulation\.test\.ts$|\/(?:package|release|launcher|actions|disturbed-actions|outage|postgres-proxies|postgres-takeover)\.system\.ts$|\/(?:placement|rolling-maintenance|instance-monitoring)\/[^/]+\.system\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
