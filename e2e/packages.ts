@@ -12,6 +12,8 @@ export type Need =
   | 'pylxd'
   | 'ansible'
   | 'chromium'
+  | 'firefox'
+  | 'webkit'
   | 'nginx'
   | 'haproxy'
   | 'caddy'
@@ -52,6 +54,16 @@ const REQUIREMENTS: Record<Need, Requirement> = {
     debianPackages: ['chromium'],
     isPresent: async () =>
       process.env['ROLLCALL_CHROMIUM'] !== undefined || inPath('chromium') || (await hasPlaywrightBrowser()),
+  },
+  firefox: {
+    title: 'Firefox ESR',
+    debianPackages: ['firefox-esr'],
+    isPresent: async () => inPath('firefox-esr'),
+  },
+  webkit: {
+    title: 'WebKitGTK',
+    debianPackages: ['webkit2gtk-driver', 'xvfb'],
+    isPresent: async () => inPath('WebKitWebDriver') && inPath('Xvfb'),
   },
   nginx: {
     title: 'nginx',
