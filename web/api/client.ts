@@ -7,6 +7,8 @@ z.config({ jitless: true });
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 
+export const PROXY_SESSION_EXPIRED = 'Your session at the reverse proxy has probably expired.';
+
 /**
  * The ways a request can fail: a network error or timeout (`unreachable`), an error response from the proxy
  * (`refused`), a response that does not match the schema (`garbled`), or a reverse proxy that demands a login
@@ -103,7 +105,7 @@ function toProxyFailure(response: Response, body: unknown): ProxyFailure {
     });
   // Rollcall's API never redirects, and its own 401 has an error body.
   if (response.type === 'opaqueredirect' || response.status === 401)
-    return new ProxyFailure('login', 'Your session at the reverse proxy has probably expired.', {
+    return new ProxyFailure('login', PROXY_SESSION_EXPIRED, {
       remedy: 'Reload the page to log in again.',
     });
   return new ProxyFailure('refused', `Rollcall responded with HTTP status ${response.status}.`);

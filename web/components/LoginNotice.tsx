@@ -1,3 +1,4 @@
+import { PROXY_SESSION_EXPIRED } from '../api/client.ts';
 import { useConnection } from '../api/live-context.tsx';
 import { Button } from '../ui/Button.tsx';
 
@@ -10,7 +11,7 @@ export function LoginNotice({ className }: { className: string }) {
   if (connection.state !== 'lost' || connection.cause !== 'login') return null;
   return (
     <p role="alert" className={`border-b-2 border-attention ${className}`}>
-      Your session at the reverse proxy has probably expired.{' '}
+      {PROXY_SESSION_EXPIRED}{' '}
       <Button look="link" onClick={() => location.reload()}>
         Log in again
       </Button>
