@@ -34,7 +34,7 @@ function instanceCommands(
   if (code !== 'instance-error') return [log, { description: 'Start it', command: cli.start(instance) }];
   if (!isVm) return [log];
   return [
-    // A pause leaves nothing in the log.
+    // The log of a VM that a full pool has paused is empty.
     ...('fullPool' in params ? [] : [log]),
     { description: 'Force a stop (loses unsaved data)', command: cli.forceStop(instance) },
     { description: 'Then start it', command: cli.start(instance) },

@@ -3,7 +3,7 @@ import { isInError } from '../../../domain/placement/instance.ts';
 import type { PlacementState, Plan } from '../../../domain/placement/types.ts';
 import { type Effect, listNames, loss } from './findings.ts';
 
-/** Tells the operator what to do about instances in Error. Their rows explain the risk. */
+/** Advises a forced stop of the instances in Error. The preview's instance list explains the risk for each. */
 export function inErrorEffects(plan: Plan, state: PlacementState): Effect[] {
   const instances = plan.instances.map(({ instance }) => instance).filter(isInError);
   if (instances.length === 0) return [];
