@@ -7,7 +7,7 @@ import { ClusterResponse } from '../../proxy/wire/api.ts';
 import { startLxd } from '../clusters/lxd.ts';
 import { eventually } from '../contract/eventually.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
-import { runDoctorToCompletion } from './doctor.ts';
+import { examine } from './doctor.ts';
 import { getJson } from './http.ts';
 import { whyNoLxd } from './lxd-available.ts';
 
@@ -28,8 +28,7 @@ it.skipIf(reason !== undefined)(
     expect(enrolled).toMatchObject({ code: 0, stderr: '' });
     expect(enrolled.stdout).toContain('3 members');
 
-    const examined = await runDoctorToCompletion(() => runProxy({ cwd: dir, args: ['doctor'] }));
-    expect(examined).toMatchObject({ code: 0, stderr: '' });
+    expect((await examine(dir)).filter(({ finding }) => finding === 'problem')).toEqual([]);
 
     const proxy = await startProxy({ cwd: dir });
     context.onTestFinished(async () => void (await proxy.stop()));

@@ -12,7 +12,6 @@ import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
-import { runDoctorToCompletion } from './doctor.ts';
 import { startPgBouncer, whyNoPgBouncer } from './pgbouncer.ts';
 import {
   PASSWORD,
@@ -82,7 +81,7 @@ describe.skipIf(whyNot !== undefined)(
       });
       return description;
     };
-    const doctor = () => runDoctorToCompletion(() => command('doctor'));
+    const doctor = () => command('doctor');
     const recording = async (watch: RestartableProxy) => (await watch.cluster()).snapshot.recording;
     const changeUntil = async (
       watch: RestartableProxy,
@@ -249,9 +248,7 @@ describe.skipIf(whyNot !== undefined)(
           'history import all.ndjson',
           'token list',
         ]) {
-          const { stdout, stderr } = await runDoctorToCompletion(() =>
-            runProxy({ cwd, env, args: line.split(' ') }),
-          );
+          const { stdout, stderr } = await runProxy({ cwd, env, args: line.split(' ') });
           outputs.push(stdout + stderr);
         }
         for (const output of outputs) {
