@@ -43,11 +43,11 @@ const PROGRAM = join(import.meta.dirname, '../compiled/main.js');
 /** A shared compile cache speeds up the hundreds of starts in a test run. */
 const COMPILED = join(import.meta.dirname, '../.cache/compiled');
 /** Generous, because the machine may be busy with LXD. */
-const START_DEADLINE_MS = 240_000;
+const START_DEADLINE_MS = 100_000;
 /** The final startup line. Earlier log lines may also contain addresses. */
 const ADDRESS = /\bRollcall .*is at (https?:\/\/127\.0\.0\.1:\d+)\b.*\n/;
 const PORT_TAKEN = /listen: 127\.0\.0\.1:\d+ is in use/;
-const EXIT_TIMEOUT_MS = 240_000;
+const EXIT_TIMEOUT_MS = 100_000;
 
 /**
  * Starts Rollcall on a free port unless `env` sets one. Resolves when it is listening, and throws with its

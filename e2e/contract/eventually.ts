@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const PAUSE_MS = 100;
 
 /** Shorter than the test runner's timeout, so that failures show the last assertion error. */
-const TIMEOUT_MS = 240_000;
+const TIMEOUT_MS = 100_000;
 
 /**
  * Retries `attempt` every `pauseMs` until it succeeds, and returns its result. After `withinMs`, throws the
