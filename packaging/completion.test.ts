@@ -12,7 +12,7 @@ function complete(line: string): string[] {
   return output.split('\n').filter((word) => word !== '');
 }
 
-describe.runIf(process.platform === 'linux')('Bash completion', () => {
+describe.runIf(process.platform === 'linux')('Bash completion (requires Linux)', () => {
   test.each([
     ['rollcall en', ['enroll']],
     ['rollcall --v', ['--version']],

@@ -15,7 +15,7 @@ test('a package version contains the time, number and hash of the commit', () =>
   expect(packageVersion('1.0.0', null)).toBe('1.0.0');
 });
 
-test.runIf(hasDpkg)('dpkg sorts later commits and releases as newer', () => {
+test.runIf(hasDpkg)('dpkg sorts later commits and releases as newer (requires dpkg)', () => {
   const versions = [
     '0.1.0',
     packageVersion('1.0.0-rc.1', commit),

@@ -21,7 +21,7 @@ async function pretendDaemon(dir: string, args = ['--logfile', join(dir, 'm1.log
   return { child, ended: once(child, 'exit') };
 }
 
-describe.runIf(process.platform === 'linux')('a guarded directory', () => {
+describe.runIf(process.platform === 'linux')('a guarded directory (requires Linux)', () => {
   let parent: string;
   beforeAll(async () => {
     parent = await mkdtemp(join(tmpdir(), 'rollcall-guard-test-'));

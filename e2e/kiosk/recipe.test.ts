@@ -29,7 +29,7 @@ it('documents every kiosk file', async () => {
 
 const systemd = spawnSync('systemd-analyze', ['--version']).error === undefined;
 
-it.skipIf(!systemd)('has units that pass systemd verification', async () => {
+it.skipIf(!systemd)('has units that pass systemd verification (requires systemd)', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-kiosk-'));
   try {
     const { files } = await readRecipe();

@@ -29,9 +29,12 @@ it('reports a program that fails to start', async () => {
   });
 });
 
-it.skipIf(process.platform === 'win32')('reports the signal that killed a program', async () => {
-  expect(await supervised(process.execPath, 'process.kill(process.pid, "SIGKILL")')).toEqual({
-    code: 137,
-    stderr: 'rollcall: killed by SIGKILL: the system may have run out of memory\n',
-  });
-});
+it.skipIf(process.platform === 'win32')(
+  'reports the signal that killed a program (not on Windows)',
+  async () => {
+    expect(await supervised(process.execPath, 'process.kill(process.pid, "SIGKILL")')).toEqual({
+      code: 137,
+      stderr: 'rollcall: killed by SIGKILL: the system may have run out of memory\n',
+    });
+  },
+);

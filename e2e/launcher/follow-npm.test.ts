@@ -19,7 +19,7 @@ const NPM = `
   shell.on('exit', () => process.exit());`;
 
 it.skipIf(process.platform !== 'linux').each(['SIGTERM', 'SIGKILL'] as const)(
-  'Rollcall ends when the npm that started it gets %s',
+  'Rollcall ends when the npm that started it gets %s (requires Linux)',
   async (signal) => {
     const npm = spawn(process.execPath, ['-e', NPM], {
       stdio: ['ignore', 'pipe', 'inherit'],

@@ -12,7 +12,7 @@ const SIGUSR1 = 1n << 9n;
 const caught = (status: string): bigint => BigInt(`0x${/^SigCgt:\s*([0-9a-f]+)$/m.exec(status)?.[1] ?? ''}`);
 
 it.skipIf(process.platform !== 'linux')(
-  'a launched program does not handle SIGUSR1, so no inspector can open',
+  'a launched program does not handle SIGUSR1, so no inspector can open (requires Linux)',
   async () => {
     const launcher = `
     const { startNode } = await import(${JSON.stringify(CHILD)});

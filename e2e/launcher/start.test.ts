@@ -33,7 +33,7 @@ it('the npm package starts on Windows, where execve throws', () => {
 });
 
 it.skipIf(process.platform === 'win32')(
-  'a server without a terminal keeps running after SIGHUP',
+  'a server without a terminal keeps running after SIGHUP (not on Windows)',
   { tags: 'slow', timeout: 120_000 },
   async () => {
     const cwd = temporaryDirectory();

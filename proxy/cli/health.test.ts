@@ -58,7 +58,7 @@ test('fails after the server has stopped', async () => {
 });
 
 test.runIf(process.platform === 'linux')(
-  'finds a listening socket only in the process that owns it',
+  'finds a listening socket only in the process that owns it (requires Linux)',
   async () => {
     const { port } = await listen();
     expect(listeningAddresses(process.pid)).toContainEqual({ host: '127.0.0.1', port });

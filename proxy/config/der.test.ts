@@ -64,7 +64,7 @@ it('reports an encrypted DER key as encrypted', () => {
   expect(JSON.stringify(parse())).toContain('is encrypted with a passphrase');
 });
 
-describe.runIf(spawnSync('openssl', ['version']).status === 0)('bundles', () => {
+describe.runIf(spawnSync('openssl', ['version']).status === 0)('bundles (requires OpenSSL)', () => {
   const openssl = (args: string): Buffer => spawnSync('openssl', args.split(' '), { cwd: dir }).stdout;
 
   it.each(['client.crt', 'client.key', 'cluster.crt', 'tls.crt', 'tls.key'])(

@@ -23,7 +23,7 @@ function canMount(): boolean {
   }
 }
 
-describe.skipIf(!canMount())('a store on a separate file system', () => {
+describe.skipIf(!canMount())('a store on a separate file system (requires permission to mount)', () => {
   let scratch: Scratch;
   let dir: string;
   let file: string;

@@ -40,7 +40,7 @@ test.each([
 });
 
 test.runIf(process.getuid?.() === 0)(
-  "gives root's history files to the directory's owner, except links",
+  "gives root's history files to the directory's owner, except links (requires root)",
   () => {
     const directory = mkdtempSync(join(tmpdir(), 'rollcall-ownership-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -28,7 +28,7 @@ test('accepts a key that only its owner can read', async () => {
 });
 
 test.runIf(process.geteuid?.() === 0)(
-  'accepts a key that root shares with the group of a service',
+  'accepts a key that root shares with the group of a service (requires root)',
   async () => {
     await chown(ward.path('client.key'), 0, 4322);
     await chmod(ward.path('client.key'), 0o640);

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { makeDirectory } from '../../util/ownership.ts';
 import { systemFileSystem } from './system-file-system.ts';
 
-describe.runIf(process.geteuid?.() === 0)('as root', () => {
+describe.runIf(process.geteuid?.() === 0)('file ownership (requires root)', () => {
   let dir = '';
   beforeEach(() => {
     dir = mkdtempSync(join(tmpdir(), 'rollcall-owner-'));

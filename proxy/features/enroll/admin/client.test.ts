@@ -89,10 +89,18 @@ it.each(['echo SECRET', 'echo SECRET; exit 1', `echo '"SECRET"'`])(
   },
 );
 
-it.runIf(process.geteuid?.() === 0)('uses the remote of the user who ran sudo, as that user', async () => {
-  install('getent', 'echo user:x:4321:4322::/home/user:/bin/sh');
-  install('lxc', `[ "$HOME $(/usr/bin/id -u) $(/usr/bin/id -g)" = '/home/user 4321 4322' ] && ${HAS_REMOTE}`);
-  expect(await find({ remote: 'site' })).toMatchObject({ ok: false });
-  const client = await find({ remote: 'site', env: { PATH: dir, HOME: '/root', SUDO_UID: '4321' } });
-  expect(client.ok && (await client.value.send({ method: 'GET', path: '/1.0' }))).toMatchObject({ ok: true });
-});
+it.runIf(process.geteuid?.() === 0)(
+  'uses the remote of the user who ran sudo, as that user (requires root)',
+  async () => {
+    install('getent', 'echo user:x:4321:4322::/home/user:/bin/sh');
+    install(
+      'lxc',
+      `[ "$HOME $(/usr/bin/id -u) $(/usr/bin/id -g)" = '/home/user 4321 4322' ] && ${HAS_REMOTE}`,
+    );
+    expect(await find({ remote: 'site' })).toMatchObject({ ok: false });
+    const client = await find({ remote: 'site', env: { PATH: dir, HOME: '/root', SUDO_UID: '4321' } });
+    expect(client.ok && (await client.value.send({ method: 'GET', path: '/1.0' }))).toMatchObject({
+      ok: true,
+    });
+  },
+);
