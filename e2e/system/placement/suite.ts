@@ -14,8 +14,8 @@ const SEED = Number(process.env['PLACEMENT_SEED'] ?? 20_261_226);
 const MAX_UNKNOWN_SHARE = availableParallelism() < 32 ? 0.02 : 0.25;
 const MIN_PREDICTED_SHARE = availableParallelism() < 32 ? 0.85 : 0.7;
 
-/** About three times the duration on an idle machine. */
-const TIMEOUT_MS = 12 * 60_000;
+/** Each round creates, moves and deletes its own containers. */
+const ROUND_TIMEOUT_MS = 240_000;
 
 type Bench = { lab: Lab; operator: Operator };
 
@@ -26,38 +26,39 @@ export function testPlacement(software: Software, skippedRounds: readonly string
     return { lab: await prepareLab(desk.cluster, onFinished), operator: await connectToRollcall(desk) };
   });
 
-  it(
-    `evacuates and restores instances as previewed (seed ${SEED})`,
-    { timeout: TIMEOUT_MS },
-    async ({ annotate }) => {
-      const { lab, operator } = bench();
-      const scenarios = generateScenarios(SEED, software.product).filter(
-        ({ title }) => !skippedRounds.includes(title),
-      );
-      const actions: CheckedAction[] = [];
-      for (const scenario of scenarios) {
-        const round = await runRound(lab, operator, scenario);
-        expect.soft(round.flatMap(({ mismatches }) => mismatches)).toEqual([]);
-        actions.push(...round);
-      }
-      await annotate(summarize(actions));
+  const scenarios = generateScenarios(SEED, software.product).filter(
+    ({ title }) => !skippedRounds.includes(title),
+  );
+  const actions: CheckedAction[] = [];
 
-      const evacuated = actions.flatMap(({ kind, plans }) => (kind === 'evacuate' ? plans : []));
-      const predicted = evacuated.filter(({ outcome }) => outcome !== 'unknown');
-      const onSource = scenarios
-        .flatMap(({ instances }) => instances)
-        .filter(({ member }) => member === 'source');
-      expect(predicted.length / onSource.length).toBeGreaterThanOrEqual(MIN_PREDICTED_SHARE);
-      // Live migration is missing because it needs VMs or CRIU.
-      expect(predicted.map(({ outcome }) => outcome)).toEqual(
-        expect.arrayContaining(['deleted', 'fails', 'stops', 'restarts', 'moves-stopped', 'unchanged']),
-      );
-      const all = actions.flatMap(({ plans }) => plans);
-      const unknown = all.filter(({ outcome }) => outcome === 'unknown');
-      expect(unknown.length / all.length).toBeLessThanOrEqual(MAX_UNKNOWN_SHARE);
-      expect(actions.filter(({ failed }) => failed)).not.toEqual([]);
+  it.each(scenarios)(
+    `evacuates and restores instances as previewed: $title (seed ${SEED})`,
+    { timeout: ROUND_TIMEOUT_MS },
+    async (scenario) => {
+      const round = await runRound(bench().lab, bench().operator, scenario);
+      actions.push(...round);
+      expect(round.flatMap(({ mismatches }) => mismatches)).toEqual([]);
     },
   );
+
+  it('predicted most instances and every outcome in these rounds', async ({ annotate }) => {
+    await annotate(summarize(actions));
+
+    const evacuated = actions.flatMap(({ kind, plans }) => (kind === 'evacuate' ? plans : []));
+    const predicted = evacuated.filter(({ outcome }) => outcome !== 'unknown');
+    const onSource = scenarios
+      .flatMap(({ instances }) => instances)
+      .filter(({ member }) => member === 'source');
+    expect(predicted.length / onSource.length).toBeGreaterThanOrEqual(MIN_PREDICTED_SHARE);
+    // Live migration is missing because it needs VMs or CRIU.
+    expect(predicted.map(({ outcome }) => outcome)).toEqual(
+      expect.arrayContaining(['deleted', 'fails', 'stops', 'restarts', 'moves-stopped', 'unchanged']),
+    );
+    const all = actions.flatMap(({ plans }) => plans);
+    const unknown = all.filter(({ outcome }) => outcome === 'unknown');
+    expect(unknown.length / all.length).toBeLessThanOrEqual(MAX_UNKNOWN_SHARE);
+    expect(actions.filter(({ failed }) => failed)).not.toEqual([]);
+  });
   return bench;
 }
 
