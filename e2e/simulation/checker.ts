@@ -1,5 +1,6 @@
 /** The contract between a run and the checker, which sees only what users see. */
 import type { AlertMessage } from '../../proxy/wire/alerts.ts';
+import type { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { MaintenancePlan } from '../../proxy/wire/maintenance-run.ts';
 import type { Scenario, Step } from './scenario.ts';
 import type { Truth } from './truth.ts';
@@ -25,7 +26,8 @@ export type RunLog = {
   repairedAtMs: number;
 };
 
-export type Violation = { atMs: number; message: string };
+/** `kind` is the invariant and the check in it that failed, such as `no-false-green/green/member`. */
+export type Violation = { kind: string; atMs: number; message: string };
 
 export type InvariantResult = { invariant: string; applied: number; violations: Violation[] };
 
@@ -42,4 +44,9 @@ export type Checker = {
   finish(api: Api, log: RunLog): Promise<CheckResult>;
 };
 
-export type CreateChecker = (scenario: Scenario) => Checker;
+/** `probablyRunning` has the unreachable members whose instances are "probably still running". */
+export type PageClaims = { probablyRunning: string[] };
+
+export type ReadPage = (response: Pick<ClusterResponse, 'snapshot' | 'verdict'>, atMs: number) => PageClaims;
+
+export type CreateChecker = (scenario: Scenario, readPage: ReadPage) => Checker;

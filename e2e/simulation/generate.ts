@@ -6,7 +6,7 @@ import { isVisible } from './check/observability.ts';
 import { quietStepsOf } from './quiet/step.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
 
-export type Kind = Exclude<Step['kind'], 'quiet'>;
+export type Kind = Exclude<Step['kind'], 'quiet' | 'restore'>;
 type Limits = { setup?: Partial<Setup>; kinds?: readonly Kind[] };
 
 /** The relative frequency of each kind of step. */
@@ -20,9 +20,12 @@ const WEIGHTS: Record<Kind, number> = {
   'power-loss': 9,
   'force-remove': 3,
   'instance-dies': 4,
+  'qemu-killed': 3,
+  'qemu-hangs': 3,
   'start-fails': 4,
   'instance-reboots': 2,
   'pool-fills': 3,
+  'pool-runs-out': 2,
   'pool-unavailable': 2,
   stop: 3,
   start: 6,
@@ -33,11 +36,17 @@ const WEIGHTS: Record<Kind, number> = {
   maintenance: 5,
   silence: 3,
   acknowledge: 1,
+  react: 5,
   'lose-events': 2,
+  'lose-network': 4,
   'slow-responses': 1,
+  'slow-lists': 2,
+  'failing-lists': 2,
   'reject-certificate': 1,
   'receiver-down': 2,
   'restart-rollcall': 5,
+  'clock-ahead': 1,
+  'clock-behind': 1,
 };
 
 /** The share of steps that act on the scenario's main instance or its member, so that faults interact. */
@@ -50,7 +59,7 @@ const OWN_INSTANCE_SHARE = 0.25;
 const MAX_STEPS = 7;
 
 /** These are possible only after certain other steps, so they get an extra chance in a finished schedule. */
-const REACTIONS: readonly Kind[] = ['force-remove', 'start'];
+const REACTIONS: readonly Kind[] = ['force-remove', 'start', 'lose-network'];
 const REACTION_SHARE = 0.4;
 
 const isKind = (name: string): name is Kind => name in WEIGHTS;
@@ -141,7 +150,9 @@ function setupOf(random: Random, given: Partial<Setup>): Setup {
     autostart: oneOf(random, [true, true, null, null, false]),
     watch: oneOf(random, [true, true, true, null, null, null, null, false]),
   }));
-  return { version, access, members, instances, healing, ...given };
+  for (const each of instances) if (each.type === 'virtual-machine' && random() < 0.5) each.stateful = true;
+  const disorder = { maxDelayMs: oneOf(random, [0, 200, 200, 1000]), bootS: oneOf(random, [0, 2, 10, 20]) };
+  return { version, access, members, instances, healing, disorder, ...given };
 }
 
 /** The values of the next step, drawn before its kind. */
@@ -149,6 +160,7 @@ type Draw = {
   setup: Setup;
   /** The steps that start before this one. */
   earlier: Step[];
+  hasClockStep: boolean;
   atS: number;
   forS: number;
   instance: InstanceSetup | undefined;
@@ -179,6 +191,7 @@ function drawFor(random: Random, setup: Setup, focus: InstanceSetup | undefined,
   return {
     setup,
     earlier: steps.filter((step) => step.atS < atS),
+    hasClockStep: steps.some(({ kind }) => kind.startsWith('clock-')),
     atS,
     forS: between(random, minS, maxS),
     instance: related ?? pick(random, setup.instances),
@@ -209,6 +222,7 @@ function stepOf(kind: Kind, draw: Draw): Step | undefined {
     case 'reboot':
     case 'block':
     case 'pool-fills':
+    case 'pool-runs-out':
     case 'pool-unavailable':
       return { kind, atS, member, forS };
     case 'partition':
@@ -221,6 +235,12 @@ function stepOf(kind: Kind, draw: Draw): Step | undefined {
     }
     case 'instance-dies':
       return instance && { kind, atS, instance: instance.id, forS };
+    case 'qemu-killed':
+    case 'qemu-hangs': {
+      const vm = [instance, ...setup.instances].find((each) => each?.type === 'virtual-machine');
+      // Without an event, it can take 2 minutes to find.
+      return vm && { kind, atS, instance: vm.id, forS: forS + 60 };
+    }
     case 'start-fails':
       // It has an effect only if it outlasts another fault.
       return instance && { kind, atS, instance: instance.id, forS: forS + 60 };
@@ -255,6 +275,19 @@ function stepOf(kind: Kind, draw: Draw): Step | undefined {
       return { kind, atS, member: variant < 0.7 ? member : null, forS: forS + 60 };
     case 'acknowledge':
       return earlier.length > 0 ? { kind, atS } : undefined;
+    case 'react':
+      return { kind, atS, everyS: 1 + (forS % 4), looks: 40 };
+    case 'lose-network': {
+      // Rollcall starts before its network.
+      const restart = earlier.findLast((step) => step.kind === 'restart-rollcall');
+      return restart && { kind, atS: restart.atS + restart.forS - 1, forS: 3 + (forS % 40) };
+    }
+    case 'clock-ahead':
+      return draw.hasClockStep ? undefined : { kind, atS };
+    case 'clock-behind':
+      return draw.hasClockStep ? undefined : { kind, atS, forS };
+    case 'slow-lists':
+    case 'failing-lists':
     case 'lose-events':
     case 'slow-responses':
     case 'reject-certificate':

@@ -5,6 +5,7 @@ import { scenarioOf } from './generate.ts';
 import { type SimulateOptions, USAGE, parseOptions } from './options.ts';
 import {
   failureLines,
+  kindsOf,
   scenarioLines,
   summaryLines,
   timelineLines,
@@ -24,12 +25,12 @@ const INTERRUPTED = 130;
 
 const print = (lines: string[]): void => void process.stdout.write(`${lines.join('\n')}\n`);
 
-async function shrinkRun(run: Run, invariant: string, runner: Runner): Promise<Run> {
+async function shrinkRun(run: Run, kind: string, runner: Runner): Promise<Run> {
   let smallest = run;
   await shrink(run.scenario.steps, async (steps) => {
     const scenario = { ...run.scenario, steps };
     const result = await runner.run(scenario);
-    const fails = violationsOf(result, invariant).length > 0;
+    const fails = violationsOf(result, kind).length > 0;
     if (fails) smallest = { scenario, result };
     return fails;
   });
@@ -44,13 +45,10 @@ async function report(run: Run, options: SimulateOptions, runner?: Runner): Prom
   const invariants = run.result.invariants.filter(({ invariant }) =>
     [options.invariant ?? invariant, RUN_COMPLETES].includes(invariant),
   );
-  for (const { invariant } of invariants.filter(({ violations }) => violations.length > 0)) {
-    const { scenario, result } =
-      brief || runner === undefined ? run : await shrinkRun(run, invariant, runner);
-    print(
-      brief ? violationLines(scenario.seed, result, invariant) : failureLines(scenario, result, invariant),
-    );
-    if (save !== undefined) print([`Saved ${saveScenario(save, { ...scenario, invariant })}`]);
+  for (const kind of kindsOf(invariants)) {
+    const { scenario, result } = brief || runner === undefined ? run : await shrinkRun(run, kind, runner);
+    print(brief ? violationLines(scenario.seed, result, kind) : failureLines(scenario, result, kind));
+    if (save !== undefined) print([`Saved ${saveScenario(save, scenario, result, kind)}`]);
   }
   return { invariants, durationMs: run.result.endedAtMs - run.result.startedAtMs };
 }
@@ -100,7 +98,8 @@ async function main(options: SimulateOptions): Promise<number> {
 function summarize(runs: RunSummary[], { invariant }: SimulateOptions): number {
   const results = runs.flatMap(({ invariants }) => invariants);
   const minutes = Math.round(runs.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000);
-  const totals = `Runs: ${runs.length}. Cluster time: ${minutes} min. Real time: ${Math.round(process.uptime())} s.`;
+  const failed = runs.filter(({ invariants }) => kindsOf(invariants).length > 0).length;
+  const totals = `Runs: ${runs.length}. Failed: ${failed}. Cluster time: ${minutes} min. Real time: ${Math.round(process.uptime())} s.`;
   print([...summaryLines(results), '', totals]);
   if (results.some(({ violations }) => violations.length > 0)) return 1;
   if (invariant !== undefined && !results.some((each) => each.invariant === invariant))

@@ -8,6 +8,7 @@ import {
   MaintenanceRuns,
 } from '../../proxy/wire/maintenance-run.ts';
 import { type Api, CLUSTER } from './checker.ts';
+import { inTrueTime, trueNow } from './clock.ts';
 import type { DashboardStep } from './scenario.ts';
 
 const MAINTENANCE = `/api/clusters/${CLUSTER}/maintenance`;
@@ -42,7 +43,7 @@ export async function planMaintenance(
   { members }: StepOf<'maintenance'>,
 ): Promise<MaintenancePlan | null> {
   const { status, text } = await api(`${MAINTENANCE}/plan`, { method: 'POST', body: { members } });
-  return status === 200 ? MaintenancePlan.parse(JSON.parse(text)) : null;
+  return status === 200 ? MaintenancePlan.parse(JSON.parse(inTrueTime(text))) : null;
 }
 
 /** Returns the ID of the run, or null if Rollcall rejects it. */
@@ -61,7 +62,7 @@ export async function attendMaintenance(
   const send = (command: MaintenanceCommand): Promise<boolean> =>
     post(api, `${MAINTENANCE}/${id}/commands`, command);
   const rebooted = new Set<string>();
-  let progress = { position: '', sinceMs: Date.now() };
+  let progress = { position: '', sinceMs: trueNow() };
   let resumes = 0;
   for (;;) {
     await sleep(LOOK_INTERVAL_MS, undefined, { signal });
@@ -72,8 +73,8 @@ export async function attendMaintenance(
     if (run.endedAtMs !== null) return;
     const member = run.members.find(({ name }) => name === run.current);
     const position = `${run.state} ${run.current} ${member?.step} ${resumes} ${rebooted.size}`;
-    if (position !== progress.position) progress = { position, sinceMs: Date.now() };
-    const waitedMs = Date.now() - progress.sinceMs;
+    if (position !== progress.position) progress = { position, sinceMs: trueNow() };
+    const waitedMs = trueNow() - progress.sinceMs;
 
     if (waitedMs >= PATIENCE_MS) await send({ command: 'abort' });
     else if (run.state === 'paused') {

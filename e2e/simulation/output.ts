@@ -13,18 +13,25 @@ const timeOf = ({ startedAtMs }: RunResult, atMs: number): string =>
 const describeStep = ({ kind, atS: _atS, ...fields }: Step): string =>
   [kind, ...Object.entries(fields).map(([name, value]) => `${name}=${String(value)}`)].join(' ');
 
-export const violationsOf = (result: RunResult, name: string): Violation[] =>
-  result.invariants.find(({ invariant }) => invariant === name)?.violations ?? [];
+/** `selector` is an invariant or a kind of violation. */
+export const violationsOf = ({ invariants }: RunResult, selector: string): Violation[] =>
+  invariants.flatMap(({ invariant, violations }) =>
+    violations.filter(({ kind }) => selector === invariant || selector === kind),
+  );
 
-export const violationLines = (seed: number, result: RunResult, invariant: string): string[] =>
-  violationsOf(result, invariant).map(
-    ({ atMs, message }) => `seed ${seed}: ${invariant} at ${timeOf(result, atMs)}: ${message}`,
+export const kindsOf = (invariants: readonly InvariantResult[]): string[] =>
+  [...new Set(invariants.flatMap(({ violations }) => violations.map(({ kind }) => kind)))].toSorted();
+
+export const violationLines = (seed: number, result: RunResult, selector: string): string[] =>
+  violationsOf(result, selector).map(
+    ({ kind, atMs, message }) => `seed ${seed}: ${kind.split('/')[0]} at ${timeOf(result, atMs)}: ${message}`,
   );
 
 export function scenarioLines({ setup, steps }: Scenario): string[] {
-  const { version, access, members, instances, healing, runsOn = 'none' } = setup;
+  const { version, access, members, instances, healing, runsOn = 'none', disorder } = setup;
   return [
     `Setup: ${version} access=${access} members=${members} instances=${instances.length} healing=${healing} runsOn=${runsOn}`,
+    ...(disorder ? [`Disorder: maxDelayMs=${disorder.maxDelayMs} bootS=${disorder.bootS}`] : []),
     'Schedule:',
     ...steps.map((step) => `${`${step.atS} s`.padStart(8)}  ${describeStep(step)}`),
   ];
@@ -54,10 +61,10 @@ export function timelineLines(result: RunResult, violation?: Violation): string[
   ];
 }
 
-export const failureLines = (scenario: Scenario, result: RunResult, invariant: string): string[] => [
-  ...violationLines(scenario.seed, result, invariant).slice(0, MAX_VIOLATIONS),
+export const failureLines = (scenario: Scenario, result: RunResult, kind: string): string[] => [
+  ...violationLines(scenario.seed, result, kind).slice(0, MAX_VIOLATIONS),
   ...scenarioLines(scenario),
-  ...timelineLines(result, violationsOf(result, invariant)[0]),
+  ...timelineLines(result, violationsOf(result, kind)[0]),
   '',
 ];
 

@@ -1,11 +1,13 @@
 /** Performs the steps of a scenario and logs those that were possible. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { QUIET_TIMES } from './check/tolerances.ts';
 import type { RunLog } from './checker.ts';
+import { CLOCK_STEP_MS, trueNow, wallClock } from './clock.ts';
 import { acknowledge, attendMaintenance, planMaintenance, silence, startMaintenance } from './operator.ts';
 import type { PreparedFault } from './quiet/fault.ts';
-import { QUIET_FAULTS } from './quiet/faults.ts';
+import { react } from './reactions.ts';
 import type { Rollcall } from './rollcall.ts';
-import type { Step } from './scenario.ts';
+import type { ClusterStep, Step } from './scenario.ts';
 import type { Supervisor } from './supervisor.ts';
 import type { TestedCluster } from './truth.ts';
 
@@ -27,32 +29,39 @@ const NOTHING: Finish = async () => {};
 /** Resolves when the step has been undone, or to false if it was not possible. */
 export async function perform(step: Step, context: RunContext): Promise<boolean> {
   const { log, signal } = context;
-  const entry: RunLog['steps'][number] = { step, fromMs: Date.now(), toMs: null };
+  const entry: RunLog['steps'][number] = { step, fromMs: trueNow(), toMs: null };
   const finish = await begin(step, context);
   if (finish === null) return false;
   log.steps.push(entry);
   if ('forS' in step) await sleep(step.forS * 1000, undefined, { signal });
-  else if (step.kind !== 'maintenance') return true;
+  else if (step.kind !== 'maintenance' && step.kind !== 'react') return true;
   await finish();
-  entry.toMs = Date.now();
+  entry.toMs = trueNow();
   // Hysteresis can outlast the time that a run allows for its recovery.
-  if (step.kind === 'quiet') await sleep(QUIET_FAULTS[step.code].resolvedWithinMs, undefined, { signal });
+  if (step.kind === 'quiet') await sleep(QUIET_TIMES[step.code].resolvedWithinMs, undefined, { signal });
   return true;
 }
 
 async function begin(step: Step, context: RunContext): Promise<Finish | null> {
   const { cluster, quiet, rollcall, supervisor, receiver, startedAtMs, signal } = context;
   const { api } = rollcall;
+  const performNow = (next: ClusterStep): Promise<boolean> =>
+    perform({ ...next, atS: Math.round((trueNow() - startedAtMs) / 1000) }, context);
+  if (step.kind === 'react') return () => react(step, { api, cluster, signal }, performNow);
+  if (step.kind === 'clock-ahead' || step.kind === 'clock-behind') {
+    wallClock.aheadMs = step.kind === 'clock-ahead' ? CLOCK_STEP_MS : -CLOCK_STEP_MS;
+    return async () => {
+      wallClock.aheadMs = 0;
+    };
+  }
   if (step.kind === 'silence') return (await silence(api, step)) ? NOTHING : null;
   if (step.kind === 'acknowledge') return (await acknowledge(api)) ? NOTHING : null;
   if (step.kind === 'maintenance') {
     const plan = cluster.truth().ownHost && (await planMaintenance(api, step));
     if (plan?.refusal === null) context.log.plans.push(plan);
     const id = await startMaintenance(api, step);
-    const reboot = (member: string): Promise<boolean> => {
-      const atS = Math.round((Date.now() - startedAtMs) / 1000);
-      return perform({ kind: 'reboot', member, forS: step.rebootS, atS }, context);
-    };
+    const reboot = (member: string): Promise<boolean> =>
+      performNow({ kind: 'reboot', member, forS: step.rebootS });
     return id === null ? null : () => attendMaintenance(api, id, reboot, signal);
   }
   if (step.kind === 'quiet') {

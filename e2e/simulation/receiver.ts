@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { AlertMessage } from '../../proxy/wire/alerts.ts';
 import type { RunLog } from './checker.ts';
+import { inTrueTime, trueNow } from './clock.ts';
 
 export type Receiver = { url: string; close(): void };
 
@@ -14,7 +15,7 @@ export async function startReceiver(messages: RunLog['messages'], accepts: () =>
     request.on('data', (chunk: string) => (body += chunk));
     request.on('end', () => {
       if (accepts())
-        messages.push({ receivedAtMs: Date.now(), message: AlertMessage.parse(JSON.parse(body)) });
+        messages.push({ receivedAtMs: trueNow(), message: AlertMessage.parse(JSON.parse(inTrueTime(body))) });
       else response.statusCode = 503;
       response.end();
     });

@@ -1,5 +1,6 @@
 import os from 'node:os';
 import { type Sim, startSim } from '../../proxy/sim/sim.ts';
+import { trueClock, trueNow, wallClock } from './clock.ts';
 import type { PreparedFault } from './quiet/fault.ts';
 import { QUIET_FAULTS } from './quiet/faults.ts';
 import { type RunResult, runScenario } from './run.ts';
@@ -15,7 +16,7 @@ function isUnreachable({ endpoints, control }: Sim, port: number): boolean {
 }
 
 export async function runSimulated(scenario: Scenario): Promise<RunResult> {
-  const sim = await startSim(simOptionsOf(scenario));
+  const sim = await startSim({ ...simOptionsOf(scenario), clock: trueClock });
   const { uptime } = os;
   let quiet: PreparedFault | undefined;
   try {
@@ -26,7 +27,7 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
     // Rollcall reads the uptime of its own machine if the server reports none.
     os.uptime = () => {
       const host = cluster.truth().ownHost;
-      return host ? (Date.now() - host.bootedAtMs) / 1000 : uptime();
+      return host ? (trueNow() - host.bootedAtMs) / 1000 : uptime();
     };
     if (scenario.setup.runsOn !== undefined) dropPacketsTo((port) => isUnreachable(sim, port));
     const step = scenario.steps.find((each) => each.kind === 'quiet');
@@ -35,6 +36,7 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
     return await runScenario(scenario, cluster, connection, quiet);
   } finally {
     os.uptime = uptime;
+    wallClock.aheadMs = 0;
     quiet?.close?.();
     await sim.close();
   }

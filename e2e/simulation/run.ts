@@ -4,6 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ClustersResponse } from '../../proxy/wire/api.ts';
 import { createChecker } from './check/create-checker.ts';
 import type { Api, CheckResult, RunLog } from './checker.ts';
+import { trueNow } from './clock.ts';
+import { readPage } from './page.ts';
 import { type RunContext, perform } from './perform.ts';
 import type { PreparedFault } from './quiet/fault.ts';
 import { startReceiver } from './receiver.ts';
@@ -42,7 +44,7 @@ export async function runScenario(
   try {
     await rollcall.start();
     await waitUntilHealthy(rollcall.api);
-    const startedAtMs = Date.now();
+    const startedAtMs = trueNow();
     const supervisor = new Supervisor(rollcall, cluster);
     const checked = await play(scenario, {
       cluster,
@@ -54,7 +56,7 @@ export async function runScenario(
       startedAtMs,
       signal,
     });
-    return { ...checked, log, startedAtMs, endedAtMs: Date.now() };
+    return { ...checked, log, startedAtMs, endedAtMs: trueNow() };
   } finally {
     ended.abort();
     await rollcall.remove();
@@ -63,18 +65,18 @@ export async function runScenario(
 }
 
 async function waitUntilHealthy(api: Api): Promise<void> {
-  const deadlineMs = Date.now() + STARTUP_TIMEOUT_MS;
+  const deadlineMs = trueNow() + STARTUP_TIMEOUT_MS;
   for (;;) {
-    await sleep(TICK_MS - (Date.now() % TICK_MS));
+    await sleep(TICK_MS - (trueNow() % TICK_MS));
     const [summary] = ClustersResponse.parse(JSON.parse((await api('/api/clusters')).text)).clusters;
     if (summary?.level === 'ok') return;
-    if (Date.now() > deadlineMs) throw new Error(`the cluster is not OK at the start: ${summary?.sentence}`);
+    if (trueNow() > deadlineMs) throw new Error(`the cluster is not OK at the start: ${summary?.sentence}`);
   }
 }
 
 async function play(scenario: Scenario, context: RunContext): Promise<CheckResult> {
   const { cluster, rollcall, supervisor, receiver, log, startedAtMs } = context;
-  const checker = createChecker(scenario);
+  const checker = createChecker(scenario, readPage);
   const errors: unknown[] = [];
   let activeTasks = 0;
   let runningAtMs = startedAtMs;
@@ -84,19 +86,19 @@ async function play(scenario: Scenario, context: RunContext): Promise<CheckResul
     activeTasks--;
   };
   const observeUntil = async (goal: string, isReached: () => boolean): Promise<void> => {
-    const deadlineMs = Date.now() + WAIT_TIMEOUT_MS;
+    const deadlineMs = trueNow() + WAIT_TIMEOUT_MS;
     while (!isReached()) {
-      if (Date.now() > deadlineMs) throw new Error(`timed out while waiting for ${goal}`);
-      await sleep(TICK_MS - (Date.now() % TICK_MS));
+      if (trueNow() > deadlineMs) throw new Error(`timed out while waiting for ${goal}`);
+      await sleep(TICK_MS - (trueNow() % TICK_MS));
       const api = rollcall.isRunning ? rollcall.api : null;
       const truth = cluster.truth();
       await checker.observe({
-        atMs: Date.now(),
+        atMs: trueNow(),
         truth,
         api,
         isReceiverUp: receiver.isUp && !isCutOff(truth),
       });
-      if (api !== null) runningAtMs = Date.now();
+      if (api !== null) runningAtMs = trueNow();
       supervisor.followHost().catch((error: unknown) => errors.push(error));
       if (errors.length > 0) throw errors[0];
     }
@@ -104,17 +106,17 @@ async function play(scenario: Scenario, context: RunContext): Promise<CheckResul
 
   // Steps start between two observations, so Rollcall never stops during one.
   for (const step of scenario.steps.toSorted((a, b) => a.atS - b.atS)) {
-    await observeUntil('the next step', () => Date.now() >= startedAtMs + step.atS * 1000);
+    await observeUntil('the next step', () => trueNow() >= startedAtMs + step.atS * 1000);
     void inBackground(perform(step, context));
   }
-  await observeUntil('the last step', () => activeTasks === 0 || Date.now() > runningAtMs + STRANDED_MS);
+  await observeUntil('the last step', () => activeTasks === 0 || trueNow() > runningAtMs + STRANDED_MS);
   if (activeTasks > 0) void inBackground(cluster.repair());
   await observeUntil('the end of the steps', () => activeTasks === 0);
-  const repairAtMs = Date.now() + REPAIR_DELAY_MS;
-  await observeUntil('the start of the repair', () => Date.now() >= repairAtMs);
+  const repairAtMs = trueNow() + REPAIR_DELAY_MS;
+  await observeUntil('the start of the repair', () => trueNow() >= repairAtMs);
   void inBackground(cluster.repair());
   await observeUntil('the end of the repair', () => activeTasks === 0);
-  log.repairedAtMs = Date.now();
+  log.repairedAtMs = trueNow();
   await observeUntil('the recovery', () => checker.isDone(log));
   return checker.finish(rollcall.api, log);
 }

@@ -34,7 +34,11 @@ export class Runner {
       this.#worker = undefined;
       return {
         invariants: [
-          { invariant: RUN_COMPLETES, applied: 1, violations: [{ atMs: 0, message: inspect(error) }] },
+          {
+            invariant: RUN_COMPLETES,
+            applied: 1,
+            violations: [{ kind: RUN_COMPLETES, atMs: 0, message: inspect(error) }],
+          },
         ],
         timeline: [],
         log: { steps: [], messages: [], plans: [], repairedAtMs: 0 },

@@ -1,13 +1,29 @@
 /** Saves and loads the scenarios that violated an invariant. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { kindsOf, violationsOf } from './output.ts';
+import type { RunResult } from './run.ts';
 import type { Scenario } from './scenario.ts';
 
-export type SavedScenario = Scenario & { invariant: string };
+/** A known failure also has one line that says what the user is told, and every kind of violation that it causes. */
+export type SavedScenario = Scenario & { invariant: string; told?: string; violations?: string[] };
 
 /** Returns the path of the file. */
-export function saveScenario(directory: string, saved: SavedScenario): string {
-  const file = join(directory, `${saved.invariant}-${saved.seed}.json`);
+export function saveScenario(
+  directory: string,
+  { seed, setup, steps }: Scenario,
+  result: RunResult,
+  kind: string,
+): string {
+  const saved: SavedScenario = {
+    told: violationsOf(result, kind)[0]?.message ?? '',
+    violations: kindsOf(result.invariants),
+    invariant: kind.split('/')[0] ?? kind,
+    seed,
+    setup,
+    steps,
+  };
+  const file = join(directory, `${kind.replaceAll('/', '-')}-${seed}.json`);
   mkdirSync(directory, { recursive: true });
   writeFileSync(file, `${JSON.stringify(saved, null, 2)}\n`);
   return file;

@@ -16,6 +16,16 @@ export type InstanceSetup = {
   /** `boot.autostart` and `user.rollcall.watch`. Null leaves the key unset. */
   autostart: boolean | null;
   watch: boolean | null;
+  /** Set for a VM that migrates live. */
+  stateful?: true;
+};
+
+/** How irregular the servers are when nothing is wrong. */
+export type Disorder = {
+  /** Each event and each instance list is delayed by a random time of up to this length. */
+  maxDelayMs: number;
+  /** How long a host that has booted refuses connections before its daemon starts. */
+  bootS: number;
 };
 
 /** The members are named `node-1` to `node-N`. Every instance is running at the start. */
@@ -27,6 +37,8 @@ export type Setup = {
   healing: boolean;
   /** The `MEMBER` or `PROJECT/INSTANCE` that hosts Rollcall. Omitted if it runs outside the cluster. */
   runsOn?: string;
+  /** If omitted, everything arrives at once and in order. */
+  disorder?: Disorder;
 };
 
 /** Steps with `forS` are undone after that many seconds. */
@@ -36,13 +48,14 @@ export type HostStep =
   | { kind: 'force-remove'; member: string };
 
 export type WorkloadStep =
-  | { kind: 'instance-dies' | 'start-fails'; instance: string; forS: number }
+  | { kind: 'instance-dies' | 'start-fails' | 'qemu-killed' | 'qemu-hangs'; instance: string; forS: number }
   | { kind: 'instance-reboots'; instance: string }
-  | { kind: 'pool-fills' | 'pool-unavailable'; member: string; forS: number };
+  | { kind: 'pool-fills' | 'pool-runs-out' | 'pool-unavailable'; member: string; forS: number };
 
 export type OperatorStep =
   | { kind: 'stop' | 'start' | 'rename' | 'delete'; instance: string }
   | { kind: 'move'; instance: string; member: string }
+  | { kind: 'restore'; member: string }
   | { kind: 'evacuate'; member: string; forS: number; fails: 'evacuation' | 'restore' | null };
 
 /** Steps that are requests to Rollcall's API. */
@@ -51,10 +64,25 @@ export type DashboardStep =
   | { kind: 'silence'; member: string | null; forS: number }
   | { kind: 'acknowledge' };
 
-export type ConnectionStep = { kind: 'lose-events' | 'slow-responses' | 'reject-certificate'; forS: number };
+/** An operator looks at the dashboard repeatedly, and acts on the problems that it shows. */
+export type ReactionStep = { kind: 'react'; everyS: number; looks: number };
 
+export type ConnectionStep = {
+  kind:
+    | 'lose-events'
+    | 'lose-network'
+    | 'slow-responses'
+    | 'slow-lists'
+    | 'failing-lists'
+    | 'reject-certificate';
+  forS: number;
+};
+
+/** A scenario has at most one step of Rollcall's clock. */
 export type ProcessStep =
   | { kind: 'receiver-down'; forS: number }
+  | { kind: 'clock-behind'; forS: number }
+  | { kind: 'clock-ahead' }
   | { kind: 'restart-rollcall'; clean: boolean; forS: number };
 
 /** A fault from `quiet/faults.ts`. A scenario has at most one. */
@@ -63,7 +91,7 @@ export type QuietStep = { kind: 'quiet'; code: SensedCode; instance: string; mem
 export type ClusterStep = HostStep | WorkloadStep | OperatorStep | ConnectionStep;
 
 /** `atS` counts from the time at which Rollcall first reports the healthy cluster. */
-export type Step = (ClusterStep | DashboardStep | ProcessStep | QuietStep) & { atS: number };
+export type Step = (ClusterStep | DashboardStep | ReactionStep | ProcessStep | QuietStep) & { atS: number };
 
 /** Any subset of the steps is valid, because a step that is not possible at its time is skipped. */
 export type Scenario = { seed: number; setup: Setup; steps: Step[] };

@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { scenarioOf } from './generate.ts';
-import { allViolations, violationsOf } from './output.ts';
+import { allViolations, kindsOf, violationsOf } from './output.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadScenario } from './scenario-file.ts';
 import type { Violation } from './checker.ts';
@@ -36,19 +36,15 @@ test('gives the same result in a new thread and in a used one', { tags: 'slow' }
   };
   const first = await runner.run(scenario);
   expect(first.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(scenario.steps));
-  expect(first.invariants).toHaveLength(13);
+  expect(first.invariants).toHaveLength(16);
   expect(await runner.run(scenario)).toEqual(first);
-});
-
-test('seed 1 violates no invariant', async () => {
-  expect(allViolations(1, await runner.run(scenarioOf(1)))).toEqual([]);
 });
 
 test.each(filesIn('regressions'))('%s no longer violates its invariant', async (file) => {
   expect(await replay(file)).toEqual([]);
 });
 
-test.each(filesIn('own-host'))('%s violates no invariant', async (file) => {
+test.each(filesIn('{outages,own-host}'))('%s violates no invariant', async (file) => {
   const saved = loadScenario(join(import.meta.dirname, file));
   const result = await runner.run(saved);
   expect(allViolations(saved.seed, result)).toEqual([]);
@@ -57,3 +53,21 @@ test.each(filesIn('own-host'))('%s violates no invariant', async (file) => {
     0,
   );
 });
+
+// A fix fails this test, and so does any other violation. Move a fixed scenario to `outages`.
+for (const file of filesIn('known-failures')) {
+  // Those on Rollcall's own host are also the regression tests of everything that it gets right there.
+  test(
+    `${file} causes exactly its known violations`,
+    { tags: file.includes('own-host') ? [] : 'slow' },
+    async () => {
+      const saved = loadScenario(join(import.meta.dirname, file));
+      const result = await runner.run(saved);
+      expect(result.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(saved.steps));
+      expect(saved.violations?.length).toBeGreaterThan(0);
+      expect(kindsOf(result.invariants), allViolations(saved.seed, result).join('\n')).toEqual(
+        saved.violations,
+      );
+    },
+  );
+}

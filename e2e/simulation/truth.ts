@@ -25,8 +25,22 @@ export type MemberTruth = {
  * - `failed-work`: an evacuation or restore stopped it and then failed, or did not start it again.
  * - `host`: it stopped with its host.
  * - `died`: it stopped by itself.
+ * - `killed`: its QEMU process was killed, and the server did not notice.
+ * - `hung`: its QEMU process does not respond.
+ * - `paused`: QEMU paused it, because its pool ran out of space.
  */
-export type StopCause = 'requested' | 'planned' | 'failed-work' | 'host' | 'died';
+export type StopCause =
+  | 'requested'
+  | 'planned'
+  | 'failed-work'
+  | 'host'
+  | 'died'
+  | 'killed'
+  | 'hung'
+  | 'paused';
+
+export const hasNoEvent = (cause: string | undefined): boolean =>
+  cause === 'killed' || cause === 'hung' || cause === 'paused';
 
 export type InstanceTruth = {
   id: string;
@@ -35,6 +49,8 @@ export type InstanceTruth = {
   member: string;
   /** Null while the instance is running. */
   stopped: StopCause | null;
+  /** Changes with every start, so that it reveals a restart between two samples. */
+  run: number;
 };
 
 /** The member, or the instance on it, that hosts Rollcall. */
@@ -53,6 +69,7 @@ export type Truth = {
   instances: InstanceTruth[];
   areEventsLost: boolean;
   areResponsesSlow: boolean;
+  instanceLists: 'normal' | 'slow' | 'failing';
   isCertificateRejected: boolean;
   ownHost?: OwnHostTruth;
 };

@@ -8,7 +8,10 @@ import type { Cluster } from './request.ts';
 const example = { member: 'node-2', on: true };
 
 /** Creates the control methods for network faults. `nodeNamed` throws for an unknown member. */
-export function connectionFaults({ world, events, clock }: Cluster, nodeNamed: (name: string) => Node) {
+export function connectionFaults(
+  { world, events, clock, delays }: Cluster,
+  nodeNamed: (name: string) => Node,
+) {
   let areEventsLost = false;
   events.reaches = (location, member) =>
     !areEventsLost &&
@@ -37,6 +40,22 @@ export function connectionFaults({ world, events, clock }: Cluster, nodeNamed: (
         if (on) await dropPackets(daemon, clock);
         else if (member.power === 'down') await daemon.close();
         else daemon.thaw();
+      },
+    ),
+    setDisorder: fault(
+      'Delays each event and instance list by a random time of up to `ms`, which reorders them. 0 resets it.',
+      { ms: 200 },
+      z.tuple([z.int().min(0).max(600_000)]),
+      (ms) => {
+        delays.maxMs = ms;
+      },
+    ),
+    setInstanceLists: fault(
+      'Makes instance lists with recursion `slow` (20 s), `failing` or `normal`.',
+      { state: 'slow' },
+      z.tuple([z.enum(['normal', 'slow', 'failing'])]),
+      (state) => {
+        delays.instanceLists = state;
       },
     ),
     loseEvents: fault(

@@ -16,7 +16,7 @@ import type { LoggedRequest } from './shared-server.ts';
 import { garbageKinds } from './garbage.ts';
 import { connectionFaults } from './connection-control.ts';
 import { placementControls } from './placement-control.ts';
-import { cutPower, shutDown, startDaemon, stopDaemon } from './power.ts';
+import { bootHost, cutPower, shutDown, startDaemon, stopDaemon } from './power.ts';
 import type { Cluster } from './request.ts';
 import { quorumOf } from './roles.ts';
 import { workloadFaults } from './workload-control.ts';
@@ -133,6 +133,12 @@ export function createControl({
     cutPower: onMember(
       'Switches the host off. Its instances stop without events, and connections time out.',
       (node) => cutPower(node, cluster),
+    ),
+    boot: onMember(
+      'Switches the host on without its daemon, so it refuses connections until `start`.',
+      async (node) => {
+        if (node.member.isHostOff) await bootHost(node, cluster);
+      },
     ),
     reboot: faultWith(
       'Shuts the host down and starts it again. Optional: `kernel`, `clean` (true by default).',
@@ -332,6 +338,9 @@ export function createControl({
       cluster.pools.clearFaults();
       world.upgrades.finish();
       await connections.loseEvents(false);
+      await connections.setInstanceLists('normal');
+      for (const each of cluster.instances.list())
+        if (each.isHung) cluster.instances.update(each, { isHung: false });
       await Promise.all(
         fleet.nodes().map(async (node) => {
           node.garbage = null;

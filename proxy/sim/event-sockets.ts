@@ -6,6 +6,7 @@ import type { WebSocket } from 'ws';
 
 import { denial, isTrue, mayViewAll, mayView } from './permissions.ts';
 import type { Clock } from '../util/clock.ts';
+import type { Delays } from './delays.ts';
 import { bytesOf, failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import type { Node } from './fleet.ts';
@@ -16,7 +17,13 @@ import type { Client, Trust } from './trust.ts';
 const openTypes = ['lifecycle', 'operation'];
 const privilegedTypes = { lxd: ['logging', 'ovn', 'security'], incus: ['logging', 'network-acl'] };
 
-type Options = { clock: Clock; events: EventBus; version: SimulatedVersion; pingIntervalMs: number };
+type Options = {
+  clock: Clock;
+  events: EventBus;
+  delays: Delays;
+  version: SimulatedVersion;
+  pingIntervalMs: number;
+};
 
 type Upgrade = {
   request: IncomingMessage;
@@ -50,7 +57,11 @@ export class EventSockets {
 
   constructor(options: Options) {
     this.#options = options;
-    options.events.subscribe((frame) => this.#send(frame));
+    options.events.subscribe((frame, isLocal) => {
+      const delayMs = options.delays.next();
+      if (delayMs === 0) this.#send(frame, isLocal);
+      else options.clock.setTimeout(() => this.#send(frame, isLocal), delayMs);
+    });
     this.#pingAll();
   }
 
@@ -125,12 +136,13 @@ export class EventSockets {
     };
   }
 
-  #send(frame: EventFrame): void {
+  #send(frame: EventFrame, isLocal: boolean): void {
     const text = JSON.stringify(frame);
     for (const { webSocket, types, includesProject, node } of this.#subscribers) {
       const isWanted = types.has(frame.type) && includesProject(frame.project);
       const { member, daemon } = node;
       if (!isWanted || member.removed || !this.#options.events.reaches(frame.location, member)) continue;
+      if (isLocal && member.name !== frame.location) continue;
       if (!daemon.frozen) webSocket.send(text);
       // TCP delivers the event late if the connection outlasts the blocked path.
       else if (member.isPathBlocked) void daemon.whenRunning().then(() => webSocket.send(text));

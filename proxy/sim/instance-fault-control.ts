@@ -25,6 +25,13 @@ export function instanceFaults(cluster: Cluster) {
     return instance;
   };
 
+  const runningVm = (ref: InstanceRef): Instance => {
+    const instance = running(ref);
+    if (instance.type === 'container')
+      throw new ControlError('not-possible', `instance ${ref.name} is not a VM`);
+    return instance;
+  };
+
   const eventOptions = ({ memberId }: Instance) => {
     const member = world.get(memberId);
     return { requestor: member && noRequestor(member, cluster) };
@@ -38,21 +45,34 @@ export function instanceFaults(cluster: Cluster) {
     return true;
   };
 
+  const exit = (instance: Instance): void => {
+    if (claimAutorestart(instance)) instances.restart(instance, eventOptions(instance));
+    else
+      instances.setStatus(instance, 'Stopped', { ...eventOptions(instance), isClean: true, cause: 'died' });
+  };
+
   return {
     exitInstance: faultWith(
       'Stops an instance from inside, as when its init is killed. Incus restarts it if `boot.autorestart` is set.',
       shop,
       InstanceRef,
+      (ref) => exit(running(ref)),
+    ),
+    killQemu: faultWith(
+      'Kills the QEMU process of a VM. LXD 5.0 sends no event and keeps the last power state.',
+      shop,
+      InstanceRef,
       (ref) => {
-        const instance = running(ref);
-        if (claimAutorestart(instance)) instances.restart(instance, eventOptions(instance));
-        else
-          instances.setStatus(instance, 'Stopped', {
-            ...eventOptions(instance),
-            isClean: true,
-            cause: 'died',
-          });
+        const instance = runningVm(ref);
+        if (world.version.noticesKilledQemu) exit(instance);
+        else instances.update(instance, { status: 'Stopped', stopCause: 'killed' });
       },
+    ),
+    hangQemu: faultWith(
+      'Freezes the QEMU process of a VM, or resumes it. Requests that need its state wait.',
+      { ...shop, on: true },
+      z.strictObject({ ...InstanceRef.shape, on: z.boolean() }),
+      ({ on, ...ref }) => void instances.update(runningVm(ref), { isHung: on }),
     ),
     rebootInstance: faultWith(
       'Restarts an instance from inside. Repeat it for a restart loop.',

@@ -42,6 +42,14 @@ describe('a host', () => {
     });
   });
 
+  it('refuses connections between its boot and the start of its daemon', async () => {
+    await start();
+    await sim.control.cutPower('node-3');
+    await sim.control.boot('node-3');
+    await expect(sendRequest(`${sim.endpoints[2]}/1.0`)).rejects.toMatchObject({ code: 'ECONNREFUSED' });
+    expect(await status()).toBe('Stopped');
+  });
+
   it('leaves an instance that fails to start stopped, with RUNNING as its last power state', async () => {
     await start();
     await sim.control.setStartError({ ...db, error: 'no disk' });

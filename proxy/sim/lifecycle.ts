@@ -30,7 +30,11 @@ type LifecycleOptions = {
   context?: Record<string, unknown> | undefined;
   /** If null, the event has no `requestor` field. */
   requestor?: Requestor | null | undefined;
+  /** The event reaches only the clients of its own member. */
+  isLocal?: boolean;
 };
+
+type Listener = (frame: EventFrame, isLocal: boolean) => void;
 
 /** LXD includes the client's port in the address, and Incus does not. */
 export const requestorOf = ({ fingerprint, address }: Client, version: SimulatedVersion): Requestor => ({
@@ -45,7 +49,7 @@ const simulation: Requestor = { username: 'simulation', protocol: 'unix', addres
 export class EventBus {
   readonly #clock: Clock;
   readonly #version: SimulatedVersion;
-  readonly #listeners = new Set<(frame: EventFrame) => void>();
+  readonly #listeners = new Set<Listener>();
   /** Whether an event from the member named `location` reaches the clients of `member`. */
   reaches: (location: string, member: Member) => boolean = () => true;
 
@@ -55,7 +59,7 @@ export class EventBus {
   }
 
   /** Returns a function that unsubscribes. */
-  subscribe(listener: (frame: EventFrame) => void): () => void {
+  subscribe(listener: Listener): () => void {
     this.#listeners.add(listener);
     return () => {
       this.#listeners.delete(listener);
@@ -70,13 +74,16 @@ export class EventBus {
     const isAnonymous =
       this.#version.anonymousInstanceEvents && /^instance-(created|deleted|renamed|updated)$/.test(action);
     const actor = isAnonymous || requestor === null ? {} : { requestor };
-    this.#publish({
-      type: 'lifecycle',
-      timestamp: goTimestamp(this.#clock.nowMs()),
-      metadata: { action, source, ...(context ? { context } : {}), ...actor, ...subject },
-      location,
-      project,
-    });
+    this.#publish(
+      {
+        type: 'lifecycle',
+        timestamp: goTimestamp(this.#clock.nowMs()),
+        metadata: { action, source, ...(context ? { context } : {}), ...actor, ...subject },
+        location,
+        project,
+      },
+      options.isLocal,
+    );
   }
 
   operation({ operation, project }: OperationEntry): void {
@@ -89,7 +96,7 @@ export class EventBus {
     });
   }
 
-  #publish(frame: EventFrame): void {
-    for (const listener of this.#listeners) listener(frame);
+  #publish(frame: EventFrame, isLocal = false): void {
+    for (const listener of this.#listeners) listener(frame, isLocal);
   }
 }

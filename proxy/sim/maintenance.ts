@@ -1,12 +1,14 @@
 import { rulesOf } from './evacuation/context.ts';
 import type { Context } from './evacuation/context.ts';
-import { crashesDaemon } from './evacuation/mode.ts';
+import { crashesDaemon, modeOf } from './evacuation/mode.ts';
 import { reportProgress } from './evacuation/progress.ts';
 import { operationDescriptions } from './evacuation/rejection.ts';
 import type { MaintenanceAction } from './evacuation/rejection.ts';
 import { evacuationStep, instancesToEvacuate, instancesToRestore, restoreStep } from './evacuation/steps.ts';
 import type { Run } from './evacuation/steps.ts';
+import { isUp } from './instances/instance.ts';
 import type { Instance } from './instances/instance.ts';
+import { showLiveMigration } from './instances/live-migration.ts';
 import { isInMaintenance } from './member.ts';
 import type { Member } from './member.ts';
 import type { Requestor, Operation } from './operations.ts';
@@ -88,6 +90,13 @@ function runStep(job: Job, index: number): void {
   const step =
     instance && (action === 'evacuate' ? evacuationStep(instance, run, errors.length > 0) : restoreStep(run));
   if (instance && step) reportProgress({ operationId, instance, target: step.target, durationMs }, run);
+  if (
+    instance &&
+    step?.target &&
+    isUp(instance) &&
+    modeOf(instance, run.mode, run.context) === 'live-migrate'
+  )
+    showLiveMigration(instance, durationMs, run.context);
   clock.setTimeout(
     () => {
       if (!queued) return errors.length > 0 ? fail(job) : finish(job);

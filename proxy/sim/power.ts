@@ -19,19 +19,19 @@ export async function stopDaemon(
   if (member.isPathBlocked) await dropPackets(daemon, clock);
 }
 
+/** The host then refuses connections until its daemon starts. */
+export async function bootHost({ member, daemon }: Node, { clock }: Cluster): Promise<void> {
+  member.isHostOff = false;
+  member.bootedAtMs = clock.nowMs();
+  if (!member.isPathBlocked) await daemon.close();
+}
+
 /** Boots the host if it is off, and starts the daemon. `prepare` runs just before it starts listening. */
-export async function startDaemon(
-  { member, daemon }: Node,
-  cluster: Cluster,
-  prepare = (): void => {},
-): Promise<void> {
+export async function startDaemon(node: Node, cluster: Cluster, prepare = (): void => {}): Promise<void> {
   const { world, clock } = cluster;
+  const { member, daemon } = node;
   if (member.power === 'up') return;
-  if (member.isHostOff) {
-    member.isHostOff = false;
-    member.bootedAtMs = clock.nowMs();
-    if (!member.isPathBlocked) await daemon.close();
-  }
+  if (member.isHostOff) await bootHost(node, cluster);
   await sleep(clock, world.timings.startUpMs);
   prepare();
   await listenAgain(daemon, clock);

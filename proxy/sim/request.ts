@@ -1,4 +1,5 @@
 import type { Clock } from '../util/clock.ts';
+import type { Delays } from './delays.ts';
 import { success } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import type { Instances } from './instances/instances.ts';
@@ -35,6 +36,7 @@ export type Cluster = {
   world: World;
   clock: Clock;
   events: EventBus;
+  delays: Delays;
   operations: Operations;
   pools: Pools;
   warnings: Warnings;

@@ -2,6 +2,7 @@ import { P256, P384, selfSigned } from '../util/self-signed.ts';
 import type { CertifiedKey } from '../util/self-signed.ts';
 import { closableClock, systemClock } from '../util/clock.ts';
 import type { Clock } from '../util/clock.ts';
+import { Delays } from './delays.ts';
 import { EventSockets } from './event-sockets.ts';
 import { Fleet, urlOf, urlsOf } from './fleet.ts';
 import { SharedServer } from './shared-server.ts';
@@ -128,6 +129,7 @@ export async function startSim(options: SimOptions = {}) {
     throw failed.reason;
   }
 
+  const delays = new Delays(seed);
   const events = new EventBus(clock, version);
   const warnings = new Warnings(clock, seededRandom(seed));
   const world = new World({
@@ -177,6 +179,7 @@ export async function startSim(options: SimOptions = {}) {
     world,
     clock,
     events,
+    delays,
     operations,
     pools,
     warnings,
@@ -210,7 +213,13 @@ export async function startSim(options: SimOptions = {}) {
     },
   };
   scheduleHealing(cluster);
-  const eventSockets = new EventSockets({ clock, events, version, pingIntervalMs: timings.pingIntervalMs });
+  const eventSockets = new EventSockets({
+    clock,
+    events,
+    delays,
+    version,
+    pingIntervalMs: timings.pingIntervalMs,
+  });
   const served: SharedServerOptions = { fleet, cluster, eventSockets, log };
   sharedServer.open(served);
   for (const name of options.unreachable ?? []) {

@@ -29,6 +29,11 @@ const atSpeedOne = {
   /** Estimates of how long LXD reports an instance as Stopped while it reboots itself. */
   containerRebootMs: 1000,
   vmRebootMs: 6000,
+  /** How long after its operation the clean stop of a VM can send its event. */
+  lateShutdownEventMs: 160,
+  /** Estimates for a small VM, and for the instance list of an overloaded server. */
+  liveMigrationMs: 6000,
+  slowListMs: 20_000,
   metricsCacheMs: 8000,
   evacuationMs: 3000,
   healingIntervalMs: 60_000,

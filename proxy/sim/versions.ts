@@ -43,6 +43,14 @@ const defaults = {
   foreignCertificateError: 'Certificate cannot be changed',
   /** Instance events other than changes of the run state have no requestor. */
   anonymousInstanceEvents: true,
+  /** The event of a VM's requested stop has no requestor. Only the operation names the client. */
+  anonymousVmStops: false,
+  /** The clean stop of a VM can send its event after the end of its operation. */
+  lateVmShutdownEvents: false,
+  /** A killed QEMU process is reported like a power-off in the guest. */
+  noticesKilledQemu: false,
+  /** The instance events of a clean host shutdown reach the other members. */
+  forwardsShutdownEvents: true,
   /** Join tokens belong to the `default` project instead of none. */
   joinTokensHaveProject: true,
   /** Reading or listing operations omits their progress. */
@@ -124,6 +132,9 @@ const lxd521: SimulatedVersion = {
   unknownMemberError: 'Cluster member not found {0    0 0 0001-01-01 00:00:00 +0000 UTC [] 0 0 map[] []}',
   unknownProjectError: 'Failed to get project: Project not found',
   duplicateNameError: 'This "identity" entry already exists',
+  anonymousVmStops: true,
+  lateVmShutdownEvents: true,
+  noticesKilledQemu: true,
   warningNamesMember: true,
   readsInstanceFromDatabase: true,
   refusesAllProjects: 403,
@@ -154,6 +165,8 @@ const lxd6: SimulatedVersion = {
   joinTokensHaveProject: false,
   foreignCertificateError: 'Forbidden',
   unknownProjectError: 'Failed getting project: Project not found',
+  lateVmShutdownEvents: false,
+  forwardsShutdownEvents: false,
   usesEntityUrl: true,
   looksUpClients: true,
   keepsHeartbeats: true,
@@ -177,6 +190,7 @@ const incus6: SimulatedVersion = {
   refusedEventsStatus: 403,
   databaseName: 'cowsql',
   waitReturnsError: true,
+  noticesKilledQemu: true,
   anonymousInstanceEvents: false,
   patchesOnlyGroupsOfOne: true,
 };

@@ -98,7 +98,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       },
     ),
     fillPool: fault(
-      'Sets the used fraction of a pool, on all members if it is shared. `null` resets it.',
+      'Sets the used fraction of a pool, on all members if it is shared. 1 puts its running VMs in Error. `null` resets it.',
       { ...node, pool: 'local', share: 0.92 },
       z.tuple([Name, Name, share]),
       (memberName, poolName, filled) => {
@@ -106,6 +106,12 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         const pool = pools.find(poolName);
         if (!pool) throw new ControlError('not-possible', `storage pool ${poolName} not found`);
         pools.fill(pool, member, filled);
+        if (filled !== 1) return;
+        for (const each of instances.list()) {
+          const usesPool = each.pool === pool.name && (pool.isShared || each.memberId === member.id);
+          if (usesPool && each.type === 'virtual-machine' && each.status === 'Running')
+            instances.update(each, { status: 'Error', stopCause: 'paused' });
+        }
       },
     ),
     createInstance: faultWith(

@@ -1,11 +1,15 @@
 /** Samples the truth and Rollcall during a run, and evaluates the invariants at its end. */
+import { isDeepStrictEqual } from 'node:util';
 import type { AlertsResponse } from '../../../proxy/wire/alerts.ts';
 import type { CreateChecker, InvariantResult, Violation } from '../checker.ts';
 import type { Evidence, Invariant } from './evidence.ts';
 import { adviceIsSafe } from './invariants/advice-is-safe.ts';
+import { availabilityIsTrue } from './invariants/availability-is-true.ts';
+import { causesAreTrue } from './invariants/causes-are-true.ts';
 import { cutOffBlamesNobody } from './invariants/cut-off-blames-nobody.ts';
 import { everyNotificationArrives } from './invariants/every-notification-arrives.ts';
 import { everythingRecovers } from './invariants/everything-recovers.ts';
+import { instanceHistoryIsTrue } from './invariants/instance-history-is-true.ts';
 import { maintenanceSparesRollcall } from './invariants/maintenance-spares-rollcall.ts';
 import { noFalseAlarm } from './invariants/no-false-alarm.ts';
 import { noFalseGreen } from './invariants/no-false-green.ts';
@@ -14,11 +18,19 @@ import { quietFailuresAreReported } from './invariants/quiet-failures-are-report
 import { rebootsAreReported } from './invariants/reboots-are-reported.ts';
 import { resolvedMeansRecovered } from './invariants/resolved-means-recovered.ts';
 import { viewsAgree } from './invariants/views-agree.ts';
-import type { Frame } from './observability.ts';
+import { type Frame, isVisible } from './observability.ts';
 import { outagesOf } from './outages.ts';
 import { readRecords } from './records.ts';
 import { timelineOf } from './timeline.ts';
-import { ALERT_MS, MAX_RETRY_MS, POLL_MS, RECOVERY_MS, STABLE_MS, TICK_MS } from './tolerances.ts';
+import {
+  ALERT_MS,
+  INSTANCE_POLL_MS,
+  MAX_RETRY_MS,
+  POLL_MS,
+  RECOVERY_MS,
+  STABLE_MS,
+  TICK_MS,
+} from './tolerances.ts';
 import { type View, read, readView, staleParts } from './views.ts';
 
 const INVARIANTS: Readonly<Record<string, Invariant>> = {
@@ -28,6 +40,9 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'one-outage-one-incident': oneOutageIsOneIncident,
   'every-notification-arrives': everyNotificationArrives,
   'views-agree': viewsAgree,
+  'causes-are-true': causesAreTrue,
+  'availability-is-true': availabilityIsTrue,
+  'instance-history-is-true': instanceHistoryIsTrue,
   'advice-is-safe': adviceIsSafe,
   'reboots-are-reported': rebootsAreReported,
   'cut-off-blames-nobody': cutOffBlamesNobody,
@@ -43,7 +58,8 @@ function evaluate(name: string, invariant: Invariant, evidence: Evidence): Invar
   invariant(evidence, (holds, tag, atMs, detail) => {
     applied += 1;
     const message = `${tag}: ${detail}`;
-    if (!holds && !violations.has(message)) violations.set(message, { atMs, message });
+    if (!holds && !violations.has(message))
+      violations.set(message, { kind: `${name}/${tag}`, atMs, message });
   });
   return {
     invariant: name,
@@ -55,10 +71,12 @@ function evaluate(name: string, invariant: Invariant, evidence: Evidence): Invar
 const isRecovered = (view: View): boolean =>
   view.verdict.level === 'ok' && view.snapshot.incident === undefined && staleParts(view).length === 0;
 
-export const createChecker: CreateChecker = ({ setup }) => {
+export const createChecker: CreateChecker = ({ setup }, readPage) => {
   const frames: Frame[] = [];
   const views: View[] = [];
   let unsettledAtMs = 0;
+  /** Only a poll finds a change whose event was lost, so the run lasts until then. */
+  let pollDueMs = 0;
   let mayHaveQueue = false;
 
   return {
@@ -67,7 +85,7 @@ export const createChecker: CreateChecker = ({ setup }) => {
       mayHaveQueue ||= !isReceiverUp;
       // Ticks in real time are not exactly one second apart.
       if (api !== null && (view === null || atMs - view.atMs > POLL_MS - TICK_MS / 2)) {
-        view = await readView(api, atMs, views);
+        view = await readView(api, readPage, atMs, views);
         views.push(view);
         if (!isRecovered(view)) unsettledAtMs = atMs;
         else if (mayHaveQueue && isReceiverUp) {
@@ -75,23 +93,25 @@ export const createChecker: CreateChecker = ({ setup }) => {
           mayHaveQueue = channels.some(({ waiting }) => waiting > 0);
         }
       }
+      if (truth.areEventsLost && !isDeepStrictEqual(truth.instances, frames.at(-1)?.truth.instances))
+        pollDueMs = atMs + INSTANCE_POLL_MS;
       frames.push({ atMs, truth, view });
     },
 
     isDone({ repairedAtMs }) {
       const nowMs = views.at(-1)?.atMs ?? 0;
       if (nowMs >= repairedAtMs + RECOVERY_MS + Math.max(STABLE_MS, MAX_RETRY_MS)) return true;
-      return !mayHaveQueue && nowMs >= Math.max(repairedAtMs + ALERT_MS, unsettledAtMs + 3 * POLL_MS);
+      return (
+        !mayHaveQueue && nowMs >= Math.max(repairedAtMs + ALERT_MS, unsettledAtMs + 3 * POLL_MS, pollDueMs)
+      );
     },
 
     async finish(api, log) {
       const [first, last] = [frames[0], frames.at(-1)];
       if (first === undefined || last === undefined) throw new Error('The run has no ticks.');
       const outages = outagesOf(setup, frames);
-      const affected = last.truth.instances.filter(({ id }) =>
-        outages.some(({ instance }) => instance?.id === id),
-      );
-      const records = await readRecords(api, { fromMs: first.atMs, toMs: last.atMs }, views, affected);
+      const visible = last.truth.instances.filter((each) => isVisible(setup, each));
+      const records = await readRecords(api, { fromMs: first.atMs, toMs: last.atMs }, views, visible);
       const evidence: Evidence = { ...records, setup, log, frames, views, outages };
       return {
         invariants: Object.entries(INVARIANTS).map(([name, each]) => evaluate(name, each, evidence)),

@@ -1,10 +1,11 @@
 /** The input of the invariants, and the links between true outages and recorded incidents. */
+import type { Incident, Problem } from '../../../proxy/wire/incident.ts';
 import type { RunLog } from '../checker.ts';
 import { QUIET_FAULTS } from '../quiet/faults.ts';
 import type { Setup } from '../scenario.ts';
-import { type Frame, canReadMember, isWatched } from './observability.ts';
+import { type Frame, canReadInstance, canReadMember } from './observability.ts';
 import type { Outage } from './outages.ts';
-import { type RecordedIncident, type RecordedProblem, type Records, spanOf } from './records.ts';
+import { type Records, spanOf } from './records.ts';
 import { between, endOfWait, overlaps } from './spans.ts';
 import { ALERT_MS, ELECTION_MS, POOL_FULL_ALERT_MS, TICK_MS } from './tolerances.ts';
 import type { View } from './views.ts';
@@ -22,7 +23,7 @@ export type Assert = (holds: boolean, tag: string, atMs: number, detail: string)
 
 export type Invariant = (evidence: Evidence, assert: Assert) => void;
 
-export function hasSubject({ subject, cause }: RecordedProblem, { kind, names, member }: Outage): boolean {
+export function hasSubject({ subject, cause }: Problem, { kind, names, member }: Outage): boolean {
   if (kind === 'quorum') return cause === 'quorum-lost';
   if (!names.includes(subject.name ?? '')) return false;
   if (kind === 'member') return cause === 'member-down';
@@ -31,25 +32,21 @@ export function hasSubject({ subject, cause }: RecordedProblem, { kind, names, m
   return cause === kind && (subject.member ?? member) === member;
 }
 
-export const describes = (problem: RecordedProblem, outage: Outage): boolean =>
+export const describes = (problem: Problem, outage: Outage): boolean =>
   hasSubject(problem, outage) &&
   overlaps(spanOf(problem), { fromMs: outage.fromMs, toMs: outage.toMs + TICK_MS });
 
-/** The server restarts an instance with default settings, so its host is not back without it. */
-const isWorkload = ({ instance }: Outage): boolean =>
-  instance !== undefined && (isWatched(instance) || (instance.watch === null && instance.autostart === null));
-
 /** Returns the incidents that list the outage, or the failure of the host that caused it. */
-export function incidentsOf({ incidents, outages }: Evidence, outage: Outage): RecordedIncident[] {
+export function incidentsOf({ incidents, outages }: Evidence, outage: Outage): Incident[] {
   const { fromMs, toMs } = outage.unplanned ?? outage;
   const host =
-    outage.cause === 'host' && isWorkload(outage)
+    outage.cause === 'host' && !outage.isNotice
       ? outages.find(
           (each) =>
             each.kind === 'member' && each.member === outage.member && overlaps(each, { fromMs, toMs }),
         )
       : undefined;
-  const isOfHost = (problem: RecordedProblem): boolean =>
+  const isOfHost = (problem: Problem): boolean =>
     host !== undefined &&
     (describes(problem, host) ||
       (problem.cause === 'cluster-unreachable' && overlaps(spanOf(problem), host)));
@@ -57,6 +54,31 @@ export function incidentsOf({ incidents, outages }: Evidence, outage: Outage): R
     problems.some((each) => describes(each, outage) || isOfHost(each)),
   );
 }
+
+/** These problems say that Rollcall cannot tell the state of the members or of the database. */
+export const admitsNoContact = ({ cause }: Problem): boolean =>
+  ['cluster-unreachable', 'cluster-unreadable', 'cut-off'].includes(cause);
+
+/** Whether the problem tells a user of the outage: it names the subject, its host, or why neither can be seen. */
+function covers(problem: Problem, outage: Outage): boolean {
+  const { cause, subject } = problem;
+  if (hasSubject(problem, outage)) return true;
+  if (outage.kind === 'quorum') return cause === 'database-down' || admitsNoContact(problem);
+  const isOfHost = subject.kind === 'member' && subject.name === outage.member;
+  if (outage.kind === 'member')
+    return (isOfHost && ['healed', 'rebooted'].includes(cause)) || admitsNoContact(problem);
+  return outage.cause === 'host' && isOfHost && cause === 'workload-down';
+}
+
+/** Returns the incidents that had opened by `untilMs`, and cover the outage between its detection and that time. */
+export const incidentsCovering = ({ incidents }: Evidence, outage: Outage, untilMs: number): Incident[] =>
+  incidents.filter(
+    ({ problems, history }) =>
+      history.some(({ atMs }) => atMs <= untilMs) &&
+      problems.some(
+        (each) => covers(each, outage) && overlaps(spanOf(each), { fromMs: outage.dueMs, toMs: untilMs }),
+      ),
+  );
 
 function looksLikeElection({ truth }: Frame): boolean {
   const voters = truth.members.filter(({ isVoter }) => isVoter);
@@ -66,11 +88,14 @@ function looksLikeElection({ truth }: Frame): boolean {
 /** Returns the time by which the outage must be in an incident, or Infinity if it ends too soon. */
 export function alertDueMs(
   { frames }: Evidence,
-  { kind, member, dueMs, unplanned }: Outage,
+  { kind, label, member, dueMs, unplanned, isNotice }: Outage,
   isExcused: (frame: Frame) => boolean = () => false,
 ): number {
-  const canObserve = (frame: Frame): boolean =>
-    kind === 'member' || member === null ? frame.view !== null : canReadMember(frame, member);
+  if (isNotice) return Infinity;
+  const canObserve = (frame: Frame): boolean => {
+    if (kind === 'instance') return canReadInstance(frame, label);
+    return kind === 'member' || member === null ? frame.view !== null : canReadMember(frame, member);
+  };
   const delayMs = kind === 'pool-full' ? POOL_FULL_ALERT_MS : ALERT_MS;
   return endOfWait(between(frames, dueMs, unplanned?.toMs ?? 0), (frame) =>
     canObserve(frame) && !isExcused(frame)
@@ -79,7 +104,7 @@ export function alertDueMs(
   );
 }
 
-export const isFlapping = ({ problems }: RecordedIncident): boolean =>
+export const isFlapping = ({ problems }: Incident): boolean =>
   problems.some(({ flaps }) => flaps !== undefined);
 
 export const isSilenced = ({ steps }: RunLog, { member }: Pick<Outage, 'member'>, atMs: number): boolean =>

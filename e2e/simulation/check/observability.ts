@@ -14,6 +14,12 @@ export const memberIn = ({ truth }: Frame, name: string | undefined): MemberTrut
 export const instanceIn = ({ truth }: Frame, id: string): InstanceTruth | undefined =>
   truth.instances.find((instance) => instance.id === id);
 
+/** Returns the ID of the instance that had this name at any time. */
+export function idOf(frames: readonly Frame[], name: string): string {
+  for (const { truth } of frames) for (const each of truth.instances) if (each.name === name) return each.id;
+  return name;
+}
+
 export const isInService = (member: MemberTruth): boolean => member.isDaemonUp && !member.isPartitioned;
 
 export const isHealthy = (member: MemberTruth): boolean => isInService(member) && !member.isBlocked;
@@ -36,6 +42,14 @@ export function canReadMember(frame: Frame, name: string | undefined): boolean {
   const member = memberIn(frame, name);
   return member !== undefined && isHealthy(member) && canReadCluster(frame);
 }
+
+/** Any member can confirm that an instance was deleted. */
+export const canReadInstance = (frame: Frame, id: string): boolean =>
+  frame.truth.instanceLists !== 'failing' &&
+  canReadMember(frame, instanceIn(frame, id)?.member ?? frame.truth.members.find(isHealthy)?.name);
+
+export const hasPromptLists = ({ truth }: Frame): boolean =>
+  truth.instanceLists === 'normal' && truth.instances.every(({ stopped }) => stopped !== 'hung');
 
 /** The subscription can be on any member. A stalled member swallows events without closing it. */
 const canDeliverEvents = (frame: Frame): boolean =>

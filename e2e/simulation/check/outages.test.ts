@@ -49,9 +49,10 @@ function outagesWith(fault: Fault, access: Access = 'admin'): Outage[] {
           { ...healthy, ...member },
           { ...healthy, name: 'node-2' },
         ],
-        instances: [{ ...db, name: db.id, stopped }],
+        instances: [{ ...db, name: db.id, stopped, run: 1 }],
         areEventsLost,
         areResponsesSlow: false,
+        instanceLists: 'normal',
         isCertificateRejected: false,
       },
     };
@@ -64,6 +65,10 @@ it.each<[string, number, Fault]>([
   ['a partition', 36, { member: { isPartitioned: true } }],
   ['a dead instance', 8, { stopped: 'died' }],
   ['a dead instance without events', 120, { stopped: 'died', areEventsLost: true }],
+  ['a hung VM', 120, { stopped: 'hung' }],
+  ['a daemon that dies during an evacuation', 6, { member: { isDaemonUp: false, evacuation: 'running' } }],
+  ['a dead daemon that was healed unseen', 6, { member: { isDaemonUp: false, evacuation: 'healed' } }],
+  ['a dead instance on an evacuated member', 8, { stopped: 'died', member: { evacuation: 'done' } }],
 ])('expects a report of %s after %i s', (_title, delayS, fault) => {
   expect(outagesWith(fault)).toMatchObject([{ fromMs: 100_000, dueMs: (100 + delayS) * 1000 }]);
 });

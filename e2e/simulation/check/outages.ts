@@ -1,10 +1,12 @@
 /** Turns the truth into outages, each with the time by which Rollcall must have detected it. */
 import type { InstanceSetup, Setup } from '../scenario.ts';
-import type { StopCause } from '../truth.ts';
+import { type StopCause, hasNoEvent } from '../truth.ts';
 import {
   type Frame,
   canReadCluster,
+  canReadInstance,
   canReadMember,
+  hasPromptLists,
   instanceIn,
   isHealthy,
   isInService,
@@ -13,7 +15,7 @@ import {
   memberIn,
   receivesEvents,
 } from './observability.ts';
-import { type Span, between, endOfWait, spansWhere } from './spans.ts';
+import { type Span, between, during, endOfWait, spansWhere } from './spans.ts';
 import {
   FRESH_MS,
   GUEST_REBOOT_MS,
@@ -28,7 +30,10 @@ import {
   TICK_MS,
 } from './tolerances.ts';
 
-/** A period in which one subject was down or unreachable, planned or not. */
+/**
+ * A period in which one subject was down or unreachable, planned or not. A period with several unplanned parts is
+ * listed once for each.
+ */
 export type Outage = Span & {
   kind: 'member' | 'instance' | 'quorum' | 'pool-full' | 'pool-unavailable';
   label: string;
@@ -38,44 +43,50 @@ export type Outage = Span & {
   member: string | null;
   /** The part in which the subject was really down, and not on purpose. */
   unplanned: Span | null;
-  /** From this time until the end of `unplanned`, Rollcall must report it. Infinity if it never has to. */
+  /** From this time until the end of `unplanned`, Rollcall must report it. Infinity if it ends too soon. */
   dueMs: number;
   /** How much later than the truth an observed start or end may be. */
   lagMs: number;
-  /** Set if no observation distinguishes the failure from the planned work around it. */
-  looksPlanned?: boolean;
+  /** Set if a notice is enough, because the instance is not watched. */
+  isNotice?: boolean;
   /** Set for the kind `instance`. */
   instance?: InstanceSetup;
-  cause?: StopCause | 'healed';
+  cause?: StopCause | 'healed' | 'mid-work';
 };
 
-const during = (frames: readonly Frame[], span: Span | null): Frame[] =>
-  span === null ? [] : between(frames, span.fromMs, span.toMs);
+type Test = (frame: Frame) => boolean;
+type Part = Pick<Outage, 'fromMs' | 'toMs' | 'unplanned'>;
 
-function firstPart(frames: readonly Frame[], span: Span, test: (frame: Frame) => boolean): Span | null {
-  const [part] = spansWhere(during(frames, span), test);
-  return part === undefined ? null : { fromMs: part.fromMs, toMs: Math.min(part.toMs, span.toMs) };
+function partsOf(frames: readonly Frame[], isDown: Test, isUnplanned: Test): Part[] {
+  return spansWhere(frames, isDown).flatMap((span): Part[] => {
+    const parts = spansWhere(during(frames, span), isUnplanned);
+    return parts.length === 0
+      ? [{ ...span, unplanned: null }]
+      : parts.map(({ fromMs, toMs }) => ({
+          ...span,
+          unplanned: { fromMs, toMs: Math.min(toMs, span.toMs) },
+        }));
+  });
 }
 
-/** A probe finds a dead daemon. Only the server's status reveals a partition, or a failure without a route. */
+/** A probe finds a dead daemon. Only the cluster reveals a partition, or a failure without a route. */
 function memberDetectionMs(frame: Frame, name: string, respondsAgain: boolean): number | null {
   const member = memberIn(frame, name);
-  // Healing looks like maintenance unless the failure was seen first.
-  if (frame.view === null || member?.evacuation !== 'none') return null;
+  if (frame.view === null || member === undefined) return null;
   if (!member.isDaemonUp && !member.isBlocked && !respondsAgain) return FRESH_MS;
   return canReadCluster(frame) ? SERVER_STATUS_MS : null;
 }
 
 function memberOutages(frames: readonly Frame[], name: string): Outage[] {
-  const spans = spansWhere(frames, ({ truth }) =>
-    truth.members.some((m) => m.name === name && !isHealthy(m)),
+  const parts = partsOf(
+    frames,
+    ({ truth }) => truth.members.some((m) => m.name === name && !isHealthy(m)),
+    ({ truth }) => truth.members.some((m) => m.name === name && !isInService(m) && m.evacuation !== 'done'),
   );
-  return spans.map((span) => {
-    const states = during(frames, span).flatMap((frame) => memberIn(frame, name) ?? []);
-    const unplanned = firstPart(frames, span, (frame) => {
-      const member = memberIn(frame, name);
-      return member !== undefined && !isInService(member) && ['none', 'healed'].includes(member.evacuation);
-    });
+  return parts.map((part) => {
+    const states = during(frames, part).flatMap((frame) => memberIn(frame, name) ?? []);
+    const was = (...phases: string[]): boolean =>
+      states.some(({ evacuation }) => phases.includes(evacuation));
     // A daemon that restarts into a partition looks healthy until the server's status changes.
     const respondsAgain = states
       .slice(0, SERVER_STATUS_MS / TICK_MS)
@@ -83,21 +94,20 @@ function memberOutages(frames: readonly Frame[], name: string): Outage[] {
         (state, index) => state.isDaemonUp && state.isPartitioned && states[index - 1]?.isDaemonUp === false,
       );
     return {
-      ...span,
+      ...part,
       kind: 'member',
       label: name,
       names: [name],
       member: name,
-      unplanned,
-      dueMs: endOfWait(during(frames, unplanned), (frame) => memberDetectionMs(frame, name, respondsAgain)),
+      dueMs: endOfWait(during(frames, part.unplanned), (frame) =>
+        memberDetectionMs(frame, name, respondsAgain),
+      ),
       lagMs: states.some(({ isPartitioned }) => isPartitioned) ? SERVER_STATUS_MS : FRESH_MS,
-      ...(states.some(({ evacuation }) => evacuation === 'healed') && { cause: 'healed' }),
+      ...(was('running', 'restoring', 'failed') && { cause: 'mid-work' }),
+      ...(was('healed') && { cause: 'healed' }),
     };
   });
 }
-
-const isUnplanned = (cause: StopCause | null | undefined): boolean =>
-  cause === 'died' || cause === 'host' || cause === 'failed-work';
 
 function instanceDueMs(
   frames: readonly Frame[],
@@ -106,78 +116,52 @@ function instanceDueMs(
   cause: StopCause,
   eventMs: number,
 ): number {
-  const hasEvent = receivesEvents(frames, unplanned.fromMs);
+  const hasEvent = !hasNoEvent(cause) && receivesEvents(frames, unplanned.fromMs);
   const down = during(frames, unplanned);
   const isBootSeen = cause === 'host' && down.every(({ view, truth }) => view && !truth.areEventsLost);
+  const isPrompt = down.every(hasPromptLists);
   let waitMs = INSTANCE_POLL_MS;
-  if (hasEvent || isBootSeen) waitMs = cause === 'died' ? eventMs : INSTANCE_BOOT_MS;
+  if (isPrompt && (hasEvent || isBootSeen)) waitMs = cause === 'died' ? eventMs : INSTANCE_BOOT_MS;
   let runningBefore = Infinity;
   return endOfWait(down, (frame) => {
     const name = instanceIn(frame, id)?.member;
     const running = frame.truth.instances.filter((each) => each.member === name && !each.stopped).length;
     const isBooting = cause === 'host' && running > runningBefore;
     runningBefore = running;
-    const isEvacuated = ['running', 'done', 'restoring'].includes(memberIn(frame, name)?.evacuation ?? '');
-    return canReadMember(frame, name) && !isBooting && !isEvacuated ? waitMs : null;
+    // The operation may still start the instance.
+    const isInWork = ['running', 'restoring'].includes(memberIn(frame, name)?.evacuation ?? '');
+    return canReadInstance(frame, id) && !isBooting && !isInWork ? waitMs : null;
   });
 }
 
-/** A short run between two stops leaves no trace if its events are missed. */
-function wasSeenRunning(frames: readonly Frame[], id: string, run: Span): boolean {
-  const waitMs = receivesEvents(frames, run.fromMs) ? TICK_MS : INSTANCE_POLL_MS;
-  const canRead = (frame: Frame): boolean => canReadMember(frame, instanceIn(frame, id)?.member);
-  return endOfWait(during(frames, run), (frame) => (canRead(frame) ? waitMs : null)) < Infinity;
-}
-
-/** instances.md, Limits. */
-function failureLooksPlanned(
-  frames: readonly Frame[],
-  first: Frame,
-  id: string,
-  access: Setup['access'],
-): boolean {
-  const { stopped, member } = instanceIn(first, id) ?? {};
-  if (stopped === 'died') return memberIn(first, member)?.evacuation === 'running';
-  const isRestore = between(frames, first.atMs - TICK_MS, first.atMs).some(
-    (frame) => memberIn(frame, member)?.evacuation === 'restoring',
-  );
-  return stopped === 'failed-work' && isRestore && (access === 'projects' || first.view === null);
-}
-
-function instanceOutages(
-  frames: readonly Frame[],
-  instance: InstanceSetup,
-  { version, access }: Setup,
-): Outage[] {
-  const { id, type } = instance;
+function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { version }: Setup): Outage[] {
+  const { id, type, watch, autostart } = instance;
   const eventMs =
     type === 'virtual-machine' && version.startsWith('lxd') ? GUEST_REBOOT_MS : INSTANCE_EVENT_MS;
   const names = [...new Set(frames.map((frame) => instanceIn(frame, id)?.name ?? id))];
-  const spans = spansWhere(frames, (frame) => Boolean(instanceIn(frame, id)?.stopped));
-  return spans.flatMap((span, index): Outage[] => {
-    const unplanned = firstPart(frames, span, (frame) => isUnplanned(instanceIn(frame, id)?.stopped));
-    const [first] = during(frames, unplanned ?? span);
+  const parts = partsOf(
+    frames,
+    (frame) => Boolean(instanceIn(frame, id)?.stopped),
+    (frame) => !['requested', 'planned'].includes(instanceIn(frame, id)?.stopped ?? ''),
+  );
+  return parts.flatMap((part): Outage[] => {
+    const { unplanned } = part;
+    const [first] = during(frames, unplanned ?? part);
     const state = first && instanceIn(first, id);
-    if (first === undefined || !state?.stopped) return [];
-    const looksPlanned = failureLooksPlanned(frames, first, id, access);
-    const previous = spans[index - 1];
-    const isExpected =
-      previous === undefined ||
-      during(frames, previous).every((frame) => instanceIn(frame, id)?.stopped !== 'requested') ||
-      wasSeenRunning(frames, id, { fromMs: previous.toMs, toMs: span.fromMs });
-    const isDue = unplanned !== null && isExpected && isWatched(instance) && !looksPlanned;
+    if (!state?.stopped) return [];
+    // The server restarts an instance with default settings, so its host is not back without it.
+    const isWorkload = state.stopped === 'host' && watch === null && autostart === null;
     return [
       {
-        ...span,
+        ...part,
         kind: 'instance',
         label: id,
         names,
         member: state.member,
-        unplanned,
-        dueMs: isDue ? instanceDueMs(frames, id, unplanned, state.stopped, eventMs) : Infinity,
+        dueMs: unplanned ? instanceDueMs(frames, id, unplanned, state.stopped, eventMs) : Infinity,
         lagMs: INSTANCE_EVENT_MS,
+        isNotice: !isWatched(instance) && !isWorkload,
         instance,
-        looksPlanned,
         cause: state.stopped,
       },
     ];
@@ -192,49 +176,40 @@ const poolFaults = (usageMs: number) =>
 
 function poolOutages(frames: readonly Frame[], member: string, { version }: Setup): Outage[] {
   const faults = poolFaults(version === 'lxd-5.0' ? POOL_USAGE_LXD_5_0_MS : POOL_USAGE_MS);
-  const isInUse = (frame: Frame): boolean =>
-    ['none', 'healed'].includes(memberIn(frame, member)?.evacuation ?? '');
+  const isInUse: Test = (frame) => ['none', 'healed'].includes(memberIn(frame, member)?.evacuation ?? '');
   return faults.flatMap(({ kind, field, waitMs, lagMs }) => {
     const poolsIn = (frame: Frame): string[] => memberIn(frame, member)?.[field] ?? [];
     return [...new Set(frames.flatMap(poolsIn))].flatMap((pool) =>
-      spansWhere(frames, (frame) => poolsIn(frame).includes(pool)).map((span) => {
-        const unplanned = firstPart(frames, span, isInUse);
-        const dueMs = endOfWait(during(frames, unplanned), (frame) =>
+      partsOf(frames, (frame) => poolsIn(frame).includes(pool), isInUse).map((part) => ({
+        ...part,
+        kind,
+        label: `${pool} on ${member}`,
+        names: [pool],
+        member,
+        dueMs: endOfWait(during(frames, part.unplanned), (frame) =>
           canReadMember(frame, member) ? waitMs : null,
-        );
-        return {
-          ...span,
-          kind,
-          label: `${pool} on ${member}`,
-          names: [pool],
-          member,
-          unplanned,
-          dueMs,
-          lagMs,
-        };
-      }),
+        ),
+        lagMs,
+      })),
     );
   });
 }
 
 /** The election after a quorum loss is part of it. */
-function quorumOutages(frames: readonly Frame[]): Outage[] {
-  return spansWhere(frames, ({ truth }) => truth.database !== 'ready').map((span) => {
-    const unplanned = firstPart(frames, span, ({ truth }) => truth.database === 'lost');
-    const dueMs = endOfWait(during(frames, unplanned), ({ view }) => view && FRESH_MS + TICK_MS);
-    const lagMs = SERVER_STATUS_MS;
-    return {
-      ...span,
-      kind: 'quorum',
-      label: 'the database',
-      names: [],
-      member: null,
-      unplanned,
-      dueMs,
-      lagMs,
-    };
-  });
-}
+const quorumOutages = (frames: readonly Frame[]): Outage[] =>
+  partsOf(
+    frames,
+    ({ truth }) => truth.database !== 'ready',
+    ({ truth }) => truth.database === 'lost',
+  ).map((part) => ({
+    ...part,
+    kind: 'quorum',
+    label: 'the database',
+    names: [],
+    member: null,
+    dueMs: endOfWait(during(frames, part.unplanned), ({ view }) => view && FRESH_MS + TICK_MS),
+    lagMs: SERVER_STATUS_MS,
+  }));
 
 export function outagesOf(setup: Setup, frames: readonly Frame[]): Outage[] {
   const members = frames[0]?.truth.members ?? [];
@@ -249,3 +224,10 @@ export function outagesOf(setup: Setup, frames: readonly Frame[]): Outage[] {
 
 /** The part of a violation's tag that says what was down, such as `instance-host`. */
 export const tagOf = ({ kind, cause }: Outage): string => (cause === undefined ? kind : `${kind}-${cause}`);
+
+/** A member's problem ends with its first response. A short partition after that looks like a late heartbeat. */
+export function earliestEndMs(frames: readonly Frame[], { kind, label }: Outage, toMs: number): number {
+  if (kind !== 'member') return toMs;
+  const recent = between(frames, toMs - SERVER_STATUS_MS, toMs);
+  return recent.findLast((frame) => memberIn(frame, label)?.isDaemonUp === false)?.atMs ?? toMs;
+}

@@ -3,37 +3,47 @@ import type { ClusterResponse } from '../../../proxy/wire/api.ts';
 import type { ExportResponse } from '../../../proxy/wire/export.ts';
 import type { Incident, IncidentsResponse, Problem } from '../../../proxy/wire/incident.ts';
 import type { InstanceHistory } from '../../../proxy/wire/instance-history.ts';
+import type { ProblemRecord } from '../../../proxy/wire/problem.ts';
+import type { ReviewResponse } from '../../../proxy/wire/review.ts';
 import type { Uptime } from '../../../proxy/wire/uptime.ts';
 import type { Api } from '../checker.ts';
+import { inTrueTime, wallClock } from '../clock.ts';
 import type { InstanceTruth } from '../truth.ts';
 import type { Span } from './spans.ts';
 import { CLUSTER_PATH, type View, read } from './views.ts';
 
-/** With `endedAfterMs`, the end was not observed and lies between that time and `endedAtMs`. */
-export type RecordedProblem = Problem & { endedAfterMs?: number };
-export type RecordedIncident = Omit<Incident, 'problems'> & {
-  problems: RecordedProblem[];
-  endedAfterMs?: number;
-};
-
 export type Records = {
-  incidents: RecordedIncident[];
+  incidents: Incident[];
+  /** The same incidents with the times of Rollcall's clock, from which users read durations. */
+  statedIncidents: Incident[];
   report: ExportResponse;
+  review: ReviewResponse;
   uptime: Uptime;
-  /** By instance ID. */
-  histories: Map<string, InstanceHistory>;
+  /** By instance ID. Null if Rollcall does not know the instance. */
+  histories: Map<string, InstanceHistory | null>;
   replays: { live: View; past: ClusterResponse }[];
 };
 
-export const spanOf = ({ startedAtMs, endedAtMs }: RecordedProblem | RecordedIncident): Span => ({
+export const spanOf = ({ startedAtMs, endedAtMs }: Problem | Incident): Span => ({
   fromMs: startedAtMs,
   toMs: endedAtMs ?? Infinity,
 });
 
-/** The downtime that the availability counts for a member, or for the cluster if `member` is null. */
-export function downtimeMs({ ranges: [day] }: Uptime, member: string | null): number {
+/** Returns the instances in one of a record's lists, without their projects. */
+export function namesIn({ params }: ProblemRecord, list: string): string[] {
+  const names = params[list];
+  return Array.isArray(names) ? names.map((name) => name.split('/').at(-1) ?? name) : [];
+}
+
+/** The times that the availability counts for a member, or for the cluster if `member` is null. */
+export function countedTime(
+  { ranges: [day] }: Uptime,
+  member: string | null,
+): { upMs: number; downMs: number } {
   const share = member === null ? day?.cluster : day?.members[member];
-  return (1 - (share?.up ?? 1)) * (share?.recorded ?? 0) * 86_400_000;
+  const recordedMs = (share?.recorded ?? 0) * 86_400_000;
+  const upMs = (share?.up ?? 1) * recordedMs;
+  return { upMs, downMs: recordedMs - upMs };
 }
 
 const iso = (ms: number): string => new Date(ms).toISOString();
@@ -49,29 +59,41 @@ function viewsToReplay(views: readonly View[]): View[] {
   });
 }
 
+/** After a clock step, Rollcall may keep a moment under its old time or under the corrected one. */
+async function replay(api: Api, { atMs, wallAtMs }: View): Promise<ClusterResponse> {
+  const at = async (ms: number): Promise<ClusterResponse> =>
+    JSON.parse(await read(api, `${CLUSTER_PATH}?at=${iso(ms)}`));
+  const past = await at(wallAtMs);
+  return past.moment?.state === 'before' ? at(atMs + wallClock.aheadMs) : past;
+}
+
 export async function readRecords(
   api: Api,
   { fromMs, toMs }: Span,
   views: readonly View[],
   instances: readonly InstanceTruth[],
 ): Promise<Records> {
+  const earliestMs = Math.min(fromMs, ...views.map(({ wallAtMs }) => wallAtMs));
+  const range = `from=${iso(earliestMs)}&to=${iso(toMs + wallClock.aheadMs)}`;
   const records: Records = {
     incidents: [],
-    report: JSON.parse(
-      await read(api, `${CLUSTER_PATH}/export?format=json&from=${iso(fromMs)}&to=${iso(toMs)}`),
-    ),
+    statedIncidents: [],
+    report: JSON.parse(await read(api, `${CLUSTER_PATH}/export?format=json&${range}`)),
+    review: JSON.parse(await read(api, `${CLUSTER_PATH}/review?${range}`)),
     uptime: JSON.parse(await read(api, `${CLUSTER_PATH}/uptime`)),
     histories: new Map(),
     replays: [],
   };
   const { items }: IncidentsResponse = JSON.parse(await read(api, '/api/incidents'));
-  for (const { id } of items.toSorted((a, b) => a.startedAtMs - b.startedAtMs))
-    records.incidents.push(JSON.parse(await read(api, `/api/incidents/${id}`)));
+  for (const { id } of items.toSorted((a, b) => a.startedAtMs - b.startedAtMs)) {
+    const { text } = await api(`/api/incidents/${id}`);
+    records.incidents.push(JSON.parse(inTrueTime(text)));
+    records.statedIncidents.push(JSON.parse(text));
+  }
   for (const { id, project, name } of instances) {
     const { status, text } = await api(`${CLUSTER_PATH}/projects/${project}/instances/${name}`);
-    if (status === 200) records.histories.set(id, JSON.parse(text));
+    records.histories.set(id, status === 200 ? JSON.parse(inTrueTime(text)) : null);
   }
-  for (const live of viewsToReplay(views))
-    records.replays.push({ live, past: JSON.parse(await read(api, `${CLUSTER_PATH}?at=${iso(live.atMs)}`)) });
+  for (const live of viewsToReplay(views)) records.replays.push({ live, past: await replay(api, live) });
   return records;
 }

@@ -1,3 +1,5 @@
+import { TICK_MS } from './tolerances.ts';
+
 /** `toMs` is exclusive, and Infinity if the span had not ended when the run did. */
 export type Span = { fromMs: number; toMs: number };
 
@@ -7,6 +9,13 @@ export const overlaps = (a: Span, b: Span): boolean => a.fromMs <= b.toMs && b.f
 
 export const between = <T extends Timed>(items: readonly T[], fromMs: number, toMs: number): T[] =>
   items.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
+
+export const during = <T extends Timed>(items: readonly T[], span: Span | null): T[] =>
+  span === null ? [] : between(items, span.fromMs, span.toMs);
+
+/** Returns the samples on which a statement at `atMs` can be based if it may be `ageMs` old. */
+export const recent = <T extends Timed>(items: readonly T[], atMs: number, ageMs: number): T[] =>
+  between(items, atMs - ageMs - TICK_MS, atMs + TICK_MS);
 
 /** Returns the spans of consecutive items that pass the test. */
 export function spansWhere<T extends Timed>(items: readonly T[], test: (item: T) => boolean): Span[] {

@@ -27,6 +27,7 @@ function truthOf({ truth, view }: Frame): Map<string, string> {
     ['Rollcall', view === null ? 'stopped' : 'running'],
     ['events', truth.areEventsLost ? 'lost' : 'delivered'],
     ['responses', truth.areResponsesSlow ? 'slow' : 'normal'],
+    ['instance lists', truth.instanceLists],
     ['certificate', truth.isCertificateRejected ? 'rejected' : 'trusted'],
   ]);
   for (const member of truth.members) states.set(member.name, describeMember(member));

@@ -3,14 +3,18 @@ import type { ClusterResponse } from '../../../proxy/wire/api.ts';
 import type { MaintenanceRun } from '../../../proxy/wire/maintenance-run.ts';
 import type { ClusterSnapshot } from '../../../proxy/wire/snapshot.ts';
 import type { Verdict } from '../../../proxy/wire/verdict.ts';
-import { type Api, CLUSTER } from '../checker.ts';
+import { type Api, CLUSTER, type PageClaims, type ReadPage } from '../checker.ts';
+import { inTrueTime, wallClock } from '../clock.ts';
 
 export const CLUSTER_PATH = `/api/clusters/${CLUSTER}`;
 
 export type View = {
   atMs: number;
+  /** The same moment on Rollcall's clock. All other times are true times. */
+  wallAtMs: number;
   snapshot: ClusterSnapshot;
   verdict: Verdict;
+  page: PageClaims;
   /** The verdict without its wording and times. */
   digest: string;
   metrics?: string;
@@ -20,7 +24,7 @@ export type View = {
 export async function read(api: Api, path: string): Promise<string> {
   const { status, text } = await api(path);
   if (status !== 200) throw new Error(`GET ${path} returned ${status}: ${text}`);
-  return text;
+  return inTrueTime(text);
 }
 
 export function digestOf({ level, reasons }: Verdict): string {
@@ -40,9 +44,21 @@ export const isSameState = (a: View, b: View | undefined): boolean =>
   a.snapshot.watchedSinceMs === b.snapshot.watchedSinceMs;
 
 /** To save CPU, responses are not validated, and the metrics and the run are read once per change. */
-export async function readView(api: Api, atMs: number, earlier: readonly View[]): Promise<View> {
+export async function readView(
+  api: Api,
+  readPage: ReadPage,
+  atMs: number,
+  earlier: readonly View[],
+): Promise<View> {
   const { snapshot, verdict }: ClusterResponse = JSON.parse(await read(api, CLUSTER_PATH));
-  const view: View = { atMs, snapshot, verdict, digest: digestOf(verdict) };
+  const view: View = {
+    atMs,
+    wallAtMs: atMs + wallClock.aheadMs,
+    snapshot,
+    verdict,
+    page: readPage({ snapshot, verdict }, atMs),
+    digest: digestOf(verdict),
+  };
   const previous = earlier.at(-1);
   if (isSameState(view, previous) && !isSameState(view, earlier.at(-2)))
     view.metrics = await read(api, '/metrics');

@@ -1,15 +1,10 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { FRESH_MS } from '../check/tolerances.ts';
+import { CHECK_INTERVAL_MS } from '../check/tolerances.ts';
 import type { QuietFault } from './fault.ts';
-
-const INTERVAL_MS = 10_000;
 
 export const checkFails: QuietFault = {
   subject: 'member',
-  earliestMs: 120_000,
-  reportedWithinMs: 120_000 + 2 * INTERVAL_MS + FRESH_MS,
-  resolvedWithinMs: 60_000 + 2 * INTERVAL_MS + FRESH_MS,
   async prepare(_sim, { member }) {
     let isFailing = false;
     const server = createServer((_request, response) => response.writeHead(isFailing ? 503 : 200).end());
@@ -19,7 +14,7 @@ export const checkFails: QuietFault = {
     const check = {
       name: 'zfs',
       url: `http://127.0.0.1:${address.port}/`,
-      interval: `${INTERVAL_MS / 1000}s`,
+      interval: `${CHECK_INTERVAL_MS / 1000}s`,
       member,
     };
     return {

@@ -1,11 +1,7 @@
-import { FRESH_MS } from '../check/tolerances.ts';
 import type { QuietFault } from './fault.ts';
 
 export const clockDrifts: QuietFault = {
   subject: 'member',
-  earliestMs: 300_000,
-  reportedWithinMs: 320_000 + FRESH_MS,
-  resolvedWithinMs: 10_000 + FRESH_MS,
   // A comparison needs two members, even after the removal of one.
   isObservable: ({ members }) => members > 2,
   prepare: ({ control }, { member }) => ({

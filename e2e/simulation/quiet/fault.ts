@@ -9,13 +9,9 @@ export type PreparedFault = {
   close?(): void;
 };
 
-/** The times are those that the manual promises, including the interval of the poll. */
 export type QuietFault = {
   /** Selects the field of the step that the problem must name. */
   subject: 'instance' | 'member';
-  earliestMs: number;
-  reportedWithinMs: number;
-  resolvedWithinMs: number;
   /** Whether the server and Rollcall's access can show the fault. Defaults to true. */
   isObservable?(setup: Setup): boolean;
   /** Set if the server cannot show the fault in a VM. */

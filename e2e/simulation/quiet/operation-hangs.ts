@@ -1,14 +1,7 @@
-import { FRESH_MS } from '../check/tolerances.ts';
 import type { QuietFault } from './fault.ts';
-
-const DELAY_MS = 1_800_000;
-const LIST_POLL_MS = 120_000 + FRESH_MS;
 
 export const operationHangs: QuietFault = {
   subject: 'member',
-  earliestMs: DELAY_MS,
-  reportedWithinMs: DELAY_MS + LIST_POLL_MS,
-  resolvedWithinMs: LIST_POLL_MS,
   isObservable: ({ access }) => access !== 'restricted',
   prepare({ control }, { member }) {
     const { world, operations } = control.state();

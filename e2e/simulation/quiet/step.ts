@@ -1,6 +1,7 @@
 import { SENSED_CODES } from '../../../proxy/domain/problems/sensed.ts';
 import { hashOf, pick, seededRandom } from '../../../proxy/sim/random.ts';
 import { isVisible } from '../check/observability.ts';
+import { QUIET_TIMES } from '../check/tolerances.ts';
 import type { Setup, Step } from '../scenario.ts';
 import { QUIET_FAULTS } from './faults.ts';
 
@@ -22,7 +23,7 @@ export function quietStepsOf(seed: number, setup: Setup): Step[] {
     .filter(({ type }) => !fault.needsContainer || type === 'container');
   const target = pick(random, candidates);
   if (!target) return [];
-  const forS =
-    random() < BRIEF_SHARE ? fault.earliestMs / 2000 : fault.reportedWithinMs / 1000 + OTHER_STEPS_S;
+  const { earliestMs, reportedWithinMs } = QUIET_TIMES[code];
+  const forS = random() < BRIEF_SHARE ? earliestMs / 2000 : reportedWithinMs / 1000 + OTHER_STEPS_S;
   return [{ kind: 'quiet', atS: 1, code, instance: target.id, member: target.member, forS: Math.ceil(forS) }];
 }

@@ -55,6 +55,8 @@ export async function prepareRealCluster(
         return async () => {
           await workload.restore(step.member);
         };
+      case 'restore':
+        return (await workload.restore(step.member)) ? keep : null;
       case 'partition':
       case 'block':
       case 'force-remove':
@@ -62,6 +64,12 @@ export async function prepareRealCluster(
       case 'instance-reboots':
       case 'pool-fills':
       case 'pool-unavailable':
+      case 'pool-runs-out':
+      case 'qemu-killed':
+      case 'qemu-hangs':
+      case 'lose-network':
+      case 'slow-lists':
+      case 'failing-lists':
       case 'lose-events':
       case 'slow-responses':
       case 'reject-certificate':

@@ -22,8 +22,13 @@ const KINDS: readonly Kind[] = [
 ];
 
 export function realScenarioOf(seed: number, version: ServerVersion): Scenario {
+  // Real servers have their own.
+  const disorder = { maxDelayMs: 0, bootS: 0 };
   // Healing needs remote storage.
-  const { setup, steps } = scenarioOf(seed, { setup: { version, members: 3, healing: false }, kinds: KINDS });
+  const { setup, steps } = scenarioOf(seed, {
+    setup: { version, members: 3, healing: false, disorder },
+    kinds: KINDS,
+  });
   return {
     seed,
     setup: {
@@ -36,7 +41,7 @@ export function realScenarioOf(seed: number, version: ServerVersion): Scenario {
   };
 }
 
-const asLocalContainer = (instance: InstanceSetup): InstanceSetup => ({
+const asLocalContainer = ({ stateful: _stateful, ...instance }: InstanceSetup): InstanceSetup => ({
   ...instance,
   type: 'container',
   storage: 'local',

@@ -2,7 +2,12 @@
 import { join } from 'node:path';
 import type { Setup } from '../scenario.ts';
 import type { InstanceTruth, MemberTruth, StopCause, Truth } from '../truth.ts';
-import { type ProcessEntry, processesOf, readProcessTable } from './process-table.ts';
+import {
+  type ContainerProcesses,
+  type ProcessEntry,
+  processesOf,
+  readProcessTable,
+} from './process-table.ts';
 
 export type RealMember = Pick<MemberTruth, 'name' | 'isVoter' | 'isLeader' | 'evacuation'> & {
   dir: string;
@@ -35,6 +40,7 @@ export const initialState = (setup: Setup, clusterDir: string): RealState => ({
     name: id,
     member,
     stopped: null,
+    run: 0,
     expectedStop: null,
   })),
 });
@@ -43,12 +49,13 @@ export const initialState = (setup: Setup, clusterDir: string): RealState => ({
 export function observe(state: RealState, table: readonly ProcessEntry[] = readProcessTable()): Truth {
   const hosts = state.members.map((member) => ({ member, ...processesOf(table, member.dir) }));
   for (const instance of state.instances) {
-    const host = hosts.find(({ containers }) =>
-      containers.some(({ project, name }) => project === instance.project && name === instance.name),
-    );
+    const isSame = ({ project, name }: ContainerProcesses): boolean =>
+      project === instance.project && name === instance.name;
+    const host = hosts.find(({ containers }) => containers.some(isSame));
     if (host) {
       instance.member = host.member.name;
       instance.stopped = null;
+      instance.run = host.containers.find(isSame)?.initPid ?? 0;
     } else {
       const isHostFault = state.members.some(
         ({ name, fault }) => name === instance.member && fault === 'host',
@@ -76,15 +83,17 @@ export function observe(state: RealState, table: readonly ProcessEntry[] = readP
       fullPools: [],
       unavailablePools: [],
     })),
-    instances: state.instances.map(({ id, project, name, member, stopped }) => ({
+    instances: state.instances.map(({ id, project, name, member, stopped, run }) => ({
       id,
       project,
       name,
       member,
       stopped,
+      run,
     })),
     areEventsLost: false,
     areResponsesSlow: false,
+    instanceLists: 'normal',
     isCertificateRejected: false,
   };
 }

@@ -15,11 +15,12 @@ export const simOptionsOf = ({ seed, setup }: Scenario): SimOptions => ({
 
 export async function prepareCluster({ control }: Sim, setup: Setup): Promise<TestedCluster> {
   if (setup.healing) await control.setServerConfig({ 'cluster.healing_threshold': '30' });
-  for (const { id, storage, autostart, watch, ...rest } of setup.instances) {
+  for (const { id, storage, autostart, watch, stateful, ...rest } of setup.instances) {
     const config = {
       'boot.autostart': String(autostart ?? ''),
       'user.rollcall.watch': String(watch ?? ''),
       'cluster.evacuate': storage === 'local' ? 'stop' : '',
+      ...(stateful && { 'migration.stateful': 'true' }),
       // Small enough that capacity never prevents a maintenance run.
       'limits.memory': '1GiB',
     };
@@ -30,5 +31,6 @@ export async function prepareCluster({ control }: Sim, setup: Setup): Promise<Te
   const startedAtMs = clock.nowMs() - HOUR_MS;
   for (const instance of instances.list())
     instances.update(instance, { createdAtMs: startedAtMs, lastUsedAtMs: startedAtMs });
-  return new SimulatedCluster(control, setup.runsOn);
+  await control.setDisorder(setup.disorder?.maxDelayMs ?? 0);
+  return new SimulatedCluster(control, setup);
 }

@@ -1,5 +1,6 @@
 import type { SimControl } from '../../../proxy/sim/control.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
+import { sleep } from '../../../proxy/util/clock.ts';
 import type { OwnHostTruth } from '../truth.ts';
 
 export type Undo = () => Promise<void>;
@@ -9,13 +10,15 @@ type HostFault = 'crash' | 'restart' | 'freeze' | 'reboot' | 'power-loss';
 /** Takes daemons and hosts down. A more severe fault replaces a lesser one, whose end then has no effect. */
 export class Hosts {
   readonly #control: SimControl;
+  readonly #bootMs: number;
   /** The function that ends the current fault of each member. */
   readonly #faults = new Map<Member, Undo>();
   /** Members that are shutting down or starting, which the simulator cannot interrupt. */
   readonly #changing = new Set<Member>();
   readonly #stopped = new Map<Member, OwnHostTruth['stopped']>();
 
-  constructor(control: SimControl) {
+  constructor(control: SimControl, bootMs: number) {
+    this.#bootMs = bootMs;
     this.#control = control;
   }
 
@@ -47,8 +50,11 @@ export class Hosts {
   async bringUp(member: Member): Promise<void> {
     this.#faults.delete(member);
     this.#stopped.delete(member);
-    if (!member.removed)
-      await this.#change(member, [member.frozen ? this.#control.thaw : this.#control.start]);
+    if (member.removed) return;
+    const { boot, start, thaw, state } = this.#control;
+    const booting =
+      member.isHostOff && this.#bootMs > 0 ? [boot, () => sleep(state().clock, this.#bootMs)] : [];
+    await this.#change(member, [...booting, member.frozen ? thaw : start]);
   }
 
   async #change(member: Member, actions: ((name: string) => Promise<void>)[]): Promise<void> {

@@ -1,4 +1,5 @@
 import type { MaintenanceAction } from '../../../proxy/sim/evacuation/rejection.ts';
+import { isStatefulVm } from '../../../proxy/sim/evacuation/mode.ts';
 import { ORIGIN } from '../../../proxy/sim/evacuation/steps.ts';
 import { isUp } from '../../../proxy/sim/instances/instance.ts';
 import type { Instance } from '../../../proxy/sim/instances/instance.ts';
@@ -44,6 +45,8 @@ export class Operator {
   }
 
   async start(id: string): Promise<boolean> {
+    if (this.find(id)?.stopCause === 'paused')
+      await this.#onInstance(id, { method: 'PUT', path: '/state', body: { action: 'stop', force: true } });
     return (
       !this.isRunning(id) &&
       this.#onInstance(id, { method: 'PUT', path: '/state', body: { action: 'start' } })
@@ -63,8 +66,15 @@ export class Operator {
   async move(id: string, target: Member): Promise<boolean> {
     if (!this.canManage(target) || target.evacuation !== 'none' || this.find(id)?.memberId === target.id)
       return false;
-    const body = { migration: true, live: false };
-    return this.#whileStopped(id, { method: 'POST', path: '', query: { target: target.name }, body });
+    const instance = this.find(id);
+    const live = instance !== undefined && isUp(instance) && isStatefulVm(instance);
+    const call = {
+      method: 'POST',
+      path: '',
+      query: { target: target.name },
+      body: { migration: true, live },
+    };
+    return live ? this.#onInstance(id, call) : this.#whileStopped(id, call);
   }
 
   /** Moves back an instance that a failed evacuation left on another member. No restore does that. */
@@ -94,7 +104,7 @@ export class Operator {
 
   async #onInstance(id: string, call: ApiCall): Promise<boolean> {
     const instance = this.find(id);
-    if (!instance) return false;
+    if (!instance || instance.isHung) return false;
     return this.#send(this.#cluster.world.get(instance.memberId), {
       ...call,
       path: `/1.0/instances/${instance.name}${call.path}`,

@@ -2,7 +2,7 @@
 import { isUp } from '../../../proxy/sim/instances/instance.ts';
 import type { Cluster } from '../../../proxy/sim/request.ts';
 import type { ClusterStep } from '../scenario.ts';
-import type { OwnHostTruth } from '../truth.ts';
+import { type OwnHostTruth, hasNoEvent } from '../truth.ts';
 import type { Hosts } from './hosts.ts';
 
 export function readOwnHost(runsOn: string, { world, instances }: Cluster, hosts: Hosts): OwnHostTruth {
@@ -11,7 +11,7 @@ export function readOwnHost(runsOn: string, { world, instances }: Cluster, hosts
   if (!member) throw new Error(`runsOn: "${runsOn}" is not a member or an instance of the scenario.`);
   const host = { member: member.name, stopped: hosts.howStopped(member), bootedAtMs: member.bootedAtMs };
   if (!instance) return host;
-  const how = instance.stopCause === 'died' ? 'abruptly' : 'cleanly';
+  const how = instance.stopCause === 'died' || hasNoEvent(instance.stopCause) ? 'abruptly' : 'cleanly';
   return {
     ...host,
     instance: instance.name,
@@ -20,8 +20,12 @@ export function readOwnHost(runsOn: string, { world, instances }: Cluster, hosts
   };
 }
 
-/** Whether the step would end Rollcall for good, or invalidate its `runsOn` key. */
+/** Whether the step would end Rollcall for good, suspend it, or invalidate its `runsOn` key. */
 export function removesOwnHost(step: ClusterStep, { member, instance }: OwnHostTruth): boolean {
   if (step.kind === 'force-remove') return step.member === member;
-  return 'instance' in step && step.instance === instance && ['stop', 'rename', 'delete'].includes(step.kind);
+  return (
+    'instance' in step &&
+    step.instance === instance &&
+    ['stop', 'rename', 'delete', 'qemu-hangs'].includes(step.kind)
+  );
 }

@@ -2,7 +2,7 @@ import { isUp } from '../../../proxy/sim/instances/instance.ts';
 import type { Instance } from '../../../proxy/sim/instances/instance.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
 import type { Cluster } from '../../../proxy/sim/request.ts';
-import type { MemberTruth, Truth } from '../truth.ts';
+import type { MemberTruth, StopCause, Truth } from '../truth.ts';
 
 /** The manual's default for `pool.degraded`. */
 const FULL_SHARE = 0.95;
@@ -11,7 +11,7 @@ export const idOf = ({ originalName, name }: Instance): string => originalName ?
 
 /** Reads the simulator's state, so the result includes the effects of healing and of Rollcall's own actions. */
 export function readTruth(cluster: Cluster): Omit<Truth, 'areEventsLost' | 'areResponsesSlow'> {
-  const { world, instances, trust } = cluster;
+  const { world, instances, trust, delays } = cluster;
   return {
     database: world.databaseState(),
     members: world.members().map((member) => memberTruth(member, cluster)),
@@ -20,10 +20,17 @@ export function readTruth(cluster: Cluster): Omit<Truth, 'areEventsLost' | 'areR
       project: instance.project,
       name: instance.name,
       member: world.get(instance.memberId)?.name ?? '',
-      stopped: isUp(instance) ? null : (instance.stopCause ?? 'requested'),
+      stopped: stopCauseOf(instance),
+      run: instance.lastUsedAtMs ?? 0,
     })),
+    instanceLists: delays.instanceLists,
     isCertificateRejected: trust.refusesAll,
   };
+}
+
+function stopCauseOf(instance: Instance): StopCause | null {
+  if (instance.isHung) return 'hung';
+  return isUp(instance) ? null : (instance.stopCause ?? 'requested');
 }
 
 function memberTruth(member: Member, { world, pools }: Cluster): MemberTruth {

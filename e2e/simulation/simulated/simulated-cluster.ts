@@ -5,7 +5,7 @@ import { isUp } from '../../../proxy/sim/instances/instance.ts';
 import type { Instance } from '../../../proxy/sim/instances/instance.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
 import type { Cluster } from '../../../proxy/sim/request.ts';
-import type { ClusterStep } from '../scenario.ts';
+import type { ClusterStep, Setup } from '../scenario.ts';
 import type { OwnHostTruth, TestedCluster, Truth } from '../truth.ts';
 import { Hosts } from './hosts.ts';
 import type { Undo } from './hosts.ts';
@@ -37,11 +37,11 @@ export class SimulatedCluster implements TestedCluster {
   /** Steps that are being applied or undone. A repair waits for them. */
   readonly #changes: Promise<unknown>[] = [];
 
-  constructor(control: SimControl, runsOn?: string) {
+  constructor(control: SimControl, { runsOn, disorder }: Setup) {
     this.#runsOn = runsOn;
     this.#control = control;
     this.#cluster = control.state();
-    this.#hosts = new Hosts(control);
+    this.#hosts = new Hosts(control, (disorder?.bootS ?? 0) * 1000);
     this.#operator = new Operator(this.#cluster);
     if (this.#ownHost()?.instance !== undefined) this.#followOwnInstance();
   }
@@ -89,7 +89,8 @@ export class SimulatedCluster implements TestedCluster {
     const own = this.#member(this.#ownHost()?.member ?? '');
     for (const member of this.#cluster.world.members()) {
       const isSeparated = own !== undefined && (own.isPartitioned || member.isPartitioned);
-      const isBlocked = member !== own && (isSeparated || this.#switches.has(`block/${member.name}`));
+      const hasNoRoute = this.#switches.has(`block/${member.name}`) || this.#switches.has('lose-network');
+      const isBlocked = member !== own && (isSeparated || hasNoRoute);
       if (isBlocked !== member.isPathBlocked) await this.#control.blockPath(member.name, isBlocked);
     }
   }
@@ -137,6 +138,13 @@ export class SimulatedCluster implements TestedCluster {
       }
       case 'lose-events':
         return this.#switchOn(step.kind, control.loseEvents);
+      case 'lose-network':
+        return this.#switchOn(step.kind, () => this.#updatePaths());
+      case 'slow-lists':
+      case 'failing-lists': {
+        const state = step.kind === 'slow-lists' ? 'slow' : 'failing';
+        return this.#switchOn('lists', (on) => control.setInstanceLists(on ? state : 'normal'));
+      }
       case 'reject-certificate':
         return this.#switchOn(step.kind, control.refuseCertificate);
       case 'slow-responses':
@@ -168,13 +176,20 @@ export class SimulatedCluster implements TestedCluster {
       case 'block':
         return this.#switchOn(key, () => this.#updatePaths());
       case 'pool-fills':
-        return this.#switchOn(key, (on) => control.fillPool(member.name, 'local', on ? 0.98 : null));
+      case 'pool-runs-out': {
+        const share = step.kind === 'pool-fills' ? 0.98 : 1;
+        return this.#switchOn(`pool/${member.name}`, (on) =>
+          control.fillPool(member.name, 'local', on ? share : null),
+        );
+      }
       case 'pool-unavailable':
         return this.#switchOn(key, (on) => control.setPoolAvailable(member.name, 'local', !on));
       case 'force-remove':
         if (member.power === 'up' || world.databaseState() !== 'ready') return null;
         await control.remove(member.name);
         return nothingToUndo;
+      case 'restore':
+        return permanent(await this.#operator.maintain('restore', member));
       case 'evacuate':
         return this.#evacuate(member, step);
     }
@@ -188,13 +203,20 @@ export class SimulatedCluster implements TestedCluster {
     const host = this.#cluster.world.get(instance.memberId);
     switch (step.kind) {
       case 'instance-dies':
+      case 'qemu-killed':
         if (!isUp(instance)) return null;
-        await this.#control.exitInstance(instance);
+        await this.#control[step.kind === 'qemu-killed' ? 'killQemu' : 'exitInstance'](instance);
         return async () => {
-          if (operator.find(id)?.stopCause === 'died') await operator.start(id);
+          if (['died', 'killed'].includes(operator.find(id)?.stopCause ?? '')) await operator.start(id);
         };
+      case 'qemu-hangs':
+        if (!isUp(instance)) return null;
+        return this.#switchOn(`${step.kind}/${id}`, async (on) => {
+          const current = operator.find(id);
+          if (current && isUp(current)) await this.#control.hangQemu({ ...current, on });
+        });
       case 'instance-reboots':
-        if (!isUp(instance) || !operator.canManage(host)) return null;
+        if (!isUp(instance) || instance.isHung || !operator.canManage(host)) return null;
         await this.#control.rebootInstance(instance);
         return nothingToUndo;
       case 'start-fails':

@@ -5,6 +5,7 @@
 import { ServerResponse } from 'node:http';
 import os from 'node:os';
 import timers from 'node:timers/promises';
+import { trueNow, wallClock } from '../clock.ts';
 import type { Scheduled, Scheduler } from './scheduler.ts';
 
 const START_AT_MS = Date.UTC(2027, 0, 12, 9);
@@ -94,7 +95,7 @@ export function installTimers(scheduler: Scheduler): void {
 }
 
 export function installClocks(scheduler: Scheduler): void {
-  Date.now = () => START_AT_MS + scheduler.elapsedMs;
+  Date.now = () => START_AT_MS + scheduler.elapsedMs + wallClock.aheadMs;
   globalThis.Date = new Proxy(Date, {
     construct: (RealDate, args) => Reflect.construct(RealDate, args.length === 0 ? [Date.now()] : args),
   });
@@ -103,7 +104,7 @@ export function installClocks(scheduler: Scheduler): void {
   // Node takes the Date header from the real clock, which Rollcall would report as clock skew.
   ServerResponse.prototype.writeHead = new Proxy(ServerResponse.prototype.writeHead, {
     apply(writeHead, response: ServerResponse, args) {
-      if (!response.hasHeader('date')) response.setHeader('Date', new Date().toUTCString());
+      if (!response.hasHeader('date')) response.setHeader('Date', new Date(trueNow()).toUTCString());
       return Reflect.apply(writeHead, response, args);
     },
   });

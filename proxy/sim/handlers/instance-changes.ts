@@ -9,6 +9,7 @@ import { isStartProtected } from '../evacuation/mode.ts';
 import { noRequestor, startError } from '../instances/boot.ts';
 import { isUp, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
+import { showLiveMigration } from '../instances/live-migration.ts';
 import { requestorOf } from '../lifecycle.ts';
 import { isInMaintenance } from '../member.ts';
 import type { SimRequest } from '../request.ts';
@@ -32,7 +33,7 @@ const instanceOf = ({ cluster, params, query }: SimRequest): Instance | undefine
 
 /** `PUT /1.0/instances/{name}/state`. The operation fails if the instance is already in that state. */
 export function putInstanceState(request: SimRequest): SimResponse {
-  const { instances, world } = request.cluster;
+  const { instances, world, delays } = request.cluster;
   const instance = instanceOf(request);
   const change = Change.safeParse(request.body).data;
   if (!instance) return instanceNotFound();
@@ -41,24 +42,24 @@ export function putInstanceState(request: SimRequest): SimResponse {
   if (change.action !== 'stop' && member && isInMaintenance(member, world.version))
     return failure(403, 'Cluster member is evacuated');
   const [verb, status] = STATES[change.action];
-  // LXD reports the clean stop of a VM as if the guest had powered off. Only the operation names the client.
-  const isAnonymous =
-    world.version.product === 'lxd' &&
-    instance.type === 'virtual-machine' &&
-    status === 'Stopped' &&
-    !change.force;
+  const isVmStop = instance.type === 'virtual-machine' && status === 'Stopped';
+  const isAnonymous = isVmStop && world.version.anonymousVmStops;
+  const mayBeLate = isVmStop && !change.force && world.version.lateVmShutdownEvents;
+  const delayMs = mayBeLate ? delays.next(world.timings.lateShutdownEventMs) : 0;
   const requestor =
     isAnonymous && member ? noRequestor(member, request.cluster) : requestorOf(request.client, world.version);
   return operate(request, instance, verb, (current) => {
     const error = status === 'Running' && !isUp(current) ? startError(current, request.cluster) : '';
     if (error !== '') return error;
+    if (current.stopCause === 'paused' && !change.force)
+      return 'The instance cannot be cleanly shutdown as in Error status';
     if (change.action === 'restart' && isStartProtected(current)) {
       instances.setStatus(current, 'Stopped', { requestor, isClean: !change.force });
       return startError(current, request.cluster);
     }
     if (change.action === 'restart') instances.restart(current, { requestor });
     else if (current.status === status) return `The instance is already ${status.toLowerCase()}`;
-    else instances.setStatus(current, status, { requestor, isClean: !change.force });
+    else instances.setStatus(current, status, { requestor, isClean: !change.force, delayMs });
     return '';
   });
 }
@@ -95,7 +96,11 @@ export function postInstance(request: SimRequest): SimResponse {
     if (error === '') migrate(instances.update(current, { status: assumed.status }), target, cluster);
     return error;
   };
-  return operate(request, instance, 'Migrating', move, location);
+  if (!isSourceUp || !isUp(instance) || migrationError(instance, target, cluster) !== '')
+    return operate(request, instance, 'Migrating', move, { location });
+  const durationMs = world.timings.liveMigrationMs;
+  showLiveMigration(instance, durationMs, cluster);
+  return operate(request, instance, 'Migrating', move, { durationMs });
 }
 
 const Rename = z.object({ name: z.string().min(1) });
@@ -140,7 +145,10 @@ function operate(
   instance: Instance,
   verb: string,
   act: (current: Instance) => string,
-  location = cluster.world.get(instance.memberId)?.name ?? '',
+  {
+    location = cluster.world.get(instance.memberId)?.name ?? '',
+    durationMs = cluster.world.timings.secondMs,
+  }: { location?: string | undefined; durationMs?: number } = {},
 ): SimResponse {
   const { clock, operations, world, instances } = cluster;
   const operation = operations.start({
@@ -154,6 +162,6 @@ function operate(
     if (!operations.isRunning(operation.id)) return;
     const current = instances.find(instance.project, instance.name);
     operations.finish(operation.id, current ? act(current) : 'Instance not found');
-  }, world.timings.secondMs);
+  }, durationMs);
   return accepted(operation);
 }

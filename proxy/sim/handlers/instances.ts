@@ -6,6 +6,8 @@ import { forwardTo, whenServingMembers } from '../forwarding.ts';
 import { apiInstance, fullParts } from '../instances/api-instance.ts';
 import { instanceStatusCodes, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
+import { whenNotHung } from '../instances/hung.ts';
+import { asShown } from '../instances/live-migration.ts';
 import type { Member } from '../member.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
@@ -13,7 +15,7 @@ import { snapshotsOf } from '../instances/snapshots.ts';
 
 /**
  * `GET /1.0/instances`, sorted by project and name. With recursion, instances on unreachable members have the
- * status Error. The request waits up to 30 s for a frozen member that is not yet Offline.
+ * status Error. The request waits up to 30 s for a frozen member that is not yet Offline, or one with a hung VM.
  */
 export async function getInstances(request: SimRequest): Promise<SimResponse> {
   const { cluster, client, query } = request;
@@ -22,11 +24,23 @@ export async function getInstances(request: SimRequest): Promise<SimResponse> {
   const { unknownProjectError } = cluster.world.version;
   if (unknownProjectError !== undefined && !cluster.projects.find(query.get('project') || 'default'))
     return failure(404, unknownProjectError);
-  const instances = cluster.instances.list().filter(({ project }) => scope.includesProject(project));
+  const isListed = ({ project }: Instance): boolean => scope.includesProject(project);
+  const instances = cluster.instances
+    .list()
+    .filter(isListed)
+    .flatMap((each) => asShown(each) ?? []);
   const recursion = recursionOf(query);
   if (recursion === 0) return success(instances.map(pathOfInstance));
 
-  const absent = await unreachableMembers(request, new Set(instances.map(({ memberId }) => memberId)));
+  const { delays, clock, world } = cluster;
+  if (delays.instanceLists === 'failing') return failure(500, 'context deadline exceeded');
+  // The states are already read, so a list can arrive after the event that makes it outdated.
+  const delayMs = delays.instanceLists === 'slow' ? world.timings.slowListMs : delays.next();
+  const [absent] = await Promise.all([
+    unreachableMembers(request, instances),
+    whenNotHung(cluster, (each) => isListed(each) && each.memberId === request.member.id),
+    delayMs > 0 && sleep(clock, delayMs),
+  ]);
   const locationOf = ({ memberId }: Instance) => ({
     location: cluster.world.get(memberId)?.name ?? '',
     isAbsent: absent.has(memberId),
@@ -100,11 +114,13 @@ async function forwardToInstance(
   const project = query.get('project') || 'default';
   const refusal = projectAccessError(client, project, world.version);
   if (refusal) return refusal;
-  const instance = cluster.instances.find(project, params[0] ?? '');
+  const stored = cluster.instances.find(project, params[0] ?? '');
+  const instance = stored && asShown(stored);
   const subject = instance && world.get(instance.memberId);
   if (!instance || !subject) return failure(404, 'Instance not found');
   // Unlike other forwarded requests, this one waits indefinitely for a frozen member.
   await whenServingMembers(subject, cluster);
+  if (instance.isHung) await whenNotHung(cluster, ({ id }) => id === instance.id);
   const response = await forwardTo(subject, request, (member) => respond(instance, member));
   return response.httpStatus === 503 ? (ifUnreachable?.(instance, subject) ?? response) : response;
 }
@@ -115,19 +131,25 @@ function recursionOf(query: URLSearchParams): 0 | 1 | 2 {
   return requested >= 2 ? 2 : 0;
 }
 
-/** Returns the IDs of the members that do not respond. */
-async function unreachableMembers(request: SimRequest, ids: ReadonlySet<number>): Promise<Set<number>> {
-  const { world, clock } = request.cluster;
+/** Returns the IDs of the other members that do not return their part of `instances` in time. */
+async function unreachableMembers(request: SimRequest, instances: readonly Instance[]): Promise<Set<number>> {
+  const { cluster } = request;
+  const { world, clock } = cluster;
+  const ids = new Set(instances.map(({ memberId }) => memberId));
   const others = [...ids].flatMap((id) => world.get(id) ?? []).filter((each) => each !== request.member);
+  const blocked = new Set(instances.filter(({ isHung }) => isHung).map(({ memberId }) => memberId));
   const isAway = (member: Member): boolean => member.power === 'down' || world.isOverdue(member);
-  const awaited = others.filter((member) => !isAway(member) && !member.responsive);
+  const isStalled = (member: Member): boolean => !member.responsive || blocked.has(member.id);
+  const awaited = others.filter((member) => !isAway(member) && isStalled(member));
   if (awaited.length > 0) {
     const timeout = sleep(clock, world.timings.instancesTimeoutMs);
     const responses = awaited.map(async (member) => {
       while (member.isPartitioned) await sleep(clock, world.timings.secondMs);
-      await whenServingMembers(member, request.cluster);
+      await whenServingMembers(member, cluster);
+      await whenNotHung(cluster, ({ memberId }) => memberId === member.id && blocked.has(memberId));
+      blocked.delete(member.id);
     });
     await Promise.race([Promise.all(responses), timeout]);
   }
-  return new Set(others.filter((member) => isAway(member) || !member.responsive).map(({ id }) => id));
+  return new Set(others.filter((member) => isAway(member) || isStalled(member)).map(({ id }) => id));
 }

@@ -1,3 +1,4 @@
+import { sleep } from '../../util/clock.ts';
 import { failure, notAuthorized } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardToTarget } from '../forwarding.ts';
@@ -155,6 +156,13 @@ export async function getMetrics(request: SimRequest): Promise<SimResponse> {
   const wanted = query.get('project');
   const isVisible = (project: string): boolean =>
     metrics ? (metrics.projects?.includes(project) ?? true) : mayView(client, project);
+  const { world, instances, clock } = cluster;
+  const target = world.find(query.get('target') ?? '') ?? request.member;
+  if (instances.list().some(({ isHung, memberId }) => isHung === true && memberId === target.id)) {
+    // An earlier request waits for the VM and holds the lock.
+    await sleep(clock, world.timings.metricsCacheMs);
+    return failure(423, 'Metrics are currently being built by another request');
+  }
   return forwardToTarget(request, (member) => {
     const samples = samplesOf(member, cluster).filter(
       ({ instance: { project } }) => isVisible(project) && (!wanted || project === wanted),

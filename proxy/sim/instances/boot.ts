@@ -21,6 +21,7 @@ export function startError(instance: Instance, context: Context): string {
   const { world, pools, networks, seed } = context;
   const member = world.get(instance.memberId);
   if (!member) return '';
+  if (instance.stopCause === 'paused') return 'The instance cannot be started as in Error status';
   for (const { pool, network } of Object.values(settingsOf(instance, seed).expanded_devices)) {
     if (pool && !pools.isAvailable(pool, member)) return `Storage pool "${pool}" unavailable on this server`;
     const managed = network ? networks.find(instance.project, network) : undefined;
@@ -35,10 +36,17 @@ export function startError(instance: Instance, context: Context): string {
  * events.
  */
 export function stopWithHost(member: Member, context: Context, isClean: boolean): void {
-  const { instances } = context;
-  for (const instance of instancesOn(member, context).filter(isUp)) {
+  const { instances, world } = context;
+  const isLocal = !world.version.forwardsShutdownEvents;
+  for (const instance of instancesOn(member, context).filter(
+    (each) => isUp(each) || each.stopCause === 'paused',
+  )) {
     const stopped = isClean
-      ? instances.setStatus(instance, 'Stopped', { isClean, requestor: noRequestor(member, context) })
+      ? instances.setStatus(instance, 'Stopped', {
+          isClean,
+          isLocal,
+          requestor: noRequestor(member, context),
+        })
       : instance;
     if (stopped) instances.update(stopped, { status: 'Stopped', stopCause: 'host', lastPower: 'RUNNING' });
   }

@@ -11,9 +11,10 @@ export type InstanceType = (typeof instanceTypes)[number];
 
 /**
  * Why an instance stopped, which the API does not expose. A stop by an evacuation or restore is `planned`,
- * and becomes `failed-work` if that operation fails or the restore leaves the instance stopped.
+ * and becomes `failed-work` if that operation fails or the restore leaves the instance stopped. A VM is `killed`
+ * if the server did not notice its end, and `paused` if its pool ran out of space.
  */
-export type StopCause = 'requested' | 'planned' | 'failed-work' | 'host' | 'died';
+export type StopCause = 'requested' | 'planned' | 'failed-work' | 'host' | 'died' | 'killed' | 'paused';
 
 /** The stored state of an instance. Its full configuration is generated on request. */
 export type Instance = {
@@ -27,6 +28,10 @@ export type Instance = {
   status: InstanceStatus;
   /** Undefined unless the instance was running and is now stopped. */
   stopCause?: StopCause | undefined;
+  /** Set while the QEMU process of a running VM does not respond. */
+  isHung?: boolean;
+  /** What the API shows instead of `status` during a live migration. */
+  shownAs?: InstanceStatus | 'absent' | undefined;
   memberId: number;
   /** The storage pool of its root disk. */
   pool: string;

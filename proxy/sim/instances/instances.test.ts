@@ -130,7 +130,7 @@ describe('an instance', () => {
   it('emits lifecycle events and is updated immutably', () => {
     const { instances, events, world, clock } = createTestWorld(2);
     const heard = vi.fn();
-    events.subscribe(heard);
+    events.subscribe((frame) => heard(frame));
     const member = named(world, 'node-1');
     const made = instances.create({ name: 'c1', project: 'web', type: 'container', member, pool: 'local' });
     clock.advance(1000);

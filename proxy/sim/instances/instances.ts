@@ -5,7 +5,7 @@ import type { Member } from '../member.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
 import { hashOf, seededRandom, seededUuid } from '../random.ts';
 import type { Pool } from '../storage/pools.ts';
-import { pathOfInstance, withoutFaults } from './instance.ts';
+import { isUp, pathOfInstance, withoutFaults } from './instance.ts';
 import type { Instance, InstanceStatus, InstanceType, StopCause } from './instance.ts';
 import { populate } from './populate.ts';
 import type { Requestor } from '../operations.ts';
@@ -34,7 +34,12 @@ export type NewInstance = {
  * If `requestor` is null, the event omits the field. If it is undefined, the event is attributed to the
  * control API.
  */
-type EventOptions = { requestor?: Requestor | null | undefined; context?: Record<string, string> };
+type EventOptions = {
+  requestor?: Requestor | null | undefined;
+  context?: Record<string, string>;
+  isLocal?: boolean;
+  delayMs?: number;
+};
 
 const actions: Partial<Record<InstanceStatus, string>> = {
   Running: 'started',
@@ -132,7 +137,7 @@ export class Instances {
     }: EventOptions & { isClean?: boolean; cause?: StopCause } = {},
   ): Instance | undefined {
     if (instance.status === status) return instance;
-    const isStart = status === 'Running' && instance.status === 'Stopped';
+    const isStart = status === 'Running' && !isUp(instance);
     const after = this.update(instance, {
       status,
       stopCause: status === 'Stopped' ? cause : undefined,
@@ -176,6 +181,7 @@ export class Instances {
   /** Updates the instance without emitting a lifecycle event. */
   update(instance: Instance, change: Partial<Omit<Instance, 'id' | 'name' | 'project'>>): Instance {
     const updated = { ...instance, ...change };
+    if (updated.isHung && !isUp(updated)) updated.isHung = false;
     this.#put(updated);
     return updated;
   }
@@ -208,8 +214,9 @@ export class Instances {
   }
 
   /** Sends the lifecycle event `instance-ACTION` from the instance's member. */
-  emit(action: string, instance: Instance, options: EventOptions): void {
-    const { events, memberOf } = this.#options;
+  emit(action: string, instance: Instance, { delayMs = 0, ...options }: EventOptions): void {
+    const { events, memberOf, clock } = this.#options;
+    if (delayMs > 0) return void clock.setTimeout(() => this.emit(action, instance, options), delayMs);
     const { name, project, memberId } = instance;
     const member = memberOf(memberId);
     // Instances outlive their daemon, but only the daemon sends events.

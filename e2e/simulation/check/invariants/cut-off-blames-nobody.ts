@@ -1,7 +1,7 @@
 import { isCutOff } from '../../truth.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { type Frame, canReadCluster, isHealthy, isInService, memberIn } from '../observability.ts';
-import { downtimeMs, spanOf } from '../records.ts';
+import { countedTime, spanOf } from '../records.ts';
 import { type Span, between, overlaps, seconds, spansWhere } from '../spans.ts';
 import { FRESH_MS, SERVER_STATUS_MS, TICK_MS } from '../tolerances.ts';
 
@@ -57,6 +57,6 @@ function chargesNothing(evidence: Evidence, span: Span, name: string, assert: As
     .flatMap(({ problems }) => problems)
     .find((problem) => problem.subject.member === name && overlaps(spanOf(problem), span));
   assert(!blame, `blamed/${blame?.cause}`, span.fromMs, `an incident says "${blame?.text}"`);
-  const downMs = downtimeMs(uptime, name);
+  const { downMs } = countedTime(uptime, name);
   assert(downMs < TICK_MS, 'charged', span.toMs, `the availability of ${name} counts ${seconds(downMs)}`);
 }

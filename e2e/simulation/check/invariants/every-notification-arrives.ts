@@ -1,7 +1,13 @@
-import { type Assert, type Evidence, alertDueMs, describes, isFlapping, isSilenced } from '../evidence.ts';
+import {
+  type Assert,
+  type Evidence,
+  alertDueMs,
+  describes,
+  incidentsCovering,
+  isFlapping,
+  isSilenced,
+} from '../evidence.ts';
 import { tagOf } from '../outages.ts';
-import { spanOf } from '../records.ts';
-import { overlaps } from '../spans.ts';
 
 /** Each unsilenced outage that outlasts the delay is notified, and each notified start has an end. */
 export function everyNotificationArrives(evidence: Evidence, assert: Assert): void {
@@ -10,8 +16,8 @@ export function everyNotificationArrives(evidence: Evidence, assert: Assert): vo
   for (const outage of outages) {
     const dueMs = alertDueMs(evidence, outage, ({ atMs }) => isSilenced(log, outage, atMs));
     if (dueMs === Infinity) continue;
-    const isNotified = incidents.some((incident) => {
-      if (!overlaps(spanOf(incident), outage)) return false;
+    const covering = incidentsCovering(evidence, outage, dueMs);
+    const isNotified = covering.some((incident) => {
       // An outage that is the consequence of another problem needs no message of its own.
       const own =
         outage.cause === 'host' ? undefined : incident.problems.find((each) => describes(each, outage));

@@ -28,15 +28,11 @@ export function everythingRecovers(evidence: Evidence, assert: Assert): void {
   );
   const problems = open?.problems.filter((problem) => spanOf(problem).toMs > settled.atMs) ?? [];
   const mayStayOpen =
-    problems.length > 0 &&
-    problems.every(
-      ({ subject, witnessed, cause }) =>
-        (!witnessed || cause === 'instance-not-restarted') && isExcused(subject),
-    );
+    problems.length > 0 && problems.every(({ subject, witnessed }) => !witnessed && isExcused(subject));
   assert(open === undefined || mayStayOpen, 'still-open', settled.atMs, `"${open?.title}" is still open`);
 }
 
-/** instances.md, Missed events: without its event, a requested stop is a problem until it is dismissed. */
+/** Without its event, a requested stop looks like a failure, so Rollcall's doubt lasts until it is dismissed. */
 const awaitsDismissal = ({ outages, frames }: Evidence, name: string | null): boolean =>
   outages.some(
     ({ names, cause, fromMs, toMs }) =>

@@ -1,28 +1,47 @@
 import type { Assert, Evidence } from '../evidence.ts';
-import { tagOf } from '../outages.ts';
-import { between, seconds, spansWhere } from '../spans.ts';
-import { FRESH_MS, TICK_MS } from '../tolerances.ts';
+import { canReadInstance } from '../observability.ts';
+import { type Outage, tagOf } from '../outages.ts';
+import { namesIn } from '../records.ts';
+import { type Span, between, during, endOfWait, seconds, spansWhere } from '../spans.ts';
+import { FRESH_MS, INSTANCE_POLL_MS, TICK_MS } from '../tolerances.ts';
 
-/** The verdict is not OK once an unplanned outage has outlasted its detection time. */
+/** Once an unplanned outage has outlasted its detection time, the verdict is not OK and an instance is named. */
 export function noFalseGreen(evidence: Evidence, assert: Assert): void {
   for (const outage of evidence.outages) {
-    const { unplanned, dueMs, label } = outage;
-    if (unplanned === null || dueMs === Infinity) continue;
-    const green = between(evidence.views, dueMs, unplanned.toMs).find(
-      ({ verdict }) => verdict.level === 'ok',
-    );
-    const atMs = green?.atMs ?? dueMs;
-    assert(
-      !green,
-      `green/${tagOf(outage)}`,
-      atMs,
-      `OK ${seconds(atMs - unplanned.fromMs)} after ${label} failed`,
-    );
+    if (outage.unplanned === null) continue;
+    if (!outage.isNotice) isNotOk(evidence, outage, outage.unplanned, assert);
+    if (outage.kind === 'instance') isNamed(evidence, outage, assert);
   }
   admitsWhatItMissed(evidence, assert);
 }
 
-function admitsWhatItMissed({ setup, frames, views, report }: Evidence, assert: Assert): void {
+function isNotOk({ frames, views }: Evidence, outage: Outage, unplanned: Span, assert: Assert): void {
+  // Doubt about a watched instance is not OK either, so this deadline applies even if it cannot be read.
+  const doubtMs = endOfWait(during(frames, unplanned), ({ view }) =>
+    view && outage.kind === 'instance' ? INSTANCE_POLL_MS + FRESH_MS : null,
+  );
+  const dueMs = Math.min(outage.dueMs, doubtMs);
+  if (dueMs === Infinity) return;
+  const green = between(views, dueMs, unplanned.toMs).find(({ verdict }) => verdict.level === 'ok');
+  const atMs = green?.atMs ?? dueMs;
+  const detail = `OK ${seconds(atMs - unplanned.fromMs)} after ${outage.label} failed`;
+  assert(!green, `green/${tagOf(outage)}`, atMs, detail);
+}
+
+/** Another problem can keep the verdict from being OK, and an instance that is not watched never changes it. */
+function isNamed({ frames, views }: Evidence, outage: Outage, assert: Assert): void {
+  const { label, names, dueMs, unplanned } = outage;
+  const [view] = between(views, dueMs, unplanned?.toMs ?? 0);
+  if (!view || !between(frames, dueMs, view.atMs + TICK_MS).every((frame) => canReadInstance(frame, label)))
+    return;
+  const named = (view.snapshot.problems ?? [])
+    .filter(({ end }) => end === undefined)
+    .flatMap((problem) => [problem.subject.name, ...namesIn(problem, 'pending')]);
+  const isListed = named.some((name) => names.includes(name ?? ''));
+  assert(isListed, `unnamed/${tagOf(outage)}`, view.atMs, `no problem names ${label}`);
+}
+
+function admitsWhatItMissed({ setup, frames, views, report, review }: Evidence, assert: Assert): void {
   for (const { fromMs, toMs } of spansWhere(frames, ({ view }) => view === null)) {
     if (toMs - fromMs <= FRESH_MS) continue;
     const isGap = between(frames, fromMs + TICK_MS, toMs - TICK_MS).every(({ atMs }) =>
@@ -30,6 +49,13 @@ function admitsWhatItMissed({ setup, frames, views, report }: Evidence, assert: 
     );
     assert(isGap, 'hidden-gap', fromMs, `no data gap covers Rollcall's stop of ${seconds(toMs - fromMs)}`);
   }
+  if (setup.access === 'projects')
+    assert(
+      review.instanceAccess !== 'all',
+      'hidden-access',
+      review.toMs,
+      'the report claims to cover all projects',
+    );
   if (setup.access !== 'restricted') return;
   const claim = views.find(({ snapshot }) => snapshot.rings.instances.status === 'ok');
   assert(

@@ -1,9 +1,17 @@
-import { type Assert, type Evidence, alertDueMs, describes, incidentsOf } from '../evidence.ts';
-import { type Frame, canReadMember, instanceIn, memberIn, receivesEvents } from '../observability.ts';
-import { type Outage, tagOf } from '../outages.ts';
-import { type RecordedIncident, type RecordedProblem, spanOf } from '../records.ts';
-import { between, endOfWait, overlaps, seconds } from '../spans.ts';
-import { FRESH_MS, INSTANCE_POLL_MS, SERVER_STATUS_MS } from '../tolerances.ts';
+import type { Incident, Problem } from '../../../../proxy/wire/incident.ts';
+import {
+  type Assert,
+  type Evidence,
+  alertDueMs,
+  describes,
+  incidentsCovering,
+  incidentsOf,
+} from '../evidence.ts';
+import { type Frame, memberIn } from '../observability.ts';
+import { type Outage, earliestEndMs, tagOf } from '../outages.ts';
+import { spanOf } from '../records.ts';
+import { between, overlaps, seconds } from '../spans.ts';
+import { FRESH_MS, TICK_MS } from '../tolerances.ts';
 
 /** One outage is one incident, whose start and end match the truth or are marked as bounds. */
 export function oneOutageIsOneIncident(evidence: Evidence, assert: Assert): void {
@@ -15,17 +23,32 @@ export function oneOutageIsOneIncident(evidence: Evidence, assert: Assert): void
       assert(!second, `split/${tagOf(outage)}`, second?.startedAtMs ?? 0, `${label} is in two incidents`);
     const dueMs = alertDueMs(evidence, outage);
     if (dueMs === Infinity) continue;
-    const isOpen = evidence.incidents.some((each) => overlaps(spanOf(each), { ...unplanned, toMs: dueMs }));
+    const isOpen = incidentsCovering(evidence, outage, dueMs).length > 0;
     assert(isOpen, `no-incident/${tagOf(outage)}`, dueMs, `${label} is down without an incident`);
   }
-  for (const incident of evidence.incidents) {
+  for (const [index, incident] of evidence.incidents.entries()) {
+    ignoresClockSteps(incident, evidence.statedIncidents[index] ?? incident, assert);
     spansItsProblems(incident, assert);
     for (const problem of incident.problems) matchesTruth(evidence, problem, assert);
   }
 }
 
+/** A stated duration is the elapsed time, or a pair of bounds around it. */
+function ignoresClockSteps(
+  { startedAtMs, endedAtMs, title }: Incident,
+  stated: Incident,
+  assert: Assert,
+): void {
+  if (endedAtMs === null || stated.endedAtMs === null) return;
+  const elapsedMs = endedAtMs - startedAtMs;
+  const minMs = (stated.endedAfterMs ?? stated.endedAtMs) - stated.startedAtMs;
+  const maxMs = stated.endedAtMs - stated.startedAtMs;
+  const detail = `"${title}" lasted ${seconds(elapsedMs)}, not ${seconds(minMs)}`;
+  assert(minMs <= elapsedMs && elapsedMs <= maxMs, 'clock-step', endedAtMs, detail);
+}
+
 function spansItsProblems(
-  { problems, startedAtMs, endedAtMs, endedAfterMs, title }: RecordedIncident,
+  { problems, startedAtMs, endedAtMs, endedAfterMs, title }: Incident,
   assert: Assert,
 ): void {
   const firstMs = Math.min(...problems.map((problem) => problem.startedAtMs));
@@ -42,44 +65,26 @@ function spansItsProblems(
 }
 
 /** A problem can span several outages, and can leave out their planned parts. */
-function matchesTruth(evidence: Evidence, problem: RecordedProblem, assert: Assert): void {
+function matchesTruth(evidence: Evidence, problem: Problem, assert: Assert): void {
   const { outages, frames } = evidence;
-  const matches = outages.filter((outage) => describes(problem, outage));
+  const periods = outages.filter((outage) => describes(problem, outage));
+  const parts = periods.filter(({ unplanned }) => unplanned === null || overlaps(spanOf(problem), unplanned));
+  // Of a period with several unplanned parts, only those during the problem count.
+  const matches = periods.filter(
+    (each) => parts.includes(each) || parts.every(({ fromMs }) => fromMs !== each.fromMs),
+  );
   const [first, last] = [matches[0], matches.at(-1)];
   if (first === undefined || last === undefined) return;
   const { startedAtMs, witnessed, endedAtMs, endedAfterMs, key } = problem;
   const check = (tag: string, atMs: number, errorMs: number, limitMs: number): void =>
     assert(errorMs <= limitMs, `${tag}/${tagOf(first)}`, atMs, `${key} is off by ${seconds(errorMs)}`);
-  if (!countsFromMemberOutage(evidence, first, startedAtMs)) {
-    check('start-early', startedAtMs, first.fromMs - startedAtMs, first.lagMs);
-    if (witnessed && !first.looksPlanned)
-      check('start-late', startedAtMs, startedAtMs - latestStartMs(frames, first), first.lagMs);
-  }
+  // A start that was not observed means "this time or earlier", so it may be late but never early.
+  check('start-early', startedAtMs, first.fromMs - startedAtMs, first.lagMs);
+  if (witnessed) check('start-late', startedAtMs, startedAtMs - latestStartMs(frames, first), first.lagMs);
   if (endedAtMs === null) return;
   if (last.unplanned !== null)
-    check('end-early', endedAtMs, earliestEndMs(frames, last, last.unplanned.toMs) - endedAtMs, FRESH_MS);
+    check('end-early', endedAtMs, earliestEndMs(frames, last, last.unplanned.toMs) - endedAtMs, TICK_MS);
   check('end-late', endedAtMs, (endedAfterMs ?? endedAtMs) - last.toMs, last.lagMs);
-}
-
-/** instances.md, Limits: an instance whose stop Rollcall could not see counts from the outage of its member. */
-function countsFromMemberOutage(
-  { outages, frames }: Evidence,
-  { kind, label, fromMs }: Outage,
-  startedAtMs: number,
-): boolean {
-  if (kind !== 'instance' || receivesEvents(frames, fromMs)) return false;
-  // Healing can stop and move an instance between two frames.
-  const before = frames.findLast(({ atMs }) => atMs < fromMs);
-  const member = before && instanceIn(before, label)?.member;
-  const unseen = between(frames, Math.min(startedAtMs, fromMs), Math.max(startedAtMs, fromMs));
-  const readAfterMs = startedAtMs < fromMs ? SERVER_STATUS_MS : INSTANCE_POLL_MS;
-  return (
-    endOfWait(unseen, (frame) => (canReadMember(frame, member) ? readAfterMs : null)) === Infinity &&
-    outages.some(
-      (each) =>
-        each.kind === 'member' && each.member === member && Math.abs(each.fromMs - startedAtMs) <= each.lagMs,
-    )
-  );
 }
 
 /** An unreachable member is no problem while it is evacuated. */
@@ -88,16 +93,4 @@ function latestStartMs(frames: readonly Frame[], { unplanned, label, fromMs, toM
     (frame) => memberIn(frame, label)?.evacuation !== 'done',
   );
   return unplanned?.fromMs ?? inService?.atMs ?? fromMs;
-}
-
-/** A member's problem ends with its first response. A short partition after that looks like a late heartbeat. */
-function earliestEndMs(
-  frames: readonly Frame[],
-  { kind, label, cause, fromMs }: Outage,
-  toMs: number,
-): number {
-  if (kind !== 'member') return toMs;
-  // Healing hides the heartbeats, so the partition then looks like a recovery for as long as it lasts.
-  const recent = between(frames, cause === 'healed' ? fromMs : toMs - SERVER_STATUS_MS, toMs);
-  return recent.findLast((frame) => memberIn(frame, label)?.isDaemonUp === false)?.atMs ?? toMs;
 }

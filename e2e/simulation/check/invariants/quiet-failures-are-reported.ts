@@ -1,7 +1,8 @@
 import { QUIET_FAULTS } from '../../quiet/faults.ts';
 import type { Assert, Evidence } from '../evidence.ts';
-import { type Frame, canReadMember, instanceIn, isHealthy } from '../observability.ts';
+import { type Frame, canReadMember, hasPromptLists, instanceIn, isHealthy } from '../observability.ts';
 import { between, endOfWait } from '../spans.ts';
+import { QUIET_TIMES } from '../tolerances.ts';
 
 const isCalm = ({ truth, view }: Frame): boolean =>
   view?.snapshot.maintenanceRun === undefined &&
@@ -9,7 +10,7 @@ const isCalm = ({ truth, view }: Frame): boolean =>
 
 /** A quiet failure is reported after its delay, ends after the recovery and never appears without its fault. */
 export function quietFailuresAreReported({ log, frames, views }: Evidence, assert: Assert): void {
-  for (const [code, fault] of Object.entries(QUIET_FAULTS)) {
+  for (const [code, fault] of Object.entries(QUIET_TIMES)) {
     const entry = log.steps.find(({ step }) => step.kind === 'quiet' && step.code === code);
     const reports = views.flatMap(({ atMs, verdict }) =>
       verdict.reasons.filter((reason) => reason.code === code).map((reason) => ({ ...reason, atMs })),
@@ -21,12 +22,12 @@ export function quietFailuresAreReported({ log, frames, views }: Evidence, asser
     }
     const { step, fromMs } = entry;
     const toMs = entry.toMs ?? Infinity;
-    const isOfMember = fault.subject === 'member';
+    const isOfMember = QUIET_FAULTS[step.code].subject === 'member';
     const canObserve = (frame: Frame): boolean => {
       const instance = instanceIn(frame, step.instance);
       return isOfMember
         ? canReadMember(frame, step.member)
-        : instance?.stopped === null && canReadMember(frame, instance.member);
+        : instance?.stopped === null && hasPromptLists(frame) && canReadMember(frame, instance.member);
     };
     const dueMs = (startMs: number, endMs: number, waitMs: number): number =>
       endOfWait(between(frames, startMs, endMs), (frame) =>

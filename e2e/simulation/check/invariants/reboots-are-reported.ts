@@ -1,15 +1,9 @@
-import { type Assert, type Evidence, isSilenced } from '../evidence.ts';
+import type { Problem } from '../../../../proxy/wire/incident.ts';
+import { type Assert, type Evidence, admitsNoContact, isSilenced } from '../evidence.ts';
 import { type Frame, canReadMember, isHealthy, isHostDown, isVisible, memberIn } from '../observability.ts';
-import { type RecordedProblem, downtimeMs, spanOf } from '../records.ts';
+import { countedTime, spanOf } from '../records.ts';
 import { type Span, between, endOfWait, overlaps, seconds, spansWhere } from '../spans.ts';
-import {
-  AFTERMATH_MS,
-  ALERT_MS,
-  FRESH_MS,
-  LAST_RECORD_MS,
-  SERVER_STATUS_MS,
-  TICK_MS,
-} from '../tolerances.ts';
+import { AFTERMATH_MS, ALERT_MS, FRESH_MS, SERVER_STATUS_MS, TICK_MS } from '../tolerances.ts';
 
 /** From the failure of a host to its boot. `before` is the last frame in which it was up. */
 type Reboot = Span & { member: string; before: Frame };
@@ -17,11 +11,12 @@ type Reboot = Span & { member: string; before: Frame };
 /** An unplanned reboot is recorded and notified, even if it was short or took Rollcall with it. */
 export function rebootsAreReported(evidence: Evidence, assert: Assert): void {
   const { frames, incidents, log } = evidence;
+  const bootMs = (evidence.setup.disorder?.bootS ?? 0) * 1000;
   for (const reboot of detectableReboots(evidence)) {
     const { member, fromMs, toMs, before } = reboot;
     const span = { fromMs, toMs: toMs + FRESH_MS };
-    const isAbout = (problem: RecordedProblem): boolean =>
-      (problem.subject.name === member || problem.subject.kind === 'cluster') &&
+    const isAbout = (problem: Problem): boolean =>
+      (problem.subject.name === member || problem.cause === 'cluster-down' || admitsNoContact(problem)) &&
       overlaps(spanOf(problem), span);
     const ids = incidents.filter(({ problems }) => problems.some(isAbout)).map(({ id }) => id);
     assert(ids.length > 0, 'no-incident', toMs, `no incident has the reboot of ${member}`);
@@ -33,14 +28,14 @@ export function rebootsAreReported(evidence: Evidence, assert: Assert): void {
     const { ownHost } = frames.find(({ atMs }) => atMs === fromMs)?.truth ?? {};
     if (ownHost?.member === member && ownHost.stopped === 'abruptly' && before.view !== null)
       powerLossIsMeasured(evidence, reboot, assert);
-    else if (log.steps.length === 1 && toMs - fromMs < ALERT_MS - 2 * FRESH_MS)
+    else if (log.steps.length === 1 && toMs - fromMs + bootMs < ALERT_MS - 2 * FRESH_MS)
       isNotifiedOnce(evidence, reboot, assert);
   }
   for (const problem of incidents.flatMap(({ problems }) => problems))
     reallyHappened(evidence, problem, assert);
 }
 
-function reallyHappened({ frames }: Evidence, problem: RecordedProblem, assert: Assert): void {
+function reallyHappened({ frames }: Evidence, problem: Problem, assert: Assert): void {
   const { fromMs, toMs } = spanOf(problem);
   const during = between(frames, fromMs - FRESH_MS, toMs + TICK_MS);
   if (problem.cause === 'rebooted') {
@@ -65,21 +60,10 @@ function detectableReboots({ setup, frames }: Evidence): Reboot[] {
         const readAtMs = endOfWait(after, (frame) =>
           canReadMember(frame, member) ? SERVER_STATUS_MS : null,
         );
-        const isUnplanned = before !== undefined && memberIn(before, member)?.evacuation === 'none';
-        const isDetectable = readAtMs < Infinity && !isHealedUnseen(frames, member, span);
-        return isUnplanned && isDetectable ? { ...span, member, before } : [];
+        const isUnplanned = before !== undefined && memberIn(before, member)?.evacuation !== 'done';
+        return isUnplanned && readAtMs < Infinity ? { ...span, member, before } : [];
       }),
     );
-}
-
-/** dashboard.md, Maintenance: healing of another host while Rollcall is stopped looks like maintenance. */
-function isHealedUnseen(frames: readonly Frame[], member: string, { fromMs, toMs }: Span): boolean {
-  const down = between(frames, fromMs, toMs);
-  const index = down.findIndex((frame) => memberIn(frame, member)?.evacuation === 'healed');
-  return (
-    index > 0 &&
-    down.slice(0, index).every(({ view, truth }) => view === null && truth.ownHost?.member !== member)
-  );
 }
 
 /** The data gap and the uptimes give the length of the outage, for the host and for the whole cluster. */
@@ -94,9 +78,9 @@ function powerLossIsMeasured({ frames, incidents, uptime }: Evidence, reboot: Re
     truth.members.some((each) => each.name === member && !isHealthy(each)),
   );
   const check = (cause: string, name: string | null, endMs: number): void => {
-    const hasStart = (problem: RecordedProblem): boolean =>
+    const hasStart = (problem: Problem): boolean =>
       problem.cause === cause
-        ? Math.abs(problem.startedAtMs - fromMs) <= LAST_RECORD_MS
+        ? Math.abs(problem.startedAtMs - fromMs) <= FRESH_MS
         : name !== null && hasJustReturned && problem.startedAtMs < fromMs;
     const isBounded = problems.some(
       (problem) =>
@@ -107,7 +91,7 @@ function powerLossIsMeasured({ frames, incidents, uptime }: Evidence, reboot: Re
     );
     const outage = `${name ?? 'the cluster'} had no power for ${seconds(endMs - fromMs)}`;
     assert(isBounded, `bounds/${cause}`, toMs, `${outage}, and no problem has these bounds`);
-    const countedMs = downtimeMs(uptime, name);
+    const countedMs = countedTime(uptime, name).downMs;
     const detail = `${outage}, and its availability counts ${seconds(countedMs)}`;
     assert(countedMs >= endMs - fromMs - FRESH_MS, `availability/${cause}`, toMs, detail);
   };

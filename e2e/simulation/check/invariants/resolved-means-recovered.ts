@@ -1,8 +1,10 @@
 import { type Assert, type Evidence, incidentsOf } from '../evidence.ts';
 import { isWatched } from '../observability.ts';
-import { tagOf } from '../outages.ts';
+import { earliestEndMs, tagOf } from '../outages.ts';
+import { seconds } from '../spans.ts';
+import { TICK_MS } from '../tolerances.ts';
 
-/** No incident resolves while anything that it took down is still down. */
+/** No incident resolves while anything that it took down is still down, or has an end before that recovery. */
 export function resolvedMeansRecovered(evidence: Evidence, assert: Assert): void {
   for (const outage of evidence.outages) {
     const { unplanned, instance, label } = outage;
@@ -13,6 +15,10 @@ export function resolvedMeansRecovered(evidence: Evidence, assert: Assert): void
       const atMs = history.findLast(({ kind }) => kind === 'resolved')?.atMs ?? endedAtMs;
       const isDown = evidence.frames.some((frame) => frame.atMs >= atMs && frame.atMs < unplanned.toMs);
       assert(!isDown, tag, atMs, `"${title}" resolved while ${label} was still down`);
+      if (isDown) continue;
+      const earlyMs = earliestEndMs(evidence.frames, outage, unplanned.toMs) - endedAtMs;
+      const detail = `"${title}" ends ${seconds(earlyMs)} before ${label} recovered`;
+      assert(earlyMs <= TICK_MS, `ends-early/${tagOf(outage)}`, endedAtMs, detail);
     }
   }
 }

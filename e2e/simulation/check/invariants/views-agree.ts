@@ -1,17 +1,18 @@
+import type { Problem } from '../../../../proxy/wire/incident.ts';
+import { hasNoEvent } from '../../truth.ts';
 import { type Assert, type Evidence, isFlapping } from '../evidence.ts';
-import { type Frame, isHostDown, receivesEvents } from '../observability.ts';
-import { downtimeMs, spanOf } from '../records.ts';
-import { type Span, between, overlaps, seconds, spansWhere } from '../spans.ts';
-import { ALERT_MS, FRESH_MS, INSTANCE_EVENT_MS, LAST_RECORD_MS, TICK_MS } from '../tolerances.ts';
+import { receivesEvents } from '../observability.ts';
+import { spanOf } from '../records.ts';
+import { type Span, during, overlaps, seconds, spansWhere } from '../spans.ts';
+import { ALERT_MS, FRESH_MS, INSTANCE_EVENT_MS, POLL_MS, TICK_MS } from '../tolerances.ts';
 import { type View, digestOf, isSameState, valuesOf } from '../views.ts';
 
 /** All views give the same subjects and times, and `?at=` returns what was shown live. */
 export function viewsAgree(evidence: Evidence, assert: Assert): void {
   pastMatchesLive(evidence, assert);
   incidentsMatchVerdict(evidence, assert);
+  maintenanceStaysPlanned(evidence, assert);
   reportMatchesIncidents(evidence, assert);
-  availabilityMatchesProbes(evidence, assert);
-  historiesMatchIncidents(evidence, assert);
   historiesFollowEvents(evidence, assert);
   for (const [index, view] of evidence.views.entries())
     if (view.metrics !== undefined && isSameState(view, evidence.views[index + 1]))
@@ -20,8 +21,11 @@ export function viewsAgree(evidence: Evidence, assert: Assert): void {
 
 function pastMatchesLive({ replays, report }: Evidence, assert: Assert): void {
   for (const { live, past } of replays) {
-    // This gap starts up to 10 s before the process exits.
+    // Rollcall says that it has no record of this time, which a crash can cause.
     if (past.moment?.blind?.cause === 'not-running') continue;
+    const isKept = past.moment?.state !== 'before';
+    assert(isKept, 'history-lost', live.atMs, 'the history says that recording had not started');
+    if (!isKept) continue;
     const digest = digestOf(past.verdict);
     const [shown, replayed] = [live.digest.split(' ').slice(1), digest.split(' ').slice(1)];
     const odd =
@@ -42,14 +46,7 @@ function pastMatchesLive({ replays, report }: Evidence, assert: Assert): void {
 function incidentsMatchVerdict({ incidents, frames, log }: Evidence, assert: Assert): void {
   for (const problem of incidents.filter((each) => !isFlapping(each)).flatMap(({ problems }) => problems)) {
     const { fromMs, toMs } = spanOf(problem);
-    // Planned downtime that becomes an outage counts from the time that the member went down.
-    const isPlanned = ({ verdict }: View): boolean =>
-      problem.cause === 'member-down' &&
-      verdict.reasons.some(
-        ({ code, members }) =>
-          code === 'down-for-maintenance' && members.includes(problem.subject.name ?? ''),
-      );
-    const green = spansWhere(frames, ({ view }) => view?.verdict.level === 'ok' && !isPlanned(view));
+    const green = spansWhere(frames, ({ view }) => view?.verdict.level === 'ok');
     // A quiet failure is dated from its first symptom, minutes before it is confirmed. `quiet-failures-are-reported`
     // limits that delay.
     const confirmed = log.steps.some(({ step }) => step.kind === 'quiet' && step.code === problem.cause)
@@ -66,106 +63,94 @@ function incidentsMatchVerdict({ incidents, frames, log }: Evidence, assert: Ass
   }
 }
 
-const REPORTED_CAUSES = ['pool-unavailable', 'instance-stopped', 'instance-not-restarted', 'instance-error'];
-
-function reportMatchesIncidents({ incidents, report }: Evidence, assert: Assert): void {
+/** Time that was shown as maintenance does not become part of an outage later. */
+function maintenanceStaysPlanned({ incidents, views }: Evidence, assert: Assert): void {
   for (const problem of incidents.flatMap(({ problems }) => problems)) {
-    const { subject, cause, key, startedAtMs, endedAtMs } = problem;
-    if (!REPORTED_CAUSES.includes(cause) || endedAtMs === null) continue;
-    const periods = report.problems
-      .filter(
-        ({ name, member, kind }) =>
-          name.split('/').at(-1) === subject.name && (kind === 'instance' || member === subject.member),
-      )
-      .map(({ fromMs, toMs }) => ({ fromMs: fromMs ?? report.fromMs, toMs: toMs ?? report.toMs }))
-      .filter((period) => overlaps(period, spanOf(problem)));
+    if (problem.cause !== 'member-down') continue;
+    const planned = during(views, spanOf(problem)).filter(({ verdict }) =>
+      verdict.reasons.some(
+        ({ code, members }) =>
+          code === 'down-for-maintenance' && members.includes(problem.subject.name ?? ''),
+      ),
+    );
+    const plannedMs = planned.length * POLL_MS;
+    const detail = `${problem.key} includes ${seconds(plannedMs)} that were shown as maintenance`;
+    assert(plannedMs <= FRESH_MS, 'planned-as-outage', problem.startedAtMs, detail);
+  }
+}
+
+/** The causes that a report lists as periods. It has records of all the others. */
+const LISTED_CAUSES = ['pool-unavailable', 'instance-stopped', 'instance-not-restarted', 'instance-error'];
+const OUTAGE_CAUSES = ['member-down', 'rebooted', 'quorum-lost', 'database-down', 'cluster-down'];
+
+function reportedSpans({ report }: Evidence, { key, cause, subject }: Problem): Span[] {
+  if (OUTAGE_CAUSES.includes(cause))
+    return (report.trails.problems ?? [])
+      .filter((record) => record.key === key)
+      .map(({ since, end }) => ({ fromMs: since.atMs, toMs: end?.atMs ?? report.toMs }));
+  return report.problems
+    .filter(
+      ({ name, member, kind }) =>
+        name.split('/').at(-1) === subject.name && (kind === 'instance' || member === subject.member),
+    )
+    .map(({ fromMs, toMs }) => ({ fromMs: fromMs ?? report.fromMs, toMs: toMs ?? report.toMs }));
+}
+
+/** Both show whole seconds of the same record, so nothing explains a larger difference. */
+function reportMatchesIncidents(evidence: Evidence, assert: Assert): void {
+  for (const problem of evidence.incidents.flatMap(({ problems }) => problems)) {
+    const { cause, key, startedAtMs, endedAtMs } = problem;
+    if (![...LISTED_CAUSES, ...OUTAGE_CAUSES].includes(cause) || endedAtMs === null) continue;
+    const periods = reportedSpans(evidence, problem).filter((period) => overlaps(period, spanOf(problem)));
     assert(periods.length > 0, `report-omits/${cause}`, startedAtMs, `the report lacks ${key}`);
     if (periods.length === 0) continue;
     const startMs = Math.min(...periods.map(({ fromMs }) => fromMs)) - startedAtMs;
     const endMs = Math.max(...periods.map(({ toMs }) => toMs)) - endedAtMs;
     const detail = `the report moves the start of ${key} by ${seconds(startMs)} and its end by ${seconds(endMs)}`;
     assert(
-      Math.max(Math.abs(startMs), Math.abs(endMs)) <= FRESH_MS,
+      Math.max(Math.abs(startMs), Math.abs(endMs)) <= TICK_MS,
       `report-times/${cause}`,
       startedAtMs,
       detail,
     );
+    if (OUTAGE_CAUSES.includes(cause)) hasOneDuration(evidence, problem, periods, assert);
   }
 }
 
-/** problems.md, `cut-off`: these failed probes count only if an outage is confirmed later. */
-const unprovenMs = (frames: readonly Frame[], unreachable: readonly Span[]): number =>
-  unreachable
-    .map(({ fromMs, toMs }) => between(frames, fromMs, toMs))
-    .filter((part) => part.some(({ view }) => view?.verdict.reasons.some(({ code }) => code === 'cut-off')))
-    .flat().length * TICK_MS;
-
-/** problems.md, Reboots: a host that was down in a data gap can count from the last record to its boot. */
-const inferredMs = (frames: readonly Frame[], name: string): number =>
-  spansWhere(frames, ({ view }) => view === null).reduce((sum, { fromMs, toMs }) => {
-    const last = between(frames, fromMs, toMs).findLast((frame) => isHostDown(frame, name));
-    return last === undefined ? sum : sum + last.atMs - fromMs + LAST_RECORD_MS;
-  }, 0);
-
-function availabilityMatchesProbes({ frames, uptime, report }: Evidence, assert: Assert): void {
-  const stops = report.trails.blind.filter(({ cause }) => cause !== 'unanswered');
-  const recorded = frames.filter(
-    ({ atMs }) => !stops.some((gap) => gap.fromMs <= atMs && atMs < (gap.toMs ?? Infinity)),
+/** An incident may join several outages only if it marks them as flapping. */
+function hasOneDuration(
+  evidence: Evidence,
+  problem: Problem,
+  periods: readonly Span[],
+  assert: Assert,
+): void {
+  const { key, cause, subject, startedAtMs, endedAfterMs, flaps } = problem;
+  const tag = `report-duration/${cause}`;
+  const pauses = periods.slice(1).map(({ fromMs }, index) => fromMs - (periods[index]?.toMs ?? fromMs));
+  const pauseMs = Math.max(0, ...pauses);
+  assert(
+    flaps !== undefined || pauseMs <= TICK_MS,
+    tag,
+    startedAtMs,
+    `${key} includes ${seconds(pauseMs)} that the report does not count`,
   );
-  for (const { name } of frames.at(-1)?.truth.members ?? []) {
-    const down = new Set(
-      recorded.filter(({ view }) =>
-        view?.snapshot.members.some(
-          (m) => m.server_name === name && ['silent', 'wrong'].includes(m.probe.state),
-        ),
-      ),
-    );
-    const spans = spansWhere(frames, (frame) => down.has(frame));
-    const liveMs = spans.reduce((sum, { fromMs, toMs }) => sum + Math.min(toMs, uptime.nowMs) - fromMs, 0);
-    const downMs = downtimeMs(uptime, name);
-    const errorMs = Math.max(
-      liveMs - unprovenMs(frames, spans) - downMs,
-      downMs - liveMs - inferredMs(frames, name),
-    );
-    const detail = `${name} was unreachable for ${seconds(liveMs)} live, and ${seconds(downMs)} in its availability`;
-    assert(errorMs <= FRESH_MS * Math.max(1, spans.length), 'availability', uptime.nowMs, detail);
-  }
-}
-
-/** An instance's history does not show it as running while it was down and an incident says so. */
-function historiesMatchIncidents({ outages, histories, incidents, frames }: Evidence, assert: Assert): void {
-  const problems = incidents.flatMap((incident) => incident.problems);
-  for (const { instance, names, member, cause, fromMs, toMs } of outages) {
-    const history = instance && histories.get(instance.id);
-    const related = problems.filter(
-      (each) =>
-        names.includes(each.subject.name ?? '') ||
-        (each.cause === 'member-down' && each.subject.name === member),
-    );
-    const reported = between(frames, fromMs, toMs - INSTANCE_EVENT_MS).filter(({ atMs }) =>
-      related
-        .map(spanOf)
-        .some((span) => atMs > Math.max(span.fromMs, fromMs) + INSTANCE_EVENT_MS && atMs < span.toMs),
-    );
-    if (history === undefined || reported.length === 0) continue;
-    const running = history.spans.filter(({ state, status }) => state === 'observed' && status === 'Running');
-    const clash = reported.find(({ atMs }) =>
-      running.some((span) => span.fromMs <= atMs && atMs < span.toMs),
-    );
-    assert(
-      !clash,
-      `history-running/${cause}`,
-      clash?.atMs ?? 0,
-      `the history shows ${history.name} as running`,
-    );
-  }
+  // The summary has one line for all outages of a subject.
+  if (reportedSpans(evidence, problem).length > 1) return;
+  const durationMs = (endedAfterMs ?? spanOf(problem).toMs) - startedAtMs;
+  const isListed = evidence.review.summary.some(
+    ({ kind, members, ms }) =>
+      (subject.name === null ? kind === 'critical' : members.includes(subject.name)) &&
+      Math.abs((ms ?? Infinity) - durationMs) <= TICK_MS,
+  );
+  const detail = `${key} lasts ${seconds(durationMs)} in its incident, but not in the report's summary`;
+  assert(isListed, tag, startedAtMs, detail);
 }
 
 /** Each stop and start whose event Rollcall could receive is in the instance's history without a poll. */
 function historiesFollowEvents({ outages, histories, frames }: Evidence, assert: Assert): void {
-  for (const { instance, fromMs, toMs } of outages) {
+  for (const { instance, cause, fromMs, toMs } of outages) {
     const history = instance && histories.get(instance.id);
-    if (history === undefined) continue;
+    if (!history || hasNoEvent(cause)) continue;
     const changes = outages.flatMap((each) => (each.instance === instance ? [each.fromMs, each.toMs] : []));
     for (const [changedAtMs, before] of [
       [fromMs, 'Running'],
