@@ -46,7 +46,7 @@ async function changeConfig(page: Page, more: object): Promise<string> {
 async function expectLiveDashboard({ page, rows, verdict }: Board, key = 'prod-eu'): Promise<void> {
   await expect(page).toHaveURL(new RegExp(`/clusters/${key}$`));
   await expect(rows).toHaveCount(3);
-  await expect(verdict).not.toContainText('unknown');
+  await expect(verdict.getByText('OK', { exact: true })).toBeVisible();
   await expect(page.getByText('DEMO')).toHaveCount(0);
 }
 

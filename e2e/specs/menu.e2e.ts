@@ -170,6 +170,8 @@ test.describe('direct page loads', () => {
 
         await page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: /^lab/ }).click();
         await expect(page).toHaveURL(/\/clusters\/lab$/);
+        // The URL changes before the page renders, and only a rendered page counts as opened.
+        await expect(board.header.getByRole('button', { name: 'Cluster: lab' })).toBeVisible();
         const menu = menuOf(page);
         await menu.getByRole('link', { name: 'Settings' }).click();
         await expect(board.title).toHaveText('Settings');
