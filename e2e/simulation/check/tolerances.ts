@@ -33,7 +33,7 @@ export const POOL_RECHECK_MS = 15_000 + FRESH_MS;
 /** Server: the election after a partition takes up to 50 s, and looks like a quorum loss until then. */
 export const ELECTION_MS = MINUTE_MS;
 /** Server: elections and role changes can follow an outage. */
-export const AFTERMATH_MS = ELECTION_MS;
+export const AFTERMATH_MS = MINUTE_MS;
 /** Server: LXD reports the reboot of a VM as a shutdown, until the guest runs again. */
 export const GUEST_REBOOT_MS = 15_000 + FRESH_MS;
 /** Server: a daemon starts its instances one by one after its first heartbeat, and does not announce the last. */
