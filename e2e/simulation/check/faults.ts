@@ -5,7 +5,6 @@ import { type Evidence, hasSubject } from './evidence.ts';
 import {
   type Frame,
   canReadInstance,
-  canReadMember,
   hasPromptLists,
   idOf,
   instanceIn,
@@ -17,7 +16,6 @@ import type { Outage } from './outages.ts';
 import { type Span, between, during, endOfWait, overlaps } from './spans.ts';
 import {
   AFTERMATH_MS,
-  FRESH_MS,
   INSTANCE_EVENT_MS,
   INSTANCE_POLL_MS,
   RESTART_LOOP_MS,
@@ -42,7 +40,7 @@ export function hasFault(evidence: Evidence, problem: Problem, span: Span): bool
     (outage) =>
       (subject.kind === 'member' ? outage.label === name : hasSubject(problem, outage)) &&
       overlaps(since(SERVER_STATUS_MS), outage) &&
-      (outage.kind !== 'member' || !isKnownMaintenance(evidence, outage)),
+      (outage.kind !== 'member' || !isMaintenance(frames, outage)),
   );
 }
 
@@ -76,22 +74,11 @@ function isTroubled(frame: Frame, name: string): boolean {
   );
 }
 
-/**
- * Whether the member was down on purpose, Rollcall could see that, and the plan still held. If it never saw the
- * member evacuated and responding, the downtime looks like healing, and Rollcall may say that it cannot tell.
- */
-function isKnownMaintenance({ frames, log }: Evidence, outage: Outage): boolean {
-  const { label, fromMs, toMs } = outage;
-  const isEvacuated = (frame: Frame): boolean => memberIn(frame, label)?.evacuation === 'done';
-  const evacuatedAtMs = frames.findLast((frame) => frame.atMs < fromMs && !isEvacuated(frame))?.atMs ?? 0;
-  const seenAtMs = endOfWait(between(frames, evacuatedAtMs, fromMs), (frame) =>
-    canReadMember(frame, label) ? FRESH_MS : null,
+/** The downtime of an evacuated member is a fault only if quorum is lost meanwhile. */
+const isMaintenance = (frames: readonly Frame[], outage: Outage): boolean =>
+  during(frames, outage).every(
+    (frame) => memberIn(frame, outage.label)?.evacuation === 'done' && frame.truth.database !== 'lost',
   );
-  const isAborted = log.messages.some(
-    ({ message }) => message.maintenance?.event === 'aborted' && message.atMs < toMs,
-  );
-  return seenAtMs < Infinity && !isAborted && during(frames, outage).every(isEvacuated);
-}
 
 /** A restart can be too short for a frame to show the instance as stopped. */
 function restartsOf({ frames }: Evidence, name: string, span: Span): number {
