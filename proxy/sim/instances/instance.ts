@@ -30,7 +30,7 @@ export type Instance = {
   stopCause?: StopCause | undefined;
   /** Set while the QEMU process of a running VM does not respond. */
   isHung?: boolean;
-  /** What the API shows instead of `status` during a live migration. */
+  /** Overrides `status` in API responses during a live migration. */
   shownAs?: InstanceStatus | 'absent' | undefined;
   memberId: number;
   /** The storage pool of its root disk. */

@@ -1,7 +1,7 @@
 import type { Context } from '../evacuation/context.ts';
 import type { Instance } from './instance.ts';
 
-/** What the API shows, for a sixth of the migration each. The VM is really paused only for a moment. */
+/** The reported statuses, in phases of equal length. Undefined means the actual status. */
 const PHASES = [undefined, 'Frozen', 'Stopped', 'absent', 'Error', undefined] as const;
 
 /** Makes the API show the intermediate states of a live migration that takes `durationMs`. */
