@@ -123,11 +123,16 @@ test.describe('with enough members to virtualize the table', () => {
       await board.open('/clusters/prod?sort=name');
       const linkOf = (member: string) => board.row(member).getByRole('link');
       await expect(board.rows).toHaveCount(60);
+      // Rows can be taller than their estimate, for example while they wrap or are off screen.
+      await board.rows.evaluateAll((rows) => {
+        for (const row of rows.slice(0, 10)) row.style.height = '120px';
+      });
       await linkOf('node-30').focus();
       await expect(linkOf('node-30')).toBeInViewport();
       await loadRest();
       await expect(board.rows).not.toHaveCount(60);
       await expect(linkOf('node-30')).toBeFocused();
+      await expect(linkOf('node-30')).toBeInViewport();
       await page.keyboard.press('Tab');
       await expect(linkOf('node-31')).toBeFocused();
     },

@@ -45,6 +45,21 @@ const observeScrollAndFocus: typeof observeElementOffset = (virtualizer, onOffse
   };
 };
 
+/**
+ * Returns the offset at which the virtualized list shows the rows that are in view now. The rows above them
+ * change from their rendered height to the estimate, so the current offset would show other rows.
+ */
+function equivalentOffset(list: HTMLElement, estimateHeightPx: (index: number) => number): number {
+  let remainingPx = list.scrollTop;
+  let offsetPx = 0;
+  for (const [index, row] of list.querySelectorAll<HTMLElement>('[data-index]').entries()) {
+    if (row.offsetHeight > remainingPx) break;
+    remainingPx -= row.offsetHeight;
+    offsetPx += estimateHeightPx(index);
+  }
+  return offsetPx + remainingPx;
+}
+
 /** Configures TanStack Virtual for the app's lists. Import it only from lazily loaded code. */
 export function useVirtualRows({
   count,
@@ -66,7 +81,7 @@ export function useVirtualRows({
     overscan: OVERSCAN,
     initialRect: INITIAL_RECT,
     // The user may have scrolled while this code was loading. The default would scroll back to the top.
-    initialOffset: () => scroller.current?.scrollTop ?? 0,
+    initialOffset: () => (scroller.current ? equivalentOffset(scroller.current, estimateHeightPx) : 0),
   });
   const rows = virtualizer.getVirtualItems().map(({ index, start }) => ({ index, topPx: start }));
   return {
