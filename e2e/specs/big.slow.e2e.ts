@@ -86,6 +86,8 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
 
     await page.keyboard.press('End');
     await expect(link(1000)).toBeFocused();
+    // A late probe adds a line to the status above, which moves the whole table. Its own scroll position stays.
+    await board.scroller.evaluate((list) => list.scrollIntoView({ block: 'end' }));
     await expect(board.row('node-1000')).toBeInViewport({ ratio: 0.9 });
     await page.keyboard.press('j');
     await page.keyboard.press('k');

@@ -63,7 +63,15 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
 
   const one = all.find(({ member, status }) => member === 'node-5' && status === 'Running');
   if (one === undefined) throw new Error('nothing runs on node-5');
-  const healthyMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
+  // Listing this many instances can make the simulator miss a probe, after which they are Unknown for a moment.
+  let healthyMs = 0;
+  await expect
+    .poll(async () => {
+      const { members, observedAtMs } = (await rollcall.cluster('prod')).snapshot;
+      healthyMs = observedAtMs;
+      return members.every(({ vitals }) => vitals.instances !== null && vitals.instances.unknown === undefined);
+    })
+    .toBe(true);
 
   await test.step('filters match by name, member and status', async () => {
     await filter.fill(one.name);
