@@ -69,7 +69,9 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     .poll(async () => {
       const { members, observedAtMs } = (await rollcall.cluster('prod')).snapshot;
       healthyMs = observedAtMs;
-      return members.every(({ vitals }) => vitals.instances !== null && vitals.instances.unknown === undefined);
+      return members.every(
+        ({ vitals }) => vitals.instances !== null && vitals.instances.unknown === undefined,
+      );
     })
     .toBe(true);
 

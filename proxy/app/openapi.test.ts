@@ -162,6 +162,7 @@ describe('the OpenAPI document', () => {
       'delete /api/clusters/{cluster}/projects/{project}/instances/{instance}/problem': [
         200, 400, 401, 403, 404, 413, 415, 503,
       ],
+      'delete /api/clusters/{cluster}/members/{member}/problem': [200, 400, 401, 403, 404, 413, 415, 503],
       'delete /api/alerts/silences/{id}': [200, 400, 401, 403, 404, 503],
       'post /api/alerts/silences': [201, 400, 401, 403, 413, 415, 503],
       '/api/incidents': [200, 304, 400, 401, 403, 503],

@@ -112,3 +112,29 @@ it('shows the instances of a stopped daemon as Unknown: live, after a restart an
   expect(await ledger(duringMs)).toMatchObject(unknown);
   expect(await problems()).toEqual([]);
 });
+
+it('cannot tell why a member was evacuated unseen, until an operator dismisses the problem', async () => {
+  const declare = (member: string): Promise<Response> =>
+    fetch(`${service.url}/api/clusters/prod/members/${member}/problem`, {
+      method: 'DELETE',
+      headers: { 'X-Rollcall': '1' },
+    });
+  const codes = async () => (await cluster()).verdict.reasons.map(({ code }) => code);
+  await service.close();
+  await sim.control.cutPower('node-3');
+  await sim.control.heal('node-3');
+  await start();
+  await expect.poll(codes, POLL).toContain('evacuated-silent');
+  expect((await cluster()).verdict).toMatchObject({
+    level: 'degraded',
+    sentence: expect.stringContaining('cannot tell'),
+  });
+  expect((await declare('node-1')).status).toBe(404);
+  expect((await declare('node-3')).status).toBe(200);
+  await expect.poll(async () => (await cluster()).verdict.level, POLL).toBe('ok');
+
+  await service.close();
+  await start();
+  await expect.poll(codes, POLL).toContain('down-for-maintenance');
+  expect((await cluster()).verdict.level).toBe('ok');
+});

@@ -31,7 +31,7 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
    * after a restart. Active runs and runs older than the published one are ignored.
    */
   showMaintenanceEnd(run: RunOutcome): void;
-  /** Ends the instance problems with these `problemId` values. */
+  /** Dismisses the instance problems and the disruptions with these values of `problemId` or `disruptionId`. */
   dismissProblems(ids: readonly string[]): void;
   view(): ClusterView;
   /** Per-member data, such as hardware and instances, that `view()` does not include. */

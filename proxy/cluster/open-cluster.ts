@@ -41,7 +41,7 @@ import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
 import { createMemberDetails } from './state/member-details.ts';
 import { createOwnHostLocator } from './state/own-host.ts';
-import { shiftTimestamps } from './state/shift-timestamps.ts';
+import { afterJump, shiftTimestamps, withMovedTimes } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';
 import type { ManagedCluster } from './cluster.ts';
 
@@ -282,8 +282,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       publishAnnotations();
     },
     dismissProblems(ids) {
+      if (ids.every((id) => dismissed.has(id))) return;
       for (const id of ids) dismissed.add(id);
-      if (withoutDismissed(baseline(), dismissed) === baseline()) return;
       if (isFollower) show(view());
       // Otherwise the first snapshot after polling starts applies the dismissal.
       else polling?.publish();
@@ -336,6 +336,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       recording.onClockJump(byMs);
       // Restart polling, because its timers were scheduled by the old clock.
       const moved = shiftTimestamps(baseline(), byMs, now());
+      const move = afterJump(baseline().watchedSinceMs, byMs, now());
+      members.instances.setRecords(withMovedTimes(members.instances.records(), move));
       views.redate(moved);
       poll(moved);
     },

@@ -91,6 +91,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         (await flushUpTo(toMs)).trails(fromMs, toMs, nowMs, member),
       problems: async (fromMs, toMs, recordedByMs) =>
         (await flushUpTo(recordedByMs)).problems(fromMs, toMs, recordedByMs),
+      transitions: async (fromMs, toMs) => (await flushUpTo(toMs)).transitions(fromMs, toMs),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
       // These reads do not wait for pending writes, because samples are only recorded once a minute.
@@ -111,7 +112,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           detail: members.detail,
           hardware: members.hardware,
           allInstances: members.instances.list,
-          absences: members.instances.absences,
+          instanceRecords: members.instances.records,
           placement() {
             const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing?.()];
             return settings && configuredHealing !== undefined

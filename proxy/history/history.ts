@@ -2,6 +2,7 @@
  * The interface through which routes read history. Results have the same shapes as the live responses.
  * Undefined means that the member did not exist at that time.
  */
+import type { Transitions } from './read/transitions.ts';
 import type { Result } from '../util/result.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '../wire/detail.ts';
@@ -57,6 +58,8 @@ export type HistoryReader = InstanceReader & {
    * the cost does not grow with the history after that time.
    */
   problems(fromMs: number, toMs: number, recordedByMs: number): ReadResult<ProblemRecord[]>;
+  /** Returns the disruptions of members and the interruptions of instances, as they were recorded by `toMs`. */
+  transitions(fromMs: number, toMs: number): ReadResult<Transitions>;
   changes(
     query: RangeQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): ReadResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;

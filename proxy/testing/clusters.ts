@@ -100,6 +100,7 @@ const NO_PAST: HistoryReader = {
   series: nothing,
   trails: nothing,
   problems: nothing,
+  transitions: nothing,
   changes: nothing,
   occurrences: nothing,
   samples: nothing,

@@ -63,6 +63,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
       told({ nowMs: atMs, stepMs: 60_000, fromMs: atMs, cpuCores: [], memoryBytes: [] }),
     series: () => told(undefined),
     problems: () => told([]),
+    transitions: () => told({ interruptions: [], members: [] }),
     trails: (fromMs, toMs, nowMs, member) =>
       told(
         member === undefined || member === 'node-1'

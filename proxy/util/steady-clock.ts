@@ -32,6 +32,16 @@ export function createExpiryClock(now: () => number, steady: () => number = stea
   };
 }
 
+/** Returns a function that gives the jump of the system clock since its previous call in ms, or else 0. */
+export function measureClockJumps(now: () => number, steady: () => number = steadyMs): () => number {
+  let startedAtMs = now() - steady();
+  return () => {
+    const byMs = now() - steady() - startedAtMs;
+    startedAtMs += byMs;
+    return Math.abs(byMs) >= CLOCK_JUMP_MS ? Math.round(byMs) : 0;
+  };
+}
+
 /**
  * Reports each jump of the system clock in ms, negative if backward. Returns a function that stops watching.
  */
@@ -40,11 +50,10 @@ export function watchClockJumps(
   onJump: (byMs: number) => void,
   steady: () => number = steadyMs,
 ): () => void {
-  let startedAtMs = now() - steady();
+  const jumpMs = measureClockJumps(now, steady);
   const timer = setInterval(() => {
-    const byMs = now() - steady() - startedAtMs;
-    startedAtMs += byMs;
-    if (Math.abs(byMs) >= CLOCK_JUMP_MS) onJump(byMs);
+    const byMs = jumpMs();
+    if (byMs !== 0) onJump(byMs);
   }, CHECK_INTERVAL_MS);
   return () => clearInterval(timer);
 }

@@ -38,7 +38,7 @@ export const Problem = z.object({
   endedAtMs: z.nullable(z.number()),
   /** Set if Rollcall did not observe the end, which lies between this time and `endedAtMs`. */
   endedAfterMs: z.exactOptional(z.number()),
-  /** How often the problem recurred. Set once it is reported as flapping. */
+  /** How often the problem recurred. Set if its interval includes recoveries, or once it is reported as flapping. */
   flaps: z.exactOptional(z.number()),
 });
 export type Problem = z.infer<typeof Problem>;

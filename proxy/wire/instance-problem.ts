@@ -25,6 +25,8 @@ export const InstanceProblem = z.extend(InstanceRef, {
   watched: z.boolean(),
   /** The instance's OOM kill counter increased shortly before it stopped. */
   outOfMemory: z.exactOptional(z.literal(true)),
+  /** Set for `error` if requests for the instance hang. */
+  unresponsive: z.exactOptional(z.literal(true)),
   /** The number of restarts since `since`. Set only for `restart-loop`. */
   restarts: z.exactOptional(z.number()),
   /** What happened to `member` that left the instance down. `failed` applies to an evacuation or restore. */

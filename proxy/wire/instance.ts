@@ -41,6 +41,8 @@ export const Instance = z.object({
    * failure and an evacuation leave it in this state.
    */
   stoppedWithMember: z.exactOptional(z.literal(true)),
+  /** Requests for the instance hang, although its member responds. Its status is then Error. */
+  unresponsive: z.exactOptional(z.literal(true)),
   /** `boot.autostart` is true, directly or through a profile. */
   autostart: z.exactOptional(z.literal(true)),
   /** `boot.autostart.delay`: how long a booting server waits after it has started this instance. */

@@ -5,6 +5,7 @@
  */
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
+import { Disruption } from './disruption.ts';
 import { HostIdentity, PendingReboot } from './host.ts';
 import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
 import { Maintenance, ParkedMembers } from './maintenance.ts';
@@ -136,6 +137,8 @@ export const Member = z.extend(LxdMember, {
   leftRunning: z.exactOptional(z.number()),
   /** Omitted until the member has responded. */
   host: z.exactOptional(HostIdentity),
+  /** The current or the latest disruption. `evacuatedBy` and `pendingReboot` derive from it. */
+  disruption: z.exactOptional(Disruption),
   pendingReboot: z.exactOptional(PendingReboot),
   /** Set if the member evacuated itself when its host shut down. Nothing restores it automatically. */
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),

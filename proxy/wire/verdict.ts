@@ -50,6 +50,7 @@ export const ReasonCode = z.enum([
   'instance-not-restarted',
   'instance-error',
   'instance-restart-loop',
+  'instances-unreadable',
   'oom-kills',
   'instance-memory-full',
   'instance-disk-full',

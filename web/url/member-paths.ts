@@ -19,6 +19,7 @@ export const memberApiPaths = {
     `${memberPath(cluster, member)}/hardware${atSuffix(at)}`,
   instances: (cluster: string, member: string, at: At = 'live'): string =>
     `${memberPath(cluster, member)}/instances${atSuffix(at)}`,
+  problem: (cluster: string, member: string): string => `${memberPath(cluster, member)}/problem`,
   allInstances: (cluster: string, at: At = 'live'): string =>
     `${apiPaths.cluster(cluster)}/instances${atSuffix(at)}`,
   instanceStates: (cluster: string): string => `${apiPaths.cluster(cluster)}/instance-states`,

@@ -3,20 +3,20 @@
  * frequency, to limit the load on the server.
  */
 import type { Clock } from '../../util/clock.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import { withLocation, withLocations } from '../../domain/members/standalone.ts';
+import type { GetOptions, LxdClient } from '../../lxd/client.ts';
+import { withLocations } from '../../domain/members/standalone.ts';
 import { hedge } from '../../lxd/hedge.ts';
-import { fetchAllInstances, fetchInstance } from '../../lxd/read/instances.ts';
 import { fetchAllOperations } from '../../lxd/read/operations.ts';
 import { fetchPlacementSettings } from '../../lxd/read/placement-settings.ts';
 import { fetchAllPools } from '../../lxd/read/pools.ts';
-import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
+import type { ReadResult } from '../../lxd/read/read.ts';
 import { fetchWarnings } from '../../lxd/read/warnings.ts';
-import { type Result, err, ok } from '../../util/result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
+import { createInstanceReads } from './instance-reads.ts';
 import { changesInstance, createInstanceFollower } from './instance-follower.ts';
 import { type ListName, SCHEDULES, canStallLists, maxIntervalMs } from './list-schedules.ts';
 import type { Operations } from '../state/operations.ts';
@@ -61,6 +61,8 @@ export type ClusterPolls = {
    * but sends no event.
    */
   refreshInstances(): void;
+  /** Call when a reachable member has Unknown instances. The other instances stay current. */
+  refreshUnknown(): void;
   /** Ignores the load limit of the list. Call it only after rare changes that affect many instances. */
   refreshInstancesNow(): void;
   /** Returns the snapshot with `rings.instances.outdated` set or removed. */
@@ -81,7 +83,6 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const { client, details, operations, snapshot, update, candidates, extensions, clock, random, signal } =
     deps;
   const now = clock.nowMs;
-  const options = { deadlineMs: DEADLINE_MS, signal };
   let poolNames: readonly string[] = [];
   let instancesRequestedAtMs: number | null = null;
   /** The times of the first and last change that only a new instance list can show. */
@@ -92,16 +93,21 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const supports = (extension: string): boolean => extensions()?.has(extension) === true;
 
   /** Tries the next server only after a failure, so that a slow response is never computed twice. */
-  const request = <T>(fetch: (origin: string) => ReadResult<T>): Promise<Result<Fetched<T>, Failure>> =>
-    hedge(candidates().slice(0, 3), fetch, {
+  const request = <T>(
+    fetch: (origin: string, options: GetOptions) => ReadResult<T>,
+    deadlineMs = DEADLINE_MS,
+  ): ReadResult<T> =>
+    hedge(candidates().slice(0, 3), (origin) => fetch(origin, { deadlineMs, signal }), {
       // This delay is never reached, so requests are not sent in parallel. A delay equal to the deadline
       // would start one more, useless request.
-      hedgeAfterMs: 2 * DEADLINE_MS,
-      deadlineMs: DEADLINE_MS,
+      hedgeAfterMs: 2 * deadlineMs,
+      deadlineMs,
       maxInFlight: 1,
       clock,
       signal,
     });
+
+  const reads = createInstanceReads({ ...deps, instances: details.instances, request });
 
   let stalledAtMs = Number.NEGATIVE_INFINITY;
   const scheduleOf = (name: ListName): Omit<SlowPollDeps, 'run' | 'onInterval'> => ({
@@ -119,14 +125,14 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const start = <T>(
     name: SlowPollName,
     extension: string,
-    fetch: (origin: string) => ReadResult<T>,
+    fetch: () => ReadResult<T>,
     apply: (value: T, requestedAtMs: number) => (before: ClusterSnapshot) => ClusterSnapshot,
   ): SlowPoll =>
     startSlowPoll({
       ...scheduleOf(name),
       async run(isRoutine) {
         const requestedAtMs = now();
-        const response = supports(extension) ? await request(fetch) : err(missingExtension(extension));
+        const response = supports(extension) ? await fetch() : err(missingExtension(extension));
         if (signal.aborted) return null;
         const step = response.ok ? apply(response.value.value, requestedAtMs) : undefined;
         update((before) => {
@@ -147,22 +153,18 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     });
 
   const polls: Record<SlowPollName, SlowPoll> = {
-    instances: start(
-      'instances',
-      'instances',
-      (origin) => fetchAllInstances(client, origin, options),
-      (list, requestedAtMs) => {
-        details.instances.replace(withLocations(list, snapshot()), requestedAtMs);
-        instancesRequestedAtMs = requestedAtMs;
-        if (missed !== null && missed.lastMs > requestedAtMs) polls.instances.refreshSoon();
-        else missed = null;
-        return (before) => before;
-      },
-    ),
+    instances: start('instances', 'instances', reads.all, (list, requestedAtMs) => {
+      details.instances.replace(withLocations(list, snapshot()), requestedAtMs);
+      instancesRequestedAtMs = requestedAtMs;
+      if (missed !== null && missed.lastMs > requestedAtMs) polls.instances.refreshSoon();
+      else missed = null;
+      return (before) => before;
+    }),
     operations: start(
       'operations',
       'operation_description',
-      (origin) => fetchAllOperations(client, origin, supports(LISTS_BY_PROJECT), options),
+      () =>
+        request((origin, options) => fetchAllOperations(client, origin, supports(LISTS_BY_PROJECT), options)),
       (list, requestedAtMs) => {
         operations.replace(withLocations(list, snapshot()), requestedAtMs, now());
         return (before) => ({ ...before, operations: operations.list(now()) });
@@ -171,7 +173,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     warnings: start(
       'warnings',
       'warnings',
-      (origin) => fetchWarnings(client, origin, options),
+      () => request((origin, options) => fetchWarnings(client, origin, options)),
       (list) => (before) => ({
         ...before,
         warnings: unresolvedWarnings(withLocations(list, before), before.warnings),
@@ -180,7 +182,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     pools: start(
       'pools',
       'storage',
-      (origin) => fetchAllPools(client, origin, details.poolNames(), options),
+      () => request((origin, options) => fetchAllPools(client, origin, details.poolNames(), options)),
       (list) => {
         details.setPools(list);
         poolNames = list.map(({ name }) => name);
@@ -192,7 +194,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const placementPoll = startSlowPoll({
     ...scheduleOf('placement'),
     async run() {
-      const response = await request((origin) => fetchPlacementSettings(client, origin, supports, options));
+      const response = await request((origin, options) =>
+        fetchPlacementSettings(client, origin, supports, options),
+      );
       if (signal.aborted) return null;
       details.updatePlacementSettings(response.ok ? ok(response.value.value) : response, now());
       return response.ok && !response.value.leftOut ? response.value.ms : null;
@@ -211,14 +215,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
 
   const follower = createInstanceFollower({
     instances: details.instances,
-    async fetch(instance) {
-      const response = await request((origin) => fetchInstance(client, origin, instance, options));
-      if (!response.ok) return response;
-      return {
-        ok: true,
-        value: { ...response.value, value: withLocation(response.value.value, snapshot()) },
-      };
-    },
+    fetch: reads.one,
     onReloadNeeded(reason) {
       if (reason === 'missed') refreshInstances();
       else if (reason === 'backlog') polls.instances.refreshNow();
@@ -226,9 +223,11 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     },
     onUpdated: () =>
       update((before) =>
-        withSlowPollState(before, 'instances', { ...before.rings.instances, observedAtMs: now() }),
+        before.rings.instances.status === 'ok'
+          ? withSlowPollState(before, 'instances', { ...before.rings.instances, observedAtMs: now() })
+          : before,
       ),
-    now,
+    clock,
     signal,
   });
 
@@ -244,7 +243,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       if (CHANGES_PLACEMENT.test(action)) placementPoll.refreshSoon();
       if (MOVES_INSTANCES.test(action)) refreshInstancesNow();
       // Events cannot update a list that has not been loaded, and a list in flight may predate the event.
-      if (snapshot().rings.instances.status !== 'ok') {
+      if (instancesRequestedAtMs === null || snapshot().rings.instances.status === 'refused') {
         if (changesInstance(event)) noteMissed();
         return;
       }
@@ -259,6 +258,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     readInstance: follower.read,
     refreshInstances,
     refreshInstancesNow,
+    refreshUnknown: () => polls.instances.refreshSoon(),
     markOutdated(before) {
       const { outdated = false, ...ring } = before.rings.instances;
       const sinceMs = Math.min(missed?.firstMs ?? Infinity, follower.behindSinceMs() ?? Infinity);

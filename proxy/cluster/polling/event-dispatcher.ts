@@ -11,7 +11,7 @@ import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt } from '../state/part.ts';
-import { withHealed, withSlowPollState } from '../state/snapshot.ts';
+import { withSlowPollState } from '../state/snapshot.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
 import type { PollEach } from './poll-each.ts';
@@ -50,10 +50,9 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
   const now = clock.nowMs;
 
   const onLifecycleEvent = (event: LifecycleEvent): void => {
-    const { action, subject } = event;
+    const { action } = event;
     publisher.addEvent(event);
     deps.onLifecycleEvent?.(event);
-    if (action === 'cluster-member-healed') publisher.update((before) => withHealed(before, subject));
     if (action.startsWith('cluster-')) {
       listPoll.invalidateDetails();
       scheduler.refreshSoon();

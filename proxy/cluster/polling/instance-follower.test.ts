@@ -3,6 +3,7 @@ import { err, ok } from '../../util/result.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { FailureKind } from '../../wire/snapshot.ts';
 import { instance, lifecycle } from '../../domain/testing/snapshots.ts';
+import { systemClock } from '../../util/clock.ts';
 import { createInstanceFollower } from './instance-follower.ts';
 import { createInstances } from '../state/instances.ts';
 import { waitFor } from '../../testing/wait-for.ts';
@@ -30,7 +31,7 @@ function begin(upstream: Record<string, Instance | FailureKind>, now: () => numb
     },
     onReloadNeeded,
     onUpdated,
-    now,
+    clock: { ...systemClock, nowMs: now },
     signal: stop.signal,
   });
   const statuses = () => Object.fromEntries(instances.on('node-1').map(({ name, status }) => [name, status]));
@@ -111,12 +112,19 @@ describe('the list of instances', () => {
     expect(asked).toEqual(['db', 'web']);
   });
 
-  it('is reloaded after a failed fetch, leaving that instance unchanged', async () => {
+  it('shows only the changed instance as Unknown after a failed fetch', async () => {
     const { follower, onTooMuch, onFollowed, statuses } = begin({ web: 'timeout' });
     follower.onEvent(started('web'));
     await waitFor(() => expect(onFollowed).toHaveBeenCalled());
-    expect(onTooMuch).toHaveBeenCalled();
-    expect(statuses()).toEqual({ web: 'Running' });
+    expect(onTooMuch).not.toHaveBeenCalled();
+    expect(statuses()).toEqual({ web: 'Unknown' });
+  });
+
+  it('is reloaded if a new instance cannot be fetched', async () => {
+    const { follower, onTooMuch, onFollowed } = begin({ db: 'timeout' });
+    follower.onEvent(started('db'));
+    await waitFor(() => expect(onFollowed).toHaveBeenCalled());
+    expect(onTooMuch).toHaveBeenCalledWith('missed');
   });
 
   it('is unaffected by an instance in an inaccessible project', async () => {

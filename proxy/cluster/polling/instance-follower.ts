@@ -1,4 +1,5 @@
 /** Keeps the instance list current between polls by fetching the instances named in events. */
+import type { Clock } from '../../util/clock.ts';
 import type { Fetched } from '../../lxd/read/read.ts';
 import type { Result } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
@@ -9,7 +10,7 @@ import type { Instances } from '../state/instances.ts';
 type InstanceName = Pick<Instance, 'project' | 'name'>;
 
 /**
- * - `missed`: an event is incomplete or an instance could not be fetched, so only the list can show the change.
+ * - `missed`: an event is incomplete or a new instance could not be fetched, so only the list can show the change.
  * - `burst`: the list would show the pending changes sooner.
  * - `backlog`: the list also costs the server less than fetching the pending instances.
  */
@@ -21,7 +22,7 @@ export type InstanceFollowerDeps = {
   onReloadNeeded(reason: ReloadReason): void;
   /** Called when all pending events have been applied to the list, and periodically until then. */
   onUpdated(): void;
-  now(): number;
+  clock: Clock;
   signal: AbortSignal;
 };
 
@@ -42,6 +43,8 @@ const RELOAD_ABOVE = 8;
 const LISTED_PER_FETCH = 20;
 const MIN_BACKLOG = 100;
 const PROGRESS_INTERVAL_MS = 2000;
+/** After this time, an unread instance becomes Unknown and no longer holds up the others. */
+const PATIENCE_MS = 2000;
 
 /**
  * Events that change an instance's status, location or existence. File, console and snapshot events are
@@ -55,7 +58,8 @@ export const changesInstance = ({ action }: LifecycleEvent): boolean =>
   ACTION.test(action) || RENAMED.test(action);
 
 export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFollower {
-  const { instances, fetch, onReloadNeeded, onUpdated, now, signal } = deps;
+  const { instances, fetch, onReloadNeeded, onUpdated, clock, signal } = deps;
+  const now = clock.nowMs;
   /** The instances to fetch, in event order. Repeated events for the same instance cause only one request. */
   const pending = new Map<string, { name: InstanceName; eventAtMs: number }>();
   /** The event time of the instance that is being fetched. */
@@ -69,7 +73,15 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
     if (response.ok) instances.put(response.value.value, readAtMs);
     else if (response.error.kind === 'not-found') instances.remove(name, readAtMs);
     // LXD also sends events for projects that the certificate cannot access.
-    else if (response.error.kind !== 'forbidden') onReloadNeeded('missed');
+    else if (response.error.kind !== 'forbidden' && instances.lastReading(name) === undefined)
+      onReloadNeeded('missed');
+  };
+  const fetchChanged = async (name: InstanceName, eventAtMs: number): Promise<void> => {
+    const waiting = Promise.withResolvers<void>();
+    const cancel = clock.setTimeout(waiting.resolve, PATIENCE_MS);
+    await Promise.race([fetchOne(name), waiting.promise]);
+    cancel();
+    if (!signal.aborted) instances.markUnread(name, eventAtMs);
   };
   const fetchPending = async (): Promise<void> => {
     if (fetchingSinceMs !== null) return;
@@ -78,7 +90,7 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
       pending.delete(key);
       if (instances.readAtMs(name) > eventAtMs) continue;
       fetchingSinceMs = eventAtMs;
-      await fetchOne(name);
+      await fetchChanged(name, eventAtMs);
       if (signal.aborted) return;
       if (pending.size === 0 || now() - reportedAtMs < PROGRESS_INTERVAL_MS) continue;
       reportedAtMs = now();

@@ -11,9 +11,9 @@ import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
 import { createMemberConditions } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
-import { detectMissedHealing } from '../state/missed-healing.ts';
+import { trackDisruptions } from '../transitions/disruptions.ts';
 import { createOperations } from '../state/operations.ts';
-import { createRebootTracker } from '../state/reboot-tracker.ts';
+import { batchReboots } from '../transitions/reboot-batches.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { createAvailabilityPoll } from './availability-poll.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
@@ -23,7 +23,7 @@ import { createMemberMonitor } from './member-monitor.ts';
 import { createMemberPolls, withUnsupportedPolls } from './member-polls.ts';
 import { createMemberListPoll } from './member-list-poll.ts';
 import { createPollScheduler } from './poll-scheduler.ts';
-import { PUBLISH_DELAY_MS, createSnapshotPublisher } from './snapshot-publisher.ts';
+import { PUBLISH_DELAY_MS, type SnapshotPublisher, createSnapshotPublisher } from './snapshot-publisher.ts';
 import { type Spacing, createSpacing } from './spacing.ts';
 import type { RotatedCertificate } from './certificate-rotation.ts';
 import { watchTrust } from './trust-watch.ts';
@@ -62,7 +62,7 @@ export type ClusterPollingDeps = {
   runs?: () => readonly ActionRun[];
   monitoring?: () => MonitoringConfig | undefined;
   withOwnHost?: (snapshot: ClusterSnapshot) => ClusterSnapshot;
-  /** Identifies the instance problems that an operator has dismissed. */
+  /** Identifies the instance problems and disruptions that an operator has dismissed. */
   dismissed?: () => ReadonlySet<string>;
   details: MemberDetails;
   /** Receives each message from the event WebSocket before it is validated. */
@@ -111,26 +111,17 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     signal,
   });
 
-  const withMissedHealing = detectMissedHealing(deps.first, deps.wasKilled ?? false);
-  const withReboots = createRebootTracker(deps.first, deps.wasKilled ?? false, details.instances);
-
-  const enrich = (base: ClusterSnapshot): ClusterSnapshot => {
-    instanceMonitor.onMembers(base);
+  const withOwnState = (polled: ClusterSnapshot): ClusterSnapshot => {
     const configured = deps.validity();
     const serverNotAfterMs = client.serverNotAfterMs() ?? configured.serverNotAfterMs;
-    const latest = {
-      ...withMonitoring(clusterPolls.markOutdated(deps.withOwnHost?.(base) ?? base), deps.monitoring?.()),
+    return {
+      ...polled,
       certificates: { ...configured, serverNotAfterMs },
       trust: trustWatch.trust(),
       observedAtMs: now(),
       operations: operations.list(now()),
       recording: deps.recording(),
     };
-    return withDeniedLists(
-      withUnsupportedPolls(withMissedHealing(latest), monitor.extensionsOf, now()),
-      listPoll.extensions(),
-      now(),
-    );
   };
 
   const onAccessChange = (): void => {
@@ -149,23 +140,52 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     },
   });
 
-  const publisher = createSnapshotPublisher({
+  const maintenance = createMaintenanceTracker({
+    members: deps.first.members,
+    refreshMembers: () => scheduler.refreshSoon(),
+    refreshInstances: () => clusterPolls.refreshInstancesNow(),
+  });
+
+  // Every pass over a snapshot, in order. Each may use the results of those above it.
+  const publisher: SnapshotPublisher = createSnapshotPublisher({
     ...shared,
-    maintenance: createMaintenanceTracker({
-      members: deps.first.members,
-      refreshMembers: () => scheduler.refreshSoon(),
-      refreshInstances: () => clusterPolls.refreshInstancesNow(),
-    }),
-    enrich,
-    runs: () => deps.runs?.() ?? [],
-    instancesRequestedAtMs: () => clusterPolls.instancesRequestedAtMs(),
-    onPublish(polled, received) {
-      const published = availabilityPoll.markUnchecked(
-        instanceMonitor.apply(conditions.apply(polled, received)),
-      );
-      inspectionPoll.onPublish(published, received);
-      const readings = readSensors(sensors, published, deps.monitoring?.());
-      deps.publish({ ...withReboots(published), readings }, received);
+    observe: [
+      withOwnState,
+      instanceMonitor.markUnknown,
+      (polled) => deps.withOwnHost?.(polled) ?? polled,
+      (polled) => clusterPolls.markOutdated(polled),
+      (polled) => withMonitoring(polled, deps.monitoring?.()),
+      (polled) => withUnsupportedPolls(polled, monitor.extensionsOf, now()),
+      (polled) => withDeniedLists(polled, listPoll.extensions(), now()),
+      details.mergeInto,
+    ],
+    conclude: [
+      (observed) =>
+        maintenance.apply({
+          snapshot: observed,
+          runs: deps.runs?.() ?? [],
+          instances: details.instances.list(),
+          instancesRequestedAtMs: clusterPolls.instancesRequestedAtMs(),
+        }),
+      conditions.apply,
+      trackDisruptions({
+        first: deps.first,
+        wasKilled: deps.wasKilled ?? false,
+        serverOf: details.serverOf,
+        startupOf: instanceMonitor.startupOf,
+        dismissed: () => deps.dismissed?.() ?? new Set(),
+      }),
+      instanceMonitor.apply,
+      batchReboots(deps.first, details.instances.records),
+      availabilityPoll.markUnchecked,
+      (observed, received) => {
+        inspectionPoll.onPublish(observed, received);
+        return { ...observed, readings: readSensors(sensors, observed, deps.monitoring?.()) };
+      },
+    ],
+    attribute: maintenance.attribute,
+    onPublish(published, received) {
+      deps.publish(published, received);
       availabilityPoll.onPublish(published, received);
       clusterPolls.onPublish(published);
       checkAccess(published);

@@ -1,11 +1,12 @@
 /** Batches updates to a cluster's unpublished snapshot, adds the derived data and publishes the result. */
+import { isFinal } from '../../domain/activity/operation.ts';
+import { stoppingOperations } from '../../domain/instances/instance-requests.ts';
+import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { type Clock, isWithin } from '../../util/clock.ts';
 import { staleAfterMs } from '../../domain/freshness.ts';
-import type { ActionRun } from '../../wire/action.ts';
 import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
-import type { MaintenanceTracker } from '../state/maintenance-tracker.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createMoveBuffer } from '../state/move-buffer.ts';
 import { createProbeDelay } from './probe-delay.ts';
@@ -27,15 +28,19 @@ export const PUBLISH_DELAY_MS = {
  */
 const GRID_MS = 25;
 
+/** One step from polled to published data. `events` are those received since the previous snapshot. */
+export type Pass = (snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]) => ObservedSnapshot;
+
 export type SnapshotPublisherDeps = {
   current: CurrentSnapshot;
   details: MemberDetails;
-  maintenance: MaintenanceTracker;
-  /** Adds the data that is tracked outside the snapshot. Called before each publish. */
-  enrich(snapshot: ClusterSnapshot): ClusterSnapshot;
-  runs(): readonly ActionRun[];
-  instancesRequestedAtMs(): number | null;
-  onPublish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
+  /** Their result becomes the unpublished snapshot, so that the polls see it too. */
+  observe: readonly Pass[];
+  /** Their result is only published. */
+  conclude: readonly Pass[];
+  /** Adds what the passes have learned to an event. */
+  attribute(event: LifecycleEvent): LifecycleEvent;
+  onPublish(snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]): void;
   clock: Clock;
   signal: AbortSignal;
 };
@@ -56,10 +61,12 @@ export type SnapshotPublisher = {
 };
 
 export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPublisher {
-  const { current, details, maintenance, clock, signal } = deps;
+  const { current, details, clock, signal } = deps;
   const now = clock.nowMs;
   const probeDelay = createProbeDelay(clock, () => publishWithin(PUBLISH_DELAY_MS.urgent));
-  const moves = createMoveBuffer();
+  const moves = createMoveBuffer(
+    (instance) => !stoppingOperations(current.get().operations)(instance).every(isFinal),
+  );
   let pendingEvents: LifecycleEvent[] = [];
   let cancelTimer = (): void => {};
   let dueAtMs = Number.POSITIVE_INFINITY;
@@ -70,17 +77,13 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     dueAtMs = Number.POSITIVE_INFINITY;
     if (signal.aborted) return;
     hasPublished = true;
-    current.set(details.mergeInto(deps.enrich(current.get())));
-    const instances = details.instances.list();
-    const snapshot = maintenance.apply({
-      snapshot: probeDelay.apply(current.get()),
-      runs: deps.runs(),
-      instances,
-      instancesRequestedAtMs: deps.instancesRequestedAtMs(),
-    });
+    const run = (passes: readonly Pass[], first: ClusterSnapshot): ObservedSnapshot =>
+      passes.reduce<ObservedSnapshot>((result, pass) => pass(result, pendingEvents), first);
+    current.set(run(deps.observe, current.get()));
+    const snapshot = run(deps.conclude, probeDelay.apply(current.get()));
     const events = moves.pass(
-      pendingEvents.map(maintenance.attribute),
-      instances,
+      pendingEvents.map(deps.attribute),
+      details.instances.list(),
       now(),
       details.instances.readAtMs,
     );

@@ -51,7 +51,7 @@ it('withdraws the outage of the member whose probe failed first', () => {
 
 it("withdraws the downtime of that member's instances too", () => {
   const workloads = new Map([['h2', { since: dark.since, params: { pendingCount: 1, unknownCount: 1 } }]]);
-  const instanceEvidence = { ends: new Map(), workloads };
+  const instanceEvidence = { ends: new Map(), hidden: new Set(), unread: [], workloads };
   const first = { ...seenFromH1(dark, answering(), ok()), instanceEvidence };
   const both = { ...seenFromH1(dark, dark), instanceEvidence };
   expect(open(track(first, first))).toEqual(['h2', 'h2']);

@@ -72,6 +72,7 @@ function conclude(problem: ProblemRecord, situation: Situation, before: ClusterS
   const isRemoved = recovery.outcome === 'removed' && problem.subject.kind === 'member';
   const afterMs =
     lastPresentAtMs ??
+    recovery.afterMs ??
     (isRemoved ? Math.max(problem.since.atMs, parts.members.observedAtMs ?? 0) : undefined);
   const { atMs, witnessed } =
     recovery.at !== undefined && recovery.at.atMs >= earliestEndMs && recovery.at.atMs <= nowMs

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, NOW_MS, instance, offline } from '../../domain/testing/snapshots.ts';
+import { openRecord } from '../transitions/instance-records.ts';
 import { createInstances } from './instances.ts';
 
 describe('instances', () => {
@@ -9,11 +10,9 @@ describe('instances', () => {
     instances.replace([instance('db', 'node-1'), instance('web', 'node-1')], readAtMs);
     instances.setMembers([offline('node-1')]);
     expect(instances.counts('node-1')?.lastKnown?.running).toBe(2);
-    const stop = { project: 'default', member: 'node-1', noticedAtMs, lastRunningAtMs: noticedAtMs };
-    instances.setAbsences([
-      { ...stop, name: 'db', cause: 'server' },
-      { ...stop, name: 'web', cause: 'unobserved' },
-    ]);
+    const recordOf = (name: string) => openRecord(instance(name, 'node-1'), readAtMs, noticedAtMs);
+    const stop = { atMs: noticedAtMs, seenAtMs: noticedAtMs, isExit: false };
+    instances.setRecords([{ ...recordOf('db'), evidence: { stop } }, recordOf('web')]);
     expect(instances.on('node-1').map(({ lastKnown }) => lastKnown)).toEqual([
       { status: 'Stopped', atMs: noticedAtMs },
       { status: 'Running', atMs: readAtMs },

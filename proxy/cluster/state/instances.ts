@@ -1,5 +1,6 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
-import type { Absence } from '../../domain/instances/instance-expectation.ts';
+import type { InstanceRecord } from '../../domain/instances/instance-record.ts';
+import { restartOf } from '../../domain/instances/stop-evidence.ts';
 import {
   NO_INSTANCES,
   UNKNOWN,
@@ -20,12 +21,16 @@ export type Instances = {
   /** Adds or updates an instance. */
   put(instance: Instance, readAtMs?: number): void;
   remove(instance: InstanceRef, readAtMs?: number): void;
+  /** Marks an instance as Unknown, unless it has been read since it changed at `changedAtMs`. */
+  markUnread(instance: InstanceRef, changedAtMs: number): void;
   /** Marks instances as Unknown if their member became unreachable after they were read. */
   setMembers(members: readonly Member[]): void;
   /** Returns the reachable members that still have Unknown instances. */
   outdatedMembers(): string[];
   /** When the instance was last read. Without an argument, when the whole list was. */
   readAtMs(instance?: InstanceRef): number;
+  /** Returns a copy of the current read times, by `instanceId`. */
+  readTimes(): (id: string) => number;
   /** Returns the instance as it was last read, even if its member is unreachable. */
   lastReading(instance: InstanceRef): Instance | undefined;
   /** Returns the instances on one member, sorted by project and name. */
@@ -37,9 +42,11 @@ export type Instances = {
   size(): number;
   /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;
-  /** The instances that are not in their expected state. History stores them with the instances. */
-  absences(): readonly Absence[];
-  setAbsences(stops: readonly Absence[]): void;
+  /** The current and the recent interruptions of instances. History stores them with the instances. */
+  records(): readonly InstanceRecord[];
+  /** Whether the instance is known to be stopped on purpose. */
+  isIdle(instance: InstanceRef): boolean;
+  setRecords(records: readonly InstanceRecord[]): void;
   /** Loads the state from history. It is never shown, and serves only to interpret the next list. */
   restore(saved: SavedInstances | null): void;
   /** Call it when polling starts. Returns the last known state, with which the first list is compared. */
@@ -53,7 +60,9 @@ export function createInstances(): Instances {
   /** The read times of instances that were fetched, or found to be deleted, after the list was requested. */
   const singleReadAtMs = new Map<string, number>();
   let saved: SavedInstances | null = null;
-  let absences: readonly Absence[] = [];
+  let records: readonly InstanceRecord[] = [];
+  /** The list to which the records belong. */
+  let judged: readonly Instance[] | null = null;
   /** The times of the stops that an event reported, by instance. */
   let stopEvents = new Map<string, number>();
   /** When each unreachable member became unreachable. */
@@ -100,7 +109,7 @@ export function createInstances(): Instances {
       const id = instanceId(instance);
       const previous = earlier?.get(id) ?? instance;
       if (responded.has(location)) {
-        const { lastKnown: _lastKnown, ...configuration } = previous;
+        const { lastKnown: _lastKnown, unresponsive: _unresponsive, ...configuration } = previous;
         return { ...configuration, location, status: 'Error' };
       }
       const unknown = asUnknown(previous, saved?.readAtMs ?? readAtMsOf(id));
@@ -136,6 +145,12 @@ export function createInstances(): Instances {
     },
     put: (instance, readAtMs) => update(instanceId(instance), instance, readAtMs),
     remove: (instance, readAtMs) => update(instanceId(instance), null, readAtMs),
+    markUnread(ref, changedAtMs) {
+      const id = instanceId(ref);
+      const instance = readings?.get(id);
+      if (instance && readAtMsOf(id) < changedAtMs)
+        update(id, asUnknown(instance, readAtMsOf(id)), undefined);
+    },
     setMembers(members) {
       const next = new Map<string, number>();
       for (const member of members) {
@@ -154,30 +169,46 @@ export function createInstances(): Instances {
         unknown === undefined || unreachable.has(member) ? [] : member,
       ),
     readAtMs: (instance) => (instance === undefined ? listReadAtMs : readAtMsOf(instanceId(instance))),
+    readTimes() {
+      const [singles, listAtMs] = [new Map(singleReadAtMs), listReadAtMs];
+      return (id) => singles.get(id) ?? listAtMs;
+    },
     on: (member) => (all() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
     list: all,
     lastKnown: () => saved?.list ?? all() ?? [],
     lastReading: (instance) => readings?.get(instanceId(instance)),
     size: () => readings?.size ?? 0,
     counts: (member) => (readings === null ? null : (counts().get(member) ?? NO_INSTANCES)),
-    absences: () => absences,
-    setAbsences(stops) {
-      absences = stops;
-      const reported = stops.filter(({ cause }) => cause !== 'unobserved');
-      const isSame = reported.every((stop) => stopEvents.get(instanceId(stop)) === stop.noticedAtMs);
-      stopEvents = new Map(reported.map((stop) => [instanceId(stop), stop.noticedAtMs]));
+    records: () => records,
+    isIdle(ref) {
+      const id = instanceId(ref);
+      const instance = readings?.get(id);
+      const state = records.find((each) => instanceId(each) === id)?.state.is ?? 'idle';
+      // Until the next snapshot, a new reading has no record.
+      return state === 'idle' && instance?.status === 'Stopped' && judged?.includes(instance) === true;
+    },
+    setRecords(next) {
+      judged = all();
+      records = next;
+      const stops = next.flatMap(({ evidence, state, ...ref }): [string, number][] =>
+        evidence.stop && state.is !== 'running' && !restartOf(evidence)
+          ? [[instanceId(ref), evidence.stop.seenAtMs]]
+          : [],
+      );
+      const isSame = stops.every(([id, atMs]) => stopEvents.get(id) === atMs);
+      stopEvents = new Map(stops);
       if (!isSame && unreachable.size > 0) changed();
     },
     restore(state) {
       saved = state;
-      absences = state?.absences ?? [];
+      records = state?.records ?? [];
     },
     resume(lastReadAtMs) {
       // The earlier read times may come from a clock that has jumped since.
       singleReadAtMs.clear();
       listReadAtMs = saved?.readAtMs ?? lastReadAtMs ?? 0;
       const list = lastReadAtMs === null ? null : all();
-      return saved ?? (list && { list, readAtMs: listReadAtMs, absences });
+      return saved ?? (list && { list, readAtMs: listReadAtMs, records });
     },
     clear() {
       readings = null;

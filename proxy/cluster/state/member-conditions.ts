@@ -1,5 +1,5 @@
 /**
- * Adds `host`, `unavailable` and `evacuatedAtShutdown` to the members of a snapshot. History stores members,
+ * Adds `unavailable` and `evacuatedAtShutdown` to the members of a snapshot. History stores members,
  * so these fields appear at `?at=` and survive a restart.
  */
 import { jsonEqual } from '../../domain/members/same-listing.ts';
@@ -9,7 +9,6 @@ import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { MAX_DEPENDENT_INSTANCES, type UnavailableResource } from '../../wire/unavailable.ts';
-import { type HostTracker, createHostTracker } from './host-tracker.ts';
 import type { MemberDetails } from './member-details.ts';
 
 /** A daemon that evacuates itself at shutdown exits right after the evacuation. */
@@ -32,7 +31,6 @@ export type MemberConditions = {
 };
 
 type Tracked = {
-  trackHost: HostTracker;
   unavailable: UnavailableResource[] | undefined;
   /** When this process last checked each kind of resource in full. */
   checkedAtMs: Map<ResourceRef['kind'], number>;
@@ -44,7 +42,6 @@ type Tracked = {
 };
 
 const track = (stored?: Member): Tracked => ({
-  trackHost: createHostTracker(stored),
   unavailable: stored?.unavailable?.map(markStale),
   checkedAtMs: new Map(),
   evacuatedAtShutdown: stored?.evacuatedAtShutdown,
@@ -79,7 +76,6 @@ export function createMemberConditions(
     tracked.set(member.url, entry);
     const server = details.serverOf(member.url);
     if (isUnrequested) entry.unrequested = { atMs: snapshot.observedAtMs, pid: server.value?.server_pid };
-    const host = entry.trackHost(member, server, snapshot);
     detectShutdown(entry, member, server.value?.server_pid, snapshot.observedAtMs);
     if (entry.unavailable !== undefined)
       setUnavailable(
@@ -90,7 +86,6 @@ export function createMemberConditions(
     const { unavailable, evacuatedAtShutdown, last } = entry;
     if (
       last?.input === member &&
-      last.output.host === host &&
       last.output.unavailable === unavailable &&
       last.output.evacuatedAtShutdown === evacuatedAtShutdown
     )
@@ -100,8 +95,6 @@ export function createMemberConditions(
     if (output.unavailable !== undefined) delete output.unavailable;
     if (output.evacuatedAtShutdown !== undefined) delete output.evacuatedAtShutdown;
     if (output.awaitsCheck !== undefined) delete output.awaitsCheck;
-    if (output.pendingReboot !== undefined) delete output.pendingReboot;
-    if (host !== undefined) output.host = host;
     if (unavailable !== undefined) output.unavailable = unavailable;
     if (evacuatedAtShutdown !== undefined) output.evacuatedAtShutdown = evacuatedAtShutdown;
     entry.last = { input: member, output };

@@ -35,3 +35,14 @@ it('drops the event for the source of a copy, which is read again and still runs
   buffer.pass([migrated], list, NOW_MS, unread);
   expect(buffer.pass([], list, NOW_MS + 3 * SECOND, () => NOW_MS + SECOND)).toEqual([]);
 });
+
+it.each([
+  [{ status: 'Stopped' }, false, 0],
+  [{ lastUsedAtMs: NOW_MS + SECOND }, false, 0],
+  [{ status: 'Stopped' }, true, 1],
+])('with the source read as %j and a running move %s, publishes %i events', (fields, isMoving, count) => {
+  const buffer = createMoveBuffer(() => isMoving);
+  const list = [instance('web-1', 'node-1', fields)];
+  buffer.pass([migrated], list, NOW_MS, unread);
+  expect(buffer.pass([], list, NOW_MS + 3 * SECOND, () => NOW_MS + SECOND)).toHaveLength(count);
+});

@@ -3,7 +3,6 @@
  * target.
  */
 import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
-import { isRunningStatus } from '../../domain/instances/instance-expectation.ts';
 import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -20,7 +19,8 @@ export type MoveBuffer = {
   ): LifecycleEvent[];
 };
 
-export function createMoveBuffer(): MoveBuffer {
+/** `isMoving` tells whether an operation may still change the instance's location. */
+export function createMoveBuffer(isMoving: (instance: InstanceRef) => boolean = () => false): MoveBuffer {
   let waiting: { event: LifecycleEvent; sinceMs: number }[] = [];
   /** Names of the temporary instance copies that LXD 5.0 creates during a move. */
   const copies = new Set<string>();
@@ -50,9 +50,9 @@ export function createMoveBuffer(): MoveBuffer {
         // copy.
         const mayBeMove = event.action === 'instance-deleted' && copies.size > 0;
         const canWait = nowMs - sinceMs < MAX_DELAY_MS && waiting.length < MAX_EVENTS;
-        // Incus also sends the event for the source of a copy, which keeps running where it is.
-        const hasStayed = found && isRunningStatus(found.status) && (found.lastUsedAtMs ?? 0) < event.atMs;
-        if (!canWait && hasStayed && readAtMs(instance) > sinceMs) return [];
+        // Incus also sends the event for the source of a copy, which stays where it is.
+        const hasStayed = found && event.maintenanceOf === undefined && readAtMs(instance) > sinceMs;
+        if (!canWait && hasStayed && !isMoving(instance)) return [];
         if (!canWait || (location === undefined && !mayBeMove)) return event;
         waiting.push({ event, sinceMs });
         return [];

@@ -30,6 +30,8 @@ export type Operations = {
    * changes.
    */
   list(nowMs: number): Operation[];
+  /** Unlike `list`, it has no limit and no order. */
+  all(): Operation[];
 };
 
 export function createOperations(isMember: (name: string) => boolean = () => false): Operations {
@@ -64,6 +66,7 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
 
   return {
     update: upsert,
+    all: () => Array.from(tracked.values(), ({ operation }) => operation),
     replace(list, requestedAtMs, nowMs) {
       const ids = new Set(list.map(({ id }) => id));
       const hidesChildren = list.some((each) => each.description === BULK_PARENT && !isFinal(each));

@@ -2,7 +2,6 @@
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
-import { isHealed } from '../../domain/maintenance/maintenance.ts';
 import { predecessorsOf } from '../../domain/members/predecessors.ts';
 import { isLeader } from '../../domain/database/roles.ts';
 import { NO_TRUST } from '../../wire/trust.ts';
@@ -141,8 +140,6 @@ export function withMembers(
       statusSince: known !== undefined && known.status === member.status ? known.statusSince : since,
       probe: hasFailedUnseen && probe.state === 'answering' ? { ...probe, since } : probe,
       vitals: known?.vitals ?? NO_METRICS,
-      ...(known !== undefined &&
-        isHealed(known, member.status, snapshot.operations) && { evacuatedBy: 'cluster' }),
     };
   });
   const updated = withSuccess(snapshot, 'members', nowMs);
@@ -156,14 +153,6 @@ export function withMembers(
     }),
   };
 }
-
-/** Marks a member as evacuated automatically by cluster healing. */
-export const withHealed = (snapshot: ClusterSnapshot, name: string): ClusterSnapshot => ({
-  ...snapshot,
-  members: snapshot.members.map((member) =>
-    member.server_name === name ? { ...member, evacuatedBy: 'cluster' } : member,
-  ),
-});
 
 /**
  * The member list is unavailable during an election. If it returns within this time with a new leader, the

@@ -1,6 +1,6 @@
 /** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
 import { quorumWithout, votersOf } from '../conditions.ts';
-import { hiddenMembers } from './cut-off.ts';
+import { databaseRecord, hiddenMembers, namesHiddenBy } from './cut-off.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
 import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
@@ -91,6 +91,9 @@ function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number, tooFe
   if (voters === 0 || isCutOff(snapshot, nowMs)) return 'unknown';
   if (isDatabaseFailing(snapshot, nowMs)) {
     if (tooFew && snapshot.parts.members.failure?.kind !== 'stale-view') return 'lost';
+    // A cluster from which Rollcall's host was cut off may never have lost its leader.
+    const record = databaseRecord(snapshot);
+    if (record && !record.end && namesHiddenBy(record).length > 0) return 'unknown';
     return electingMs(snapshot, nowMs) > ELECTION_LIMIT_MS ? 'unknown' : 'electing';
   }
   return isMemberListCurrent(snapshot, nowMs) ? 'holds' : 'unknown';

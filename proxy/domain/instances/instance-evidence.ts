@@ -1,4 +1,4 @@
-/** What the comparison of expected and observed instances passes to the problem tracker. It is not published. */
+/** What the states of the instances pass to the problem tracker. It is not published. */
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
@@ -6,7 +6,7 @@ import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
 import type { Reboot } from '../members/reboot.ts';
 import type { SensorReadings } from '../problems/sensed.ts';
 
-export type InstanceProblemEnd = { outcome: ProblemEnd['outcome']; at?: Since };
+export type InstanceProblemEnd = { outcome: ProblemEnd['outcome']; at?: Since; afterMs?: number };
 
 /** The instances that a member ran when it became unreachable. `params` are those of `workload-down`. */
 export type Workload = { since: Since; params: ProblemRecord['params']; end?: InstanceProblemEnd };
@@ -14,6 +14,10 @@ export type Workload = { since: Since; params: ProblemRecord['params']; end?: In
 export type InstanceEvidence = {
   /** How problems ended since the previous snapshot, by `instanceId`. */
   ends: ReadonlyMap<string, InstanceProblemEnd>;
+  /** The `instanceId` of each instance that has a problem and cannot be read now. */
+  hidden: ReadonlySet<string>;
+  /** The names of the watched instances that have not been read for too long. */
+  unread: readonly string[];
   /** By member. Null until the instances have been listed. */
   workloads: ReadonlyMap<string, Workload> | null;
 };

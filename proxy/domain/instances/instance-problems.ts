@@ -1,6 +1,7 @@
 /** Orders, limits and filters the list of open instance problems. */
+import type { Instance } from '../../wire/instance.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { compareInstances, instanceId } from './instance.ts';
 import { DAY_MS } from '../time.ts';
 
@@ -42,4 +43,17 @@ export function withoutDismissed(snapshot: ClusterSnapshot, dismissed: ReadonlyS
   if (all === undefined || dismissed.size === 0) return snapshot;
   const open = all.filter((problem) => !dismissed.has(problemId(problem)));
   return open.length === all.length ? snapshot : withInstanceProblems(snapshot, open);
+}
+
+/** Returns an unavailable pool or network of `host` that the instance uses. */
+export function missingResource(
+  { pools, networks, project }: Instance,
+  host: Member | undefined,
+): InstanceProblem['needs'] {
+  const found = host?.unavailable?.find((resource) =>
+    resource.kind === 'pool'
+      ? pools?.includes(resource.name)
+      : (resource.project ?? project) === project && networks?.includes(resource.name),
+  );
+  return found && { kind: found.kind, name: found.name };
 }

@@ -11,11 +11,19 @@ export const hasRequestor = ({ requestor }: LifecycleEvent): boolean =>
 const STOPPING_OPERATION =
   /^(?:Stopping|Restarting|Deleting|Rebuilding|Moving|(?:Live[- ]m|M)igrating) (?:instance|container)$|^Restoring (?:instance )?snapshot$/;
 
-export function stopsInstance(operation: Operation, { project, name }: InstanceRef): boolean {
-  if (!STOPPING_OPERATION.test(operation.description)) return false;
-  // The operation list of LXD 5.0 omits the project.
-  if (operation.project !== undefined && operation.project !== project) return false;
-  return operation.subjects.some((path) => path.split('/')[3] === encodeURIComponent(name));
+/** Returns a lookup of the operations that can stop an instance. */
+export function stoppingOperations(all: readonly Operation[]): (instance: InstanceRef) => Operation[] {
+  const byName = Map.groupBy(
+    all
+      .filter(({ description }) => STOPPING_OPERATION.test(description))
+      .flatMap((operation) => operation.subjects.map((path) => ({ name: path.split('/')[3], operation }))),
+    ({ name }) => name,
+  );
+  return ({ project, name }) =>
+    (byName.get(encodeURIComponent(name)) ?? [])
+      .map(({ operation }) => operation)
+      // The operation list of LXD 5.0 omits the project.
+      .filter((operation) => (operation.project ?? project) === project);
 }
 
 /** The operation fails after its timeout, but the guest continues to shut down. The error has no code. */

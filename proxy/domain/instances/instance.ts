@@ -11,6 +11,9 @@ const COUNTED: ReadonlyMap<string, 'running' | 'stopped' | 'frozen' | 'error'> =
 /** The status that Rollcall gives to the instances of an unreachable member. */
 export const UNKNOWN = 'Unknown';
 
+const RUNNING: ReadonlySet<string> = new Set(['Running', 'Ready', 'Frozen', 'Freezing', 'Thawed']);
+export const isRunningStatus = (status: string): boolean => RUNNING.has(status);
+
 export const NO_INSTANCES: InstanceCounts = {
   running: 0,
   stopped: 0,

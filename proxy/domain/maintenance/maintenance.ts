@@ -1,10 +1,10 @@
+import type { Disruption } from '../../wire/disruption.ts';
 import type { Change } from '../../wire/change.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
-import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { MaintenanceKind } from '../activity/operation.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { type RunState, unplannedDowntime } from './maintenance-run.ts';
-import { type MaintenanceKind, isFinal, maintenanceOf } from '../activity/operation.ts';
 
 /**
  * The minimum time a member must be unreachable before the cluster evacuates it automatically. This is the
@@ -45,14 +45,17 @@ export function isEvacuationIncomplete(member: Member): boolean {
 
 /** Whether the member became unreachable after an operator evacuated it, which indicates planned downtime. */
 export function isDownForMaintenance(member: Member, runs: RunState, nowMs: number): boolean {
-  const { status, statusSince, probe, evacuatedBy, maintenance } = member;
+  const { status, probe, evacuatedBy, maintenance } = member;
   if (status !== 'Evacuated' || probe.state !== 'silent' || evacuatedBy !== undefined) return false;
   if (maintenance?.state === 'running' || isEvacuationIncomplete(member)) return false;
   if (unplannedDowntime(member, runs, nowMs) !== null) return false;
-  // Rule out an automatic evacuation, which happens only after the member has been unreachable for a while.
-  // The event that announces it is not visible to every certificate.
-  return statusSince.atMs - probe.since.atMs < EARLIEST_HEALING_MS;
+  // History from before store format 6 has no disruptions.
+  return member.disruption ? member.disruption.cause === 'evacuation' : wasUpAtEvacuation(member);
 }
+
+/** Healing evacuates a member only after it has been unreachable for a while. */
+export const wasUpAtEvacuation = ({ probe, statusSince }: Member): boolean =>
+  probe.state !== 'silent' || statusSince.atMs - probe.since.atMs < EARLIEST_HEALING_MS;
 
 /**
  * The values of `Change.after` for maintenance changes. Do not reword them, because they are stored in the
@@ -85,14 +88,5 @@ export const isParked = (name: string | null, { parked }: Pick<ClusterSnapshot, 
 export const isEvacuatedByOperator = ({ status, evacuatedBy }: Member): boolean =>
   shapeOf(status) === 'evacuated' && evacuatedBy === undefined;
 
-/**
- * Whether the cluster itself evacuated a member whose new status is `status`. The healing event arrives only after
- * the last instance has started, and is not visible to every certificate.
- */
-export function isHealed(before: Member, status: string, operations: readonly Operation[]): boolean {
-  if (before.evacuatedBy !== undefined) return status !== 'Online';
-  if (before.status !== 'Offline' || (status !== 'Evacuated' && status !== 'Evacuating')) return false;
-  const { probe, statusSince, server_name: name } = before;
-  const hasReturned = probe.state === 'answering' && probe.since.atMs > statusSince.atMs;
-  return !hasReturned && !operations.some((each) => !isFinal(each) && maintenanceOf(each)?.member === name);
-}
+/** Identifies one disruption, so that its dismissal does not hide a later one of the same member. */
+export const disruptionId = (member: string, { since }: Disruption): string => `${member}@${since.atMs}`;

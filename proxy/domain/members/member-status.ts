@@ -77,6 +77,10 @@ const FAILURE_LABELS: Readonly<Record<FailureKind, string>> = {
   'stale-view': 'outdated view',
 };
 
+/** Whether the host gave no sign of life, as opposed to refusing or breaking the connection. */
+export const isSilence = (failure: Probe['failure']): boolean =>
+  failure?.kind === 'timeout' || failure?.kind === 'tls-timeout' || failure?.kind === 'unreachable';
+
 export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
 
 /**

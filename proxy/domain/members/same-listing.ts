@@ -25,6 +25,7 @@ const LISTED_FIELDS: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ 
   maintenance: (member) => member.maintenance,
   leftRunning: (member) => member.leftRunning,
   evacuatedAtShutdown: (member) => member.evacuatedAtShutdown,
+  disruption: (member) => member.disruption,
   host: (member) => member.host,
   pendingReboot: (member) => member.pendingReboot,
   unavailable: (member) => member.unavailable,

@@ -3,18 +3,29 @@
  * without their daemon, so an unreachable member does not prove that they have stopped.
  */
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import { probeStatusOf } from './member-status.ts';
+import { isSilence, probeStatusOf } from './member-status.ts';
 import { namesOf, singularOrPlural } from '../problems/phrases.ts';
 
 /**
  * - `daemon-down`: the host rejected the connection, so it is up.
  * - `daemon-down-idle`: the same, but no instance was running at the last observation, as after `lxd shutdown`.
+ * - `daemon-down-unseen`: the same, but the host may have rebooted while Rollcall was not watching.
+ * - `booting`: the host rejects connections after a time of silence.
  * - `no-response`: the probe timed out, or the network reported the host as unreachable.
  * - `undetermined`: there is no recent probe result that says anything about the host.
  */
-export type UnreachableCause = 'daemon-down' | 'daemon-down-idle' | 'no-response' | 'undetermined';
+export type UnreachableCause =
+  | 'daemon-down'
+  | 'daemon-down-idle'
+  | 'daemon-down-unseen'
+  | 'booting'
+  | 'no-response'
+  | 'undetermined';
 
 export type Diagnosis = { cause: UnreachableCause; members: Member[]; finding: string; advice: string };
+
+export const isHostUp = ({ cause }: Pick<Diagnosis, 'cause'>): boolean =>
+  cause !== 'no-response' && cause !== 'undetermined';
 
 /** False if Rollcall cannot see the member's instances or does not know their last state. */
 function wasIdle({ vitals: { instances } }: Member): boolean {
@@ -25,11 +36,15 @@ function wasIdle({ vitals: { instances } }: Member): boolean {
 function causeOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): UnreachableCause {
   const { probe } = member;
   if (probeStatusOf(probe, snapshot, nowMs).state !== 'silent') return 'undetermined';
-  const kind = probe.failure?.kind;
-  if (kind === 'refused') return wasIdle(member) ? 'daemon-down-idle' : 'daemon-down';
-  return kind === 'timeout' || kind === 'tls-timeout' || kind === 'unreachable'
-    ? 'no-response'
-    : 'undetermined';
+  if (probe.failure?.kind !== 'refused') return isSilence(probe.failure) ? 'no-response' : 'undetermined';
+  // The disruption is outdated until the first poll has ended. History from before store format 6 has none.
+  const contact =
+    snapshot.parts.members.status === 'pending'
+      ? 'unknown'
+      : (member.disruption?.outage?.contact ?? 'refusing');
+  if (contact === 'booting') return contact;
+  if (wasIdle(member)) return 'daemon-down-idle';
+  return contact === 'refusing' ? 'daemon-down' : 'daemon-down-unseen';
 }
 
 function explain(cause: UnreachableCause, members: Member[]): Pick<Diagnosis, 'finding' | 'advice'> {
@@ -50,6 +65,13 @@ function explain(cause: UnreachableCause, members: Member[]): Pick<Diagnosis, 'f
     };
   }
   const unknown = `The state of ${its} instances is unknown.`;
+  if (cause === 'daemon-down-unseen')
+    return { finding: `${refused}. ${unknown}`, advice: 'Start the daemon.' };
+  if (cause === 'booting')
+    return {
+      finding: `${names} ${form('refuses', 'refuse')} connections after a time of silence: ${hostsAre} probably booting. ${unknown}`,
+      advice: 'Start the daemon if it does not start by itself.',
+    };
   return {
     finding:
       cause === 'no-response'

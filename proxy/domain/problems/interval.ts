@@ -27,12 +27,20 @@ export const isMemberOutage = ({ key, subject }: ProblemRecord): boolean =>
 /** Whether the problem was already over when it was recorded. It can lie in a data gap. */
 export const isRetrospective = ({ code }: ProblemRecord): boolean => 'detectPast' in KINDS[code];
 
-/** Whether the problem can open an incident, as opposed to planned work, a notice or a side effect. */
-export function isFault({ code, level, planned, causedBy }: ProblemRecord): boolean {
-  const { notifies } = KINDS[code];
-  if (planned || level === 'notice') return false;
-  return notifies === 'uncaused' ? causedBy === undefined : notifies !== 'none';
+/** Whether the problem belongs in an incident, as opposed to planned work or a mere notice. */
+const isAdverse = ({ code, level, planned }: ProblemRecord): boolean =>
+  !planned && (level !== 'notice' || KINDS[code].notifies === 'all');
+
+/** Whether the problem can open an incident. Any other adverse problem only prolongs that of its cause. */
+export function isFault(problem: ProblemRecord): boolean {
+  const { notifies } = KINDS[problem.code];
+  return (
+    isAdverse(problem) && (notifies === 'uncaused' ? problem.causedBy === undefined : notifies !== 'none')
+  );
 }
+
+export const isConsequence = (problem: ProblemRecord): boolean =>
+  problem.causedBy !== undefined && isAdverse(problem) && !isFault(problem);
 
 /** Reports also cover the instances that are not watched, whose problems are notices. */
 export const isReported = (problem: ProblemRecord): boolean =>

@@ -32,11 +32,14 @@ export type Detected = Described &
 /** Problems that share one sentence in the verdict. */
 export type ProblemGroup = { first: Detected; problems: readonly Detected[]; members: readonly Member[] };
 
-/** `at` is the time of the recovery, if the snapshot shows it. `params` are the final values. */
+/**
+ * `at` is the time of the recovery, if the snapshot shows it. If it was not observed, `afterMs` is when the problem
+ * was last seen. `params` are the final values.
+ */
 export type Recovery =
   | 'unobserved'
   | 'recovering'
-  | { outcome: ProblemEnd['outcome']; at?: Since; params?: ProblemRecord['params'] };
+  | { outcome: ProblemEnd['outcome']; at?: Since; afterMs?: number; params?: ProblemRecord['params'] };
 
 /**
  * A predicate for one subject and for several, such as `is offline` and `are offline`. `perfect` is the form

@@ -52,6 +52,7 @@ import {
   maintenanceFailed,
 } from './kinds/unfinished-work.ts';
 import { blocked, mixedVersions, unknownStatus } from './kinds/versions.ts';
+import { instancesUnreadable } from './kinds/unread-instances.ts';
 import { workloadDown } from './kinds/workload.ts';
 
 export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
@@ -95,6 +96,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'instance-not-restarted': instanceNotRestarted,
   'instance-error': instanceError,
   'instance-restart-loop': instanceRestartLoop,
+  'instances-unreadable': instancesUnreadable,
   'pool-full': poolFull,
   'memory-full': memoryFull,
   'oom-kills': oomKills,

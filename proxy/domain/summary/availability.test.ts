@@ -98,8 +98,8 @@ it('computes cluster availability from the verdict', () => {
   expect(availability(statusHistoryOf({ levels, blind }), 0, 1000).cluster).toEqual({
     levels: { ok: 400, critical: 100, degraded: 200, unknown: 200 },
     unrecordedMs: 100,
-    availableShare: 600 / 900,
-    recordedShare: 0.9,
+    availableShare: 600 / 700,
+    recordedShare: 0.7,
   });
   // A healthy cluster whose recording has only just started.
   const young = statusHistoryOf({ levels: [{ fromMs: 0, level: 'ok' }], firstMs: 950 });

@@ -1,10 +1,10 @@
 /**
- * Computes member and cluster availability over a time range. Unrecorded time counts as neither up nor down,
+ * Computes member and cluster availability over a time range. Unknown time counts as neither up nor down,
  * unless the uptimes show an outage in it.
  */
 import { formatPreciseDuration } from '../text/duration.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
-import type { StatusHistory } from '../../wire/series.ts';
+import type { StatusHistory, StatusSpan } from '../../wire/series.ts';
 import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
@@ -20,7 +20,7 @@ import {
 import { atWorst } from '../problems/record.ts';
 
 /**
- * `unknown` means that no probe result was recorded. `absent` means that the server was not a cluster member
+ * `unknown` means that no probe result was recorded, or that it proves nothing. `absent` means that the server was not a cluster member
  * at the time.
  */
 export type ProbeClass = 'answering' | 'silent' | 'wrong' | 'unknown' | 'absent';
@@ -35,7 +35,7 @@ export type MemberAvailability = {
   member: string;
   /** How long the member belonged to the cluster during the time range. */
   presentMs: number;
-  /** Time spent in each state according to Rollcall's probes. */
+  /** Time spent in each state according to Rollcall's probes. `silent` includes a partition from the cluster. */
   ours: Record<ProbeClass, number>;
   /** Time spent in each status according to the cluster. */
   lxd: Record<StatusClass, number>;
@@ -55,11 +55,11 @@ export type ClusterAvailability = {
   levels: Record<Level, number>;
   unrecordedMs: number;
   /**
-   * The fraction of the recorded time in which the cluster was ok or degraded. A degraded cluster still
+   * The fraction of the known time in which the cluster was ok or degraded. A degraded cluster still
    * serves requests.
    */
   availableShare: number | null;
-  /** The fraction of the elapsed time range for which history was recorded. */
+  /** The fraction of the elapsed time range for which the status is known. */
   recordedShare: number | null;
 };
 
@@ -94,7 +94,7 @@ type Lanes = {
 };
 
 /** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
-export function levelsOf(history: StatusHistory): StatusHistory['levels'] {
+export function levelsOf(history: StatusHistory, whileCutOff: Level = 'critical'): StatusHistory['levels'] {
   let { levels } = history;
   for (const problem of problemsWithin(history, history.fromMs, history.toMs)) {
     if (problem.level !== 'critical') continue;
@@ -103,23 +103,28 @@ export function levelsOf(history: StatusHistory): StatusHistory['levels'] {
     const before = levels.findLastIndex(({ fromMs }) => fromMs < startMs);
     const last = levels.findLastIndex(({ fromMs }) => fromMs <= endMs);
     const after = { fromMs: endMs, level: levels[last]?.level ?? 'unknown' };
-    levels = levels.toSpliced(before + 1, last - before, { fromMs: startMs, level: 'critical' }, after);
+    const level = problem.code === 'cut-off' ? whileCutOff : 'critical';
+    levels = levels.toSpliced(before + 1, last - before, { fromMs: startMs, level }, after);
   }
   return levels;
 }
 
-/** Probes that failed while Rollcall's own host may have been cut off count only if an outage confirms them. */
+/** Probes that failed while Rollcall may have been cut off or locked out count only if an outage confirms them. */
 function withoutHidden(
   lane: Lane<ProbeClass>,
   member: string,
   { problems = [] }: StatusHistory,
 ): Lane<ProbeClass> {
-  const hiding = problems.filter((problem) => namesHiddenBy(problem).includes(member));
+  const hiding = problems.filter(
+    (problem) =>
+      namesHiddenBy(problem).includes(member) ||
+      (problem.subject.kind === 'cluster' && problem.level === 'unknown'),
+  );
   if (hiding.length === 0) return lane;
   // Every member is checked after failed probes, so that phase alone confirms nothing.
   const outages = problems.filter(
     (problem) =>
-      isMemberOutage(problem) &&
+      (isMemberOutage(problem) || isRetrospective(problem) || problem.code === 'down-for-maintenance') &&
       problem.subject.member === member &&
       atWorst(problem).code !== 'checking-resources',
   );
@@ -127,8 +132,59 @@ function withoutHidden(
     const isDuring = (problem: Timed): boolean => overlaps(problem, interval.fromMs, interval.toMs);
     const isNear = (problem: Timed): boolean =>
       overlaps(problem, interval.fromMs - SAME_CHANGE_MS, interval.toMs + SAME_CHANGE_MS);
-    const isUnproven = interval.value === 'silent' && hiding.some(isNear) && !outages.some(isDuring);
+    const isUnproven =
+      (interval.value === 'silent' || interval.value === 'wrong') &&
+      hiding.some(isNear) &&
+      !outages.some(isDuring);
     return isUnproven ? { ...interval, value: 'unknown' } : interval;
+  });
+}
+
+/** With the default threshold, the cluster reports a dead member as Offline within this time. */
+const OFFLINE_WITHIN_MS = 32_000;
+
+/** Combines the two sources, which disagree if only one of them has lost the member. */
+function reachability(
+  intervals: readonly TimeInterval<StatusSpan>[],
+  member: string,
+  { problems = [] }: StatusHistory,
+): Lane<ProbeClass> {
+  const own = problems.filter(({ subject }) => subject.member === member);
+  const outages = own.filter(isMemberOutage);
+  const reboots = own.filter(isRetrospective);
+  const cutOffs = problems.filter((each) => namesHiddenBy(each).length > 0);
+  const runs: TimeInterval<StatusSpan>[][] = [];
+  for (const interval of intervals) {
+    if (
+      runs.length > 0 &&
+      interval.value?.ours !== 'answering' &&
+      runs.at(-1)?.[0]?.value?.ours !== 'answering'
+    )
+      runs.at(-1)?.push(interval);
+    else runs.push([interval]);
+  }
+  return runs.flatMap((run) => {
+    // The cluster kept receiving heartbeats, so Rollcall's own route may have failed.
+    const isContradicted =
+      run.reduce(
+        (ms, { value, fromMs, toMs }) =>
+          ms + (value?.status === 'Online' && value.ours === 'silent' ? toMs - fromMs : 0),
+        0,
+      ) > OFFLINE_WITHIN_MS &&
+      !run.some(
+        ({ value, fromMs, toMs }) =>
+          value?.status === 'Offline' || reboots.some((each) => overlaps(each, fromMs, toMs)),
+      );
+    return run.map(({ fromMs, toMs, value }): TimeInterval<ProbeClass> => {
+      const as = (result: ProbeClass | null): TimeInterval<ProbeClass> => ({ fromMs, toMs, value: result });
+      const isDuring = (problem: Timed): boolean =>
+        overlaps(problem, (fromMs + toMs) / 2, (fromMs + toMs) / 2);
+      if (value === null) return as(null);
+      const { ours, status } = value;
+      if (ours !== 'wrong' && status === 'Offline' && outages.some(isDuring)) return as('silent');
+      const isDoubtful = ours === 'answering' && status === null && [...cutOffs, ...outages].some(isDuring);
+      return as(ours === 'pending' || isDoubtful || (ours === 'silent' && isContradicted) ? 'unknown' : ours);
+    });
   });
 }
 
@@ -159,11 +215,7 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
       return {
         member,
         ours: withOutages(
-          withoutHidden(
-            classify(intervals, ({ ours }) => (ours === 'pending' ? 'unknown' : ours)),
-            member,
-            history,
-          ),
+          withoutHidden(reachability(intervals, member, history), member, history),
           outages.filter(({ subject }) => subject.member === member),
           'silent',
         ),
@@ -171,7 +223,8 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
       };
     }),
     levels: withOutages(
-      classify(intervalsOf(levelsOf(history), history, fromMs, toMs), ({ level }) => level),
+      // The other members can have kept quorum while Rollcall's own host was cut off.
+      classify(intervalsOf(levelsOf(history, 'unknown'), history, fromMs, toMs), ({ level }) => level),
       outages.filter(({ level }) => level === 'critical'),
       'critical',
     ),
@@ -203,6 +256,7 @@ function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number
     fromMs,
     toMs,
   );
+  const knownMs = allMs - unrecordedMs - level.unknown;
   return {
     fromMs,
     toMs,
@@ -236,8 +290,8 @@ function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number
     cluster: {
       levels: level,
       unrecordedMs,
-      availableShare: shareOf(level.ok + level.degraded, allMs - unrecordedMs),
-      recordedShare: shareOf(allMs - unrecordedMs, allMs),
+      availableShare: shareOf(level.ok + level.degraded, knownMs),
+      recordedShare: shareOf(knownMs, allMs),
     },
   };
 }

@@ -4,6 +4,7 @@ import {
   type Timed,
   byStart,
   endOf,
+  isConsequence,
   isFault,
   isMemberOutage,
   knownDuration,
@@ -13,7 +14,7 @@ import {
 import { LEVEL_RANK, UNREACHABLE_KEY } from '../problems/record.ts';
 import { CODES } from '../problems/registry.ts';
 import { MINUTE_MS } from '../time.ts';
-import type { Incident, Problem } from '../../wire/incident.ts';
+import type { Incident, IncidentSummary, Problem } from '../../wire/incident.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 
 /** If `isRepeated` is set, the subject was healthy for parts of the interval. */
@@ -48,21 +49,30 @@ function episodeOf(problems: EpisodeProblem[], all: readonly Timed[], nowMs: num
 /** A problem that began this long before the range is the background of what happened in it. */
 const BACKGROUND_MS = 10 * MINUTE_MS;
 
-/** A problem that follows a recovery this closely, such as a pool that is missing after a boot, belongs to it. */
-const SETTLE_MS = 15_000;
-
-/** Returns the episodes of a range, worst first. As in an incident, a consequence prolongs its cause. */
-export function episodesOf(problems: readonly ProblemRecord[], fromMs: number, nowMs: number): Episode[] {
+/**
+ * Returns the episodes of a range, worst first. The incidents decide which problems belong together. A problem
+ * outside them was too short to open one, or predates incidents, and joins only those that it overlaps.
+ */
+export function episodesOf(
+  problems: readonly ProblemRecord[],
+  incidents: readonly IncidentSummary[],
+  fromMs: number,
+  nowMs: number,
+): Episode[] {
   const isOld = ({ since }: Timed): boolean => since.atMs < fromMs - BACKGROUND_MS;
   const groups: { isOld: boolean; toMs: number; all: ProblemRecord[] }[] = [];
   for (const problem of problems) {
-    const isConsequence = problem.causedBy !== undefined && !problem.planned && problem.level !== 'notice';
-    if (!isFault(problem) && !isConsequence) continue;
+    if (!isFault(problem) && !isConsequence(problem)) continue;
+    const incident = incidents.find((each) =>
+      overlaps(problem, each.startedAtMs, each.endedAtMs ?? Infinity),
+    );
+    const isBackground = incident !== undefined && incident.startedAtMs < fromMs - BACKGROUND_MS;
+    const toMs = Math.max(endOf(problem), incident && !isBackground ? (incident.endedAtMs ?? Infinity) : 0);
     const last = groups.at(-1);
-    if (last?.isOld === isOld(problem) && problem.since.atMs <= last.toMs + SETTLE_MS) {
+    if (last?.isOld === isOld(problem) && problem.since.atMs <= last.toMs) {
       last.all.push(problem);
-      last.toMs = Math.max(last.toMs, endOf(problem));
-    } else groups.push({ isOld: isOld(problem), toMs: endOf(problem), all: [problem] });
+      last.toMs = Math.max(last.toMs, toMs);
+    } else groups.push({ isOld: isOld(problem), toMs, all: [problem] });
   }
   return groups
     .flatMap(({ all }) => episodeOf(all.filter(isFault), all, nowMs))

@@ -23,5 +23,8 @@ export function formatSpan(
   } = span;
   const duration = format((endedAtMs ?? nowMs) - startedAtMs);
   if (endedAfterMs === undefined) return witnessed ? duration : `at least ${duration}`;
-  return witnessed ? `at most ${duration}` : 'an unknown time';
+  if (witnessed) return `at most ${duration}`;
+  return endedAfterMs - startedAtMs < 1000
+    ? 'an unknown time'
+    : `at least ${format(endedAfterMs - startedAtMs)}`;
 }

@@ -148,7 +148,10 @@ const withProblem = (kind: 'stopped' | 'not-restarted' | 'error' | 'restart-loop
 const offlineFor = offline('node-3', FOR_MS);
 const silentFor = silent({ forMs: FOR_MS });
 const used = (usedBytes: number) => ({ usedBytes, totalBytes: 100 });
-const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode | SensedCode>, SnapshotOverrides> = {
+const SCENES: Record<
+  Exclude<ReasonCode, 'waiting' | 'instances-unreadable' | NoticeCode | SensedCode>,
+  SnapshotOverrides
+> = {
   unreachable: {
     members: threeHealthy().map((each) => ({ ...each, probe: silentFor })),
     parts: { members: failed('timeout', FOR_MS), server: failed('timeout', FOR_MS) },

@@ -28,7 +28,7 @@ import { createRecordBuffer } from './record-buffer.ts';
 import { deleted, loadRecords, silenceRecord } from './records.ts';
 import { type ResenderDeps, createResender } from './resender.ts';
 import type { Send } from './send.ts';
-import { createTracker } from './tracker.ts';
+import { type TrackerDeps, createTracker } from './tracker.ts';
 
 /** A method that returns a `StoreResult` has no effect unless its change was stored. */
 export type Alerting = {
@@ -52,7 +52,7 @@ type WatchedCluster = {
   showIncident(incident: IncidentSummary | null, parked?: ParkedMembers): void;
 };
 
-export type AlertingDeps = {
+export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs'> & {
   settings: AlertSettings;
   clusters: { all(): readonly WatchedCluster[] };
   store: Pick<HistoryStore, 'records' | 'putRecords'>;

@@ -1,3 +1,4 @@
+import { measureClockJumps } from '../../util/steady-clock.ts';
 import type { Feature } from '../../http/feature.ts';
 import { startAlerting } from './alerting.ts';
 import { channelGauges } from './gauges.ts';
@@ -9,7 +10,14 @@ export const alertsFeature: Feature = async (app, deps) => {
   const { config, peers, gauges } = deps;
   const { alerts: settings, publicUrl } = config;
   const { channels } = settings;
-  const alerting = await startAlerting({ ...deps, settings, publicUrl, send, resend: resendOpenAlerts });
+  const alerting = await startAlerting({
+    ...deps,
+    settings,
+    publicUrl,
+    send,
+    resend: resendOpenAlerts,
+    clockJumpMs: measureClockJumps(deps.now),
+  });
   peers?.listen('records', alerting.refresh);
   peers?.onRoleChange((isActive) => void alerting.setActive(isActive));
   registerAlerts(app, { ...deps, alerting, channels });

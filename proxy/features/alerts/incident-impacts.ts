@@ -30,12 +30,7 @@ async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise
   const recorded = await unwrap(history.problems(fromMs, toMs, Math.min(nowMs, resolvedAtMs + SETTLE_MS)));
   const records = problemsWithin({ problems: recorded }, fromMs, toMs);
   const problems = episodeOfIncident(incident, records, nowMs)[0]?.problems ?? [];
-  const outages = await readMemberImpact(
-    { instances: history.instances.bind(history) },
-    problems,
-    records,
-    nowMs,
-  );
+  const outages = await readMemberImpact(history, problems, records, nowMs);
   const subjects = [...incident.problems.map(({ subject }) => subject), ...outages];
   return {
     members: [...new Set(subjects.flatMap(({ member }) => member ?? []))],

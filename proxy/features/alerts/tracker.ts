@@ -1,4 +1,5 @@
 /** Runs the incident engine for every cluster and buffers its results for the store. */
+import { afterJump, withMovedTimes } from '../../cluster/state/shift-timestamps.ts';
 import { randomUUID } from 'node:crypto';
 import type { AlertSettings } from '../../config/config.ts';
 import {
@@ -49,6 +50,8 @@ export type TrackerDeps = {
   buffer: RecordBuffer;
   notify(queued: StoredMessage): void;
   onDuplicate(duplicateId: string, keptId: string): void;
+  /** Returns the jump of the system clock since its previous call, or else 0. */
+  clockJumpMs?(): number;
   now(): number;
 };
 
@@ -62,6 +65,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
   const rows = new Map<string, StoredClusterState>();
   let alerts = new Map<string, Alert>();
   let hasLoaded = false;
+  let startedAtMs = now();
 
   const contextOf = (silences: readonly Silence[]): Context => ({
     nowMs: now(),
@@ -148,6 +152,13 @@ export function createTracker(deps: TrackerDeps): Tracker {
       rowOf(cluster, adoptAlerts(cluster, open.map(withKeys), now())),
     );
   };
+  /** Moves the open incidents along with the clock, so that its jump is not part of their duration. */
+  const redate = (byMs: number): void => {
+    const move = afterJump(startedAtMs, byMs, now());
+    startedAtMs += byMs;
+    for (const row of [...rows.values()].filter((each) => each.writer === writer))
+      saveRow({ ...withMovedTimes(row, move), revision: row.revision + 1 });
+  };
   const allStates = (): IncidentState[] =>
     [...rows.values()].flatMap(({ state, duplicates }) => [state, ...duplicates.map((each) => each.state)]);
 
@@ -161,6 +172,9 @@ export function createTracker(deps: TrackerDeps): Tracker {
       hasLoaded = true;
     },
     evaluate(snapshots, silences) {
+      const jumpMs = deps.clockJumpMs?.() ?? 0;
+      // The snapshots may not have been corrected yet.
+      if (jumpMs !== 0) return redate(jumpMs);
       const context = contextOf(silences);
       for (const [cluster, snapshot] of snapshots) {
         const row = rows.get(cluster) ?? rowOf(cluster, initialState(cluster));

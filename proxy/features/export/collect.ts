@@ -1,4 +1,5 @@
 /** Loads the history of a time range for all export formats. */
+import { incidentsDuring } from '../../history/read/incidents.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { assessAtTime } from '../../domain/verdict/recording-gap.ts';
 import type { HistoryReader } from '../../history/history.ts';
@@ -32,6 +33,7 @@ export async function collectExportData(
     const notes = await unwrap(store.notes(key, fromMs, toMs, false));
     const start = await verdictAt(history, Math.min(fromMs, nowMs));
     const end = await verdictAt(history, Math.min(toMs, nowMs));
+    const incidents = incident === null ? await unwrap(incidentsDuring(store, key, range)) : [];
     const happenings = { ...lists, trails, notes };
     return {
       happenings,
@@ -39,7 +41,7 @@ export async function collectExportData(
       start,
       end,
       incident,
-      findings: await investigate(history, trails, range, nowMs, incident),
+      findings: await investigate(history, trails, range, nowMs, incident, incidents),
     };
   });
 }

@@ -5,14 +5,10 @@ import type { HistoryReader } from '../../history/history.ts';
 import { unwrap } from '../../history/read/store-reads.ts';
 import type { Range } from '../../http/request/range.ts';
 import type { RecordedChange } from '../../wire/change.ts';
-import type { Incident } from '../../wire/incident.ts';
+import type { Incident, IncidentSummary } from '../../wire/incident.ts';
 import type { AffectedInstance, ReviewResponse } from '../../wire/review.ts';
-import {
-  type MemberImpact,
-  distinctInstances,
-  readMemberImpact,
-  readProblemImpact,
-} from '../../history/read/impact.ts';
+import { distinctInstances, readMemberImpact, readProblemImpact } from '../../history/read/impact.ts';
+import type { MemberImpact } from '../../history/read/transitions.ts';
 import { type Preceding, readPreceding } from './preceding.ts';
 import { endOf, isMemberOutage, isReported, problemsWithin } from '../../domain/problems/interval.ts';
 import type { StatusHistory } from '../../wire/series.ts';
@@ -33,23 +29,24 @@ export type Findings = {
   hasEvents: boolean;
 };
 
-type Past = Pick<HistoryReader, 'view' | 'instances' | 'changes' | 'occurrences'>;
+type Past = Pick<HistoryReader, 'view' | 'instances' | 'transitions' | 'changes' | 'occurrences'>;
 
 /** A restart is detected within this time after the member's return. */
 export const RESTART_DETECTION_MS = MINUTE_MS;
 
-/** Call within `catchStoreErrors`. `trails` must cover `range`. */
+/** Call within `catchStoreErrors`. `trails` must cover `range`, and `incidents` are those in it. */
 export async function investigate(
   past: Past,
   trails: StatusHistory,
   range: Range,
   nowMs: number,
   incident: Incident | null,
+  incidents: readonly IncidentSummary[] = [],
 ): Promise<Findings> {
   const records = problemsWithin(trails, range.fromMs, range.toMs);
   const episodes =
     incident === null
-      ? episodesOf(records, range.fromMs, nowMs)
+      ? episodesOf(records, incidents, range.fromMs, nowMs)
       : episodeOfIncident(incident, records, nowMs);
   const [worst, ...others] = episodes;
   const impacts = await readMemberImpact(past, worst?.problems ?? [], records, nowMs);

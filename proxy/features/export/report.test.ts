@@ -123,6 +123,7 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
     },
     instances: async (member: string) =>
       ok({ part: well.parts.members, value: (RUNNING[member] ?? []).map((name) => instance(name, member)) }),
+    transitions: async () => ok({ interruptions: [], members: [] }),
     changes: async (query: Parameters<typeof within>[1]) => within(happenings.changes, query),
     occurrences: async (query: Parameters<typeof within>[1]) => within(happenings.occurrences, query),
   };
@@ -191,7 +192,7 @@ Minor items:
 
 ## Availability
 
-The cluster was available for 100% of the recorded time: degraded for 0 s, critical for 0 s, unknown for 0 s. There is no data for 3 min (10.00%) of 30 min.
+The cluster was available for 100% of the time with a known status: degraded for 0 s, critical for 0 s. The status was unknown for 0 s. There is no data for 3 min (10.00%) of 30 min.
 
 | Member | Reachable | No data for | Reported online |
 | --- | --- | --- | --- |
@@ -496,7 +497,7 @@ it('keeps its Markdown structure for any text from a cluster', () => {
         start: { ...assess(well, well.observedAtMs), sentence: text },
         findings: {
           ...NO_FINDINGS,
-          episodes: episodesOf(problems, FROM_MS, TO_MS),
+          episodes: episodesOf(problems, [], FROM_MS, TO_MS),
           instances: [{ project: text, name: text, member: text, effect: 'dependent' }],
           preceding: { atMs: FROM_MS, text },
         },

@@ -161,7 +161,7 @@ function notes({ notes: all }: RangeHistory, clock: Clock): string {
 }
 
 function availabilitySection({ members, cluster, allMs }: Availability): string {
-  if (cluster.availableShare === null) return 'No data for this time range.';
+  if (cluster.unrecordedMs >= allMs) return 'No data for this time range.';
   const rows = members.map(({ member, presentMs, ours, upShare, onlineShare }) => [
     markdownText(member),
     formatShare(upShare),
@@ -171,8 +171,8 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
   const titles = ['Member', 'Reachable', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, availableShare } = cluster;
   const whole =
-    `The cluster was available for ${formatShare(availableShare)} of the recorded time: degraded for ` +
-    `${formatPreciseDuration(levels.degraded)}, critical for ${formatPreciseDuration(levels.critical)}, unknown for ` +
+    `The cluster was available for ${formatShare(availableShare)} of the time with a known status: degraded for ` +
+    `${formatPreciseDuration(levels.degraded)}, critical for ${formatPreciseDuration(levels.critical)}. The status was unknown for ` +
     `${formatPreciseDuration(levels.unknown)}. There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`;
   return members.length === 0 ? whole : `${whole}\n\n${table(titles, rows)}`;
 }

@@ -1,16 +1,14 @@
 /**
- * Stores the dismissals of instance problems. The stored record passes a dismissal to the polling proxy, which
+ * Stores the dismissals of problems. The stored record passes a dismissal to the polling proxy, which
  * then ends the problem in history.
  */
 import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { problemId } from '../../domain/instances/instance-problems.ts';
 import { DAY_MS } from '../../domain/time.ts';
 import { createRecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore, StoreResult } from '../../history/store.ts';
 import { StoredDismissal } from '../../history/stored/instance-problem.ts';
-import type { InstanceProblem } from '../../wire/instance-problem.ts';
 
 const RECORD_KIND = 'instance-dismissal';
 /** The record is needed only until a proxy has recorded the end of the problem. */
@@ -18,7 +16,8 @@ const RETENTION_MS = 30 * DAY_MS;
 const RETRY_DELAY_MS = 2000;
 
 export type Dismissals = {
-  add(cluster: Cluster, problem: InstanceProblem): StoreResult<void>;
+  /** `problem` is a `problemId` or a `disruptionId`. */
+  add(cluster: Cluster, problem: string): StoreResult<void>;
   /** Applies the stored dismissals to the clusters. Retries until the store is readable. */
   load(): Promise<void>;
   stop(): void;
@@ -37,7 +36,7 @@ export function createDismissals({ clusters, store, log, now }: DismissalsDeps):
   let hasStopped = false;
   return {
     async add(cluster, problem) {
-      const body = { cluster: cluster.key, problem: problemId(problem) };
+      const body = { cluster: cluster.key, problem };
       const atMs = now();
       const id = `${body.cluster}/${body.problem}`;
       const written = await store.putRecords(

@@ -1,10 +1,10 @@
 import type { Feature } from '../../http/feature.ts';
 import { createDismissals } from './dismissals.ts';
-import { registerDismissRoute } from './routes.ts';
+import { registerDismissRoutes } from './routes.ts';
 
 export const instanceProblemsFeature: Feature = (app, deps) => {
   const dismissals = createDismissals(deps);
-  registerDismissRoute(app, { ...deps, dismissals });
+  registerDismissRoutes(app, { ...deps, dismissals });
   deps.peers?.listen('records', dismissals.load);
   return { start: dismissals.load, stop: dismissals.stop };
 };

@@ -1,6 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
+import { problemId } from '../../domain/instances/instance-problems.ts';
+import { disruptionId } from '../../domain/maintenance/maintenance.ts';
+import { Disruption } from '../../wire/disruption.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
 import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
@@ -13,9 +16,14 @@ import type { Dismissals } from './dismissals.ts';
 
 const Params = z.object({ project: z.string(), instance: z.string() });
 
+const MemberParams = z.object({ member: z.string() });
+
+const notSaved = ({ message }: { message: string }): ApiError =>
+  apiError('history-unavailable', `The dismissal could not be saved: ${message}`, 'Try again later.');
+
 export type DismissRouteDeps = { clusters: Clusters; dismissals: Dismissals; audit: Audit };
 
-export function registerDismissRoute(
+export function registerDismissRoutes(
   app: FastifyInstance,
   { clusters, dismissals, audit }: DismissRouteDeps,
 ): void {
@@ -45,11 +53,8 @@ export function registerDismissRoute(
           .code(404)
           .send(apiError('not-found', message, 'It may have ended or been dismissed already.'));
       }
-      const written = await dismissals.add(cluster.value, problem);
-      if (!written.ok) {
-        const message = `The dismissal could not be saved: ${written.error.message}`;
-        return reply.code(503).send(apiError('history-unavailable', message, 'Try again later.'));
-      }
+      const written = await dismissals.add(cluster.value, problemId(problem));
+      if (!written.ok) return reply.code(503).send(notSaved(written.error));
       audit.add(
         'problem-dismissed',
         viewerOf(request),
@@ -57,6 +62,43 @@ export function registerDismissRoute(
         `${id} of ${cluster.value.key}: ${problem.kind}`,
       );
       return reply.header('cache-control', 'no-store').send(problem);
+    },
+  );
+
+  app.delete(
+    '/api/clusters/:cluster/members/:member/problem',
+    {
+      config: { access: 'operator' },
+      schema: {
+        tags: ['clusters'],
+        summary: 'Declare an unexplained evacuation to be maintenance',
+        description:
+          'Applies to a member whose `disruption.cause` is `unknown`, and returns that disruption. The member is not changed.',
+        querystring: z.object({}),
+        response: { 200: Disruption, 404: ApiError, 413: ApiError, 415: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const cluster = resolveCluster(request, clusters);
+      if (!cluster.ok) return reply.code(404).send(cluster.error);
+      const { member } = MemberParams.parse(request.params);
+      const { members } = cluster.value.view().snapshot;
+      const disruption = members.find(({ server_name }) => server_name === member)?.disruption;
+      if (disruption?.cause !== 'unknown') {
+        const message = `The member ${quoted(member)} has no unexplained evacuation.`;
+        return reply
+          .code(404)
+          .send(apiError('not-found', message, 'To mute any other problem, add a silence.'));
+      }
+      const written = await dismissals.add(cluster.value, disruptionId(member, disruption));
+      if (!written.ok) return reply.code(503).send(notSaved(written.error));
+      audit.add(
+        'problem-dismissed',
+        viewerOf(request),
+        request.raw,
+        `${member} of ${cluster.value.key}: unexplained evacuation`,
+      );
+      return reply.header('cache-control', 'no-store').send(disruption);
     },
   );
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { Absence } from '../../domain/instances/instance-expectation.ts';
+import type { InstanceRecord } from '../../domain/instances/instance-record.ts';
 import type { InstanceProblem } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { ProblemRecord } from '../../wire/problem.ts';
@@ -13,6 +13,7 @@ import { HardwareFact } from '../stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { ProblemFact } from '../stored/problem.ts';
+import { InstanceStateFact } from '../stored/transitions.ts';
 import { WarningFact } from '../stored/warning.ts';
 
 /**
@@ -30,7 +31,8 @@ export type DecodedFacts = {
   instances: Instance[];
   instanceProblems: InstanceProblem[];
   problems: ProblemRecord[];
-  absences: Absence[];
+  records: InstanceRecord[];
+  absences: AbsenceFact[];
   warnings: Warning[];
   /** The records that failed to parse. They are missing from the other fields. */
   unreadable: UnreadableRow[];
@@ -59,6 +61,7 @@ export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
     instances: read('instance', InstanceFact).map(([, value]) => value),
     instanceProblems: read('instance-problem', InstanceProblemFact).map(([, value]) => value),
     problems: read('problem', KnownProblem).map(([, value]) => value),
+    records: read('instance-state', InstanceStateFact).map(([, value]) => value),
     absences: read('pending-stop', AbsenceFact).map(([, value]) => value),
     warnings: read('warning', WarningFact).map(([, value]) => value),
     unreadable,

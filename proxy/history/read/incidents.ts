@@ -95,3 +95,19 @@ export async function listResolvedIncidents(
   }
   return ok(items.slice(0, limit));
 }
+
+/** Returns the cluster's open incident and its resolved ones in the range. The list of incidents logs unreadable rows. */
+export async function incidentsDuring(
+  store: Records,
+  cluster: string,
+  range: { fromMs: number; toMs: number },
+): StoreResult<IncidentSummary[]> {
+  const parse: RecordParser = (schema, { items }) =>
+    items.flatMap(({ body }) => schema.safeParse(body).data ?? []);
+  const states = await store.records({ kinds: [STATE_KIND], id: cluster });
+  if (!states.ok) return states;
+  const open = parse(StoredClusterState, states.value).flatMap(({ state }) => state.incident ?? []);
+  const filter = { ...range, clusters: [cluster], severities: [] };
+  const resolved = await listResolvedIncidents(store, filter, { afterId: undefined, limit: Infinity }, parse);
+  return resolved.ok ? ok([...open, ...resolved.value]) : resolved;
+}

@@ -1,4 +1,5 @@
 /** Reads the history and usage of instances. */
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { foldMoves, instanceOf } from '../../domain/instances/instance-events.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { Result } from '../../util/result.ts';
@@ -10,6 +11,7 @@ import { withoutPlacement } from '../../wire/placement.ts';
 import { decodeFacts } from './decode.ts';
 import { instanceKind, instanceName, memberOfLane } from '../facts.ts';
 import type { InstanceReader } from '../history.ts';
+import { type Interruption, interruptionsOf } from './transitions.ts';
 import { instanceSpans } from './instance-spans.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
@@ -32,6 +34,31 @@ export type InstanceReaderDeps = {
   trailingGap(lastMs: number): DataGap[];
   now(): number;
 };
+
+/** The server's start time shows a restart whose event never arrived. Its ID is negative, because it is not stored. */
+const missedStarts = (
+  interruptions: readonly Interruption[],
+  events: readonly RecordedEvent[],
+): RecordedEvent[] =>
+  interruptions.flatMap(({ record: { project, name, state, evidence } }, index): RecordedEvent[] => {
+    if (state.is !== 'running' || state.result === 'keptRunning' || !state.since.witnessed || evidence.start)
+      return [];
+    const { atMs } = state.since;
+    if (events.some((event) => Math.abs(event.atMs - atMs) < GRACE_MS.lateEvent)) return [];
+    const source = `/1.0/instances/${encodeURIComponent(name)}`;
+    return [
+      {
+        id: -1 - index,
+        atMs,
+        action: 'instance-started',
+        source,
+        subject: name,
+        project,
+        location: state.on,
+        requestor: null,
+      },
+    ];
+  });
 
 export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
   const { store, cluster, read, trailingGap, now } = deps;
@@ -77,7 +104,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     instance: (ref, range, atMs) =>
       read(async (unreadable) => {
         const [fromMs, endMs] = [atMs - INSTANCE_RANGES[range].lengthMs, atMs + 1];
-        const [last, context, state, events] = await Promise.all([
+        const [last, context, state, { events, hasMoreEvents }] = await Promise.all([
           unwrap(store.last(cluster)),
           unwrap(store.over(cluster, ['lane', 'rings', 'watch'], fromMs, endMs)),
           unwrap(store.at(cluster, ['rings', 'counts'], atMs)),
@@ -86,10 +113,15 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         const members = new Set(context.flatMap(({ name }) => memberOfLane(name) ?? []));
         const kinds = [...members].map(instanceKind);
         const own = await unwrap(store.over(cluster, kinds, fromMs, endMs, instanceName(ref)));
+        const states = await unwrap(
+          store.over(cluster, ['instance-state'], fromMs, endMs, instanceName(ref)),
+        );
+        const interruptions = interruptionsOf(states, unreadable);
         const tail = last === null ? [] : trailingGap(last.atMs);
         const gaps = [...dataGapsOf(context, unreadable), ...tail].filter((gap) => gap.fromMs <= atMs);
         const spans = instanceSpans({
           facts: [...context, ...own],
+          interruptions,
           gaps,
           fromMs: Math.max(fromMs, last?.firstMs ?? atMs),
           toMs: atMs,
@@ -100,6 +132,8 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         const gap = gaps.find(({ toMs }) => toMs === null);
         const seenMs = gap !== undefined && isUnrecordedGap(gap) ? gap.fromMs - 1 : atMs;
         const { part, value } = instancesAt(decoded, { atMs, seenMs });
+        const missed = missedStarts(interruptions, events).filter((event) => event.atMs >= fromMs);
+        const all = [...events, ...missed].toSorted((a, b) => b.atMs - a.atMs);
         const history = {
           ...ref,
           part,
@@ -108,7 +142,8 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
           toMs: atMs,
           spans,
           gaps,
-          ...events,
+          events: all.slice(0, MAX_INSTANCE_EVENTS),
+          hasMoreEvents: hasMoreEvents || all.length > MAX_INSTANCE_EVENTS,
         };
         return { ...history, unreadable: unreadable.length };
       }),

@@ -37,7 +37,7 @@ const on = (location: string, fromMs: number, status: string | null, fields = {}
 });
 
 const spansOf = (facts: Fact[], gaps: DataGap[] = []) =>
-  instanceSpans({ facts, gaps, fromMs: 10, toMs: 100, unreadable: [] }).map(
+  instanceSpans({ interruptions: [], facts, gaps, fromMs: 10, toMs: 100, unreadable: [] }).map(
     ({ fromMs, toMs, state, status, member }) => `${fromMs}-${toMs} ${status ?? state} ${member}`,
   );
 
@@ -84,7 +84,7 @@ test.each([
 ])('finds the host-related downtime of an instance that %s', (_, next, expected) => {
   const lost = on('a', 30, 'Unknown', { lastKnown: { status: 'Running', atMs: 29 } });
   const facts = [list(0), on('a', 0, 'Running'), lost, next];
-  const spans = instanceSpans({ facts, gaps: [], fromMs: 10, toMs: 100, unreadable: [] });
+  const spans = instanceSpans({ interruptions: [], facts, gaps: [], fromMs: 10, toMs: 100, unreadable: [] });
   expect(spans.filter((span) => span.downWithHost).map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual(
     expected,
   );

@@ -1,4 +1,5 @@
 /** Builds the status and location spans of one instance from its history records. */
+import { type Interruption, type Period, doubtsOf, hostDowntimeOf } from './transitions.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { InstanceSpan } from '../../wire/instance-history.ts';
 import { memberOfInstanceKind, memberOfLane } from '../facts.ts';
@@ -11,6 +12,7 @@ import { type UnreadableRow, readRow } from '../stored/read.ts';
 export type SpanInputs = {
   /** The instance's records on any member, the `rings` records and the member lanes. */
   facts: readonly Fact[];
+  interruptions: readonly Interruption[];
   gaps: readonly DataGap[];
   fromMs: number;
   toMs: number;
@@ -19,8 +21,8 @@ export type SpanInputs = {
 
 const UNKNOWN = 'Unknown';
 
-/** Returns the outages of its host that the instance did not survive, as its next reading shows. */
-function hostDowntimes(facts: readonly Fact[]): { fromMs: number; toMs: number }[] {
+/** Before store format 6, only the instance's next reading shows that it did not survive an outage of its host. */
+function unrecordedDowntimes(facts: readonly Fact[]): Period[] {
   const own = facts.filter(({ kind, value }) => memberOfInstanceKind(kind) !== null && value !== null);
   let lost: { fromMs: number; lastUsedAtMs: number | null } | undefined;
   return own
@@ -40,12 +42,19 @@ function hostDowntimes(facts: readonly Fact[]): { fromMs: number; toMs: number }
     });
 }
 
-export function instanceSpans({ facts, gaps, fromMs, toMs, unreadable }: SpanInputs): InstanceSpan[] {
+export function instanceSpans({
+  facts,
+  interruptions,
+  gaps,
+  fromMs,
+  toMs,
+  unreadable,
+}: SpanInputs): InstanceSpan[] {
   const statusByMember = new Map<string, string>();
   const unreachable = new Set<string>();
   let isListFresh = false;
-  let openGaps = 0;
-  let isHostDown = false;
+  /** The number of periods of each kind that contain the current time. */
+  const open = { gap: 0, doubt: 0, down: 0, unrecordedDown: 0 };
 
   const apply = (fact: Fact): void => {
     const host = memberOfInstanceKind(fact.kind);
@@ -64,27 +73,35 @@ export function instanceSpans({ facts, gaps, fromMs, toMs, unreadable }: SpanInp
   };
   const current = (): Omit<InstanceSpan, 'fromMs' | 'toMs'> => {
     const [member = null, status = null] = [...statusByMember].at(-1) ?? [];
-    if (openGaps > 0 || !isListFresh || status === UNKNOWN || (member !== null && unreachable.has(member)))
-      return {
-        state: 'unknown',
-        status: null,
-        member,
-        ...(isHostDown && openGaps === 0 && { downWithHost: true }),
-      };
+    const isUnread =
+      open.gap + open.doubt > 0 || !isListFresh || (member !== null && unreachable.has(member));
+    const isHostDown = open.down > 0 || (open.unrecordedDown > 0 && open.gap === 0);
+    if (isUnread || status === UNKNOWN || (open.down > 0 && status === 'Running'))
+      return { state: 'unknown', status: null, member, ...(isHostDown && { downWithHost: true }) };
     return { state: member === null ? 'absent' : 'observed', status, member };
   };
 
+  const during = (kind: keyof typeof open, periods: readonly Period[]) =>
+    periods
+      .filter((period) => period.fromMs < period.toMs)
+      .flatMap((period) => [
+        { atMs: period.fromMs, run: () => void (open[kind] += 1) },
+        { atMs: period.toMs, run: () => void (open[kind] -= 1) },
+      ]);
+  const recordedFromMs = interruptions[0]?.record.noticedAtMs ?? Infinity;
   const steps = [
     { atMs: fromMs, run: () => {} },
     ...facts.map((fact) => ({ atMs: fact.fromMs, run: () => apply(fact) })),
-    ...hostDowntimes(facts).flatMap((down) => [
-      { atMs: down.fromMs, run: () => void (isHostDown = true) },
-      { atMs: down.toMs, run: () => void (isHostDown = false) },
-    ]),
-    ...gaps.flatMap((gap) => [
-      { atMs: gap.fromMs, run: () => void (openGaps += 1) },
-      { atMs: gap.toMs ?? toMs, run: () => void (openGaps -= 1) },
-    ]),
+    ...during(
+      'gap',
+      gaps.map((gap) => ({ fromMs: gap.fromMs, toMs: gap.toMs ?? toMs })),
+    ),
+    ...during('doubt', interruptions.flatMap(doubtsOf)),
+    ...during('down', interruptions.flatMap(hostDowntimeOf)),
+    ...during(
+      'unrecordedDown',
+      unrecordedDowntimes(facts).filter((down) => down.toMs <= recordedFromMs),
+    ),
   ].toSorted((a, b) => a.atMs - b.atMs);
 
   const spans: InstanceSpan[] = [];

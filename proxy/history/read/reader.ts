@@ -21,6 +21,7 @@ import { type PastTime, detailAt, hardwareAt, instancesAt, snapshotAt } from './
 import { seriesOf, stepsOf } from './series.ts';
 import type { Fact, HistoryStore, ParsedRows, StoreFailure } from '../store.ts';
 import { catchStoreErrors, unwrap } from './store-reads.ts';
+import { transitionsOf } from './transitions.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
@@ -281,6 +282,13 @@ export function createHistoryReader({
         const firstMs = (await unwrap(store.last(cluster)))?.firstMs ?? null;
         return readProblems({ fromMs, toMs, nowMs: now(), firstMs, recordedByMs }, unreadable);
       }),
+    transitions: (fromMs, toMs) =>
+      read(async (unreadable) =>
+        transitionsOf(
+          await unwrap(store.over(cluster, ['instance-state', 'member'], fromMs, toMs + 1)),
+          unreadable,
+        ),
+      ),
     trails: (fromMs, toMs, nowMs, member) =>
       read(async (unreadable) => {
         const trails = await readLanes(fromMs, toMs, nowMs, unreadable);

@@ -16,7 +16,16 @@ export type ResumeState = { last: RecordedRange; latestMs: number; facts: Fact[]
  */
 const LISTED_WITHIN_MS = 25 * 3_600_000;
 
-const KINDS = [...VIEW_KINDS, 'server', 'hardware', 'lane', 'pending-stop', 'placement', 'shutdown'];
+const KINDS = [
+  ...VIEW_KINDS,
+  'server',
+  'hardware',
+  'lane',
+  'instance-state',
+  'pending-stop',
+  'placement',
+  'shutdown',
+];
 
 /** Whether recording ended without a shutdown. Only a process that runs in the cluster records one. */
 export const wasKilled = (state: ResumeState): boolean =>

@@ -1,4 +1,5 @@
-import type { Absence } from '../../domain/instances/instance-expectation.ts';
+import type { InstanceRecord } from '../../domain/instances/instance-record.ts';
+import type { AbsenceFact } from '../stored/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { decodeFacts } from '../read/decode.ts';
 import { memberOfInstanceKind } from '../facts.ts';
@@ -8,14 +9,16 @@ import type { ResumeState } from './resume-state.ts';
 export type SavedInstances = {
   list: readonly Instance[];
   readAtMs: number;
-  absences: readonly Absence[];
+  records: readonly InstanceRecord[];
+  /** What store format 5 had instead of records. */
+  absences?: readonly AbsenceFact[];
 };
 
 /** Returns null if history has no instances. */
 export function savedInstances(resumeState: ResumeState): SavedInstances | null {
   if (resumeState === null) return null;
   const { facts, last } = resumeState;
-  const { instances: list, absences, rings } = decodeFacts(facts);
+  const { instances: list, records, absences, rings } = decodeFacts(facts);
   if (list.length === 0) return null;
   const writtenAtMs = facts
     .filter(({ kind }) => memberOfInstanceKind(kind) !== null)
@@ -24,5 +27,5 @@ export function savedInstances(resumeState: ResumeState): SavedInstances | null 
   // Without events, a fresh list can be one poll interval old.
   const freshAtMs =
     last.atMs - (rings?.events.status === 'ok' && rings.events.failure === null ? 0 : everyMs);
-  return { list, readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs), absences };
+  return { list, readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs), records, absences };
 }

@@ -91,6 +91,9 @@ export const MIGRATIONS: readonly string[] = [
   // Format 5 changes no table. It locks out versions that ignore newer fields of `records`, and would
   // read the silence of one instance as a silence of its cluster.
   '',
+  // Format 6 changes no table. Older versions would ignore the disruptions and the instance states, and read an
+  // unexplained evacuation as maintenance.
+  '',
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;

@@ -10,6 +10,7 @@ export const InstanceProblemFact = z.object({
   lastRunningAtMs: z.exactOptional(z.number()),
   watched: z.boolean(),
   outOfMemory: z.exactOptional(z.literal(true)),
+  unresponsive: z.exactOptional(z.literal(true)),
   restarts: z.exactOptional(z.number()),
   cause: z.exactOptional(
     z.object({
@@ -21,7 +22,7 @@ export const InstanceProblemFact = z.object({
   needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),
 });
 
-/** Stored with kind `pending-stop`. */
+/** Stored with kind `pending-stop`, up to store format 5. */
 export const AbsenceFact = z.object({
   ...instance,
   cause: z.enum(['exit', 'server', 'unobserved']),
@@ -38,5 +39,6 @@ export const AbsenceFact = z.object({
     }),
   ),
 });
+export type AbsenceFact = z.infer<typeof AbsenceFact>;
 
 export const StoredDismissal = z.object({ cluster: z.string(), problem: z.string() });

@@ -39,6 +39,7 @@ export const InstanceFact = z.object({
   evacuatedFrom: z.exactOptional(z.string()),
   lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
   stoppedWithMember: z.exactOptional(z.literal(true)),
+  unresponsive: z.exactOptional(z.literal(true)),
   autostart: z.exactOptional(z.literal(true)),
   autostartDelayS: z.exactOptional(z.number()),
   watch: z.exactOptional(z.boolean()),

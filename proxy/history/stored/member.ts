@@ -1,6 +1,7 @@
 /** Schemas of the per-member history records. Each record is stored under its member's name. */
 import * as z from 'zod/mini';
 import { ObservedTime, StoredFailure, StoredSince, SteadyPart } from './part.ts';
+import { StoredDisruption } from './transitions.ts';
 
 const text = z.string();
 const texts = z.array(z.string());
@@ -45,6 +46,7 @@ export const MemberFact = z.object({
       changedAfterMs: z.exactOptional(number),
     }),
   ),
+  disruption: z.exactOptional(StoredDisruption),
   pendingReboot: z.exactOptional(
     z.object({
       bootAtMs: number,

@@ -1,4 +1,5 @@
 /** Finds the schema of a row by its kind. A kind without a schema may come from a newer version. */
+import { InstanceStateFact } from '../stored/transitions.ts';
 import type * as z from 'zod/mini';
 import { LEADER_LANE, VERDICT_LANE, memberOfInstanceKind, memberOfLane } from '../facts.ts';
 import { StoredActionRun } from '../stored/action-run.ts';
@@ -55,6 +56,7 @@ const FACTS = new Map<string, z.ZodMiniType>([
   ['hardware', HardwareFact],
   ['instance-problem', InstanceProblemFact],
   ['problem', ProblemFact],
+  ['instance-state', InstanceStateFact],
   ['pending-stop', AbsenceFact],
   ['placement', PlacementFact],
   ['warning', WarningFact],

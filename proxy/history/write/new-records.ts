@@ -4,7 +4,7 @@
  */
 import * as z from 'zod/mini';
 import { verdictOf } from '../../domain/activity/diff.ts';
-import type { Absence } from '../../domain/instances/instance-expectation.ts';
+import type { InstanceRecord } from '../../domain/instances/instance-record.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
@@ -33,6 +33,7 @@ import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stor
 import { InstanceProblemFact, AbsenceFact } from '../stored/instance-problem.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { ProblemFact } from '../stored/problem.ts';
+import { InstanceStateFact } from '../stored/transitions.ts';
 import { WarningFact } from '../stored/warning.ts';
 import { memberOfWarning } from '../../domain/activity/warning.ts';
 
@@ -41,7 +42,7 @@ export type MemberDataSource = {
   hardware(member: string): HardwareResponse | undefined;
   /** Null if the instance list is unknown. */
   allInstances(): ListedInstances | null;
-  absences?(): readonly Absence[];
+  instanceRecords?(): readonly InstanceRecord[];
   /** Null until the settings have been read. */
   placement?(): PlacementFact | null;
 };
@@ -116,10 +117,22 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const instances = createInstanceLedgers(emit);
   const problems = createLedger('instance-problem', InstanceProblemFact, emit);
   const intervals = createLedger('problem', ProblemFact, emit);
+  const states = createLedger<InstanceRecord>('instance-state', InstanceStateFact, emit);
   const absences = createLedger('pending-stop', AbsenceFact, emit);
   const placement = createLedger('placement', PlacementFact, emit);
   const memberLedgers = [members, hosts, pools, counts, servers, hardware];
-  const all = [...memberLedgers, frames, rings, warnings, lanes, problems, intervals, absences, placement];
+  const all = [
+    ...memberLedgers,
+    frames,
+    rings,
+    warnings,
+    lanes,
+    problems,
+    intervals,
+    states,
+    absences,
+    placement,
+  ];
   const operations = createOperationTracker();
   const recordedActions = new Set<string>();
   const endedActions = createActionTracker(recordedActions);
@@ -257,7 +270,9 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
         replaceEntries(problems, snapshot.instanceProblems ?? [], instanceName, snapshot.observedAtMs);
       if (delta.problems !== undefined || isFirst)
         replaceEntries(intervals, snapshot.problems ?? [], ({ key }) => key, snapshot.observedAtMs);
-      replaceEntries(absences, memberData.absences?.() ?? [], instanceName, snapshot.observedAtMs);
+      replaceEntries(states, memberData.instanceRecords?.() ?? [], instanceName, snapshot.observedAtMs);
+      // The states replace what store format 5 left behind.
+      replaceEntries(absences, [], instanceName, snapshot.observedAtMs);
       isFirst = false;
       return { facts: drainFacts(), occurrences };
     },

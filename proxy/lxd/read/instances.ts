@@ -2,6 +2,7 @@
  * Reads instances (API extension `instances`). Configuration and devices are dropped while parsing, except
  * for the few values that Rollcall shows or monitors.
  */
+import { unescape } from 'node:querystring';
 import { z } from 'zod';
 import type { Instance } from '../../wire/instance.ts';
 import type {
@@ -285,6 +286,29 @@ export const fetchAllInstances = (
   options: GetOptions,
 ): ReadResult<Instance[]> =>
   readAllProjects(client, origin, options, (project) => fetchInstances(client, origin, project, options));
+
+const NameListSchema = responseListOf(
+  z
+    .string()
+    .regex(/^\/1\.0\/instances\/[^/?]+(?:\?.*)?$/)
+    .transform((path) => {
+      const [file = '', query] = path.split('?');
+      return {
+        project: new URLSearchParams(query).get('project') ?? 'default',
+        name: unescape(file.slice(file.lastIndexOf('/') + 1)),
+      };
+    }),
+);
+
+/** The server answers from its database, without asking any instance for its state. */
+export const fetchInstanceNames = (
+  client: LxdClient,
+  origin: string,
+  options: GetOptions,
+): ReadResult<Pick<Instance, 'project' | 'name'>[]> =>
+  readAllProjects(client, origin, options, (project) =>
+    read(client, origin, `/1.0/instances?${inProject(project)}`, NameListSchema, options),
+  );
 
 /** Fails with kind `not-found` if the instance was deleted. */
 export const fetchInstance = (

@@ -68,11 +68,13 @@ export const getInstance = (request: SimRequest): Promise<SimResponse> =>
         profiles,
       });
     },
-    (instance, member) => {
-      const { seed, world } = request.cluster;
-      if (!world.version.readsInstanceFromDatabase || recursionOf(request.query) > 0) return undefined;
-      const stored = apiInstance(instance, { seed, location: member.name });
-      return success({ ...stored, status: 'Error', status_code: instanceStatusCodes.Error });
+    {
+      ifUnreachable(instance, member) {
+        const { seed, world } = request.cluster;
+        if (!world.version.readsInstanceFromDatabase || recursionOf(request.query) > 0) return undefined;
+        const stored = apiInstance(instance, { seed, location: member.name });
+        return success({ ...stored, status: 'Error', status_code: instanceStatusCodes.Error });
+      },
     },
   );
 
@@ -86,14 +88,18 @@ export const getInstanceBackups = (request: SimRequest): Promise<SimResponse> =>
   });
 
 export const getInstanceSnapshots = (request: SimRequest): Promise<SimResponse> =>
-  forwardToInstance(request, (instance) => {
-    const { seed, clock } = request.cluster;
-    return listOf(
-      request,
-      `/1.0/instances/${instance.name}/snapshots`,
-      snapshotsOf(instance, seed, clock.nowMs()),
-    );
-  });
+  forwardToInstance(
+    request,
+    (instance) => {
+      const { seed, clock } = request.cluster;
+      return listOf(
+        request,
+        `/1.0/instances/${instance.name}/snapshots`,
+        snapshotsOf(instance, seed, clock.nowMs()),
+      );
+    },
+    { needsProcess: false },
+  );
 
 export const getInstanceSnapshot = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(request, (instance) => {
@@ -104,10 +110,16 @@ export const getInstanceSnapshot = (request: SimRequest): Promise<SimResponse> =
     return snapshot ? success(snapshot) : failure(404, 'InstanceSnapshot not found');
   });
 
+type ForwardOptions = {
+  ifUnreachable?: (instance: Instance, member: Member) => SimResponse | undefined;
+  /** False if the member answers from the database, also for a hung VM. */
+  needsProcess?: boolean;
+};
+
 async function forwardToInstance(
   request: SimRequest,
   respond: (instance: Instance, member: Member) => SimResponse,
-  ifUnreachable?: (instance: Instance, member: Member) => SimResponse | undefined,
+  { ifUnreachable, needsProcess = true }: ForwardOptions = {},
 ): Promise<SimResponse> {
   const { cluster, client, params, query } = request;
   const { world } = cluster;
@@ -120,7 +132,7 @@ async function forwardToInstance(
   if (!instance || !subject) return failure(404, 'Instance not found');
   // Unlike other forwarded requests, this one waits indefinitely for a frozen member.
   await whenServingMembers(subject, cluster);
-  if (instance.isHung) await whenNotHung(cluster, ({ id }) => id === instance.id);
+  if (instance.isHung && needsProcess) await whenNotHung(cluster, ({ id }) => id === instance.id);
   const response = await forwardTo(subject, request, (member) => respond(instance, member));
   return response.httpStatus === 503 ? (ifUnreachable?.(instance, subject) ?? response) : response;
 }

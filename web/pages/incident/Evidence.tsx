@@ -17,7 +17,12 @@ export function Evidence({ incident, summary, nowMs }: EvidenceProps) {
   const time = (atMs: number): string => formatInstant(atMs, display.zone, nowMs);
   const problems = incident.problems.map((problem) => {
     const { text, pastText = text, severity, flaps, silenced } = problem;
-    const facts = [formatSpan(problem, nowMs), severity, flaps && 'flapping', silenced && 'silenced'];
+    const facts = [
+      formatSpan(problem, nowMs),
+      severity,
+      flaps && (flaps > 1 ? 'flapping' : 'with a short recovery'),
+      silenced && 'silenced',
+    ];
     return `${time(problem.startedAtMs)}: ${problem.endedAtMs === null ? text : pastText} (${facts.filter(Boolean).join(', ')})`;
   });
   const lists = {

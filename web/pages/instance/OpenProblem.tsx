@@ -82,7 +82,7 @@ export function OpenProblem({ cluster, problem, records, isOperator, nowMs }: Op
 const CAUSES = { healing: 'automatic evacuation', evacuate: 'evacuation', restore: 'restore' } as const;
 
 function describeProblem(
-  { kind, member, since, lastRunningAtMs, restarts, cause }: InstanceProblem,
+  { kind, member, since, lastRunningAtMs, restarts, cause, unresponsive }: InstanceProblem,
   nowMs: number,
 ): ReactNode {
   const time = (atMs: number): ReactNode => <Timestamp atMs={atMs} nowMs={nowMs} />;
@@ -119,7 +119,11 @@ function describeProblem(
         </>
       );
     case 'error':
-      return <>In error since {start}, although its member is healthy.</>;
+      return (
+        <>
+          {unresponsive ? 'Unresponsive' : 'In error'} since {start}, although its member is healthy.
+        </>
+      );
     case 'restart-loop':
       return (
         <>

@@ -3,7 +3,7 @@ import { parseQualifiedName } from '~domain/activity/problem-changes.ts';
 import { isDown } from '~domain/conditions.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { evacuationBehind } from '~domain/maintenance/maintenance.ts';
-import { type Diagnosis, diagnoseUnreachable } from '~domain/members/unreachable.ts';
+import { type Diagnosis, diagnoseUnreachable, isHostUp } from '~domain/members/unreachable.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import type { Detected } from '~domain/problems/kind.ts';
 import { workloadKey } from '~domain/problems/kinds/workload.ts';
@@ -54,8 +54,6 @@ function impactOf(problems: readonly Detected[], { snapshot, memberNamed }: Situ
   const subjects = refs.map((ref) => ({ ...ref, kind: 'instance' as const, member: null }));
   return { text: `Affects ${nameList(names, { max: Infinity, total })}.`, subjects };
 }
-
-const isHostUp = ({ cause }: Diagnosis): boolean => cause === 'daemon-down' || cause === 'daemon-down-idle';
 
 function outageRow(diagnosis: Diagnosis, open: readonly Detected[], situation: Situation): ProblemRow {
   const members = diagnosis.members.map(({ server_name }) => server_name);

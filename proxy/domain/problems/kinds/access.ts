@@ -7,7 +7,7 @@ import { failureLabel } from '../../members/member-status.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { upgradeOf } from '../../members/upgrade.ts';
-import { CLUSTER, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
+import { CLUSTER, type Finding, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
@@ -55,6 +55,10 @@ export function lastResponseTime({ parts, members }: ClusterSnapshot): number | 
   return times.length === 0 ? null : Math.max(...times);
 }
 
+/** A response from before Rollcall started says nothing about the time in which it was stopped. */
+const sinceResponse = (atMs: number | null, { watchedSinceMs }: ClusterSnapshot): Finding['since'] =>
+  atMs !== null && atMs < watchedSinceMs ? { atMs: watchedSinceMs, witnessed: false } : seenAt(atMs);
+
 function listFailingText(snapshot: ClusterSnapshot, nowMs: number): string {
   const { observedAtMs, failure } = snapshot.parts.members;
   const why = failure === null ? '' : `: ${failureLabel(failure.kind)}`;
@@ -68,6 +72,8 @@ function unreachableText(snapshot: ClusterSnapshot, lastResponseMs: number | nul
   const age = formatDuration(nowMs - lastResponseMs);
   if (isStandalone(snapshot)) return `No data from the server for ${age}.`;
   // A stale snapshot only shows that no data arrived, not that the members failed to respond.
+  if (isFresh(snapshot, snapshot, nowMs) && lastResponseMs < snapshot.watchedSinceMs)
+    return 'No member of the cluster has responded since Rollcall started.';
   return isFresh(snapshot, snapshot, nowMs)
     ? `No member of the cluster has responded for ${age}.`
     : `No data from the cluster for ${age}.`;
@@ -82,7 +88,7 @@ const unreadable = (
     // An empty list is current, and does not show when it became empty.
     const since = isMemberListCurrent(snapshot, nowMs)
       ? undefined
-      : seenAt(snapshot.parts.members.observedAtMs);
+      : sinceResponse(snapshot.parts.members.observedAtMs, snapshot);
     return [{ subject: CLUSTER, level: 'unknown', since }];
   },
   recovery: byMemberList,
@@ -147,7 +153,13 @@ export const unreachable: ProblemKind = {
     const outage = standaloneOutage(situation);
     if (outage?.level === 'unknown') return [outage];
     if (accessFailure(situation) !== 'unreachable') return [];
-    return [{ subject: CLUSTER, level: 'unknown', since: seenAt(lastResponseTime(situation.snapshot)) }];
+    return [
+      {
+        subject: CLUSTER,
+        level: 'unknown',
+        since: sinceResponse(lastResponseTime(situation.snapshot), situation.snapshot),
+      },
+    ];
   },
   recovery(problem, situation) {
     if (problem.subject.member !== null) return memberRecovery(problem, situation);

@@ -1,13 +1,13 @@
 /** Instances that stopped, failed or restart in a loop. */
 import type { InstanceProblem, InstanceProblemKind } from '../../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
-import { areInstancesLive, isReadingFresh } from '../../freshness.ts';
+import { isReadingFresh } from '../../freshness.ts';
 import { qualifiedName } from '../../instances/instance-name.ts';
 import { instanceId, instanceLabel } from '../../instances/instance.ts';
 import { isOutOfSpace, poolSpacesOf } from '../../resources/pools.ts';
 import { type Described, type ProblemKind, is, textParam, was } from '../kind.ts';
 import { afterCause, nameList } from '../phrases.ts';
-import { byMember, byReading } from '../recovery.ts';
+import { byMember, byReading, isListReadable } from '../recovery.ts';
 import { isOpenProblem } from '../record.ts';
 import type { FormatTime, Situation } from '../situation.ts';
 import { outageBehind, workloadKey } from './workload.ts';
@@ -56,7 +56,7 @@ function resourceSuffix(problem: Described): string {
 }
 
 function describe(problems: Group, after: string, formatTime: FormatTime): string {
-  const [{ kind, since, restarts, cause }] = problems;
+  const [{ kind, since, restarts, cause, unresponsive }] = problems;
   const isOne = problems.length === 1;
   const names = namesOf(problems);
   const members = nameList([...new Set(problems.map(({ member }) => member))]);
@@ -65,6 +65,7 @@ function describe(problems: Group, after: string, formatTime: FormatTime): strin
   if (kind === 'stopped') return stoppedText(problems, formatTime);
   if (kind === 'not-restarted')
     return `${names} did not come back after ${cause?.member ?? members} restarted`;
+  if (unresponsive) return `${names} ${isOne ? 'does' : 'do'} not respond on ${members}`;
   if (kind === 'error') return `${names} ${isOne ? 'is' : 'are'} in Error on ${members}`;
   return isOne
     ? `${names} restarts in a loop: ${restarts} restarts since ${formatTime(since.atMs)}`
@@ -80,7 +81,8 @@ function memorySuffix(problems: Group): string {
 const nameOf = ({ subject: { name, project = 'default' } }: Described): string =>
   qualifiedName({ name: name ?? '', project });
 
-const paramsOf = ({ cause, needs }: InstanceProblem): ProblemRecord['params'] => ({
+const paramsOf = ({ cause, needs, unresponsive }: InstanceProblem): ProblemRecord['params'] => ({
+  ...(unresponsive && { unresponsive }),
   ...(cause && { cause: cause.kind, causeMember: cause.member, failed: cause.failed === true }),
   ...(needs && { needs: needs.name, needsKind: needs.kind }),
 });
@@ -186,24 +188,27 @@ function stepForCause(problem: Described): string | undefined {
     : `Start ${name}. If it should stay stopped, dismiss the problem on its page.`;
 }
 
+const stateOf = (problem: Described, state: string, defaultCause: string): string =>
+  ('unresponsive' in problem.params ? 'unresponsive' : state) +
+  (causeSuffix(problem) || defaultCause) +
+  resourceSuffix(problem);
+
 const instanceKind = (
   kind: InstanceProblemKind,
   state: string,
   defaultCause = '',
 ): Omit<ProblemKind, 'label' | 'nextStep'> => ({
   detect(situation) {
-    const {
-      snapshot: { instanceProblems = [], rings },
-      memberNamed,
-      nowMs,
-    } = situation;
+    const { instanceProblems = [], instanceEvidence, problems } = situation.snapshot;
     return instanceProblems
       .filter((problem) => problem.kind === kind)
       .map((problem) => {
         const { name, project, member, watched, since } = problem;
-        const isObserved =
-          areInstancesLive(rings.instances, nowMs) &&
-          memberNamed(member)?.vitals.instances?.unknown === undefined;
+        // A snapshot that is published again has no new evidence, so its records still apply.
+        const isHidden =
+          instanceEvidence?.hidden.has(instanceId(problem)) ??
+          openRecordOf(problem, problems)?.state === 'unobserved';
+        const isObserved = !isHidden && isListReadable(situation);
         return {
           subject: { kind: 'instance', name, project, member },
           level: watched ? 'degraded' : 'notice',
@@ -219,8 +224,8 @@ const instanceKind = (
   key: (problem) => `instance/${nameOf(problem)}`,
   notifies: 'faults',
   wording: {
-    present: (problem) => is(state + (causeSuffix(problem) || defaultCause) + resourceSuffix(problem)),
-    past: (problem) => was(state + (causeSuffix(problem) || defaultCause) + resourceSuffix(problem)),
+    present: (problem) => is(stateOf(problem, state, defaultCause)),
+    past: (problem) => was(stateOf(problem, state, defaultCause)),
     resolved: is('running again'),
   },
   groupBy: ({ params: { isVm: _isVm, ...described } }) => described,
@@ -254,6 +259,8 @@ function stepForError(problem: Described): string {
   const { params, subject } = problem;
   const name = nameOf(problem);
   const restart = `force a stop of ${name}, which loses its unsaved data, and start it.`;
+  if ('unresponsive' in params)
+    return `Check the ${params['isVm'] === true ? 'QEMU process' : 'processes'} and the storage of ${name} on ${subject.member}. If it stays unresponsive, ${restart}`;
   if ('needs' in params)
     return `Make ${resourceOf(problem)} available on ${subject.member}. If the error remains, ${restart}`;
   if ('fullPool' in params)

@@ -72,8 +72,10 @@ const phase = (state: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'
   notifies: 'faults',
   wording: { present: is(state), past: was(state), resolved: is('back') },
   groupBy: ({ params, state: progress }) => [params, progress],
-  nextStep: ({ subject }) =>
-    `Check that the host of ${subject.member} is up and connected to the network, then check its daemon.`,
+  nextStep: ({ subject, params }) =>
+    'isUnexplained' in params
+      ? `Check the host of ${subject.member}. If this is planned work, dismiss the problem on its page.`
+      : `Check that the host of ${subject.member} is up and connected to the network, then check its daemon.`,
 });
 
 const outageOf = (member: Member, more: Partial<Finding> = {}): Finding => ({
@@ -227,6 +229,7 @@ export const evacuatedSilent: ProblemKind = {
         params: {
           status: member.status,
           isHealed: member.evacuatedBy !== undefined,
+          ...(member.disruption?.cause === 'unknown' && { isUnexplained: true }),
           run: unplannedDowntime(member, situation.snapshot, situation.nowMs),
         },
       }),
@@ -237,7 +240,11 @@ export const evacuatedSilent: ProblemKind = {
     const members = outsideElection(group.members, situation);
     const [member] = members;
     if (member === undefined) return null;
-    const cause = unplannedDowntime(member, snapshot, nowMs);
+    if ('isUnexplained' in group.first.params)
+      return `${unreachableFor(members, nowMs)} and evacuated. Rollcall cannot tell whether this is maintenance or a failure.`;
+    const cause =
+      unplannedDowntime(member, snapshot, nowMs) ??
+      (member.disruption?.cause === 'restore' && !member.disruption.work?.end ? 'restoring' : null);
     const hidden = `so ${product} does not show ${singularOrPlural(members, 'it', 'them')} as Offline`;
     const why =
       cause === null

@@ -19,7 +19,7 @@ const plannedWork = (member: Member, since: Since): Finding => ({
   subject: subjectOf(member),
   level: 'notice',
   since,
-  isPlanned: member.evacuatedBy === undefined,
+  isPlanned: member.evacuatedBy === undefined && member.disruption?.cause !== 'unknown',
 });
 
 const notice: Pick<ProblemKind, 'recovery' | 'notifies' | 'nextStep'> = {

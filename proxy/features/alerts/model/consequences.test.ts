@@ -28,7 +28,12 @@ function showWorkload(cluster: Scenario, lists: Record<string, string[]>, end?: 
   const params = { ...lists, ...counts, healedAfterMs: 47_000 };
   const workload = { since: { atMs: NOW_MS, witnessed: true }, params, ...(end && { end }) };
   const overrides: Partial<ObservedSnapshot> = {
-    instanceEvidence: { ends: new Map(), workloads: new Map([['node-4', workload]]) },
+    instanceEvidence: {
+      ends: new Map(),
+      hidden: new Set(),
+      unread: [],
+      workloads: new Map([['node-4', workload]]),
+    },
   };
   cluster.overrides = overrides;
   return cluster;

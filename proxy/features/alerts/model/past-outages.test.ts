@@ -2,18 +2,23 @@ import os from 'node:os';
 import { describe, expect, test, vi } from 'vitest';
 import { trackProblems } from '../../../cluster/problems/tracker.ts';
 import { createInstances } from '../../../cluster/state/instances.ts';
-import { detectMissedHealing } from '../../../cluster/state/missed-healing.ts';
-import { createRebootTracker } from '../../../cluster/state/reboot-tracker.ts';
+import { trackDisruptions } from '../../../cluster/transitions/disruptions.ts';
+import { deriveInstanceFindings } from '../../../cluster/transitions/instance-findings.ts';
+import { trackInstanceStates } from '../../../cluster/transitions/instance-states.ts';
+import { batchReboots } from '../../../cluster/transitions/reboot-batches.ts';
 import { availability } from '../../../domain/summary/availability.ts';
 import {
   NOW_MS,
   answering,
   instance,
+  ok,
   online,
+  ring,
   snapshotOf,
   vitals,
 } from '../../../domain/testing/snapshots.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import { serverFacts } from '../../../testing/server-facts.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 
 const NAMES = ['node-1', 'node-2', 'node-3'];
@@ -25,12 +30,31 @@ class Hosts extends Scenario {
   canListInstances = true;
   last = this.#read();
   readonly #instances = createInstances();
-  #withReboots = createRebootTracker(this.last, false, this.#instances);
-  #withHealing = detectMissedHealing(this.last, false);
+  #conclude = this.#startPasses(false);
 
   constructor(type: Parameters<typeof channel>[0] = 'slack') {
     super({ channels: [channel(type)] }, NAMES.length);
     this.run(2);
+  }
+
+  #startPasses(wasKilled: boolean): (snapshot: ClusterSnapshot) => ClusterSnapshot {
+    const shared = { first: this.last, instances: this.#instances, dismissed: () => new Set<string>() };
+    const states = trackInstanceStates({
+      ...shared,
+      isListed: () => this.canListInstances,
+      operations: () => [],
+      read() {},
+    });
+    const serverOf = () => ({ part: { ...ok(), observedAtMs: this.nowMs }, value: serverFacts() });
+    const withDisruptions = trackDisruptions({ ...shared, wasKilled, serverOf, startupOf: states.startupOf });
+    const withFindings = deriveInstanceFindings({
+      ...shared,
+      states,
+      watch: () => undefined,
+      lastOomKillAtMs: () => null,
+    });
+    const withReboots = batchReboots(this.last, this.#instances.records);
+    return (snapshot) => withReboots(withFindings(withDisruptions(snapshot, [])));
   }
 
   #read(): ClusterSnapshot {
@@ -40,20 +64,27 @@ class Hosts extends Scenario {
       const uptimeS = this.hasUptime ? (this.nowMs - bootAtMs) / 1000 : null;
       return {
         ...member,
-        host: { pid: 1, kernel: '6.1', bootAtMs },
         vitals: vitals({ stateAtMs: this.nowMs, uptimeS }),
       };
     });
-    return { ...snapshot, members, cluster: { ...snapshot.cluster, ownHost: { member: 'node-1' } } };
+    const state = { ...ring(), status: this.hasUptime ? 'ok' : 'unsupported' } as const;
+    return {
+      ...snapshot,
+      rings: { ...snapshot.rings, state },
+      members,
+      cluster: { ...snapshot.cluster, ownHost: { member: 'node-1' } },
+    };
   }
 
   override snapshot(): ClusterSnapshot {
     if (this.canListInstances)
       this.#instances.replace(
-        NAMES.map((name, index) => instance(`web-${index + 1}`, name)),
+        NAMES.map((name, index) =>
+          instance(`web-${index + 1}`, name, { lastUsedAtMs: this.boots.get(name) ?? 0 }),
+        ),
         this.nowMs,
       );
-    this.last = trackProblems(this.last, this.#withReboots(this.#withHealing(this.#read())));
+    this.last = trackProblems(this.last, this.#conclude(this.#read()));
     return this.last;
   }
 
@@ -67,8 +98,7 @@ class Hosts extends Scenario {
   gap(wasKilled: boolean, ...rebooted: string[]): ReturnType<Scenario['run']> {
     this.nowMs = this.last.observedAtMs + 75_000;
     for (const name of rebooted) this.boots.set(name, this.nowMs - 5000);
-    this.#withReboots = createRebootTracker(this.last, wasKilled, this.#instances);
-    this.#withHealing = detectMissedHealing(this.last, wasKilled);
+    this.#conclude = this.#startPasses(wasKilled);
     return this.restart().run(20);
   }
 

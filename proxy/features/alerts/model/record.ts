@@ -41,7 +41,8 @@ export function withEntry(incident: Incident, entry: IncidentEntry): Incident {
 
 function toProblem(problem: TrackedProblem, endedAtMs: number | null): Problem {
   const { key, subject, cause, severity, causedBy, isSilenced, isFlapping, change, recurrences } = problem;
-  const flaps = isFlapping || change === 'settled' ? { flaps: recurrences } : {};
+  const hasRecurred = recurrences > 0 && problem.presentSinceMs > problem.startedAtMs;
+  const flaps = isFlapping || change === 'settled' || hasRecurred ? { flaps: recurrences } : {};
   return {
     key,
     subject,

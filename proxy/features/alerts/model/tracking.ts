@@ -1,4 +1,5 @@
 /** Decides when the start, the progress and the end of each recorded problem are reported. */
+import { isConsequence, isFault } from '../../../domain/problems/interval.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { reasonsOf } from '../../../domain/problems/reasons.ts';
 import { LEVEL_RANK, isFlapping, isOpenProblem } from '../../../domain/problems/record.ts';
@@ -28,15 +29,7 @@ const dampingOf = (afterMs: number): number => Math.max(Math.min(40 * afterMs, H
 const delayOf = (problem: TrackedProblem, afterMs: number): number =>
   Math.max(afterMs, hasKind(problem) ? (KINDS[problem.code].delayMs ?? 0) : 0);
 
-const isFault = (record: ProblemRecord): boolean =>
-  isOpenProblem(record) &&
-  !record.planned &&
-  (record.level !== 'notice' || KINDS[record.code].notifies === 'all');
-
-export function isNotified(record: ProblemRecord): boolean {
-  const { notifies } = KINDS[record.code];
-  return isFault(record) && notifies !== 'none' && (notifies !== 'uncaused' || record.causedBy === undefined);
-}
+export const isNotified = (record: ProblemRecord): boolean => isOpenProblem(record) && isFault(record);
 
 /** The end of a consequence is news only if it changed on the way, as when its instances were restarted. */
 export const isEndNews = ({ follows, outcome, progressAtMs, change }: TrackedProblem): boolean =>
@@ -99,9 +92,17 @@ export const isPending = ({ isOpen, status }: TrackedProblem): boolean => !isOpe
 const openByKey = (problems: readonly TrackedProblem[]): Map<string | null | undefined, TrackedProblem> =>
   new Map(problems.filter(({ isOpen }) => isOpen).map((problem) => [problem.key, problem]));
 
+const causesOf = (open: readonly TrackedProblem[]): Set<string> =>
+  new Set(open.flatMap(({ key, causedBy }) => [key, causedBy ?? key]));
+
 /** Opens the problems that are due, and with them the younger ones that are part of the same failure. */
 function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment): TrackedProblem[] {
-  const leftMs = (problem: TrackedProblem): number => problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
+  const causes = causesOf(problems.filter(({ isOpen }) => isOpen));
+  // An instance that an open outage left down has already lasted for the delay.
+  const leftMs = (problem: TrackedProblem): number =>
+    problem.code === 'instance-not-restarted' && causes.has(problem.causedBy ?? '')
+      ? 0
+      : problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
   const groupOf = (problem: TrackedProblem): string =>
     isMemberOutage(problem) || isClusterOutage(problem) ? 'outage' : problem.cause;
   // An outage of the whole cluster hides a member's earlier one, which must not restart the delay.
@@ -131,7 +132,7 @@ function withConsequences(
   for (const record of records.values()) {
     const { key, causedBy, state: status } = record;
     const cause = causedBy === undefined ? undefined : (open.get(causedBy) ?? outage);
-    if (cause === undefined || open.has(key) || !isFault(record) || isNotified(record)) continue;
+    if (cause === undefined || open.has(key) || !isOpenProblem(record) || !isConsequence(record)) continue;
     all.set(key, {
       ...fromRecord(record, nowMs),
       status,
@@ -174,7 +175,7 @@ function findEnded(problems: readonly TrackedProblem[], { afterMs, nowMs }: Mome
     return cause === undefined || ready.has(cause) || (cause.status === 'present' && !cause.isFlapping);
   });
   // Do not resolve the incident while another problem is about to join it.
-  const causes = new Set([...open.values()].flatMap(({ key, causedBy }) => [key, causedBy ?? key]));
+  const causes = causesOf([...open.values()]);
   const isJoining = problems.some((each) =>
     causes.has(each.causedBy ?? '')
       ? !each.isOpen && each.status !== 'clear'

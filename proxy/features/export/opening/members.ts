@@ -7,7 +7,7 @@ import { MAX_DESCRIBED, type TimeFormat, formatEnd, listOf, wasOrWere } from './
 import { endOf, formatLength, isMemberOutage, knownUntil } from '../../../domain/problems/interval.ts';
 import type { ProblemEnd } from '../../../wire/problem.ts';
 import type { Episode, EpisodeProblem } from '../../../domain/summary/episodes.ts';
-import { OUTCOMES } from '../../../history/read/impact.ts';
+import { OUTCOMES } from '../../../domain/instances/workloads.ts';
 
 const NATURAL = new Intl.Collator('en', { numeric: true });
 

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { isDown } from '~domain/conditions.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { diagnoseUnreachable } from '~domain/members/unreachable.ts';
+import { diagnoseUnreachable, isHostUp } from '~domain/members/unreachable.ts';
 import { actionsQuery } from '../../../api/cluster-actions.ts';
 import { CommandLine } from '../../../components/CommandLine.tsx';
 import { whyNotItself } from '../../../components/actions/offers.ts';
@@ -15,6 +15,7 @@ import { Choice } from '../../../ui/Choice.tsx';
 import { Message } from '../../../ui/Message.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { useMember } from '../member-context.tsx';
+import { UnexplainedEvacuation } from './UnexplainedEvacuation.tsx';
 
 /** Lists copyable CLI commands that apply to the member in its current state. */
 export function Commands() {
@@ -73,7 +74,7 @@ export function Commands() {
 
 /** For a member that is down, shows what is known about its instances and the commands to run on its host. */
 export function MemberDownHelp() {
-  const { at, member, view, nowMs } = useMember();
+  const { at, cluster, member, view, nowMs } = useMember();
   const { snapshot } = view;
   const [installation, setInstallation] = useState<string | null>(null);
   const [diagnosis] = diagnoseUnreachable([member], snapshot, nowMs);
@@ -95,6 +96,9 @@ export function MemberDownHelp() {
   return (
     <Panel title="What to do" tools={tools}>
       <div className="flex flex-col gap-2.5 px-5 py-3">
+        {member.disruption?.cause === 'unknown' && (
+          <UnexplainedEvacuation cluster={cluster} member={member.server_name} />
+        )}
         <div>
           <p>
             <Sentence text={`${finding} ${advice}`} members={[member.server_name]} unlinked />
@@ -107,7 +111,7 @@ export function MemberDownHelp() {
               <CommandLine description="Check the daemon" command={service.status} />
               <CommandLine description="Show the daemon’s log" command={service.log} />
               <CommandLine description="Start the daemon if it is stopped" command={service.start} />
-              {cause !== 'daemon-down' && cause !== 'daemon-down-idle' && (
+              {!isHostUp({ cause }) && (
                 <CommandLine
                   description="Restart the daemon if it hangs (instances keep running)"
                   command={service.restart}

@@ -65,17 +65,16 @@ const LEVELS = ['degraded', 'critical', 'unknown'] as const;
 
 /** Shows the availability of the whole cluster, computed from its recorded health levels. */
 export function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
-  const { levels, unrecordedMs, availableShare, recordedShare } = stats;
+  const { levels, unrecordedMs, availableShare } = stats;
+  const allMs = Object.values(levels).reduce((sum, ms) => sum + ms, unrecordedMs);
   if (availableShare === null) return null;
   return (
     <p className="flex flex-wrap items-center gap-x-5 gap-y-1 border-b border-line px-5 py-2.5">
       <span>
         The cluster was <strong className="font-semibold">available {formatShare(availableShare)}</strong> of
-        the recorded time
+        the time with a known status
       </span>
-      {unrecordedMs > 0 && (
-        <span className="text-soft">no data for {formatShare(1 - (recordedShare ?? 0))}</span>
-      )}
+      {unrecordedMs > 0 && <span className="text-soft">no data for {formatShare(unrecordedMs / allMs)}</span>}
       {LEVELS.filter((level) => levels[level] > 0).map((level) => (
         <span key={level} className="flex items-center gap-1.5 text-soft">
           <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />

@@ -1,7 +1,7 @@
 /** Reports the downtime of every instance that was running when its member's turn started. */
 import type { Cluster } from '../../../../cluster/cluster.ts';
 import { MIGRATED, instanceKey, instanceOf } from '../../../../domain/instances/instance-events.ts';
-import { isRunningStatus } from '../../../../domain/instances/instance-expectation.ts';
+import { isRunningStatus } from '../../../../domain/instances/instance.ts';
 import { UNKNOWN, compareInstances } from '../../../../domain/instances/instance.ts';
 import type { LifecycleEvent } from '../../../../wire/event.ts';
 import type { InstanceDowntime } from '../../../../wire/maintenance-run.ts';
@@ -23,6 +23,7 @@ type Stay = {
   turn: Turn;
   before: NonNullable<Baseline['running']>[number];
   sightings: { atMs: number; instances: Instances }[];
+  isIdle: boolean;
 };
 
 const byKey = (instances: readonly SeenInstance[]): Instances =>
@@ -43,7 +44,12 @@ export async function computeDowntime(
       atMs,
       instances: byKey(instances),
     }));
-    return (turn.baseline.running ?? []).map((before): Stay => ({ turn, before, sightings }));
+    return (turn.baseline.running ?? []).map((before): Stay => ({
+      turn,
+      before,
+      sightings,
+      isIdle: cluster.members.instances.isIdle(before),
+    }));
   });
   if (stays.length === 0) return [];
   const endMs = endedAtMs ?? now();
@@ -88,14 +94,14 @@ const seen = (atMs: number, instance: SeenInstance | undefined, wasAtRisk: boole
   wasAtRisk,
 });
 
-function observationsOf(key: string, { turn, before, sightings }: Stay): Observation[] {
+function observationsOf(key: string, { turn, before, sightings, isIdle }: Stay): Observation[] {
   const { startedAtMs, verifiedAtMs } = turn;
   const observations = [
     seen(startedAtMs, before, false),
     ...sightings.map(({ atMs, instances }) => seen(atMs, instances.get(key), true)),
   ];
-  // The verification accepts a deleted ephemeral instance, so it does not prove that one is running.
-  if (verifiedAtMs === null || before.isEphemeral) return observations;
+  // The verification accepts a deleted ephemeral instance and one that a user stopped.
+  if (verifiedAtMs === null || before.isEphemeral || isIdle) return observations;
   const location = before.isDisplaced ? null : turn.member;
   return [
     ...observations,

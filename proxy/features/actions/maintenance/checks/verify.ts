@@ -2,7 +2,7 @@
 import type { Cluster } from '../../../../cluster/cluster.ts';
 import { instanceKey } from '../../../../domain/instances/instance-events.ts';
 import { qualifiedName } from '../../../../domain/instances/instance-name.ts';
-import { isRunningStatus } from '../../../../domain/instances/instance-expectation.ts';
+import { isRunningStatus } from '../../../../domain/instances/instance.ts';
 import { listNames } from '../../preview/findings.ts';
 import { listInstances } from './instances.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
@@ -30,7 +30,10 @@ export async function verifyMember(
     const name = qualifiedName(before);
     // The operator accepted the loss of an ephemeral instance by overriding the gate.
     if (instance === undefined) return before.isEphemeral ? [] : `${name} no longer exists`;
-    if (!isRunningStatus(instance.status)) return `${name} is ${instance.status} on ${instance.location}`;
+    if (!isRunningStatus(instance.status))
+      return cluster.members.instances.isIdle(before)
+        ? []
+        : `${name} is ${instance.status} on ${instance.location}`;
     return instance.location === member || before.isDisplaced
       ? []
       : `${name} is still on ${instance.location}`;

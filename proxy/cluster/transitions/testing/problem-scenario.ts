@@ -1,4 +1,4 @@
-/** Runs the instance problem tracker against a scripted server, on a simulated clock. */
+/** Runs the disruptions and the instance states against a scripted server, on a simulated clock. */
 import type { WatchPatterns } from '../../../domain/instances/instance-watch.ts';
 import {
   NOW_MS,
@@ -15,8 +15,10 @@ import type { Instance } from '../../../wire/instance.ts';
 import type { Operation } from '../../../wire/operation.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import { trackProblems } from '../../problems/tracker.ts';
-import { createInstanceProblemTracker } from '../instance-problem-tracker.ts';
-import { createInstances } from '../instances.ts';
+import { trackDisruptions } from '../disruptions.ts';
+import { deriveInstanceFindings } from '../instance-findings.ts';
+import { trackInstanceStates } from '../instance-states.ts';
+import { createInstances } from '../../state/instances.ts';
 
 const STEP_MS = 100;
 
@@ -38,6 +40,8 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
   };
   let watchedSinceMs = startMs;
   let isListed = false;
+  let published: ClusterSnapshot | undefined;
+  const pids = new Map<string, number>();
   let recorded: ClusterSnapshot | undefined;
 
   const isUp = ({ location }: Instance): boolean =>
@@ -59,23 +63,45 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     if (found === undefined) world.instances.remove({ name, project }, world.nowMs);
     else if (isUp(found)) world.instances.put(found, world.nowMs);
   };
-  const startTracker = () =>
-    createInstanceProblemTracker({
-      first: { ...snapshot(), problems: recorded?.problems ?? [] },
-      instances: world.instances,
-      watch: () => world.watch,
-      dismissed: () => world.dismissed,
-      lastOomKillAtMs: () => world.oomKillAtMs,
-      read: (refs) => refs.forEach(read),
-      publishWithin() {},
+  const startTracker = () => {
+    const first = { ...(published ?? snapshot()), watchedSinceMs, problems: recorded?.problems ?? [] };
+    const shared = { first, instances: world.instances, dismissed: () => world.dismissed };
+    const states = trackInstanceStates({
+      ...shared,
+      isListed: () => isListed,
+      operations: () => world.operations,
+      read(wanted) {
+        for (const each of wanted) if (each.fromMs <= world.nowMs) read(each.instance);
+      },
     });
+    const withDisruptions = trackDisruptions({
+      ...shared,
+      wasKilled: false,
+      startupOf: states.startupOf,
+      serverOf: (url) => ({
+        part: { ...ok(), observedAtMs: world.nowMs },
+        value: { server_pid: pids.get(url) ?? 1, kernel_version: '6.1' },
+      }),
+    });
+    const withFindings = deriveInstanceFindings({
+      ...shared,
+      states,
+      watch: () => world.watch,
+      lastOomKillAtMs: () => world.oomKillAtMs,
+    });
+    return {
+      onEvent: states.onEvent,
+      apply: (polled: ClusterSnapshot) => withFindings(withDisruptions(polled, [])),
+    };
+  };
   let tracker = startTracker();
 
   const advance = (ms: number): void => {
     for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
       world.nowMs += STEP_MS;
       world.instances.setMembers(world.members);
-      const observed = tracker.apply(snapshot(), isListed);
+      const observed = tracker.apply(snapshot());
+      published = observed;
       world.problems = observed.instanceProblems ?? [];
       if (isRecorded) recorded = trackProblems(recorded ?? observed, observed);
       for (const { name, kind } of world.problems) world.reported.add(`${name} ${kind}`);
@@ -97,7 +123,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
   const receive = (raw: unknown, isFollowed = true): void => {
     const frame = toEvent(raw, world.nowMs);
     if (frame?.type !== 'lifecycle') return;
-    tracker.onEvent(frame.event, () => world.operations, world.nowMs);
+    tracker.onEvent(frame.event, world.nowMs);
     if (isFollowed) read({ name: frame.event.subject, project: 'default' });
   };
   list();
@@ -120,14 +146,18 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
       receive({ type: 'lifecycle', location: server.get(name)?.location, metadata }, isFollowed);
     },
     setStatus: (name: string, status: string) => setMember(name, { status, statusSince: since() }),
-    memberDown: (name: string) => setMember(name, { probe: { ...silent(), since: since() } }),
-    memberUp: (name: string) => setMember(name, { probe: { ...answering(), since: since() } }),
+    memberDown: (name: string, kind: 'timeout' | 'refused' = 'timeout') =>
+      setMember(name, { probe: { ...silent(), failure: { kind, message: '' }, since: since() } }),
+    memberUp(name: string): void {
+      pids.set(world.members.find(({ server_name }) => server_name === name)?.url ?? '', world.nowMs);
+      setMember(name, { probe: { ...answering(), since: since() } });
+    },
     /** Replaces the tracker after `downMs`, keeping only what history stores. */
     restart(downMs: number): void {
       const saved = {
         list: world.instances.list() ?? [],
         readAtMs: world.nowMs,
-        absences: world.instances.absences(),
+        records: world.instances.records(),
       };
       world.nowMs += downMs;
       [watchedSinceMs, isListed, world.instances] = [world.nowMs, false, createInstances()];

@@ -78,6 +78,7 @@ describe.each([
     const s = begin();
     s.operations = [operation('1', { description: 'Evacuating cluster member', location: 'node-2' })];
     exit(s, none);
+    s.set('db', 'Stopped', WITH_MEMBER);
     s.operations = [];
     s.advance(5 * SECOND);
     s.setStatus('node-2', 'Evacuated');
@@ -216,7 +217,13 @@ describe('a stop without an event', () => {
   });
 
   it.each<[string, (s: Scenario) => void]>([
-    ['the member was evacuated', (s) => s.setStatus('node-2', 'Evacuated')],
+    [
+      'the member was evacuated',
+      (s) => {
+        s.set('db', 'Stopped', WITH_MEMBER);
+        s.setStatus('node-2', 'Evacuated');
+      },
+    ],
     ['the instance was moved', (s) => s.set('db', 'Stopped', { location: 'node-3' })],
     ['the instance was created again', (s) => s.set('db', 'Stopped', { createdAtMs: 99 })],
   ])('is ignored if %s', (_, change) => {
@@ -410,7 +417,7 @@ it('has a problem after any sequence of steps exactly if the last stop was not r
         if (kind === 'list') s.list();
         else if (kind === 'restart') s.restart(MINUTE);
         else if (kind === 'daemon') {
-          s.memberDown('node-2');
+          s.memberDown('node-2', 'refused');
           s.list();
           s.memberUp('node-2');
           s.list();

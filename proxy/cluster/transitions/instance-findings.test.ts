@@ -2,19 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { problemId } from '../../domain/instances/instance-problems.ts';
 import { openProblems, reasonsOf } from '../../domain/problems/reasons.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
-import {
-  DAY,
-  MINUTE,
-  NOW_MS,
-  SECOND,
-  instance,
-  member,
-  silent,
-  snapshotOf,
-} from '../../domain/testing/snapshots.ts';
+import { DAY, MINUTE, NOW_MS, SECOND, instance } from '../../domain/testing/snapshots.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
-import { withMembers } from './snapshot.ts';
 import { createScenario } from './testing/problem-scenario.ts';
 
 type Scenario = ReturnType<typeof createScenario>;
@@ -47,8 +37,8 @@ function start(s: Scenario, name: string, location = 'node-2'): void {
   s.advance(100);
 }
 
-function stop(s: Scenario): void {
-  s.set('db', 'Stopped');
+function stop(s: Scenario, fields: Partial<MonitoredInstance> = {}): void {
+  s.set('db', 'Stopped', fields);
   s.event('shutdown', 'db');
   wait(s, 2 * SECOND);
 }
@@ -95,11 +85,11 @@ describe('the workload of a member', () => {
   it('is still awaited after an upgrade from store format 4 during the outage', () => {
     const s = begin();
     powerOff(s);
-    s.instances.setAbsences([]);
+    s.instances.setRecords([]);
     s.restart(SECOND);
-    expect(s.instances.absences()).toMatchObject([
-      { name: 'db', outage: { member: 'node-2' } },
-      { name: 'web', outage: { member: 'node-2' } },
+    expect(s.instances.records()).toMatchObject([
+      { name: 'db', by: { kind: 'outage', member: 'node-2' } },
+      { name: 'web', by: { kind: 'outage', member: 'node-2' } },
     ]);
   });
 
@@ -118,6 +108,7 @@ describe('the workload of a member', () => {
   it('is down after a reboot that Rollcall missed', () => {
     const s = begin();
     s.set('db', 'Stopped', { stoppedWithMember: true });
+    s.memberUp('node-2');
     s.restart(MINUTE);
     expect(sentences(s)).toContain('node-2 is back. Still down: db.');
   });
@@ -162,7 +153,10 @@ describe('the workload of a member', () => {
   it('is still reported as down if healing leaves an instance stopped', () => {
     const s = begin();
     powerOff(s);
-    s.setMember('node-2', { status: 'Evacuated', evacuatedBy: 'cluster' });
+    for (const status of ['Offline', 'Evacuated']) {
+      s.setStatus('node-2', status);
+      s.advance(100);
+    }
     start(s, 'db', 'node-1');
     expect(sentences(s)).toContain('LXD restarted db on node-1 after 40 s. 1 instance is still down.');
     boot(s);
@@ -171,25 +165,11 @@ describe('the workload of a member', () => {
   });
 });
 
-it.each([
-  ['Offline', 'cluster'],
-  ['Online', undefined],
-])('a change from %s to Evacuated sets evacuatedBy to %s', (status, by) => {
-  const before = member('node-2', { status, probe: silent() });
-  const after = withMembers(
-    snapshotOf({ members: [before] }),
-    [{ ...before, status: 'Evacuated' }],
-    null,
-    NOW_MS,
-  );
-  expect(after.members[0]?.evacuatedBy).toBe(by);
-});
-
 describe('an instance that an evacuation stopped', () => {
   const evacuating = (): Scenario => {
     const s = begin();
     work(s, 'evacuate', 'running', 'Evacuated');
-    stop(s);
+    stop(s, { stoppedWithMember: true });
     return s;
   };
 
@@ -275,7 +255,7 @@ describe('an evacuation that fails after it deleted the original instance', () =
     const s = begin();
     s.watch = { include: ['default/db'], exclude: [] };
     work(s, 'evacuate', 'running', 'Evacuated');
-    stop(s);
+    stop(s, { stoppedWithMember: true });
     s.set(COPY, 'Stopped', { location: 'node-3', createdAtMs: s.nowMs - copyAgeMs });
     s.server.delete('db');
     s.list();
@@ -302,4 +282,36 @@ describe('an evacuation that fails after it deleted the original instance', () =
   it('ignores a copy that an earlier move left behind', () => {
     expect(failMove(DAY).problems).toEqual([]);
   });
+});
+
+it('continues a grace period after a restart of Rollcall', () => {
+  const s = begin();
+  powerOff(s);
+  boot(s);
+  wait(s, 25 * SECOND);
+  s.restart(SECOND);
+  s.advance(5 * SECOND);
+  expect([...s.reported]).toEqual(['db not-restarted', 'web not-restarted']);
+});
+
+it('reports a watched instance that cannot be read for 2 minutes, until it is read', () => {
+  const s = begin();
+  s.instances.markUnread({ project: 'default', name: 'db' }, s.nowMs);
+  wait(s, 110 * SECOND);
+  expect(recordOf(s, 'cluster/instances-unreadable')).toBeUndefined();
+  wait(s, 11 * SECOND);
+  expect(recordOf(s, 'cluster/instances-unreadable')).toMatchObject({
+    level: 'degraded',
+    params: { unread: ['db'] },
+  });
+  s.list();
+  expect(recordOf(s, 'cluster/instances-unreadable')?.end?.outcome).toBe('recovered');
+});
+
+it('counts a confirmed stop as present while the instance list is outdated', () => {
+  const s = begin();
+  // The snapshots of the scenario keep the time of the first list.
+  wait(s, DAY);
+  stop(s);
+  expect(recordOf(s, 'instance/db')?.state).toBe('present');
 });

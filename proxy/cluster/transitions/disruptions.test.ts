@@ -11,7 +11,7 @@ import {
   vitals,
 } from '../../domain/testing/snapshots.ts';
 import { serverFacts } from '../../testing/server-facts.ts';
-import { createHostTracker } from './host-tracker.ts';
+import { trackDisruptions } from './disruptions.ts';
 
 const DOWNTIME_MS = 60 * MINUTE;
 const UPTIME_MS = 1000 * MINUTE;
@@ -25,13 +25,17 @@ function changesAfterDowntime(pid: number, uptimeMs: number | null) {
   const frame = snapshotOf({ watchedSinceMs: NOW_MS - 1000, rings: { state: ring() } });
   const member = {
     ...stored,
+    probe: answering(),
     vitals: vitals(uptimeMs === null ? { stateAtMs: null } : { stateAtMs: NOW_MS, uptimeS: uptimeMs / 1000 }),
   };
-  const host = createHostTracker(stored)(
-    member,
-    { part: ok(), value: serverFacts({ server_pid: pid }) },
-    frame,
-  );
+  const pass = trackDisruptions({
+    first: snapshotOf({ members: [stored], observedAtMs: NOW_MS - DOWNTIME_MS }),
+    wasKilled: false,
+    serverOf: () => ({ part: ok(), value: serverFacts({ server_pid: pid }) }),
+    startupOf: () => null,
+    dismissed: () => new Set(),
+  });
+  const host = pass({ ...frame, members: [member] }, []).members[0]?.host;
   const after = { ...frame, members: [{ ...stored, ...(host && { host }) }] };
   return diff({ ...frame, members: [stored] }, after).map(({ kind, sinceMs }) => ({ kind, sinceMs }));
 }

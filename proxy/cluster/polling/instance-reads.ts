@@ -1,0 +1,126 @@
+/** Reads instances in a way that survives a hung one, which blocks every list that includes its state. */
+import { instanceId } from '../../domain/instances/instance.ts';
+import { asUnknown, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
+import type { GetOptions, LxdClient } from '../../lxd/client.ts';
+import { fetchNewestSnapshotName } from '../../lxd/read/inspection.ts';
+import { fetchAllInstances, fetchInstance, fetchInstanceNames } from '../../lxd/read/instances.ts';
+import type { ReadResult } from '../../lxd/read/read.ts';
+import type { Clock } from '../../util/clock.ts';
+import { ok } from '../../util/result.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
+import type { Instances } from '../state/instances.ts';
+import { withLocation } from '../../domain/members/standalone.ts';
+
+/** A list that takes this long, and three times as long as the previous one, may be blocked. */
+const STALL_MS = 5000;
+const READ_DEADLINE_MS = 8000;
+const MAX_SINGLE_READS = 500;
+const CONCURRENT_READS = 4;
+
+export type InstanceReadsDeps = {
+  client: LxdClient;
+  instances: Instances;
+  snapshot(): ClusterSnapshot;
+  request<T>(
+    fetch: (origin: string, options: GetOptions) => ReadResult<T>,
+    deadlineMs?: number,
+  ): ReadResult<T>;
+  clock: Clock;
+  signal: AbortSignal;
+};
+
+export type InstanceReads = {
+  /** A hung instance is returned as last read, with the status Error and `unresponsive`. */
+  one(instance: InstanceRef): ReadResult<Instance>;
+  all(): ReadResult<Instance[]>;
+};
+
+const isStall = ({ kind }: Failure): boolean => kind === 'blocked' || kind === 'timeout';
+
+export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
+  const { client, instances, snapshot, request, clock, signal } = deps;
+  let listMs = 0;
+
+  /** This request takes the same path to the instance's member, but does not need the instance's process. */
+  const reachMember = (ref: InstanceRef): ReadResult<unknown> =>
+    request((origin, options) => fetchNewestSnapshotName(client, origin, ref, options), READ_DEADLINE_MS / 4);
+
+  const one: InstanceReads['one'] = async (ref) => {
+    const response = await request(
+      (origin, options) => fetchInstance(client, origin, ref, options),
+      READ_DEADLINE_MS,
+    );
+    if (response.ok) {
+      // LXD 6 also reports Error if it cannot reach the instance's member.
+      const control = response.value.value.status === 'Error' ? await reachMember(ref) : response;
+      if (!control.ok && (isStall(control.error) || control.error.kind === 'lxd-error')) return control;
+      return ok({ ...response.value, value: withLocation(response.value.value, snapshot()) });
+    }
+    const last =
+      isStall(response.error) && instances.lastKnown().find((each) => instanceId(each) === instanceId(ref));
+    const control = last && (await reachMember(ref));
+    if (!control || !control.ok) return response;
+    const { lastKnown: _lastKnown, ...configuration } = last;
+    return ok({ ...control.value, value: { ...configuration, status: 'Error', unresponsive: true } });
+  };
+
+  /** Returns null if the result cannot replace the list. The instances that were read are updated anyway. */
+  const oneByOne = async (isNeeded: () => boolean): Promise<Awaited<ReadResult<Instance[]>> | null> => {
+    const names = await request(
+      (origin, options) => fetchInstanceNames(client, origin, options),
+      READ_DEADLINE_MS,
+    );
+    if (!names.ok) return null;
+    const known = new Map(instances.lastKnown().map((each) => [instanceId(each), each]));
+    const isVm = (ref: InstanceRef): number => Number(known.get(instanceId(ref))?.type === 'virtual-machine');
+    const queue = names.value.value
+      .toSorted((a, b) => isVm(b) - isVm(a))
+      .slice(0, MAX_SINGLE_READS)
+      .values();
+    const result = { ...names.value, value: new Array<Instance>() };
+    let hasRead = false;
+    const readQueued = async (): Promise<void> => {
+      for (const ref of queue) {
+        if (signal.aborted || !isNeeded()) return;
+        const [last, readAtMs] = [known.get(instanceId(ref)), clock.nowMs()];
+        const host = snapshot().members.find(({ server_name }) => server_name === last?.location);
+        const response = host && unreachableSinceMs(host) !== null ? null : await one(ref);
+        if (signal.aborted) return;
+        if (response?.ok) {
+          hasRead = true;
+          instances.put(response.value.value, readAtMs);
+          result.value.push(response.value.value);
+        } else if (response?.error.kind === 'not-found') continue;
+        else if (last) result.value.push(asUnknown(last, instances.readAtMs(ref)));
+        else result.leftOut ??= { kind: 'blocked', message: `instance ${instanceId(ref)} could not be read` };
+      }
+    };
+    await Promise.all(Array.from({ length: CONCURRENT_READS }, readQueued));
+    return hasRead && isNeeded() && names.value.value.length <= MAX_SINGLE_READS ? ok(result) : null;
+  };
+
+  return {
+    one,
+    async all() {
+      const stall = Promise.withResolvers<null>();
+      const cancel = clock.setTimeout(() => stall.resolve(null), Math.max(STALL_MS, 3 * listMs));
+      let isListed = false;
+      const listing = request((origin, options) => fetchAllInstances(client, origin, options)).then(
+        (response) => {
+          if (response.ok)
+            [isListed, listMs] = [true, Math.min(response.value.ms, 2 * listMs + STALL_MS / 5)];
+          return response;
+        },
+      );
+      const early = await Promise.race([listing, stall.promise]);
+      cancel();
+      const mayHelp =
+        early === null || (!early.ok && (isStall(early.error) || early.error.kind === 'lxd-error'));
+      if (!mayHelp || snapshot().parts.members.status !== 'ok') return listing;
+      const fallback = oneByOne(() => !isListed).then((result) => result ?? listing);
+      return Promise.race([fallback, listing.then((response) => (response.ok ? response : fallback))]);
+    },
+  };
+}

@@ -1,0 +1,212 @@
+/** Feeds lists, events and operations to the instance reducer, and requests the readings that it waits for. */
+import { isFinal } from '../../domain/activity/operation.ts';
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import type { Startup } from '../../domain/disruptions/observation.ts';
+import { isFresh } from '../../domain/freshness.ts';
+import { STOP_EVENTS, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
+import {
+  type InstanceObservation,
+  type InstanceRecord,
+  diagnosisOf,
+} from '../../domain/instances/instance-record.ts';
+import { hasRequestor, stoppingOperations } from '../../domain/instances/instance-requests.ts';
+import { nextRecord } from '../../domain/instances/instance-state.ts';
+import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { isRequested, readableFromMs, withOperation } from '../../domain/instances/stop-evidence.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Instances } from '../state/instances.ts';
+import { upgradeRecords } from './format-5.ts';
+import {
+  type Readings,
+  type Records,
+  applyEvent,
+  applyList,
+  findMoveCopy,
+  rename,
+} from './instance-records.ts';
+import { type RestartLoops, createRestartLoops } from './restart-loops.ts';
+
+export type InstanceStatesDeps = {
+  /** The snapshot from which polling starts. */
+  first: ClusterSnapshot;
+  instances: Instances;
+  /** False until the first list has arrived. */
+  isListed(): boolean;
+  operations(): readonly Operation[];
+  /** Asks for a reading of each instance that is requested at or after its time. */
+  read(wanted: readonly WantedReading[]): void;
+};
+
+export type WantedReading = { instance: InstanceRef; fromMs: number };
+
+/** Returns what is known about an instance in the current snapshot. */
+export type Observe = (instance: InstanceRef) => InstanceObservation;
+
+export type InstanceStates = {
+  records: Records;
+  loops: RestartLoops;
+  onEvent(event: LifecycleEvent, nowMs: number): void;
+  /** Advances every record. Returns null if there is no instance list to compare them with. */
+  advance(snapshot: ClusterSnapshot): Observe | null;
+  startupOf(member: string, snapshot: ClusterSnapshot): Startup | null;
+};
+
+const byId = <T extends InstanceRef>(items: readonly T[]): Map<string, T> =>
+  new Map(items.map((item) => [instanceId(item), item]));
+
+/** Returns the time from which a reading would advance the record. */
+function wantedFromMs(
+  { state, evidence, noticedAtMs }: InstanceRecord,
+  observed: InstanceObservation,
+): number | undefined {
+  const { instance, previousReadAtMs } = observed;
+  if (state.is === 'running' || state.is === 'idle') return undefined;
+  if (instance === undefined) return Math.max(previousReadAtMs, noticedAtMs) + GRACE_MS.stop;
+  if (isRunningStatus(instance.status)) return readableFromMs(evidence);
+  return state.is === 'due' ? state.dueAtMs : undefined;
+}
+
+/** A closed record is kept while late evidence can change it, and while its member's outage is summed up. */
+function isObsolete({ state, by, evidence }: InstanceRecord, observed: InstanceObservation): boolean {
+  if (state.is !== 'running' && state.is !== 'idle') return false;
+  const { instance, readAtMs, nowMs } = observed;
+  const isUnread = instance?.status === UNKNOWN || readAtMs < (evidence.stop?.seenAtMs ?? 0);
+  if (state.is === 'idle' && (isUnread || isRunningStatus(instance?.status ?? ''))) return false;
+  const { phase, phaseAtMs = 0 } =
+    (by?.kind === 'outage' ? observed.disruptionOf(by.member) : undefined) ?? {};
+  return phase !== 'away' && phase !== 'starting' && nowMs - Math.max(state.atMs, phaseAtMs) > GRACE_MS.start;
+}
+
+/** Whether a start undoes a stop that nobody asked for. */
+const isOwnStop = (record: InstanceRecord | undefined): boolean =>
+  record !== undefined &&
+  record.by === undefined &&
+  !record.evidence.withMember &&
+  !isRequested(record.evidence) &&
+  (record.evidence.stop?.isExit ?? diagnosisOf(record)?.kind === 'stopped');
+
+export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
+  const { first, instances } = deps;
+  const saved = instances.resume(first.rings.instances.observedAtMs);
+  const records = byId([...upgradeRecords(first, saved), ...(saved?.records ?? [])]);
+  const loops = createRestartLoops(first.instanceProblems ?? [], first.watchedSinceMs);
+  let readings: Readings = { byId: byId(saved?.list ?? []), readAtMs: () => saved?.readAtMs ?? 0 };
+  let compared: readonly Instance[] | null = null;
+  /** When each instance with a record was first missing from the list. */
+  let unlistedAtMs = new Map<string, number>();
+  let hasAccess = true;
+
+  const observer = (snapshot: ClusterSnapshot, previous: Readings): Observe => {
+    const { observedAtMs: nowMs, parts, rings, cluster } = snapshot;
+    const members = new Map<string | undefined, ClusterSnapshot['members'][number]>(
+      records.size + loops.problems.size === 0
+        ? []
+        : snapshot.members.map((each) => [each.server_name, each]),
+    );
+    const disruptionOf: InstanceObservation['disruptionOf'] = (name) => members.get(name)?.disruption;
+    return (ref) => {
+      const id = instanceId(ref);
+      const record = records.get(id);
+      const instance = readings.byId.get(id) ?? (record && findMoveCopy(record, readings));
+      return {
+        nowMs,
+        instance,
+        readAtMs: readings.readAtMs(id),
+        previousReadAtMs: instance ? previous.readAtMs(id) : (unlistedAtMs.get(id) ?? nowMs),
+        host: members.get(instance?.location),
+        disruptionOf,
+        canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : rings.instances.failure === null,
+        hidesGuestReboots: cluster.product !== 'incus',
+        isLooping: loops.problems.has(id),
+      };
+    };
+  };
+
+  const advanceRecords = (snapshot: ClusterSnapshot, observe: Observe): void => {
+    const operationsOf = stoppingOperations(deps.operations());
+    const names = new Set(snapshot.members.map(({ server_name }) => server_name));
+    const wanted: WantedReading[] = [];
+    const unlisted = new Map<string, number>();
+    for (const [id, before] of records) {
+      const observed = observe(before);
+      let record = before;
+      // Events and records keep the old name of a renamed member.
+      if (observed.host && !names.has(record.member) && record.state.is !== 'running') {
+        const member = observed.host.server_name;
+        record = { ...record, member, ...(record.by && { by: { ...record.by, member } }) };
+      }
+      for (const operation of operationsOf(record))
+        record = { ...record, evidence: withOperation(record, operation) };
+      record = nextRecord(record, observed);
+      if (isObsolete(record, observed)) records.delete(id);
+      else if (!jsonEqual(record, before)) records.set(id, record);
+      if (record.state.is === 'idle' || diagnosisOf(record)) loops.forget(id);
+      if (observed.instance === undefined) unlisted.set(id, observed.previousReadAtMs);
+      const fromMs = wantedFromMs(record, observed);
+      if (fromMs !== undefined) wanted.push({ instance: record, fromMs });
+    }
+    unlistedAtMs = unlisted;
+    deps.read(wanted);
+  };
+
+  return {
+    records,
+    loops,
+    onEvent(event, nowMs) {
+      const ref = instanceOf(event);
+      // LXD 5.0 sends events even without access to the instances, but nothing could confirm them.
+      if (ref === null || isMoveCopy(ref.name) || !hasAccess) return;
+      const { action, previousName, location } = event;
+      const id = instanceId(ref);
+      const isStart = action === 'instance-started' || action === 'instance-restarted';
+      if (previousName !== undefined) rename(records, instanceId({ ...ref, name: previousName }), ref);
+      if (
+        isStart &&
+        !hasRequestor(event) &&
+        (action === 'instance-restarted' || isOwnStop(records.get(id)))
+      ) {
+        const isRestartRequested = stoppingOperations(deps.operations())(ref).some(
+          (each) => !isFinal(each) || nowMs - (each.updatedAtMs ?? 0) < GRACE_MS.lateEvent,
+        );
+        if (!isRestartRequested) loops.count({ ...ref, member: location ?? '' }, action, nowMs);
+      }
+      if (isStart || STOP_EVENTS.has(action)) applyEvent(records, ref, event, readings.byId.get(id), nowMs);
+    },
+    advance(snapshot) {
+      hasAccess = snapshot.rings.instances.status !== 'refused';
+      const list = instances.list();
+      if (list === null || !hasAccess || !deps.isListed() || snapshot.parts.members.status === 'pending')
+        return null;
+      const previous = readings;
+      readings = { byId: list === compared ? previous.byId : byId(list), readAtMs: instances.readTimes() };
+      if (list !== compared) applyList(records, previous, readings.byId, snapshot.observedAtMs);
+      compared = list;
+      loops.expire(snapshot.observedAtMs);
+      const observe = observer(snapshot, previous);
+      if (records.size > 0) advanceRecords(snapshot, observe);
+      return observe;
+    },
+    startupOf(member, snapshot) {
+      if (hasAccess && compared === null) return null;
+      const startup = {
+        isPossible: isFresh(snapshot.parts.members, snapshot, snapshot.observedAtMs),
+        lastStartAtMs: 0,
+        delayMs: 0,
+      };
+      for (const { by, state } of records.values())
+        if (by?.member === member && state.is === 'running')
+          startup.lastStartAtMs = Math.max(startup.lastStartAtMs, state.since.atMs);
+      for (const { location, status, autostartDelayS = 0 } of (hasAccess && instances.list()) || []) {
+        if (location !== member) continue;
+        if (status === UNKNOWN) startup.isPossible = false;
+        if (isRunningStatus(status)) startup.delayMs = Math.max(startup.delayMs, autostartDelayS * 1000);
+      }
+      return startup;
+    },
+  };
+}

@@ -1,0 +1,132 @@
+import { expect, it } from 'vitest';
+import type { Disruption } from '../../wire/disruption.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import { NOW_MS, SECOND, answering, online, silent } from '../testing/snapshots.ts';
+import { nextDisruption } from './disruption.ts';
+import type { MemberObservation } from './observation.ts';
+
+const STEP_MS = 20 * SECOND;
+
+/** Applies one input every 20 s. An input that ends in `?` happened during a data gap. */
+function after(inputs: string): Disruption | undefined {
+  let member = online('node-1');
+  let [nowMs, seenAtMs] = [NOW_MS, NOW_MS];
+  let disruption: Disruption | undefined;
+  let crash: MemberObservation['crash'] = null;
+  for (const step of inputs.split(' ')) {
+    const [previous, afterMs] = [member, nowMs];
+    const words = step.replace('?', '').split('+');
+    nowMs += STEP_MS;
+    const since = { atMs: nowMs, witnessed: !step.endsWith('?') };
+    for (const word of words) member = { ...member, ...changeOf(word, member, since) };
+    if (member.probe.state === 'answering') seenAtMs = nowMs;
+    const bootAtMs = words.includes('booted') ? nowMs - STEP_MS / 2 - SECOND : null;
+    if (words.includes('killed')) crash = { atMs: afterMs, isOwnHost: true, ownBootAtMs: bootAtMs };
+    disruption = nextDisruption(disruption, {
+      nowMs,
+      member,
+      previous,
+      isProbed: true,
+      followsGap: !since.witnessed,
+      seenAtMs,
+      restart: bootAtMs !== null || words.includes('restarted') ? { afterMs, bootAtMs } : null,
+      uptimeAtMs: words.includes('uptime') ? nowMs : null,
+      crash,
+      isHealed: words.includes('healed'),
+      isDismissed: words.includes('dismissed'),
+      startup: {
+        isPossible: !words.includes('unread'),
+        lastStartAtMs: words.includes('starts') ? nowMs : 0,
+        delayMs: 0,
+      },
+    });
+  }
+  return disruption;
+}
+
+function changeOf(
+  word: string,
+  { probe, maintenance }: Member,
+  since: Member['statusSince'],
+): Partial<Member> {
+  if (/^[A-Z]/.test(word)) return { status: word, statusSince: since };
+  if (word === 'up') return { probe: { ...answering(), since } };
+  if (word === 'timeout' || word === 'refused')
+    return {
+      probe: {
+        ...silent(),
+        failure: { kind: word, message: '' },
+        since: probe.state === 'silent' ? probe.since : since,
+      },
+    };
+  if (maintenance && (word === 'done' || word === 'failed'))
+    return { maintenance: { ...maintenance, state: word, endedAtMs: since.atMs } };
+  if (word !== 'evacuate' && word !== 'restore') return {};
+  const empty = { by: null, endedAtMs: null, progress: null, error: null };
+  return {
+    maintenance: {
+      ...empty,
+      id: word,
+      operation: word,
+      kind: word,
+      state: 'running',
+      startedAtMs: since.atMs,
+    },
+  };
+}
+
+const EVACUATED = 'evacuate+Evacuated done';
+
+it.each([
+  ['timeout', 'failure', 'away'],
+  ['Offline', 'failure', 'away'],
+  ['timeout up', 'failure', 'starting'],
+  ['timeout up - - -', 'failure', 'over'],
+  ['timeout up - starts -', 'failure', 'starting'],
+  ['timeout up unread unread unread', 'failure', 'starting'],
+  ['booted?', 'failure', 'starting'],
+  ['timeout Offline Evacuated', 'healing', 'away'],
+  ['timeout Offline healed', 'healing', 'away'],
+  ['timeout Offline Evacuated up - - -', 'healing', 'evacuated'],
+  ['timeout Offline up Evacuated', 'evacuation', 'starting'],
+  ['killed+booted+Evacuated?', 'healing', 'starting'],
+  ['booted+Evacuated?', 'unknown', 'starting'],
+  ['timeout+Evacuated?', 'unknown', 'away'],
+  ['timeout+Evacuated? dismissed', 'evacuation', 'away'],
+  ['Evacuated? timeout', 'evacuation', 'away'],
+  ['Evacuated', 'evacuation', 'evacuated'],
+  ['evacuate', 'evacuation', 'working'],
+  [`${EVACUATED} timeout?`, 'evacuation', 'away'],
+  ['evacuate+Evacuated failed+Online', 'evacuation', 'over'],
+  [`${EVACUATED} restore`, 'restore', 'working'],
+  [`${EVACUATED} restore timeout`, 'restore', 'away'],
+  [`${EVACUATED} restore+Online done`, 'restore', 'starting'],
+  [`${EVACUATED} restore+Online failed+Evacuated`, 'restore', 'evacuated'],
+  [`${EVACUATED} Online?`, 'restore', 'starting'],
+])('%s: the cause is %s and the phase is %s', (inputs, cause, phase) => {
+  expect(after(inputs)).toMatchObject({ cause, phase });
+});
+
+it.each([
+  ['refused refused', { contact: 'refusing', silentSince: null }],
+  ['refused?', { contact: 'unknown' }],
+  ['refused refused?', { contact: 'unknown' }],
+  ['timeout refused', { contact: 'booting' }],
+  ['refused timeout', { since: { atMs: NOW_MS + STEP_MS }, silentSince: { atMs: NOW_MS + 2 * STEP_MS } }],
+  ['timeout up+restarted', { restarted: true, rebooted: null }],
+  ['timeout up+restarted uptime', { restarted: true, rebooted: false }],
+  ['timeout up+booted', { rebooted: true, planned: false, since: { witnessed: true } }],
+  ['booted?', { rebooted: true, withRollcall: false, silentSince: null }],
+  ['killed+booted?', { withRollcall: true, silentSince: { atMs: NOW_MS, witnessed: true } }],
+  [`${EVACUATED} timeout up+booted`, { rebooted: true, planned: true }],
+  ['evacuate+Evacuated refused done', { planned: true }],
+  ['evacuate+Evacuated timeout failed', { planned: false }],
+  [`${EVACUATED} Online+booted?`, { planned: true }],
+  [`${EVACUATED} Online booted`, { planned: false }],
+])('%s: the outage has %j', (inputs, outage) => {
+  expect(after(inputs)?.outage).toMatchObject(outage);
+});
+
+it('finds no disruption in a data gap without evidence', () => {
+  expect(after('- -? uptime')).toBeUndefined();
+});

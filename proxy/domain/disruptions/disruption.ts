@@ -1,0 +1,172 @@
+/** The only place that decides whether a member failed, rebooted, or was healed, evacuated or restored. */
+import type { Disruption, Outage } from '../../wire/disruption.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import {
+  evacuationBehind,
+  isEvacuationIncomplete,
+  runningMaintenance,
+  wasUpAtEvacuation,
+} from '../maintenance/maintenance.ts';
+import { shapeOf } from '../members/member-status.ts';
+import { GRACE_MS } from './grace.ts';
+import type { MemberObservation } from './observation.ts';
+import { isAway, nextOutage } from './outage.ts';
+
+type Cause = Disruption['cause'];
+
+const isEvacuated = (member: Member | undefined): boolean =>
+  member !== undefined && shapeOf(member.status) === 'evacuated';
+
+/** A request that the server has not accepted yet changes nothing. */
+const acceptedWork = (member: Member): ReturnType<typeof runningMaintenance> =>
+  member.maintenance?.operation === null && (member.status === 'Online' || member.status === 'Evacuated')
+    ? null
+    : runningMaintenance(member);
+
+/** Incus 7 also shows Evacuating during healing, so only an operation or a user proves a request. */
+const hasRequest = ({ maintenance }: Member): boolean =>
+  maintenance?.kind === 'evacuate' && (maintenance.operation ?? maintenance.by) !== null;
+
+/** Healing needs a failure, so an evacuated member without a known outage is treated as planned work. */
+export const isEvacuation = ({ cause, outage }: Disruption): boolean =>
+  cause === 'evacuation' || (cause === 'unknown' && outage === undefined);
+
+/** Explains a status that has just changed to Evacuated. The member list does not say who changed it. */
+function evacuatedBy({ member, previous }: MemberObservation): Cause {
+  // LXD sets the member Online during a restore, and Evacuated again if that fails.
+  if (member.maintenance?.kind === 'restore' && member.maintenance.state !== 'done') return 'restore';
+  if (previous?.status === 'Offline') {
+    // An operator's request is forwarded to the member, so it cannot evacuate one that is down.
+    const { probe, statusSince } = previous;
+    if (probe.state !== 'answering' || probe.since.atMs <= statusSince.atMs) return 'healing';
+  }
+  if (hasRequest(member)) return 'evacuation';
+  return member.statusSince.witnessed && wasUpAtEvacuation(member) ? 'evacuation' : 'unknown';
+}
+
+function causeOf(
+  open: Disruption | undefined,
+  outage: Outage | undefined,
+  observed: MemberObservation,
+): Cause | undefined {
+  const { member, previous, isHealed, isDismissed } = observed;
+  const work = acceptedWork(member);
+  if (work === 'restore') return 'restore';
+  if (isHealed || (open?.cause === 'healing' && member.status !== 'Online')) return 'healing';
+  if (work === 'evacuate' && hasRequest(member)) return 'evacuation';
+  if (!isEvacuated(member)) {
+    const isRolledBack = open?.cause === 'evacuation' && open.work?.end === null;
+    return isEvacuated(previous) && !isRolledBack ? 'restore' : open?.cause;
+  }
+  const cause = open !== undefined && isEvacuated(previous) ? open.cause : evacuatedBy(observed);
+  if (cause !== 'unknown') return cause;
+  if (isDismissed || hasRequest(member) || outage?.planned) return 'evacuation';
+  // An operator would have had to evacuate the member between Rollcall's last write and the power failure.
+  return outage?.silentSince?.atMs === (observed.crash?.atMs ?? NaN) ? 'healing' : 'unknown';
+}
+
+function hasFailed({ cause, outage, work }: Disruption, member: Member): boolean {
+  if (cause === 'restore') return member.maintenance?.state === 'failed' || isEvacuated(member);
+  const result = evacuationBehind(member)?.state;
+  if (result === 'done') return false;
+  // An operation disappears with its daemon.
+  const wasInterrupted =
+    outage !== undefined && outage.since.witnessed && outage.since.atMs >= (work?.startedAtMs ?? 0);
+  return result === 'failed' || !isEvacuated(member) || wasInterrupted;
+}
+
+function workOf(next: Disruption, isNew: boolean, { member, nowMs }: MemberObservation): Disruption['work'] {
+  const { cause, work } = next;
+  const { maintenance, statusSince } = member;
+  if (cause !== 'evacuation' && cause !== 'restore') return undefined;
+  if (acceptedWork(member) !== null) {
+    const startedAtMs = maintenance?.startedAtMs ?? statusSince.atMs;
+    const limitMs = startedAtMs + GRACE_MS.work;
+    const failed = nowMs > limitMs;
+    return { startedAtMs, end: failed ? { atMs: limitMs, witnessed: true } : null, failed };
+  }
+  // Without access to operations, only the status shows the work.
+  if (isNew || work === undefined) return { startedAtMs: statusSince.atMs, end: statusSince, failed: false };
+  if (work.end !== null && (maintenance?.endedAtMs ?? 0) <= work.end.atMs) return work;
+  if (work.end !== null && maintenance?.operation === null) return work;
+  return {
+    ...work,
+    end: { atMs: maintenance?.endedAtMs ?? nowMs, witnessed: statusSince.witnessed },
+    failed: hasFailed(next, member),
+  };
+}
+
+/** `isDue` means that the member has just been given a reason to start its instances. */
+function phaseOf(
+  { phase, work, quietAtMs }: Disruption,
+  isDue: boolean,
+  { member, startup, nowMs }: MemberObservation,
+): Pick<Disruption, 'phase' | 'quietAtMs'> {
+  if (isAway(member)) return { phase: 'away', quietAtMs: null };
+  if (work?.end === null) return { phase: 'working', quietAtMs: null };
+  if (isDue || phase === 'away') return { phase: 'starting', quietAtMs: null };
+  if (phase === 'starting') {
+    if (startup === null) return { phase, quietAtMs };
+    if (!startup.isPossible) return { phase, quietAtMs: null };
+    const fromMs = Math.max(quietAtMs ?? nowMs, startup.lastStartAtMs);
+    if (nowMs < fromMs + GRACE_MS.start + startup.delayMs) return { phase, quietAtMs: fromMs };
+  }
+  return { phase: isEvacuated(member) ? 'evacuated' : 'over', quietAtMs: null };
+}
+
+/** Whether an outage that begins with this observation is covered by an operator's evacuation. */
+function allowsOutage(
+  open: Disruption | undefined,
+  { member, previous, restart, seenAtMs }: MemberObservation,
+): boolean {
+  if (open === undefined || open.healed) return false;
+  // The restore can start before the reboot is noticed.
+  if (open.cause === 'restore')
+    return restart !== null && (restart.bootAtMs ?? restart.afterMs) < (open.work?.startedAtMs ?? 0);
+  if (!isEvacuated(previous) || open.work?.end === null || isEvacuationIncomplete(member)) return false;
+  // Whoever evacuated the member, it was seen up in that state.
+  return (
+    open.cause === 'evacuation' || (isEvacuation(open) && (restart?.afterMs ?? seenAtMs) >= open.since.atMs)
+  );
+}
+
+/** A disruption that is over is kept until the next one, because evidence about it can still arrive. */
+export function nextDisruption(
+  before: Disruption | undefined,
+  observed: MemberObservation,
+): Disruption | undefined {
+  const { nowMs } = observed;
+  const open = before?.phase === 'over' ? undefined : before;
+  const outage = nextOutage(before, observed, allowsOutage(open, observed));
+  const isNewOutage = outage?.since.atMs !== before?.outage?.since.atMs;
+  const cause =
+    causeOf(open, open || isNewOutage ? outage : undefined, observed) ??
+    (isNewOutage ? 'failure' : undefined);
+  if (cause === undefined)
+    return before && outage && outage !== before.outage ? { ...before, outage } : before;
+
+  const next: Disruption = {
+    cause,
+    phase: open?.phase ?? 'over',
+    since:
+      open?.since ?? (outage && isNewOutage ? outage.since : { atMs: nowMs, witnessed: cause !== 'unknown' }),
+    phaseAtMs: open?.phaseAtMs ?? nowMs,
+    quietAtMs: open?.quietAtMs ?? null,
+    healed: cause === 'healing' || (cause === 'restore' && open?.healed === true),
+    ...(outage && (open || isNewOutage) && { outage }),
+  };
+  const work = workOf({ ...next, ...(open?.work && { work: open.work }) }, cause !== open?.cause, observed);
+  const hasSucceeded = work?.end && !work.failed && work !== open?.work;
+  // The result of an evacuation can become known after the member has shut down.
+  const coversOutage =
+    open?.cause === 'unknown' || (outage?.since.atMs ?? 0) >= (work?.startedAtMs ?? Infinity);
+  if (next.outage && hasSucceeded && cause === 'evacuation' && coversOutage)
+    next.outage = { ...next.outage, planned: true };
+  if (work) next.work = work;
+  const { phase, quietAtMs } = phaseOf(
+    next,
+    isNewOutage || (hasSucceeded === true && cause === 'restore'),
+    observed,
+  );
+  return { ...next, phase, quietAtMs, phaseAtMs: phase === next.phase ? next.phaseAtMs : nowMs };
+}

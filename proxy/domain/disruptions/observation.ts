@@ -1,0 +1,47 @@
+import type { Member } from '../../wire/snapshot.ts';
+
+/** A new daemon process or a new boot time. `afterMs` is when the previous one was last confirmed. */
+export type Restart = { afterMs: number; bootAtMs: number | null };
+
+/** The data gap before this process started, if it began with a failure of Rollcall itself. */
+export type Crash = {
+  atMs: number;
+  /** Whether Rollcall ran on this member. */
+  isOwnHost: boolean;
+  /** Set if Rollcall's host has booted since. */
+  ownBootAtMs: number | null;
+};
+
+/** The input of `nextDisruption`. */
+export type MemberObservation = {
+  nowMs: number;
+  member: Member;
+  /** The member in the previous observation, which can precede a data gap. */
+  previous: Member | undefined;
+  /** False while the probe result is still the one from history. */
+  isProbed: boolean;
+  /** Whether the probe result of `previous` is the one from history. */
+  followsGap: boolean;
+  /** The last response to a probe. */
+  seenAtMs: number;
+  restart: Restart | null;
+  /** When the uptime last confirmed the known boot time. Null if the server reports no uptime. */
+  uptimeAtMs: number | null;
+  crash: Crash | null;
+  /** Whether `cluster-member-healed` has just arrived. */
+  isHealed: boolean;
+  /** Whether an operator has declared the disruption to be planned. */
+  isDismissed: boolean;
+  /** Null until the instances have been listed. */
+  startup: Startup | null;
+};
+
+/** How far a member has come in starting its instances. */
+export type Startup = {
+  /** False while the database or the member's instances cannot be read. */
+  isPossible: boolean;
+  /** When it last started an instance that the disruption had stopped. */
+  lastStartAtMs: number;
+  /** The longest `boot.autostart.delay` among its running instances. */
+  delayMs: number;
+};

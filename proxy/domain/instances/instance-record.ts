@@ -1,0 +1,107 @@
+/**
+ * One interruption of one instance: the evidence, the disruption behind it and the state that follows. An instance
+ * without a record is running or idle, as its status says.
+ */
+import type { Disruption } from '../../wire/disruption.ts';
+import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Member, Since } from '../../wire/snapshot.ts';
+
+/** `atMs` is on the member's clock and orders the events. `seenAtMs` is the time on Rollcall's clock. */
+export type EventTime = { atMs: number; seenAtMs: number };
+
+/** Each field keeps the latest or the first value of its kind, so the order of arrival does not matter. */
+export type StopEvidence = {
+  /** `isExit` is set for `instance-shutdown`. The server sends `instance-stopped` if it forced the stop. */
+  stop?: EventTime & { isExit: boolean };
+  start?: EventTime;
+  /** A stop event with a requestor, or an operation that stops the instance. */
+  requestedAtMs?: number;
+  /** An operation whose purpose is the stop. An evacuation has none. */
+  stopOperationAtMs?: number;
+  /** The first reading as Stopped or in Error. */
+  seenDownAtMs?: number;
+  /** The server intends to start the instance again. See `stoppedWithMember`. */
+  withMember?: true;
+};
+
+/** The part of a member's disruption that stopped the instance, or that hides it. */
+export type Attribution =
+  | { kind: 'evacuation' | 'restore'; member: string; planned: boolean }
+  | {
+      kind: 'outage';
+      member: string;
+      /** The start of the member's latest outage that concerns the instance. */
+      outageAtMs: number;
+      /** When the instance was lost. */
+      since: Since;
+      /** Set if it did not survive: since when it has been down. */
+      downSince?: Since;
+      /** Set if the host rebooted. */
+      bootAtMs?: number;
+    };
+
+export type Diagnosis = Pick<InstanceProblem, 'kind' | 'since' | 'lastRunningAtMs' | 'cause'>;
+
+/**
+ * - `due`: it is not seen running, and evidence is collected until `dueAtMs`.
+ * - `excused`: its member's disruption explains that, or it cannot be judged.
+ * - `down`: it has a problem.
+ * - `unreadable`: requests for it hang, although its member responds.
+ * - `idle`: it is no longer expected to run.
+ * - `running`: it is back on the member `on`. If `since` was not observed, it was still down at `afterMs`.
+ *
+ * `atMs` is the time of the transition.
+ */
+export type InstanceState =
+  | { is: 'due'; atMs: number; dueAtMs: number }
+  | { is: 'excused' }
+  | { is: 'down' | 'unreadable'; atMs: number; diagnosis: Diagnosis }
+  | { is: 'idle'; atMs: number; outcome: 'stopped' | 'removed' | 'dismissed' | 'unmonitored' }
+  | {
+      is: 'running';
+      atMs: number;
+      since: Since;
+      afterMs: number;
+      on: string;
+      result: 'keptRunning' | 'restarted' | 'healed';
+    };
+
+export type InstanceRecord = InstanceRef & {
+  /** Where the instance last ran, and the member that it had been evacuated from. */
+  member: string;
+  origin?: string;
+  /** Identifies the interruption. */
+  noticedAtMs: number;
+  /** The last reading as running. Null if the instance is in Error but was not running. */
+  lastRunningAtMs: number | null;
+  /** Its start time before the interruption, which is unchanged if it kept running. */
+  lastUsedAtMs: number | null;
+  evidence: StopEvidence;
+  by?: Attribution;
+  state: InstanceState;
+};
+
+/** The input of `nextRecord`. */
+export type InstanceObservation = {
+  nowMs: number;
+  /** Undefined if the instance is not listed. */
+  instance: Instance | undefined;
+  /** When this reading and the previous one were requested. */
+  readAtMs: number;
+  previousReadAtMs: number;
+  /** The member that hosts the instance now. */
+  host: Member | undefined;
+  disruptionOf(member: string | undefined): Disruption | undefined;
+  /** False while the member list is stale, or a missing instance may merely have been left out. */
+  canDecide: boolean;
+  /** Whether the server reports the reboot of a virtual machine as a shutdown. */
+  hidesGuestReboots: boolean;
+  isLooping: boolean;
+};
+
+export const diagnosisOf = ({ state }: InstanceRecord): Diagnosis | undefined =>
+  state.is === 'down' || state.is === 'unreadable' ? state.diagnosis : undefined;
+
+export const isUndecided = ({ state }: InstanceRecord): boolean =>
+  state.is === 'due' || state.is === 'excused';

@@ -1,0 +1,35 @@
+import { MAX_LISTED_NAMES, countOf, namesIn } from '../../instances/instance-evidence.ts';
+import { MINUTE_MS } from '../../time.ts';
+import { CLUSTER, type Described, type ProblemKind, is, was } from '../kind.ts';
+import { nameList } from '../phrases.ts';
+import { isOpenProblem } from '../record.ts';
+import { byMemberList, isListReadable } from '../recovery.ts';
+
+const listed = (problem: Described): string =>
+  nameList(namesIn(problem, 'unread'), { total: countOf(problem, 'unread') });
+
+/** Doubt about a watched instance is not OK. */
+export const instancesUnreadable: ProblemKind = {
+  detect(situation) {
+    const { instanceEvidence, problems = [] } = situation.snapshot;
+    if (!isListReadable(situation)) return [];
+    // A snapshot that is published again has no new evidence, so its record still applies.
+    if (instanceEvidence === undefined)
+      return problems.filter((each) => each.code === 'instances-unreadable' && isOpenProblem(each));
+    const { unread } = instanceEvidence;
+    const params = { unread: unread.slice(0, MAX_LISTED_NAMES), unreadCount: unread.length };
+    return unread.length === 0 ? [] : [{ subject: CLUSTER, level: 'degraded', params }];
+  },
+  recovery: (problem, situation) =>
+    ['pending', 'failed'].includes(situation.snapshot.rings.instances.status)
+      ? 'unobserved'
+      : byMemberList(problem, situation),
+  notifies: 'faults',
+  // The first list after an outage of the cluster can take a while.
+  delayMs: MINUTE_MS,
+  label: 'instances unknown',
+  name: (problem) => `The state of ${listed(problem)}`,
+  wording: { present: is('unknown'), past: was('unknown'), resolved: is('known again') },
+  sentence: ({ first }) => `Rollcall cannot read the state of ${listed(first)}.`,
+  nextStep: () => "List the instances on a member, and check the daemon's log for the error.",
+};

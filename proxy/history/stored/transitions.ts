@@ -1,0 +1,88 @@
+/** The stored forms of disruptions and instance states, from store format 6. */
+import * as z from 'zod/mini';
+import { InstanceProblemFact } from './instance-problem.ts';
+import { StoredSince } from './part.ts';
+
+const text = z.string();
+const time = z.number();
+
+/** A field of the member's record. */
+export const StoredDisruption = z.object({
+  cause: z.enum(['failure', 'healing', 'evacuation', 'restore', 'unknown']),
+  phase: z.enum(['working', 'away', 'starting', 'evacuated', 'over']),
+  since: StoredSince,
+  phaseAtMs: time,
+  quietAtMs: z.nullable(time),
+  healed: z.boolean(),
+  work: z.exactOptional(z.object({ startedAtMs: time, end: z.nullable(StoredSince), failed: z.boolean() })),
+  outage: z.exactOptional(
+    z.object({
+      since: StoredSince,
+      lastSeenAtMs: time,
+      contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
+      silentSince: z.nullable(StoredSince),
+      backAtMs: z.nullable(time),
+      restarted: z.boolean(),
+      rebooted: z.nullable(z.boolean()),
+      bootAtMs: z.nullable(time),
+      planned: z.boolean(),
+      withRollcall: z.boolean(),
+    }),
+  ),
+});
+
+const eventTime = { atMs: time, seenAtMs: time };
+
+/** Stored with kind `instance-state` and name `PROJECT/NAME`. The last version of a record has its result. */
+export const InstanceStateFact = z.object({
+  project: text,
+  name: text,
+  member: text,
+  origin: z.exactOptional(text),
+  noticedAtMs: time,
+  lastRunningAtMs: z.nullable(time),
+  lastUsedAtMs: z.nullable(time),
+  evidence: z.object({
+    stop: z.exactOptional(z.object({ ...eventTime, isExit: z.boolean() })),
+    start: z.exactOptional(z.object(eventTime)),
+    requestedAtMs: z.exactOptional(time),
+    stopOperationAtMs: z.exactOptional(time),
+    seenDownAtMs: z.exactOptional(time),
+    withMember: z.exactOptional(z.literal(true)),
+  }),
+  by: z.exactOptional(
+    z.discriminatedUnion('kind', [
+      z.object({ kind: z.enum(['evacuation', 'restore']), member: text, planned: z.boolean() }),
+      z.object({
+        kind: z.literal('outage'),
+        member: text,
+        outageAtMs: time,
+        since: StoredSince,
+        downSince: z.exactOptional(StoredSince),
+        bootAtMs: z.exactOptional(time),
+      }),
+    ]),
+  ),
+  state: z.discriminatedUnion('is', [
+    z.object({ is: z.literal('due'), atMs: time, dueAtMs: time }),
+    z.object({ is: z.literal('excused') }),
+    z.object({
+      is: z.enum(['down', 'unreadable']),
+      atMs: time,
+      diagnosis: z.pick(InstanceProblemFact, { kind: true, since: true, lastRunningAtMs: true, cause: true }),
+    }),
+    z.object({
+      is: z.literal('idle'),
+      atMs: time,
+      outcome: z.enum(['stopped', 'removed', 'dismissed', 'unmonitored']),
+    }),
+    z.object({
+      is: z.literal('running'),
+      atMs: time,
+      since: StoredSince,
+      afterMs: time,
+      on: text,
+      result: z.enum(['keptRunning', 'restarted', 'healed']),
+    }),
+  ]),
+});
