@@ -315,3 +315,22 @@ it('counts a confirmed stop as present while the instance list is outdated', () 
   stop(s);
   expect(recordOf(s, 'instance/db')?.state).toBe('present');
 });
+
+it.each([
+  ['Stopped', { stoppedWithMember: true }, { is: 'excused' }],
+  ['Running', { lastUsedAtMs: NOW_MS + MINUTE }, { result: 'restarted', since: { atMs: NOW_MS + MINUTE } }],
+] as const)(
+  'follows an instance that is read as %s just before its rebooted member is listed as Offline',
+  (status, fields, state) => {
+    const s = begin();
+    s.nowMs += 2 * MINUTE;
+    s.set('db', status, fields);
+    s.instances.replace([...s.server.values()], s.nowMs);
+    s.memberUp('node-2');
+    s.setStatus('node-2', 'Offline');
+    s.advance(SECOND);
+    s.setStatus('node-2', 'Online');
+    s.list();
+    expect(s.instances.records()[0]).toMatchObject({ name: 'db', by: { kind: 'outage' }, state });
+  },
+);

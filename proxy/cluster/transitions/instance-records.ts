@@ -83,6 +83,8 @@ export function findMoveCopy(record: InstanceRecord, { byId }: Readings): Instan
   return copy && { ...copy, name: record.name };
 }
 
+const isExpected = (status = ''): boolean => isRunningStatus(status) || status === 'Stopping';
+
 export function applyList(
   records: Records,
   previous: Readings,
@@ -101,15 +103,19 @@ export function applyList(
       old = undefined;
     }
     if (record !== undefined && record.state.is !== 'running' && record.state.is !== 'idle') continue;
-    const before = instance.lastKnown ??
-      old?.lastKnown ?? { status: old?.status ?? UNKNOWN, atMs: previous.readAtMs(id) };
-    const wasRunning =
-      (isRunningStatus(before.status) || before.status === 'Stopping') && record?.state.is !== 'idle';
+    // A reading can turn Unknown before it was compared, so `lastKnown` may already show the interruption.
+    const isUnchanged =
+      isRunningStatus(instance.lastKnown?.status ?? '') && instance.lastUsedAtMs === old?.lastUsedAtMs;
+    const known = old && (old.lastKnown ?? { status: old.status, atMs: previous.readAtMs(id) });
+    const before = [isUnchanged ? instance.lastKnown : known, instance.lastKnown].find((each) =>
+      isExpected(each?.status),
+    );
+    const lastRunningAtMs = record?.state.is === 'idle' ? null : (before?.atMs ?? null);
     const isInterrupted = isRunningStatus(status)
       ? old !== undefined && old.lastUsedAtMs !== instance.lastUsedAtMs
       : status === 'Stopped' || status === 'Error' || status === UNKNOWN;
-    if (wasRunning ? isInterrupted : status === 'Error' && before.status !== status)
-      records.set(id, openRecord(old ?? instance, wasRunning ? before.atMs : null, nowMs));
+    if (lastRunningAtMs === null ? status === 'Error' && known?.status !== status : isInterrupted)
+      records.set(id, openRecord(old ?? instance, lastRunningAtMs, nowMs));
   }
 }
 

@@ -135,7 +135,9 @@ function withoutHidden(
     const isUnproven =
       (interval.value === 'silent' || interval.value === 'wrong') &&
       hiding.some(isNear) &&
-      !outages.some(isDuring);
+      !outages.some(
+        (each) => isDuring(each) && (interval.value === 'silent' || each.code === 'wrong-answer'),
+      );
     return isUnproven ? { ...interval, value: 'unknown' } : interval;
   });
 }

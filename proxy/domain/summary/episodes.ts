@@ -27,7 +27,7 @@ export type Episode = Timed & { problems: EpisodeProblem[]; worst: EpisodeProble
 const rankOf = (problem: ProblemRecord): number =>
   problem.level === 'critical' || problem.key === UNREACHABLE_KEY
     ? LEVEL_RANK.critical + 1
-    : LEVEL_RANK[isMemberOutage(problem) ? 'critical' : problem.level];
+    : LEVEL_RANK[isMemberOutage(problem) || problem.code === 'rebooted' ? 'critical' : problem.level];
 
 export const worstFirst =
   (nowMs: number) =>
@@ -63,6 +63,8 @@ export function episodesOf(
   const groups: { isOld: boolean; toMs: number; all: ProblemRecord[] }[] = [];
   for (const problem of problems) {
     if (!isFault(problem) && !isConsequence(problem)) continue;
+    // The cluster can report an outage after it has ended, which leaves a record without a duration.
+    if (problem.state === 'recovering' && endOf(problem) === problem.since.atMs) continue;
     const incident = incidents.find((each) =>
       overlaps(problem, each.startedAtMs, each.endedAtMs ?? Infinity),
     );

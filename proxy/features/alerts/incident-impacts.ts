@@ -27,10 +27,11 @@ async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise
   const [fromMs, toMs] = [incident.startedAtMs, Math.min(nowMs, (incident.endedAtMs ?? nowMs) + SETTLE_MS)];
   // The end of an incident is backdated, but the entry that resolves it has the time of writing.
   const resolvedAtMs = incident.history.findLast(({ kind }) => kind === 'resolved')?.atMs ?? nowMs;
-  const recorded = await unwrap(history.problems(fromMs, toMs, Math.min(nowMs, resolvedAtMs + SETTLE_MS)));
+  const recordedByMs = Math.min(nowMs, resolvedAtMs + SETTLE_MS);
+  const recorded = await unwrap(history.problems(fromMs, toMs, recordedByMs));
   const records = problemsWithin({ problems: recorded }, fromMs, toMs);
   const problems = episodeOfIncident(incident, records, nowMs)[0]?.problems ?? [];
-  const outages = await readMemberImpact(history, problems, records, nowMs);
+  const outages = await readMemberImpact(history, problems, records, recordedByMs);
   const subjects = [...incident.problems.map(({ subject }) => subject), ...outages];
   return {
     members: [...new Set(subjects.flatMap(({ member }) => member ?? []))],

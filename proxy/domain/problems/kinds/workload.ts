@@ -35,7 +35,12 @@ const recordsOf = ({ snapshot }: Situation): Map<string, ProblemRecord> =>
 
 /** Whether the member's outage, which was the only evidence of this problem, has been withdrawn. */
 function hasLostItsCause(record: ProblemRecord | undefined, situation: Situation): boolean {
-  if (record === undefined || !isOpenProblem(record)) return false;
+  if (
+    record === undefined ||
+    !isOpenProblem(record) ||
+    countOf(record, 'pending') > countOf(record, 'unknown')
+  )
+    return false;
   const member = situation.memberNamed(record.subject.member);
   return (
     member?.probe.since.atMs === record.since.atMs && isHidden(member, situation.snapshot, situation.nowMs)
