@@ -26,7 +26,9 @@ test('shows member availability from both sources, and per day by keyboard', asy
   );
   await page.goto('/clusters/prod/timeline?range=all');
   const { panel, names, row, head, days, day } = availabilityOf(page);
-  await expect(panel).toContainText(/The cluster was available \d+(\.\d\d)?% of the recorded time/);
+  await expect(panel).toContainText(
+    /The cluster was available \d+(\.\d\d)?% of the time with a known status/,
+  );
   await expect(row('node-3')).toContainText(/\d\d?\.\d\d%/);
   // By default, the least available member comes first.
   await expect(names.first()).toHaveText('node-3');
@@ -62,7 +64,9 @@ historyTest.describe('availability over a partly recorded range', () => {
     await page.goto('/clusters/prod/timeline?range=24h');
     const { panel, row } = availabilityOf(page);
     // Rollcall was stopped for 10 minutes out of 12 hours.
-    await expect(panel).toContainText(/available [\d.]+% of the recorded time\s*no data for 1\.\d\d%/);
+    await expect(panel).toContainText(
+      /available [\d.]+% of the time with a known status\s*no data for 1\.\d\d%/,
+    );
     await expect(row('node-1')).toContainText(/1\d min( \d+ s)? \(1\.\d\d%\)/);
   });
 });

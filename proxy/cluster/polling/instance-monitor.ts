@@ -129,7 +129,14 @@ export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonito
   };
 
   const isListed = (): boolean => polls().instancesRequestedAtMs() !== null;
-  const states = trackInstanceStates({ first, instances, isListed, operations: operations.all, read });
+  const states = trackInstanceStates({
+    first,
+    instances,
+    isListed,
+    now: clock.nowMs,
+    operations: operations.all,
+    read,
+  });
 
   return {
     onEvent: (event) => states.onEvent(event, clock.nowMs()),

@@ -217,6 +217,7 @@ it('gives a virtual machine time to reboot from inside', () => {
 it.each<[string, (s: Scenario) => unknown]>([
   ['recovered', (s) => start(s, 'db')],
   ['removed', (s) => s.server.delete('db')],
+  ['removed', (s) => s.set('db', 'Running', { createdAtMs: 8 })],
   ['stopped', (s) => s.event('stopped', 'db', USER)],
   ['dismissed', (s) => (s.dismissed = new Set(s.problems.map(problemId)))],
   ['unmonitored', (s) => s.set('db', 'Stopped', { watch: false })],
@@ -334,3 +335,11 @@ it.each([
     expect(s.instances.records()[0]).toMatchObject({ name: 'db', by: { kind: 'outage' }, state });
   },
 );
+
+it('does not postpone a deadline if the clock is behind after a restart', () => {
+  const s = begin({ type: 'virtual-machine' });
+  stop(s);
+  s.restart(-DAY);
+  s.advance(16 * SECOND);
+  expect([...s.reported]).toEqual(['db stopped']);
+});

@@ -1,7 +1,7 @@
 /** Opens a record when a list or an event shows an interruption, and keeps it with its instance through a rename. */
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { STOP_EVENTS, isMoveCopy } from '../../domain/instances/instance-events.ts';
-import type { InstanceRecord } from '../../domain/instances/instance-record.ts';
+import { type InstanceRecord, isFinished } from '../../domain/instances/instance-record.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { withEvent } from '../../domain/instances/stop-evidence.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
@@ -110,7 +110,7 @@ export function applyList(
     const before = [isUnchanged ? instance.lastKnown : known, instance.lastKnown].find((each) =>
       isExpected(each?.status),
     );
-    const lastRunningAtMs = record?.state.is === 'idle' ? null : (before?.atMs ?? null);
+    const lastRunningAtMs = record && !isFinished(record) ? null : (before?.atMs ?? null);
     const isInterrupted = isRunningStatus(status)
       ? old !== undefined && old.lastUsedAtMs !== instance.lastUsedAtMs
       : status === 'Stopped' || status === 'Error' || status === UNKNOWN;

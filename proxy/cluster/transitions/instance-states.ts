@@ -8,6 +8,7 @@ import {
   type InstanceObservation,
   type InstanceRecord,
   diagnosisOf,
+  isFinished,
 } from '../../domain/instances/instance-record.ts';
 import { hasRequestor, stoppingOperations } from '../../domain/instances/instance-requests.ts';
 import { nextRecord } from '../../domain/instances/instance-state.ts';
@@ -20,6 +21,7 @@ import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
+import { withMovedTimes } from '../state/shift-timestamps.ts';
 import { upgradeRecords } from './format-5.ts';
 import {
   type Readings,
@@ -37,6 +39,7 @@ export type InstanceStatesDeps = {
   instances: Instances;
   /** False until the first list has arrived. */
   isListed(): boolean;
+  now(): number;
   operations(): readonly Operation[];
   /** Asks for a reading of each instance that is requested at or after its time. */
   read(wanted: readonly WantedReading[]): void;
@@ -72,11 +75,12 @@ function wantedFromMs(
 }
 
 /** A closed record is kept while late evidence can change it, and while its member's outage is summed up. */
-function isObsolete({ state, by, evidence }: InstanceRecord, observed: InstanceObservation): boolean {
+function isObsolete(record: InstanceRecord, observed: InstanceObservation): boolean {
+  const { state, by, evidence } = record;
   if (state.is !== 'running' && state.is !== 'idle') return false;
   const { instance, readAtMs, nowMs } = observed;
   const isUnread = instance?.status === UNKNOWN || readAtMs < (evidence.stop?.seenAtMs ?? 0);
-  if (state.is === 'idle' && (isUnread || isRunningStatus(instance?.status ?? ''))) return false;
+  if (!isFinished(record) && (isUnread || isRunningStatus(instance?.status ?? ''))) return false;
   const { phase, phaseAtMs = 0 } =
     (by?.kind === 'outage' ? observed.disruptionOf(by.member) : undefined) ?? {};
   return phase !== 'away' && phase !== 'starting' && nowMs - Math.max(state.atMs, phaseAtMs) > GRACE_MS.start;
@@ -93,7 +97,10 @@ const isOwnStop = (record: InstanceRecord | undefined): boolean =>
 export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   const { first, instances } = deps;
   const saved = instances.resume(first.rings.instances.observedAtMs);
-  const records = byId([...upgradeRecords(first, saved), ...(saved?.records ?? [])]);
+  const stored = [...upgradeRecords(first, saved), ...(saved?.records ?? [])];
+  // A deadline from before the clock was set back must not lie hours ahead.
+  const resumedAtMs = deps.now();
+  const records = byId(withMovedTimes(stored, (atMs) => Math.min(atMs, resumedAtMs)));
   const loops = createRestartLoops(first.instanceProblems ?? [], first.watchedSinceMs);
   let readings: Readings = { byId: byId(saved?.list ?? []), readAtMs: () => saved?.readAtMs ?? 0 };
   let compared: readonly Instance[] | null = null;
@@ -145,7 +152,9 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       record = nextRecord(record, observed);
       if (isObsolete(record, observed)) records.delete(id);
       else if (!jsonEqual(record, before)) records.set(id, record);
-      if (record.state.is === 'idle' || diagnosisOf(record)) loops.forget(id);
+      if (record.state.is === 'idle') loops.forget(id);
+      // An instance has one problem at a time.
+      else if (diagnosisOf(record)) loops.problems.delete(id);
       if (observed.instance === undefined) unlisted.set(id, observed.previousReadAtMs);
       const fromMs = wantedFromMs(record, observed);
       if (fromMs !== undefined) wanted.push({ instance: record, fromMs });

@@ -10,7 +10,7 @@ const LOOP_WINDOW_MS = 5 * MINUTE_MS;
 
 /** The keys are values of `instanceId`. */
 export type RestartLoops = {
-  problems: ReadonlyMap<string, InstanceProblem>;
+  problems: Map<string, InstanceProblem>;
   count(instance: InstanceRef & { member: string }, action: string, nowMs: number): void;
   forget(id: string): void;
   expire(nowMs: number): void;

@@ -108,7 +108,7 @@ function phaseOf(
   if (phase === 'starting') {
     if (startup === null) return { phase, quietAtMs };
     if (!startup.isPossible) return { phase, quietAtMs: null };
-    const fromMs = Math.max(quietAtMs ?? nowMs, startup.lastStartAtMs);
+    const fromMs = Math.min(nowMs, Math.max(quietAtMs ?? nowMs, startup.lastStartAtMs));
     if (nowMs < fromMs + GRACE_MS.start + startup.delayMs) return { phase, quietAtMs: fromMs };
   }
   return { phase: isEvacuated(member) ? 'evacuated' : 'over', quietAtMs: null };

@@ -69,14 +69,20 @@ function isStoppedByEvacuation(
 }
 
 /** Without an uptime, only the instance itself shows whether it survived. */
-function wentDown(record: InstanceRecord, outage: Outage, { instance }: InstanceObservation): boolean {
+function wentDown(
+  record: InstanceRecord,
+  outage: Outage,
+  { instance, disruptionOf }: InstanceObservation,
+): boolean {
   const { evidence, lastUsedAtMs } = record;
   const { rebooted, restarted, silentSince } = outage;
   if (rebooted === true || (restarted && (evidence.withMember ?? evidence.stop) !== undefined)) return true;
   if (rebooted === false) return false;
   const hasStopped = instance?.status === 'Stopped' || (instance && instance.lastUsedAtMs !== lastUsedAtMs);
-  const isNewHost = restarted || instance?.location !== record.member;
-  return evidence.withMember ?? (hasStopped === true && isNewHost && silentSince !== null);
+  const isHealed = disruptionOf(record.member)?.cause !== 'failure' && instance?.location !== record.member;
+  // A daemon can get the same process ID after a reboot.
+  if (evidence.withMember && outage.backAtMs !== null) return true;
+  return hasStopped === true && silentSince !== null && (restarted || isHealed);
 }
 
 function byOutage(

@@ -105,3 +105,7 @@ export const diagnosisOf = ({ state }: InstanceRecord): Diagnosis | undefined =>
 
 export const isUndecided = ({ state }: InstanceRecord): boolean =>
   state.is === 'due' || state.is === 'excused';
+
+/** Whether the state is final. A new instance can take the name of a deleted one. */
+export const isFinished = ({ state }: InstanceRecord): boolean =>
+  state.is === 'running' || (state.is === 'idle' && state.outcome === 'removed');

@@ -12,6 +12,7 @@ import {
   type InstanceRecord,
   type InstanceState,
   diagnosisOf,
+  isFinished,
 } from './instance-record.ts';
 import { isRunningStatus } from './instance.ts';
 import { isRequested, readableFromMs, restartOf, withReading } from './stop-evidence.ts';
@@ -197,7 +198,7 @@ function nextState(before: InstanceRecord, record: InstanceRecord, observed: Lis
 /** The record of an instance that runs again still takes late evidence about its host. */
 export function nextRecord(before: InstanceRecord, observed: InstanceObservation): InstanceRecord {
   const { instance, nowMs } = observed;
-  const isOver = before.state.is === 'running';
+  const isOver = isFinished(before);
   if (instance === undefined) return isOver ? before : { ...before, state: whenUnlisted(before, observed) };
   const evidence =
     isOver || isHidden(observed) ? before.evidence : withReading(before.evidence, instance, nowMs);

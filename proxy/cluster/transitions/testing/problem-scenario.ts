@@ -68,6 +68,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     const shared = { first, instances: world.instances, dismissed: () => world.dismissed };
     const states = trackInstanceStates({
       ...shared,
+      now: () => world.nowMs,
       isListed: () => isListed,
       operations: () => world.operations,
       read(wanted) {

@@ -41,6 +41,7 @@ class Hosts extends Scenario {
     const shared = { first: this.last, instances: this.#instances, dismissed: () => new Set<string>() };
     const states = trackInstanceStates({
       ...shared,
+      now: () => this.nowMs,
       isListed: () => this.canListInstances,
       operations: () => [],
       read() {},
