@@ -45,8 +45,8 @@ function disturbedActionChecks(subject: () => Subject, killsMembers: boolean): v
       await eventually(async () => expect(await statusOf(member)).toBe('Online'));
     };
 
-    const allInstances = async () =>
-      Instances.parse(await read(subject().as('admin', stableMember), '/1.0/instances?recursion=1'));
+    const allInstances = async (asked = stableMember) =>
+      Instances.parse(await read(subject().as('admin', asked), '/1.0/instances?recursion=1'));
     const countOutcomes = async (): Promise<{ moved: number; stopped: number }> => {
       const held = (await allInstances()).filter(({ name }) => names.includes(name));
       const here = held.filter(({ location }) => location === member);
@@ -65,6 +65,12 @@ function disturbedActionChecks(subject: () => Subject, killsMembers: boolean): v
         for (const each of names)
           await subject().cluster.createInstance({ name: each, member, stopsAfterS: STOPS_AFTER_S });
         await done({ kind: 'change-instances', change: 'start', instances, force: false });
+        // A member that has just restarted lists the instances of the others as Error until it has reconnected.
+        for (const asked of subject().cluster.memberNames)
+          await eventually(async () => {
+            const listed = (await allInstances(asked)).filter((each) => names.includes(each.name));
+            expect(listed.map(({ status }) => status)).toEqual(names.map(() => 'Running'));
+          });
         const id = await begin({ kind: 'evacuate', member, mode: 'auto' });
         const seen = await eventually(
           async () => {

@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { availability, availabilityByDay, formatShare } from './availability.ts';
 import type { StatusHistory } from '../../wire/series.ts';
+import { CLUSTER } from '../problems/kind.ts';
+import { problemInterval } from '../testing/problem-intervals.ts';
 import { statusHistories, span, statusHistoryOf } from '../testing/status-history.ts';
 
 const DAY = 86_400_000;
@@ -204,4 +206,33 @@ it.each([
   [1, '100%'],
 ])('formats the ratio %d as %s', (part, words) => {
   expect(formatShare(part)).toBe(words);
+});
+
+describe('a member whose probe and status disagree from 100 s to 200 s', () => {
+  const outage = (code: 'silent' | 'offline-yet-answering') => problemInterval(code, 'a', 100_000, 200_000);
+  const lostCluster = {
+    ...problemInterval('unreachable', CLUSTER, 100_000, 200_000),
+    level: 'unknown',
+  } as const;
+
+  it.each([
+    ['down if it is partitioned', 'Offline', 'answering', outage('offline-yet-answering'), 100_000, 0],
+    ['unknown if only Rollcall has lost it', 'Online', 'silent', outage('silent'), 0, 100_000],
+    ['down if the cluster cannot report it', null, 'silent', outage('silent'), 100_000, 0],
+    ['unknown if no member responds', null, 'silent', lostCluster, 0, 100_000],
+    ['unknown if all members reject Rollcall', null, 'wrong', lostCluster, 0, 100_000],
+  ] as const)('is %s', (_, status, ours, problem, silent, unknown) => {
+    const healthy = { status: 'Online', ours: 'answering' } as const;
+    const a = [
+      { fromMs: 0, ...healthy },
+      { fromMs: 100_000, status, ours },
+      { fromMs: 200_000, ...healthy },
+    ];
+    const history = statusHistoryOf({ toMs: 300_000, nowMs: 300_000, members: { a }, problems: [problem] });
+    expect(availability(history, 0, 300_000).members[0]?.ours).toMatchObject({
+      answering: 200_000,
+      silent,
+      unknown,
+    });
+  });
 });

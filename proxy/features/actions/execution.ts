@@ -85,12 +85,17 @@ export class Execution {
   }
 
   async finish(outcome: ActionOutcome): Promise<void> {
-    const { now, signal, onEnd, save } = this.#deps;
+    const { cluster, now, signal, onEnd, save } = this.#deps;
     const stored = this.#stored;
     const endedAtMs = now();
     const acting = this.#acting();
+    const isResponding = (name: string): boolean =>
+      !signal.aborted &&
+      cluster()
+        ?.view()
+        .snapshot.members.find(({ server_name }) => server_name === name)?.probe.state === 'answering';
     const { memberStatus = null, ...result } =
-      acting === null ? {} : await readResult(acting, stored, outcome, this.#counter.lastSeen);
+      acting === null ? {} : await readResult(acting, stored, outcome, this.#counter.lastSeen, isResponding);
     // Shutdown may have interrupted the requests above, so do not store a possibly incomplete result.
     if (signal.aborted && stored.plan.length > 0) return;
     const total = stored.run.progress?.total;

@@ -1,4 +1,5 @@
 /** Reads the state of the cluster after an action has ended. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { memberOfAction } from '../../domain/activity/action.ts';
 import { type Result, ok } from '../../util/result.ts';
 import type { ActionRun } from '../../wire/action.ts';
@@ -8,11 +9,13 @@ import { isDoneByNow } from './done-by-now.ts';
 import type { ActionOutcome } from './outcome.ts';
 import type { StoredRun } from './stored-run.ts';
 import {
+  type InstanceState,
   type InstanceStates,
   countChanges,
   countedInstances,
   hasReachedOutcome,
   indexStates,
+  instanceKey,
   isMaintenance,
   placementsAfter,
   stoppedInstances,
@@ -25,17 +28,43 @@ export type RunResult = Partial<Pick<ActionRun, 'instances' | 'stopped' | 'progr
   memberStatus?: string;
 };
 
+/** Long enough for a round of heartbeats. */
+const REREAD = { times: 15, pauseMs: 1000 };
+
+/** Just after an election, the server lists the instances of a healthy member as Error. */
+export async function readInstances<T extends InstanceState>(
+  list: () => Promise<Result<T[], Failure>>,
+  plan: readonly InstanceState[],
+  isResponding: (member: string) => boolean,
+): Promise<Result<T[], Failure>> {
+  for (let count = 0; ; count += 1) {
+    const listed = await list();
+    if (!listed.ok || count === REREAD.times) return listed;
+    const states = indexStates(listed.value);
+    const isHidden = plan.some((before) => {
+      const current = states.get(instanceKey(before));
+      return before.status !== 'Error' && current?.status === 'Error' && isResponding(current.location);
+    });
+    if (!isHidden) return listed;
+    await pause(REREAD.pauseMs);
+  }
+}
+
 /** Fields that could not be read are omitted. */
 export async function readResult(
   acting: Acting,
   { run, plan }: StoredRun,
   { state }: ActionOutcome,
   lastSeen: InstanceStates,
+  isResponding: (member: string) => boolean,
 ): Promise<RunResult> {
   const { action } = run;
   const succeeded = state === 'done';
   if (!isMaintenance(action) || (succeeded && plan.length === 0)) return {};
-  const [listed, members] = await Promise.all([acting.instances(), succeeded ? null : acting.members()]);
+  const [listed, members] = await Promise.all([
+    readInstances(() => acting.instances(), plan, isResponding),
+    succeeded ? null : acting.members(),
+  ]);
   const member =
     members?.ok === true && members.value.find(({ server_name }) => server_name === action.member);
   const result: RunResult = member ? { memberStatus: member.status } : {};

@@ -161,11 +161,26 @@ function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: n
   );
 
   for (const { member, ours, lxd } of members) {
-    const [silent, wrong, answering] = ['silent', 'wrong', 'answering'].map((word) =>
-      msOf(pieces, (piece) => piece.members[member]?.ours === word),
+    expect(lxd.offline).toBe(msOf(pieces, (piece) => piece.members[member]?.status === 'Offline'));
+    // The probe decides, except where the cluster contradicts it or Rollcall has lost the whole cluster.
+    const hasLostCluster = happenings.trails.problems?.some(
+      ({ subject, level }) => subject.kind === 'cluster' && level === 'unknown',
     );
-    const offline = msOf(pieces, (piece) => piece.members[member]?.status === 'Offline');
-    expect({ ...ours, offline: lxd.offline }).toMatchObject({ silent, wrong, answering, offline });
+    const isDisputed = ({ members: { [member]: seen } }: Piece): boolean =>
+      seen?.ours === 'silent' || seen?.ours === 'wrong'
+        ? hasLostCluster === true
+        : seen?.status === 'Offline' || seen?.status === null;
+    const partitionedMs = msOf(
+      pieces,
+      ({ members: { [member]: seen } }) => seen?.status === 'Offline' && seen.ours !== 'silent',
+    );
+    for (const word of ['silent', 'wrong', 'answering'] as const) {
+      const probed = pieces.filter((piece) => piece.members[member]?.ours === word);
+      expect(ours[word]).toBeGreaterThanOrEqual(msOf(probed, (piece) => !isDisputed(piece)));
+      expect(ours[word]).toBeLessThanOrEqual(
+        msOf(probed, () => true) + (word === 'silent' ? partitionedMs : 0),
+      );
+    }
   }
 }
 
