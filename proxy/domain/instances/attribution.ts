@@ -12,7 +12,10 @@ import {
 import { UNKNOWN } from './instance.ts';
 import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
 
-export const isHidden = ({ instance }: InstanceObservation): boolean => instance?.status === UNKNOWN;
+/** The server lists the instances of an offline member as Error, whatever their state. */
+export const isHidden = ({ instance, host }: InstanceObservation): boolean =>
+  instance?.status === UNKNOWN ||
+  (instance?.status === 'Error' && host?.disruption?.phase === 'away' && host.status !== 'Online');
 
 /** Whether an evacuation has succeeded, and its restore has not begun. */
 export const awaitsRestore = (disruption: Disruption): boolean =>

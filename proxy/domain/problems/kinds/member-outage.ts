@@ -241,7 +241,7 @@ export const evacuatedSilent: ProblemKind = {
     const [member] = members;
     if (member === undefined) return null;
     if ('isUnexplained' in group.first.params)
-      return `${unreachableFor(members, nowMs)} and evacuated. Rollcall cannot tell whether this is maintenance or a failure.`;
+      return `${namesWithBe(members)} evacuated and unreachable. Rollcall cannot tell whether this is maintenance or a failure.`;
     const cause =
       unplannedDowntime(member, snapshot, nowMs) ??
       (member.disruption?.cause === 'restore' && !member.disruption.work?.end ? 'restoring' : null);

@@ -15,8 +15,8 @@ export function UnexplainedEvacuation({ cluster, member }: { cluster: string; me
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 border-b border-line pb-3">
       <p className="min-w-0 flex-[1_1_20rem]">
-        Rollcall did not see who evacuated this member, so it cannot tell maintenance from a failure.
-        {!isOperator && ' Only operators can dismiss the problem.'}
+        If an operator evacuated this member on purpose, dismiss the problem.
+        {!isOperator && ' Only operators can do that.'}
       </p>
       <Button
         look="tool"
