@@ -56,18 +56,13 @@ test.each(filesIn('{outages,own-host}'))('%s violates no invariant', async (file
 
 // A fix fails this test, and so does any other violation. Move a fixed scenario to `outages`.
 for (const file of filesIn('known-failures')) {
-  // Those on Rollcall's own host are also the regression tests of everything that it gets right there.
-  test(
-    `${file} causes exactly its known violations`,
-    { tags: file.includes('own-host') ? [] : 'slow' },
-    async () => {
-      const saved = loadScenario(join(import.meta.dirname, file));
-      const result = await runner.run(saved);
-      expect(result.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(saved.steps));
-      expect(saved.violations?.length).toBeGreaterThan(0);
-      expect(kindsOf(result.invariants), allViolations(saved.seed, result).join('\n')).toEqual(
-        saved.violations,
-      );
-    },
-  );
+  test(`${file} causes exactly its known violations`, { tags: 'slow' }, async () => {
+    const saved = loadScenario(join(import.meta.dirname, file));
+    const result = await runner.run(saved);
+    expect(result.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(saved.steps));
+    expect(saved.violations?.length).toBeGreaterThan(0);
+    expect(kindsOf(result.invariants), allViolations(saved.seed, result).join('\n')).toEqual(
+      saved.violations,
+    );
+  });
 }

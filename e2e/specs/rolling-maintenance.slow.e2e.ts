@@ -76,6 +76,7 @@ test('takes a cluster through a run and reports the downtime', async ({ page, si
   await press(page, 'Pause');
   await expect(status).toContainText(`The run is paused at ${second}.`);
   await press(page, 'Resume');
+  await expect(status).toContainText(`${second} is ready for maintenance.`, STEP);
   await press(page, 'Continue without reboot');
   await expect(status).toContainText(`${leader} is ready for maintenance.`, STEP);
   await press(page, 'Skip member');

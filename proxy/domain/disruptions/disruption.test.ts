@@ -120,6 +120,7 @@ it.each([
   ['killed+booted?', { withRollcall: true, silentSince: { atMs: NOW_MS, witnessed: true } }],
   [`${EVACUATED} timeout up+booted`, { rebooted: true, planned: true }],
   ['evacuate+Evacuated refused done', { planned: true }],
+  ['evacuate+Evacuated timeout up+booted done', { planned: false }],
   ['evacuate+Evacuated timeout failed', { planned: false }],
   [`${EVACUATED} Online+booted?`, { planned: true }],
   [`${EVACUATED} Online booted`, { planned: false }],

@@ -68,10 +68,11 @@ function causeOf(
 function hasFailed({ cause, outage, work }: Disruption, member: Member): boolean {
   if (cause === 'restore') return member.maintenance?.state === 'failed' || isEvacuated(member);
   const result = evacuationBehind(member)?.state;
-  if (result === 'done') return false;
   // An operation disappears with its daemon.
   const wasInterrupted =
     outage !== undefined && outage.since.witnessed && outage.since.atMs >= (work?.startedAtMs ?? 0);
+  // An action infers its success from the stopped instances, which a reboot stops too.
+  if (result === 'done') return wasInterrupted && outage.restarted;
   return result === 'failed' || !isEvacuated(member) || wasInterrupted;
 }
 

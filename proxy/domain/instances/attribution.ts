@@ -84,7 +84,7 @@ function wentDown(
   const hasStopped = instance?.status === 'Stopped' || (instance && instance.lastUsedAtMs !== lastUsedAtMs);
   const isHealed = disruptionOf(record.member)?.cause !== 'failure' && instance?.location !== record.member;
   // A daemon can get the same process ID after a reboot.
-  if (evidence.withMember && outage.backAtMs !== null) return true;
+  if (evidence.withMember && outage.backAtMs !== null && instance?.location === record.member) return true;
   return hasStopped === true && silentSince !== null && (restarted || isHealed);
 }
 

@@ -30,8 +30,13 @@ const isHealed = ({ by, member }: InstanceRecord, { instance, disruptionOf }: Li
 function running(record: InstanceRecord, observed: Listed): InstanceState {
   const { instance, nowMs, previousReadAtMs, disruptionOf } = observed;
   const { evidence, by, member, lastRunningAtMs, lastUsedAtMs } = record;
+  const hasStartedInOutage =
+    by?.kind === 'outage' && lastUsedAtMs !== null && lastUsedAtMs > by.since.atMs && lastUsedAtMs <= nowMs;
   const hasKeptRunning =
-    instance.lastUsedAtMs === lastUsedAtMs && evidence.stop === undefined && !isByHost(record);
+    !hasStartedInOutage &&
+    instance.lastUsedAtMs === lastUsedAtMs &&
+    evidence.stop === undefined &&
+    !isByHost(record);
   const backAtMs =
     by?.kind === 'outage' && evidence.seenDownAtMs === undefined
       ? disruptionOf(member)?.outage?.backAtMs
@@ -200,8 +205,7 @@ export function nextRecord(before: InstanceRecord, observed: InstanceObservation
   const { instance, nowMs } = observed;
   const isOver = isFinished(before);
   if (instance === undefined) return isOver ? before : { ...before, state: whenUnlisted(before, observed) };
-  const evidence =
-    isOver || isHidden(observed) ? before.evidence : withReading(before.evidence, instance, nowMs);
+  const evidence = isOver || isHidden(observed) ? before.evidence : withReading(before, instance, nowMs);
   const { by: known, ...rest } = { ...before, evidence };
   const by = diagnosisOf(before) ? known : attribute({ ...before, evidence }, observed);
   const record = { ...rest, ...(by && { by }) };

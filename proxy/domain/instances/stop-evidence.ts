@@ -46,8 +46,14 @@ export function withOperation(record: InstanceRecord, operation: Operation): Sto
   };
 }
 
-export function withReading(evidence: StopEvidence, instance: Instance, nowMs: number): StopEvidence {
+export function withReading(record: InstanceRecord, instance: Instance, nowMs: number): StopEvidence {
+  const { evidence, lastUsedAtMs, state, by } = record;
   if (instance.status !== 'Stopped' && instance.status !== 'Error') return evidence;
+  // If the instance has started since its stop event, that event does not date this stop.
+  const { stop, ...withoutStop } = evidence;
+  const hasRunSince =
+    instance.lastUsedAtMs !== lastUsedAtMs && (instance.lastUsedAtMs ?? 0) > (stop?.atMs ?? Infinity);
+  if (hasRunSince && state.is === 'due' && by === undefined) return { ...withoutStop, seenDownAtMs: nowMs };
   return {
     ...evidence,
     seenDownAtMs: evidence.seenDownAtMs ?? nowMs,
