@@ -160,6 +160,14 @@ function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: n
     criticalPeriods(happenings.trails).reduce((sum, [start, end]) => sum + Math.max(0, end - start), 0),
   );
 
+  const lanesAlone = availability({ ...happenings.trails, problems: [] }, fromMs, toMs);
+  for (const { member, ours } of lanesAlone.members) {
+    const [silent, wrong, answering] = ['silent', 'wrong', 'answering'].map((word) =>
+      msOf(pieces, (piece) => piece.members[member]?.ours === word),
+    );
+    expect(ours).toMatchObject({ silent, wrong, answering });
+  }
+
   for (const { member, ours, lxd } of members) {
     expect(lxd.offline).toBe(msOf(pieces, (piece) => piece.members[member]?.status === 'Offline'));
     // The probe decides, except where the cluster contradicts it or Rollcall has lost the whole cluster.
