@@ -44,7 +44,10 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expect(panel('Summary')).toContainText(/node-3 came back.*resolved/);
   await expect(panel('Problems')).toHaveCount(0);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
-  expect(await (await page.request.get(href ?? '')).text()).toContain('The incident is resolved');
+  const report = await (await page.request.get(href ?? '')).text();
+  // The incident outlasts the outage if the cluster reports the member as Offline only after its return.
+  expect(report).toMatch(/The incident (?:is resolved|was resolved at)/);
+  expect(report).not.toMatch(/flapping|repeatedly/);
 
   await expect(log).toContainText([/Problem/, /Note/, /Recovery.*node-3/]);
   await log.first().getByRole('link').click();

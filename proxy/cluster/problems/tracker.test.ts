@@ -87,6 +87,13 @@ it('reports flapping from the third occurrence', () => {
   expect(track(...steps).problems?.map(isFlapping)).toEqual([true]);
 });
 
+it('counts an outage once if the cluster reports it after its end', () => {
+  const late = offline('node-3', 0, { probe: answering({ forMs: 2 * SECOND }) });
+  const snapshot = track([20 * SECOND, down(20 * SECOND)], [2 * SECOND, back(2 * SECOND)], [0, third(late)]);
+  expect(snapshot.problems).toMatchObject([{ state: 'recovering', since: { atMs: NOW_MS - 2 * SECOND } }]);
+  expect(snapshot.problems?.[0]).not.toHaveProperty('earlierStarts');
+});
+
 it('does not apply recorded problems to a snapshot that has become stale', () => {
   for (const scene of [{}, down(MINUTE), { parts: { members: failed('blocked', SECOND) } }])
     expect(assess(track([0, scene]), NOW_MS + MINUTE).reasons).toMatchObject([{ code: 'unreachable' }]);

@@ -32,13 +32,17 @@ function begin(found: Detected, previous: ProblemRecord | undefined, first: Sinc
     previous?.end?.outcome === 'recovered' &&
     !previous.planned &&
     previousEndMs - previous.since.atMs < STABLE_MS;
+  // The cluster can report an outage after its end. That and its side effects are no new occurrence.
+  const isLateReport =
+    atMs <= previousEndMs && (found.state === 'recovering' || KINDS[found.code].notifies === 'none');
+  const earlierStarts = isRecurrence
+    ? [...(previous.earlierStarts ?? []), ...(isLateReport ? [] : [previous.since.atMs])]
+    : [];
   return {
     ...found,
     since: { atMs: Math.min(first.atMs, Math.max(atMs, previousEndMs)), witnessed },
     seenAtMs: first.atMs,
-    ...(isRecurrence && {
-      earlierStarts: [...(previous.earlierStarts ?? []), previous.since.atMs].slice(-MAX_EARLIER_STARTS),
-    }),
+    ...(earlierStarts.length > 0 && { earlierStarts: earlierStarts.slice(-MAX_EARLIER_STARTS) }),
   };
 }
 
