@@ -25,6 +25,7 @@ function describeChannel(channel: AlertChannel): string {
     ...list('levels', levels),
     ...list('clusters', clusters),
     ...list('members', members),
+    ...list('projects', channel.projects),
     ...list('also', extraKinds),
     ...list(
       'with',

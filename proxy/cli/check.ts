@@ -43,6 +43,7 @@ function describeConfig(config: Config, nowMs: number): string {
     ...(config.store === null ? [] : [`store      ${describeStore(config.store)}`]),
     `intervals  member list ${formatDuration(config.rollCallIntervalMs)}, probe ${formatDuration(config.probeIntervalMs)}`,
     `history    ${describeRetention(config)}`,
+    `time zone  ${config.timeZone}`,
     ...describeAlerts(config.alerts),
     ...(config.clusters.length === 0
       ? ['clusters   none: rollcall start shows a simulated cluster (DEMO)']

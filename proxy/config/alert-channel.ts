@@ -31,7 +31,7 @@ const LIMITED_OPTIONS: readonly [options: Option[], types: readonly ChannelType[
     ['token', 'tokenFile'],
     ['pagerduty', 'telegram', ...BEARER_TYPES],
   ],
-  [['chat'], ['telegram']],
+  [['chat', 'topic'], ['telegram']],
 ];
 
 /** Returns null if the channel is invalid, and reports why. */
@@ -54,12 +54,14 @@ export function readChannel(
     secret: secret('secret', parseString) ?? null,
     caPem: readCa(channel, files),
     ...readAddresses(channel, type),
+    topic: type === 'telegram' ? (channel.read('topic', parseTopic) ?? null) : null,
     extraKinds: channel.list('extraKinds', oneOf(EXTRA_KINDS, 'not an optional kind of message')),
     levels: channel.has('levels') ? channel.list('levels', oneOf(LEVELS, 'not an alert level')) : null,
     clusters: channel.has('clusters')
       ? channel.list('clusters', oneOf(clusters, 'not a configured cluster'))
       : null,
     members: channel.has('members') ? channel.list('members', parseString) : null,
+    projects: readProjects(channel),
   };
   if (options.login !== null && options.token !== null && BEARER_TYPES.includes(type))
     channel.problem('has both a token and a password', 'remove one of them');
@@ -94,6 +96,18 @@ function readAddresses(channel: ChannelSection, type: ChannelType): Pick<AlertCh
   return { to, from: channel.read('from', parseSender) ?? { name: SENDER_NAME, address: to[0] ?? '' } };
 }
 
+function readProjects(channel: ChannelSection): string[] | null {
+  if (!channel.has('projects')) return null;
+  const single = channel.read('projects', parseProject);
+  return single === undefined ? channel.list('projects', parseProject) : [single];
+}
+
+/** A pattern, an instance or several names in one value would match nothing, and so mute the channel. */
+const parseProject = (text: string): Parsed<string> =>
+  /[\s,/*]/.test(text)
+    ? invalid(`${quote(text)} is not a project name`, 'use one exact name, or a list such as [shop, ci]')
+    : { ok: true, value: text };
+
 const SENDER_NAME = 'Rollcall';
 /** Whitespace is rejected because a line break could inject a mail header. */
 const ADDRESS = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
@@ -117,6 +131,11 @@ const parseChat = (text: string): Parsed<string> =>
   /^(?:-?\d+|@\w+)$/.test(text)
     ? { ok: true, value: text }
     : invalid('is not a chat ID', "use a number such as -1001234567890, or '@NAME' for a public channel");
+
+const parseTopic = (text: string): Parsed<number> =>
+  /^[1-9]\d*$/.test(text) && Number.isSafeInteger(Number(text))
+    ? { ok: true, value: Number(text) }
+    : invalid('is not a topic ID', "use the positive number at the end of the topic's link, such as 42");
 
 const parseBotToken = (text: string): Parsed<string> =>
   /^\d+:[\w-]+$/.test(text)

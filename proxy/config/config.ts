@@ -172,14 +172,17 @@ export type AlertChannel = {
   to: readonly string[];
   /** Null unless the type is email. */
   from: { name: string; address: string } | null;
+  /** The ID of a topic in a Telegram group. Null for the general topic and for other types. */
+  topic: number | null;
   /** The key used to sign webhook requests. If null, requests are not signed. */
   secret: string | null;
   /** Empty unless the type is webhook. */
   extraKinds: readonly (typeof EXTRA_KINDS)[number][];
-  /** `levels`, `clusters` and `members` filter the alerts. A null filter matches all alerts. */
+  /** `levels`, `clusters`, `members` and `projects` filter the alerts. A null filter matches all alerts. */
   levels: readonly Level[] | null;
   clusters: readonly string[] | null;
   members: readonly string[] | null;
+  projects: readonly string[] | null;
 };
 
 export type AlertSettings = {
@@ -207,6 +210,8 @@ export type Config = {
   access: AccessConfig | null;
   /** Contains secrets, so never log it. */
   alerts: AlertSettings;
+  /** The time zone of times in notifications and reports. `Intl` accepts it. */
+  timeZone: string;
   /** Allows listening on a non-loopback address without login. */
   insecureListen: boolean;
   /** The absolute path of the directory for all files that Rollcall writes. It might not exist yet. */

@@ -6,6 +6,7 @@ import { suggest } from '../domain/text/suggest.ts';
 
 const text = z.string().trim().min(1);
 const texts = z.array(text).min(1);
+const textOrTexts = z.preprocess((value) => (typeof value === 'string' ? [value] : value), texts);
 
 const ActionsSettings = z.strictObject({ clientCert: text, clientKey: text, withoutLogIn: text.optional() });
 
@@ -123,13 +124,15 @@ const ChannelSettings = z.strictObject({
   ...HttpTargetSettings.shape,
   secret: text.optional(),
   secretFile: text.optional(),
-  to: z.preprocess((value) => (typeof value === 'string' ? [value] : value), texts).optional(),
+  to: textOrTexts.optional(),
   from: text.optional(),
   chat: text.optional(),
+  topic: text.optional(),
   extraKinds: texts.optional(),
   levels: texts.optional(),
   clusters: texts.optional(),
   members: texts.optional(),
+  projects: textOrTexts.optional(),
 });
 
 const AlertSettings = z.strictObject({
@@ -148,6 +151,7 @@ const Settings = z.strictObject({
   trustedProxies: texts.optional(),
   access: AccessSettings.optional(),
   alerts: AlertSettings.optional(),
+  timeZone: text.optional(),
   data: text.optional(),
   store: StoreSettings.optional(),
   clusters: z.array(ClusterSettings).min(1).optional(),
@@ -211,6 +215,7 @@ const EMPTY_LISTS = new Map([
   ['to', 'list an email address'],
   ['extraKinds', 'list updated, flapping, acknowledged, reminder or maintenance, or remove the line'],
   ['levels', 'list degraded, critical or unknown, or remove the line'],
+  ['projects', 'list a project name, or remove the line'],
   ['hosts', 'list a name, such as rollcall.example.org, or remove the line'],
   ['accounts', 'list at least one, with a name, a password and a role'],
   ['from', 'list the address of the reverse proxy, such as 127.0.0.1'],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { hostTimeZone } from '../util/time-zone.ts';
 import { DEFAULT_ALERTS } from './alerts.ts';
 import {
   client,
@@ -57,6 +58,16 @@ test.each([
   expect(parsed).toMatchObject({ ok: true, config: { clusters: [{ name: name.split('\n')[0], key }] } });
 });
 
+test.each(['Europe/Berlin', 'Asia/Kolkata', 'UTC'])('reads the time zone %s', (timeZone) => {
+  expect(parse(`timeZone: ${timeZone}`)).toMatchObject({ ok: true, config: { timeZone } });
+});
+
+test.each(['Berlin', '+02:00', 'Etc/Unknown', 'BST'])('rejects the time zone %s with one error', (name) => {
+  expect(problemsOf(parse(`timeZone: '${name}'`))).toEqual([
+    expect.stringMatching(/timeZone: ".*" is .*; use an IANA name/),
+  ]);
+});
+
 describe('valid configuration', () => {
   test('defaults to the demo on the loopback address', () => {
     const config = {
@@ -68,6 +79,7 @@ describe('valid configuration', () => {
       trustedProxies: [],
       access: null,
       alerts: DEFAULT_ALERTS,
+      timeZone: hostTimeZone(),
       dataDir: '/etc/rollcall/data',
       store: null,
       logLevel: 'info',

@@ -1,6 +1,8 @@
 import { dirname, relative, resolve } from 'node:path';
 import { shellArg } from '../domain/text/shell.ts';
+import { isTimeZone } from '../history/stored/wall-clock.ts';
 import { DEFAULT_RETENTION } from '../history/upkeep/retention.ts';
+import { hostTimeZone } from '../util/time-zone.ts';
 import { readAccess } from './auth.ts';
 import { DEFAULT_ALERTS, readAlerts } from './alerts.ts';
 import { readCluster, type ClusterSection } from './cluster.ts';
@@ -21,9 +23,11 @@ import { readTls, warnOfUncoveredHosts } from './tls.ts';
 import {
   formatListen,
   idFromName,
+  invalid,
   isLoopback,
   LOOPBACK,
   oneOf,
+  type Parsed,
   parseDuration,
   parseListen,
 } from './values.ts';
@@ -120,6 +124,7 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
     trustedProxies: file.list('trustedProxies', parseCidr),
     access,
     alerts: alerts === undefined ? DEFAULT_ALERTS : readAlerts(alerts, keys, files),
+    timeZone: file.read('timeZone', parseTimeZone) ?? hostTimeZone(),
     insecureListen: flags.insecureListen ?? false,
     dataDir,
     store: readStore(new Section(inEnvironment, findings, ['store']), file.section('store'), files),
@@ -258,6 +263,16 @@ function readListen(
     settings.problem(`${open}, without login`, remedy, 'listen');
   }
   return listen;
+}
+
+/** `Intl` accepts some abbreviations, but they are ambiguous: it takes BST to mean Bangladesh. */
+const ZONE_ABBREVIATION = /^(?!UTC|GMT)[a-z]{3}$/i;
+
+function parseTimeZone(text: string): Parsed<string> {
+  const remedy = 'use an IANA name such as Europe/Berlin, or UTC';
+  if (!isTimeZone(text)) return invalid(`${quote(text)} is not a time zone name`, remedy);
+  if (ZONE_ABBREVIATION.test(text)) return invalid(`${quote(text)} is an abbreviation`, remedy);
+  return { ok: true, value: text };
 }
 
 function readLogLevel(env: environment.Environment, findings: ConfigDiagnostics): LogLevel {

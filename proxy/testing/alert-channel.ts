@@ -14,10 +14,12 @@ export const testChannel = (
   caPem: null,
   to: type === 'email' ? ['ops@example.org'] : [],
   from: type === 'email' ? { name: 'Rollcall', address: 'rollcall@example.org' } : null,
+  topic: null,
   secret: null,
   extraKinds: [],
   levels: null,
   clusters: null,
   members: null,
+  projects: null,
   ...overrides,
 });

@@ -14,6 +14,7 @@ export const TEST_CONFIG: Config = {
   trustedProxies: [],
   access: null,
   alerts: DEFAULT_ALERTS,
+  timeZone: 'UTC',
   store: null,
   logLevel: 'info',
   rollCallIntervalMs: POLL_INTERVAL_MS,

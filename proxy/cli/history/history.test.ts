@@ -37,6 +37,7 @@ const configOf = (data: string): Config => ({
   trustedProxies: [],
   access: null,
   alerts: DEFAULT_ALERTS,
+  timeZone: 'UTC',
   store: null,
   dataDir: inside(data),
   logLevel: 'info',

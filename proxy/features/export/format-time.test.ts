@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatUtc } from '../../domain/text/utc.ts';
-import { resolveTimeZone, zonedFormatter } from './format-time.ts';
+import { zonedFormatter } from './format-time.ts';
 
 describe('a formatted timestamp', () => {
   const AUTUMN_MS = Date.UTC(2026, 9, 25, 0, 30);
@@ -36,18 +36,3 @@ describe('a formatted timestamp', () => {
     );
   });
 });
-
-it('validates time zone names', () => {
-  const zones = ['UTC', 'Europe/Berlin', 'Asia/Kolkata', '+02:00'];
-  expect(zones.map(resolveTimeZone)).toEqual(zones);
-  expect(['', 'Mars/Olympus', 'Europe', '../etc', '__proto__'].map(resolveTimeZone)).toEqual(
-    Array(5).fill(null),
-  );
-});
-
-it.each(['Etc/Unknown', 'Factory', 'undefined'])(
-  'falls back to UTC for the unknown browser time zone %s',
-  (name) => {
-    expect(resolveTimeZone(name)).toBe('UTC');
-  },
-);

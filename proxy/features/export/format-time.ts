@@ -1,22 +1,5 @@
 /** Formats timestamps on the server, in a given time zone. */
 
-/** Browsers report these names when the system time zone cannot be determined. */
-const UNKNOWN_ZONES: ReadonlySet<string> = new Set(['Etc/Unknown', 'Factory', 'undefined']);
-
-/**
- * Validates a time zone name such as `Europe/Berlin`. Returns UTC for the placeholders in `UNKNOWN_ZONES`,
- * and null for an invalid name.
- */
-export function resolveTimeZone(name: string): string | null {
-  if (UNKNOWN_ZONES.has(name)) return 'UTC';
-  try {
-    new Intl.DateTimeFormat('en', { timeZone: name }).format();
-    return name;
-  } catch {
-    return null;
-  }
-}
-
 /**
  * Returns a formatter for local times such as `2026-10-25 02:30:00 +01:00`. The offset disambiguates the
  * repeated hour when daylight saving time ends. Throws for an invalid zone.

@@ -16,7 +16,7 @@ import { ExportResponse } from '../../wire/export.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
 import { ReviewResponse } from '../../wire/review.ts';
 import { collectExportData } from './collect.ts';
-import { resolveTimeZone } from './format-time.ts';
+import { resolveTimeZone } from '../../util/time-zone.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';

@@ -16,6 +16,7 @@ listen: 0.0.0.0:8484
 publicUrl: https://rollcall.example.org
 trustedProxies: [10.0.0.0/8]
 hosts: [board]
+timeZone: Asia/Tokyo
 tls: { cert: own.crt, key: own.key }
 access:
   accounts:
@@ -118,6 +119,7 @@ describe('buildSettingsResponse', () => {
       },
       record: { store: 'sqlite', file: '/srv/rollcall.db', bytes: 4096 },
       program: {
+        timeZone: 'Asia/Tokyo',
         version: '1.2.3',
         configFile: '/etc/rollcall/rollcall.yaml',
         source: 'rollcall.yaml, environment',

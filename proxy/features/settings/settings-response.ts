@@ -61,6 +61,7 @@ export function buildSettingsResponse(config: Config, running: RuntimeState): Se
       startedAtMs: running.startedAtMs,
       rollCallIntervalMs: config.rollCallIntervalMs,
       probeIntervalMs: config.probeIntervalMs,
+      timeZone: config.timeZone,
       configFile: config.file,
       source: config.source,
     },

@@ -6,9 +6,9 @@ import { Panel } from '../../ui/Panel.tsx';
 import { Setting, SettingList } from './parts.tsx';
 import type { SectionProps } from './sections.ts';
 
-/** Shows Rollcall's version, uptime and poll intervals, and how to change its configuration. */
+/** Shows Rollcall's version, uptime, poll intervals and time zone, and how to change its configuration. */
 export function AboutSection({ settings: { program }, configOption, nowMs }: SectionProps) {
-  const { version, startedAtMs, rollCallIntervalMs, probeIntervalMs, configFile, source } = program;
+  const { version, startedAtMs, rollCallIntervalMs, probeIntervalMs, timeZone, configFile, source } = program;
   const command = (name: string): string | null =>
     configOption === null ? null : `rollcall ${name}${configOption}`;
   return (
@@ -21,6 +21,11 @@ export function AboutSection({ settings: { program }, configOption, nowMs }: Sec
           </Setting>
           <Setting label="Member poll">Every {formatInterval(rollCallIntervalMs)}</Setting>
           <Setting label="Probes">Every {formatInterval(probeIntervalMs)}</Setting>
+          {timeZone !== undefined && (
+            <Setting label="Time zone" hint="Used for times in notifications and reports.">
+              {timeZone}
+            </Setting>
+          )}
         </SettingList>
       </Panel>
       <Panel title="Configuration sources">

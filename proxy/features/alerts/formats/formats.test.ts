@@ -114,10 +114,18 @@ it('sends a webhook the whole message with its signature', async () => {
   expect(requests).toMatchObject([{ body, headers: { 'x-rollcall-signature': signature } }]);
 });
 
+it('posts to a Telegram topic', async () => {
+  const { url, requests } = await startReceiver();
+  await deliver(testChannel('telegram', url, { token: '12:SECRET', to: ['-100'], topic: 42 }));
+  expect(JSON.parse(requests[0]?.body ?? '')).toMatchObject({ chat_id: '-100', message_thread_id: 42 });
+});
+
 it.each([
   [429, { parameters: { retry_after: 17 } }, { waitMs: 17_000, permanent: false }, /rate limit/],
   [400, { parameters: { migrate_to_chat_id: -1007 } }, { permanent: false }, /set chat to -1007/],
   [400, { description: 'Bad Request: chat not found' }, { permanent: false }, /check chat/],
+  [400, { description: 'Bad Request: message thread not found' }, { permanent: false }, /check topic/],
+  [400, { description: 'Bad Request: TOPIC_CLOSED' }, { permanent: false }, /reopen it/],
   [401, { description: 'Unauthorized' }, { permanent: false }, /bot token/],
   [400, { description: 'Bad Request: message is too long' }, { permanent: true }, /rejected the message/],
 ])('explains the Telegram response %i %j', async (status, json, expected, reason) => {

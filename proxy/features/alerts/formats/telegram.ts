@@ -14,13 +14,14 @@ const ErrorBody = z.object({
   ),
 });
 
-export const telegram: Format = ({ url, token, to }, message, http) => {
+export const telegram: Format = ({ url, token, to, topic }, message, http) => {
   const text = plainText(message, MAX_LENGTH);
   const linkLength = message.link === null ? 0 : message.link.length + 1;
   return http({
     url: endpointOf(url, `/bot${token}/sendMessage`).href,
     body: JSON.stringify({
       chat_id: to[0],
+      ...(topic !== null && { message_thread_id: topic }),
       text,
       // Telegram detects mentions, commands and links in plain text, but not in code.
       entities: [{ type: 'code', offset: 0, length: text.length - linkLength }],
@@ -38,7 +39,13 @@ function explain({ status, json }: HttpResponse): DeliveryError | null {
     return retryable(`the Telegram group has a new ID; set chat to ${parameters.migrate_to_chat_id}`);
   if (status === 401 || status === 404)
     return retryable(`HTTP status ${status}: Telegram rejected the bot token; check token`);
-  // Only the description distinguishes an inaccessible chat from an invalid message.
+  // Only the description distinguishes an inaccessible topic or chat from an invalid message.
+  if (/message thread not found|TOPIC_DELETED/i.test(description))
+    return retryable(
+      `HTTP status ${status}: the chat has no such topic; check topic, or remove it to post to the general topic`,
+    );
+  if (/TOPIC_CLOSED/i.test(description))
+    return retryable(`HTTP status ${status}: the topic is closed; reopen it, or set topic to another one`);
   if (status === 403 || /chat not found|rights/i.test(description))
     return retryable(
       `HTTP status ${status}: the bot cannot post to the chat; check chat, and add the bot to it with permission to post`,
