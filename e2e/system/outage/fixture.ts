@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { type ReceivedMail, parseMail } from '../../../proxy/testing/parse-mail.ts';
 import { writeFiles } from '../../clusters/credentials.ts';
 import { startLxd } from '../../clusters/lxd.ts';
 import { eventually } from '../../contract/eventually.ts';
@@ -76,7 +77,7 @@ export async function startOutageFixture(undo: (() => unknown)[]) {
     },
     run: (args: readonly string[]) => runProxy({ cwd, args }),
     newDir: () => mkdtemp(join(cwd, 'run-')),
-    mails: (): Mail[] => mailbox.messages.map(parseMail),
+    mails: (): ReceivedMail[] => mailbox.messages.map(parseMail),
     /** Waits until exactly these severities are firing. Does nothing if Alertmanager is not installed. */
     async expectFiring(severities: readonly string[]): Promise<void> {
       if (alertmanager === undefined) return;
@@ -96,21 +97,4 @@ async function documentedAlerts(mailUrl: string, chatUrl: string): Promise<strin
   const settings = example.replace(/smtp:[^'"\s]*/, mailUrl).replace(/https:[^'"\s]*/, chatUrl);
   expect(settings.match(/\w+:\/\/[^'"\s]*/g)).toEqual([mailUrl, chatUrl]);
   return settings.trimEnd();
-}
-
-type Mail = { headers: ReadonlyMap<string, string>; subject: string; text: string };
-
-/** Parses a plain-text message as the mail receiver stores it. */
-function parseMail(raw: string): Mail {
-  const [head = '', ...body] = raw.split('\r\n\r\n');
-  const lines = head.replaceAll(/\r\n\s+/g, ' ').split('\r\n');
-  const headers = new Map(
-    lines.map((line) => [line.slice(0, line.indexOf(':')).toLowerCase(), line.slice(line.indexOf(':') + 2)]),
-  );
-  const text = body
-    .join('\n\n')
-    .replaceAll('=\r\n', '')
-    .replaceAll(/=([\dA-F]{2})/g, (_match, hex: string) => String.fromCodePoint(Number.parseInt(hex, 16)))
-    .replaceAll('\r\n', '\n');
-  return { headers, subject: headers.get('subject') ?? '', text: text.trim() };
 }

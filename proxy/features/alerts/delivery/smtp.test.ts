@@ -4,6 +4,8 @@ import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
 import { expect, it } from 'vitest';
 import { testChannel } from '../../../testing/alert-channel.ts';
 import { listen } from '../../../testing/http-receiver.ts';
+import { parseMail } from '../../../testing/parse-mail.ts';
+import { colorOf } from '../formats/tone.ts';
 import { certificateFor, deliver, messageOf } from '../testing/delivery.ts';
 
 const { cert, key } = await certificateFor('127.0.0.1');
@@ -47,6 +49,34 @@ it('sends to several recipients with a sender name, and threads an incident', as
       'References: <one-began@rollcall>',
     ]),
   );
+});
+
+it('sends the title, text and link as a plain part and as a colored HTML part', async () => {
+  const { host, mails } = await startServer(PLAIN);
+  const message = messageOf('began', { text: 'Büro is offline. '.repeat(10).trim() });
+  await deliver(testChannel('email', `smtp://${host}`), message);
+  const mail = parseMail(mails[0] ?? '');
+  expect(mail.headers.get('content-type')).toContain('multipart/alternative');
+  expect(mail.text).toBe(`${message.title}\n${message.text}\n${message.link}`);
+  for (const part of [
+    `>${message.title}</h1>`,
+    `>${message.text}</p>`,
+    `href="${message.link}"`,
+    colorOf(message),
+  ])
+    expect(mail.html).toContain(part);
+});
+
+it('keeps markup from a cluster as text in the HTML part', async () => {
+  const { host, mails } = await startServer(PLAIN);
+  const markup = '<img src="x"> &amp; <a href=x>';
+  await deliver(
+    testChannel('email', `smtp://${host}`),
+    messageOf('began', { title: markup, text: markup, link: null }),
+  );
+  const { html } = parseMail(mails[0] ?? '');
+  expect(html).not.toMatch(/<img|<a |&amp;/);
+  expect(html.split('&#60;img src=&#34;x&#34;&#62; &#38;amp; &#60;a href=x&#62;')).toHaveLength(3);
 });
 
 it.each([450, 550])('reports a recipient rejected with %i, and does not retry the others', async (status) => {

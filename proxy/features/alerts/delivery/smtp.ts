@@ -6,7 +6,7 @@ import { type DeliveryError, type DeliveryResult, permanent, retryable } from '.
 
 export type Mail = Pick<
   SendMailOptions,
-  'subject' | 'text' | 'messageId' | 'inReplyTo' | 'references' | 'headers'
+  'subject' | 'text' | 'html' | 'messageId' | 'inReplyTo' | 'references' | 'headers'
 >;
 
 export async function sendMail(

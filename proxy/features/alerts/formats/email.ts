@@ -1,7 +1,8 @@
 import type { AlertMessage } from '../../../wire/alerts.ts';
 import type { Mail } from '../delivery/smtp.ts';
 import { incidentIdOf } from './format.ts';
-import { MAX_TITLE_LENGTH, plainText, truncate } from './text.ts';
+import { LINK_LABEL, MAX_TITLE_LENGTH, escapeToFit, plainText, truncate } from './text.ts';
+import { colorOf } from './tone.ts';
 
 const MAX_LENGTH = 20_000;
 
@@ -14,9 +15,34 @@ export function toMail(message: AlertMessage): Mail {
   return {
     subject: truncate(message.title, MAX_TITLE_LENGTH),
     text: plainText(message, MAX_LENGTH),
+    html: toHtml(message),
     messageId,
     ...(root !== messageId && { inReplyTo: root, references: root }),
     // Suppresses out-of-office replies (RFC 3834).
     headers: { 'Auto-Submitted': 'auto-generated' },
   };
+}
+
+const escapeHtml = (text: string): string =>
+  text.replaceAll(/[&<>"']/g, (character) => `&#${character.codePointAt(0)};`);
+
+/**
+ * Uses a table and inline styles, because many mail clients drop other layout. Text and background colors
+ * are left to the client, so that its dark mode works.
+ */
+function toHtml(message: AlertMessage): string {
+  const { title, text, link } = message;
+  return [
+    '<!DOCTYPE html>',
+    '<html lang="en"><body>',
+    '<table role="presentation" cellspacing="0" cellpadding="0"><tr>',
+    `<td style="border-left:4px solid ${colorOf(message)};padding:4px 16px;font-family:sans-serif;line-height:1.5">`,
+    `<h1 style="margin:0;font-size:18px">${escapeHtml(truncate(title, MAX_TITLE_LENGTH))}</h1>`,
+    `<p style="margin:8px 0 0">${escapeToFit(text, MAX_LENGTH, escapeHtml)}</p>`,
+    ...(link === null
+      ? []
+      : [`<p style="margin:8px 0 0"><a href="${escapeHtml(link)}">${LINK_LABEL}</a></p>`]),
+    '</td></tr></table>',
+    '</body></html>',
+  ].join('\n');
 }

@@ -7,6 +7,7 @@ import { type Reply, startReceiver } from '../../../testing/http-receiver.ts';
 import type { AlertMessage } from '../../../wire/alerts.ts';
 import { deliver, messageOf } from '../testing/delivery.ts';
 import { truncate } from './text.ts';
+import { colorOf } from './tone.ts';
 
 const MARKUP = '<!channel> @everyone **x** [here](https://evil.example) `y` {{DATE(x)}}';
 const withMarkup = messageOf('began', { title: MARKUP, text: MARKUP });
@@ -21,6 +22,10 @@ async function capture(type: AlertChannel['type'], message: AlertMessage, path =
   return { error, requests, bodies, body: bodies[0] };
 }
 const field = (body: unknown, name: string): string => z.string().parse(z.looseObject({}).parse(body)[name]);
+const firstOf = (body: unknown, name: string): unknown =>
+  z.array(z.unknown()).parse(z.looseObject({}).parse(body)[name])[0];
+const blockText = (parent: unknown): string =>
+  z.object({ text: z.object({ text: z.string() }) }).parse(firstOf(parent, 'blocks')).text.text;
 
 it('truncates without splitting a character', () => {
   expect(truncate('a😀😀', 4)).toBe('a😀…');
@@ -28,18 +33,91 @@ it('truncates without splitting a character', () => {
   expect(truncate('a😀😀', 5)).toBe('a😀😀');
 });
 
-describe('markup from a cluster', () => {
-  it('stays text in Slack', async () => {
-    expect((await capture('slack', withMarkup)).body).toMatchObject({
-      text: expect.stringMatching(/^&lt;!channel&gt; [^<>]*$/),
-      mrkdwn: false,
+describe('title, color and link', () => {
+  const message = messageOf('began', { text: 'Check its power' });
+  const { title, text, link } = message;
+  const color = colorOf(message);
+
+  it('are a header and an attachment in Slack, with the whole message as the notification', async () => {
+    const { body } = await capture('slack', message);
+    expect(body).toMatchObject({
+      text: `${title}\n${text}\n${link}`,
+      blocks: [{ type: 'header', text: { text: title } }],
+    });
+    expect(firstOf(body, 'attachments')).toEqual({
+      color,
+      blocks: [
+        { type: 'section', text: { type: 'plain_text', text, emoji: false } },
+        { type: 'section', text: { type: 'mrkdwn', text: `<${link}|Open in Rollcall>`, verbatim: true } },
+      ],
     });
   });
 
-  it.each(['mattermost', 'discord'] as const)('stays text in %s', async (type) => {
-    const sent = (await capture(type, withMarkup)).requests[0]?.body;
-    expect(sent).not.toMatch(/@everyone|[^\\]\[here|https:\/\/evil/);
+  it('are an attachment in Mattermost, whose notification starts with the title', async () => {
+    expect((await capture('mattermost', message)).body).toEqual({
+      attachments: [{ fallback: `${title}\n${text}`, color, title, title_link: link, text }],
+    });
+  });
+
+  it('are the content and a visible embed in Discord', async () => {
+    expect((await capture('discord', message)).body).toEqual({
+      content: String.raw`**prod\: node-2 is offline**`,
+      embeds: [{ description: `${text}\n[Open in Rollcall](<${link}>)`, color: 0xd9_30_25 }],
+      allowed_mentions: { parse: [] },
+    });
+  });
+
+  it.each([
+    ['began', 'Attention'],
+    ['ended', 'Good'],
+  ] as const)('are a card in Teams, whose title for %s has the color %s', async (kind, name) => {
+    expect(firstOf((await capture('teams', messageOf(kind))).body, 'attachments')).toMatchObject({
+      content: { body: [{ inlines: [{ text: title, color: name }] }, {}], actions: [{ url: link }] },
+    });
+  });
+
+  it.each([
+    ['slack', 'attachments'],
+    ['discord', 'embeds'],
+  ] as const)('leave no empty %s %s if there is only a title', async (type, name) => {
+    expect((await capture(type, { ...message, text: '', link: null })).body).not.toHaveProperty(name);
+  });
+});
+
+describe('markup from a cluster', () => {
+  it('stays text in Slack', async () => {
+    const escaped = expect.stringMatching(/^&lt;!channel&gt; [^<>]*$/);
+    const block = { text: { type: 'plain_text', text: escaped, emoji: false } };
+    expect((await capture('slack', withMarkup)).body).toMatchObject({
+      text: escaped,
+      mrkdwn: false,
+      blocks: [block],
+      attachments: [{ blocks: [block, {}] }],
+    });
+  });
+
+  const ACTIVE_MARKDOWN = /<!channel|@everyone|[^\\]\[here|https:\/\/evil|\*\*x/;
+
+  it('stays text in Discord', async () => {
+    const sent = (await capture('discord', withMarkup)).requests[0]?.body;
+    expect(sent).not.toMatch(ACTIVE_MARKDOWN);
     expect(sent).toContain('<https://rollcall.example.org/');
+  });
+
+  it('stays text in the Markdown fields of Mattermost', async () => {
+    const attachment = firstOf(
+      (await capture('mattermost', { ...withMarkup, link: null })).body,
+      'attachments',
+    );
+    for (const name of ['title', 'text']) expect(field(attachment, name)).not.toMatch(ACTIVE_MARKDOWN);
+  });
+
+  it('stays text in the plain fields of Mattermost, without visible escapes', async () => {
+    const attachment = firstOf((await capture('mattermost', withMarkup)).body, 'attachments');
+    for (const name of ['title', 'fallback']) {
+      expect(field(attachment, name)).not.toMatch(/<!channel|@everyone|\]\(/);
+      expect(field(attachment, name).replaceAll('\u200b', '')).toContain(MARKUP);
+    }
   });
 
   it('stays text in Teams', async () => {
@@ -71,15 +149,37 @@ describe('markup from a cluster', () => {
 
 describe('size limits', () => {
   it.each([
-    ['discord', 'content', 2000],
     ['telegram', 'text', 4096],
     ['slack', 'text', 4000],
-    ['mattermost', 'text', 16_383],
   ] as const)('%s gets at most its limit after escaping, including the link', async (type, name, limit) => {
     const text = field((await capture(type, huge)).body, name);
     expect(text.length).toBeLessThanOrEqual(limit);
     expect(text.length).toBeGreaterThan(limit - 10);
     expect(text).toContain(huge.link);
+  });
+
+  it.each([
+    ['discord', 'embeds', 'description', 4096],
+    ['mattermost', 'attachments', 'text', 16_383],
+  ] as const)(
+    '%s gets at most its limit in %s after escaping, and the link',
+    async (type, list, name, limit) => {
+      const { body, requests } = await capture(type, huge);
+      const text = field(firstOf(body, list), name);
+      expect(text.length).toBeLessThanOrEqual(limit);
+      expect(text.length).toBeGreaterThan(limit - 10);
+      expect(requests[0]?.body).toContain(huge.link);
+    },
+  );
+
+  it('shortens the title for Discord', async () => {
+    expect(field((await capture('discord', huge)).body, 'content').length).toBeLessThanOrEqual(2000);
+  });
+
+  it('shortens Slack blocks after escaping, without splitting an escape', async () => {
+    const { body } = await capture('slack', { ...huge, title: '&'.repeat(200), text: '<'.repeat(5000) });
+    expect(blockText(body)).toBe(`${'&amp;'.repeat(29)}…`);
+    expect(blockText(firstOf(body, 'attachments'))).toBe(`${'&lt;'.repeat(749)}…`);
   });
 
   it('counts bytes for ntfy, Teams and PagerDuty', async () => {

@@ -3,10 +3,19 @@ import * as z from 'zod/mini';
 import { type DeliveryError, retryable } from '../delivery/errors.ts';
 import type { HttpResponse } from '../delivery/http.ts';
 import type { Format } from './format.ts';
-import { MAX_TITLE_LENGTH, truncate } from './text.ts';
+import { LINK_LABEL, MAX_TITLE_LENGTH, truncate } from './text.ts';
+import { type MessageTone, toneOf } from './tone.ts';
 
 /** Teams accepts 28 KB per message. At up to 6 bytes per character in JSON, this leaves room for the card. */
 const MAX_LENGTH = 4000;
+
+/** Adaptive Cards accept only named colors. */
+const COLORS: Record<MessageTone, string> = {
+  critical: 'Attention',
+  warning: 'Warning',
+  resolved: 'Good',
+  neutral: 'Default',
+};
 
 /** Unlike a TextBlock, a TextRun does not interpret Markdown. Both expand `{{DATE(...)}}`. */
 const paragraph = (text: string, style: Record<string, string> = {}): object => ({
@@ -24,9 +33,9 @@ const explain = ({ status, json }: HttpResponse): DeliveryError | null =>
       )
     : null;
 
-export const teams: Format = ({ url }, { kind, title, text, link, alert }, http) => {
-  const openColor = alert?.level === 'critical' ? 'Attention' : 'Warning';
-  const color = alert === null || kind === 'ended' ? 'Default' : openColor;
+export const teams: Format = ({ url }, message, http) => {
+  const { title, text, link } = message;
+  const color = COLORS[toneOf(message)];
   const content = {
     type: 'AdaptiveCard',
     version: '1.2',
@@ -35,7 +44,7 @@ export const teams: Format = ({ url }, { kind, title, text, link, alert }, http)
       paragraph(truncate(title, MAX_TITLE_LENGTH), { weight: 'Bolder', size: 'Medium', color }),
       paragraph(truncate(text, MAX_LENGTH)),
     ],
-    ...(link !== null && { actions: [{ type: 'Action.OpenUrl', title: 'Open in Rollcall', url: link }] }),
+    ...(link !== null && { actions: [{ type: 'Action.OpenUrl', title: LINK_LABEL, url: link }] }),
   };
   const attachment = { contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content };
   return http({ url, body: JSON.stringify({ type: 'message', attachments: [attachment] }), explain });

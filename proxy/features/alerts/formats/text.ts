@@ -1,6 +1,7 @@
 import type { AlertMessage } from '../../../wire/alerts.ts';
 
 export const MAX_TITLE_LENGTH = 250;
+export const LINK_LABEL = 'Open in Rollcall';
 
 /** Shortens text until `sizeOf` returns at most `limit`, which lets a caller count bytes or escapes. */
 export function truncate(
@@ -28,15 +29,9 @@ export function plainText({ title, text, link }: AlertMessage, limit: number): s
 }
 
 /** Escapes all characters that could form Markdown, a link or a mention. */
-const escapeMarkdown = (text: string): string =>
+export const escapeMarkdown = (text: string): string =>
   text.replaceAll(/^-|[!-+./:-@[-`{-~]/gm, '\\$&').replaceAll('@', '@\u200b');
 
-const fitMarkdown = (text: string, limit: number): string =>
-  escapeMarkdown(truncate(text, limit, (part) => escapeMarkdown(part).length));
-
-/** Like `plainText`, with a bold title. Escapes count toward the limit. */
-export function markdown({ title, text, link }: AlertMessage, limit: number): string {
-  const head = `**${fitMarkdown(title, MAX_TITLE_LENGTH)}**\n`;
-  const tail = link === null ? '' : `\n<${link}>`;
-  return head + fitMarkdown(text, limit - head.length - tail.length) + tail;
-}
+/** Escapes text and shortens it, so that the result has at most `limit` characters and no partial escape. */
+export const escapeToFit = (text: string, limit: number, escape: (text: string) => string): string =>
+  escape(truncate(text, limit, (part) => escape(part).length));
