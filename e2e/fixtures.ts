@@ -76,6 +76,8 @@ type Options = {
   certificate: Certificate;
   /** Enables cluster actions. */
   acting: boolean;
+  /** The member that the proxy takes for its own host. */
+  runsOn: string | undefined;
   /** Additional proxy configuration. */
   settings: Readonly<Record<string, unknown>>;
   /** Ignores console errors for failed requests. */
@@ -117,6 +119,7 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ReusableProxy }
   beatMs: [1000, { option: true }],
   certificate: ['restricted', { option: true }],
   acting: [false, { option: true }],
+  runsOn: [undefined, { option: true }],
   settings: [{}, { option: true }],
   failedRequestsExpected: [false, { option: true }],
 
@@ -132,8 +135,8 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ReusableProxy }
     await use(first);
   },
 
-  async rollcall({ proxySeat, clusters, beatMs, certificate, acting, settings }, use, testInfo) {
-    const config = { clusters, beatMs, certificate, acting, more: settings };
+  async rollcall({ proxySeat, clusters, beatMs, certificate, acting, runsOn, settings }, use, testInfo) {
+    const config = { clusters, beatMs, certificate, acting, runsOn, more: settings };
     await withRollcall(proxySeat, config, use, testInfo);
   },
 

@@ -69,6 +69,12 @@ test('takes a cluster through a run and reports the downtime', async ({ page, si
     await expect(status).toContainText('Action needed');
   });
 
+  await test.step('a host that is down is not asked to reboot', async () => {
+    await sim.control.cutPower(first);
+    await expect(status.getByRole('heading')).toHaveText(`${first} is down, as planned.`, STEP);
+    await expect(status).not.toContainText(/Action needed|reboot the host now/);
+  });
+
   await sim.control.reboot({ member: first, kernel: '6.8.0-99-generic' });
   await expect(status).toContainText(`${second} is ready for maintenance.`, STEP);
   await expect(page.getByRole('region', { name: 'Progress' })).toContainText('6.8.0-99-generic');
@@ -120,6 +126,26 @@ test('explains a failed gate and confirms an override and an abort', async ({ pa
   await dialog.getByRole('button', { name: 'Abort run' }).click();
   await expect(status).toContainText(/Maintenance was aborted.*node-2/);
   await expect(status.getByRole('button')).toHaveCount(0);
+});
+
+test.describe('with Rollcall on a member', () => {
+  test.use({ runsOn: 'node-2', plans: { prod: { members: 3, speed: 10, instances: 0 } } });
+
+  test("says that the page returns while Rollcall's host is down", async ({ board, page, rollcall }) => {
+    const status = statusOf(page);
+    await openAs(page, 'ana', '/clusters/prod/maintenance');
+    await page.getByRole('checkbox', { name: 'node-2' }).check();
+    await expect(page.getByRole('list', { name: 'Order' })).toContainText('node-2');
+    await page.getByRole('button', { name: 'Start maintenance' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start' }).click();
+    await expect(status).toContainText('node-2 is ready for maintenance.', STEP);
+
+    await rollcall.kill();
+    await expect(board.staleBanner).toContainText(/Stale data.*This is expected.*node-2.*returns by itself/);
+    await expect(status.getByRole('heading')).toHaveText('The state of this run is unknown.');
+    await rollcall.start();
+    await expect(board.staleBanner).toBeHidden(STEP);
+  });
 });
 
 test('loads older runs on request', async ({ page, sim }) => {

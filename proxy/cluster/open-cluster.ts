@@ -1,6 +1,7 @@
 /** Connects a cluster's current state, history, API client and polling. */
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
+import { withHost } from '../domain/maintenance/maintenance-run.ts';
 import { systemClock } from '../util/clock.ts';
 import type { NetworkIdentity } from '../util/network-identity.ts';
 import type { ClusterConfig } from '../config/config.ts';
@@ -160,7 +161,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     ...(actions.length > 0 && { actions }),
     ...(incident !== null && { incident }),
     ...(parked !== undefined && { parked }),
-    ...(maintenanceRun !== null && { maintenanceRun }),
+    ...(maintenanceRun !== null && { maintenanceRun: withHost(maintenanceRun, rest) }),
     ...(endedRun !== null && now() - endedRun.endedAtMs < DAY_MS && { endedMaintenanceRun: endedRun }),
   });
   const publish = (snapshot: ClusterSnapshot, newEvents: readonly LifecycleEvent[] = []): void => {

@@ -1,7 +1,7 @@
 /** Schemas for rolling maintenance, under `/api/clusters/:cluster/maintenance`. */
 import * as z from 'zod/mini';
 import { ActionPreview } from './action.ts';
-import { MaintenanceHold, MaintenancePause, MaintenanceStep } from './maintenance-summary.ts';
+import { HostDowntime, MaintenanceHold, MaintenancePause, MaintenanceStep } from './maintenance-summary.ts';
 
 const name = z.string().check(z.minLength(1), z.maxLength(255));
 const names = z.array(name).check(z.minLength(1), z.maxLength(1000));
@@ -113,6 +113,7 @@ export const MaintenanceRun = z.object({
   /** Null unless the state is `paused`. */
   pause: z.nullable(MaintenancePause),
   hold: z.exactOptional(MaintenanceHold),
+  host: z.exactOptional(HostDowntime),
   /** Present if this state is not stored yet, or could not be compared with the store. */
   storeWarning: z.exactOptional(z.string()),
   /** The member whose turn it is. Null after the run has ended. */

@@ -36,6 +36,13 @@ export type MaintenancePause = z.infer<typeof MaintenancePause>;
  */
 export const MaintenanceHold = z.object({ reason: z.nullable(z.string()), sinceMs: z.number() });
 
+/**
+ * What has happened to the host of a member in the step `ready`. `overdue` means that it has been down for longer
+ * than a reboot takes, and `back` that it has just returned.
+ */
+export const HostDowntime = z.enum(['down', 'overdue', 'back']);
+export type HostDowntime = z.infer<typeof HostDowntime>;
+
 export const MaintenanceSummary = z.object({
   id: z.string(),
   startedAtMs: z.number(),
@@ -47,6 +54,9 @@ export const MaintenanceSummary = z.object({
   stepSinceMs: z.number(),
   pause: z.nullable(MaintenancePause),
   hold: z.exactOptional(MaintenanceHold),
+  host: z.exactOptional(HostDowntime),
+  /** Set if Rollcall runs on the current member. */
+  isOwnHost: z.exactOptional(z.literal(true)),
 });
 export type MaintenanceSummary = z.infer<typeof MaintenanceSummary>;
 

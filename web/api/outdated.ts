@@ -58,7 +58,7 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
 }
 
 const maintenanceStepOf = ({ snapshot: { maintenanceRun: run } }: ClusterView): string =>
-  [run?.id, run?.member, run?.step, run?.pause?.kind, run?.hold?.reason].join();
+  [run?.id, run?.member, run?.step, run?.pause?.kind, run?.hold?.reason, run?.host].join();
 
 /**
  * Comparing two views misses a change between the list's response and the first view, and does not repeat a

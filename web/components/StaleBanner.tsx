@@ -1,5 +1,7 @@
+import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { useConnection } from '../api/live-context.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { Timestamp } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';
 import type { ClusterDashboard } from './useDashboard.ts';
@@ -14,6 +16,8 @@ export function StaleBanner({
   const code = verdict.reasons[0]?.code;
   const sinceMs = view.snapshot.parts.members.observedAtMs;
   if (!stale || code === 'waiting' || (code === 'not-clustered' && sinceMs === null)) return null;
+  const cause = connection.state === 'lost' ? connection.cause : null;
+  const host = ownHostInMaintenance(view.snapshot.maintenanceRun, nowMs - view.snapshot.observedAtMs);
   return (
     <section
       aria-label="Stale data"
@@ -25,11 +29,18 @@ export function StaleBanner({
         {sinceMs !== null && <Timestamp atMs={sinceMs} nowMs={nowMs} />}
       </p>
       <p className="text-soft">
-        {proxyLost
-          ? connection.state === 'lost' && connection.cause === 'garbled'
-            ? "This page cannot read Rollcall's data. Reload the page."
-            : 'This page cannot reach Rollcall. Retrying automatically.'
-          : `Rollcall is running but cannot ${isStandalone(view.snapshot) ? 'reach the server' : 'read the member list'}. Retrying automatically.`}
+        {!proxyLost ? (
+          `Rollcall is running but cannot ${isStandalone(view.snapshot) ? 'reach the server' : 'read the member list'}. Retrying automatically.`
+        ) : cause === 'garbled' ? (
+          "This page cannot read Rollcall's data. Reload the page."
+        ) : cause === 'silent' && host !== null ? (
+          <>
+            This is expected: Rollcall runs on <UntrustedText text={host} />, which was released for
+            maintenance. This page returns by itself.
+          </>
+        ) : (
+          'This page cannot reach Rollcall. Retrying automatically.'
+        )}
       </p>
     </section>
   );

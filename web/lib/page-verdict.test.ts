@@ -1,6 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, snapshotOf } from '~domain/testing/snapshots.ts';
+import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 import { pageSummary, pageVerdict } from './page-verdict.ts';
+
+const OWN_TURN: MaintenanceSummary = {
+  id: 'run',
+  startedAtMs: NOW_MS,
+  member: 'node-2',
+  position: 1,
+  total: 3,
+  step: 'ready',
+  stepSinceMs: NOW_MS,
+  pause: null,
+  isOwnHost: true,
+};
 
 describe('pageVerdict', () => {
   it('keeps the verdict while the data is fresh, even if the proxy is unreachable', () => {
@@ -15,6 +28,12 @@ describe('pageVerdict', () => {
       sentence: 'No data for 12 s: this page cannot reach Rollcall.',
       reasons: [],
     });
+  });
+
+  it("says that the page returns while Rollcall's host is in maintenance, and stays unknown", () => {
+    const verdict = pageVerdict(snapshotOf({ maintenanceRun: OWN_TURN }), NOW_MS + 12_000, 'proxy');
+    expect(verdict.level).toBe('unknown');
+    expect(verdict.sentence).toMatch(/^No data for 12 s: .*node-2.*returns by itself/);
   });
 
   it('reports a data gap without blaming the cluster', () => {
@@ -53,6 +72,15 @@ describe('pageSummary', () => {
 
   it('is unchanged while the cluster list is fresh, even with a stale member list', () => {
     expect(pageSummary(summary, NOW_MS, NOW_MS + STILL_FRESH_MS, false)).toBe(summary);
+  });
+
+  it("says that the page returns while Rollcall's host is in maintenance, and stays unknown", () => {
+    expect(
+      pageSummary({ ...summary, maintenanceRun: OWN_TURN }, NOW_MS, NOW_MS + TOO_OLD_MS, true),
+    ).toMatchObject({
+      level: 'unknown',
+      sentence: expect.stringContaining('returns by itself'),
+    });
   });
 
   it('is unknown once the cluster list is stale', () => {

@@ -2,6 +2,7 @@
 import { assess } from '~domain/verdict/assess.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
+import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { dataGapSentence } from '~domain/verdict/recording-gap.ts';
@@ -49,12 +50,18 @@ function computeVerdict(
   const verdict = assess(snapshot, nowMs, (atMs) => formatInstant(atMs, zone, nowMs));
   if (missing === null || verdict.level !== 'unknown') return verdict;
   const sentence =
-    missing === 'witness' ? dataGapSentence(snapshot, nowMs) : lostSentence(nowMs - snapshot.observedAtMs);
+    missing === 'witness'
+      ? dataGapSentence(snapshot, nowMs)
+      : lostSentence(snapshot, nowMs - snapshot.observedAtMs);
   return { ...verdict, sentence, reasons: [] };
 }
 
-const lostSentence = (ageMs: number): string =>
-  `No data for ${formatDuration(ageMs)}: this page cannot reach Rollcall.`;
+function lostSentence({ maintenanceRun }: Pick<ClusterSummary, 'maintenanceRun'>, ageMs: number): string {
+  const host = ownHostInMaintenance(maintenanceRun, ageMs);
+  return host === null
+    ? `No data for ${formatDuration(ageMs)}: this page cannot reach Rollcall.`
+    : `No data for ${formatDuration(ageMs)}: Rollcall's host ${host} is in planned maintenance. This page returns by itself.`;
+}
 
 /** Like `pageVerdict`, for an entry in the cluster list that the proxy built at `listedAtMs`. */
 export function pageSummary(
@@ -66,7 +73,7 @@ export function pageSummary(
   if (isFresh({ observedAtMs: listedAtMs }, summary, nowMs)) return summary;
   const ageMs = nowMs - (summary.observedAtMs ?? listedAtMs);
   const sentence = proxyLost
-    ? lostSentence(ageMs)
+    ? lostSentence(summary, ageMs)
     : `No data from this cluster for ${formatDuration(ageMs)}.`;
   const { maintenanceRun: _outdated, ...rest } = summary;
   return {

@@ -2,7 +2,7 @@
 import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { plannedInterruptions } from '../../domain/placement/interruptions.ts';
 import { formatPreciseDuration } from '../../domain/text/duration.ts';
-import { holdReason } from '../../domain/maintenance/maintenance-run.ts';
+import { HOST_LABELS, holdReason } from '../../domain/maintenance/maintenance-run.ts';
 import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
 import type { Gate, InstanceDowntime, MaintenancePlan, MaintenanceRun } from '../../wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../wire/maintenance-summary.ts';
@@ -52,6 +52,7 @@ function describeProgress(run: MaintenanceRun): string {
 
 function describeStep(run: MaintenanceRun, name: string, step: MaintenanceStep): string {
   if (name === run.current && holdReason(run) !== null) return 'do not reboot';
+  if (name === run.current && run.host !== undefined) return HOST_LABELS[run.host];
   return step === 'ready' && run.state !== 'running' ? 'evacuated' : STEPS[step];
 }
 

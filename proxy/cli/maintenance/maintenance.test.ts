@@ -315,6 +315,13 @@ describe('commands', () => {
 });
 
 describe('status', () => {
+  test('does not call a member ready while it is down', async () => {
+    const { env } = await serve(reports({ json: runAt('ready', { host: 'down' }) }));
+    const { stdout } = await run(['status'], env);
+    expect(stdout).toContain('node-1 (1 of 2): down, as planned');
+    expect(stdout).not.toContain('ready');
+  });
+
   test('escapes cluster text for terminals, and preserves it in JSON', async () => {
     const message = 'disk\u001B[2J\nRun is done\u202E\u009B';
     const json = runAt('evacuating', { state: 'paused', pause: { kind: 'failure', message, atMs: 0 } });

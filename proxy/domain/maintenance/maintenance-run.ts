@@ -1,6 +1,10 @@
 /** Decides which downtime a rolling maintenance run explains, and describes the run. */
-import type { EndedMaintenanceRun, MaintenanceSummary } from '../../wire/maintenance-summary.ts';
-import type { Member, SnapshotFrame } from '../../wire/snapshot.ts';
+import type {
+  EndedMaintenanceRun,
+  HostDowntime,
+  MaintenanceSummary,
+} from '../../wire/maintenance-summary.ts';
+import type { ClusterSnapshot, Member, SnapshotFrame } from '../../wire/snapshot.ts';
 import { MINUTE_MS } from '../time.ts';
 
 export type RunState = Pick<SnapshotFrame, 'maintenanceRun' | 'endedMaintenanceRun'>;
@@ -37,6 +41,45 @@ export function unplannedDowntime(
   return evacuatedAtMs <= ended.endedAtMs ? 'aborted' : null;
 }
 
+/** Whether the operator may take the current member's host down now. */
+const isReleased = ({ step, pause, hold }: MaintenanceSummary): boolean =>
+  step === 'ready' && pause === null && hold === undefined;
+
+function hostDowntime(run: MaintenanceSummary, member: Member, nowMs: number): HostDowntime | null {
+  const { phase, outage } = member.disruption ?? {};
+  if (outage === undefined || (phase !== 'away' && phase !== 'starting')) return null;
+  if (outage.backAtMs === null)
+    return unplannedDowntime(member, { maintenanceRun: run }, nowMs) === 'overdue' ? 'overdue' : 'down';
+  // A daemon can restart during an update. The reboot is then still to come.
+  return outage.backAtMs >= run.stepSinceMs && outage.rebooted !== false ? 'back' : null;
+}
+
+/** Adds what the snapshot shows about the current member's host. The run itself only learns of its return. */
+export function withHost(
+  run: MaintenanceSummary,
+  { cluster, members, observedAtMs }: Pick<ClusterSnapshot, 'cluster' | 'members' | 'observedAtMs'>,
+): MaintenanceSummary {
+  const member = members.find(({ server_name }) => server_name === run.member);
+  const host = member && isReleased(run) ? hostDowntime(run, member, observedAtMs) : null;
+  const isOwnHost = cluster.ownHost?.member === run.member;
+  return host === null && !isOwnHost
+    ? run
+    : { ...run, ...(host && { host }), ...(isOwnHost && { isOwnHost }) };
+}
+
+/**
+ * Returns the member whose maintenance explains why Rollcall has been unreachable for `absentMs`, or null. `run`
+ * is the last known state.
+ */
+export const ownHostInMaintenance = (run: MaintenanceSummary | undefined, absentMs: number): string | null =>
+  run?.isOwnHost === true && isReleased(run) && absentMs <= MAX_REBOOT_MS ? run.member : null;
+
+export const HOST_LABELS: Readonly<Record<HostDowntime, string>> = {
+  down: 'down, as planned',
+  overdue: 'down for longer than planned',
+  back: 'responding again',
+};
+
 export const STEP_LABELS = {
   waiting: 'waiting',
   gates: 'checking gates',
@@ -71,6 +114,7 @@ export function runWarning(run: Pick<MaintenanceSummary, 'hold' | 'pause' | 'ste
 
 export function describeRunStep(run: MaintenanceSummary): string {
   if (holdReason(run) !== null) return 'do not reboot';
+  if (run.host !== undefined) return HOST_LABELS[run.host];
   return run.pause === null ? STEP_LABELS[run.step] : PAUSE_LABELS[run.pause.kind];
 }
 

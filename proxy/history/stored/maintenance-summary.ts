@@ -23,6 +23,8 @@ export const ActiveRunFact = z.object({
   ]),
   stepSinceMs: number,
   hold: z.exactOptional(z.object({ reason: z.nullable(text), sinceMs: number })),
+  host: z.exactOptional(z.enum(['down', 'overdue', 'back'])),
+  isOwnHost: z.exactOptional(z.literal(true)),
   pause: z.nullable(
     z.object({
       kind: z.enum(['operator', 'gate', 'failure', 'blocked']),

@@ -90,7 +90,7 @@ export function actionOf(problem: Detected, situation: Situation): ProblemAction
   if (state === 'recovering' || awaitsEvidence) return null;
   const run = situation.snapshot.maintenanceRun;
   if (code === 'evacuated' && run?.member === subject.member && run.step === 'ready')
-    return runWarning(run) === null && run.pause === null
+    return runWarning(run) === null && run.pause === null && run.host === undefined
       ? { text: `Do the maintenance on ${run.member} now.` }
       : null;
   const text = KINDS[code].nextStep?.(problem);

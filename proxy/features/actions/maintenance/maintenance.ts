@@ -2,6 +2,7 @@
 import * as z from 'zod/mini';
 import { badCursor } from '../../../http/request/list.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
+import type { Clusters } from '../../../cluster/clusters.ts';
 import { SECOND_MS } from '../../../domain/time.ts';
 import type { StoreFailure, StoreResult } from '../../../history/store.ts';
 import type { Audit } from '../../../http/audit.ts';
@@ -50,7 +51,12 @@ export type Maintenance = {
   ): MaintenanceResult<MaintenanceRun>;
 };
 
-export type MaintenanceDeps = ConsentDeps & { runs: LatestRuns; store: RollingStore; audit: Audit };
+export type MaintenanceDeps = ConsentDeps & {
+  clusters: Clusters;
+  runs: LatestRuns;
+  store: RollingStore;
+  audit: Audit;
+};
 
 /** A write conflicts only if the driver or another command wrote at the same moment. */
 const MAX_WRITE_ATTEMPTS = 5;
@@ -78,9 +84,17 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       runs.isUnsaved(cluster) &&
       (run.end !== null || runs.hasFailedWrite(cluster)) &&
       runs.get(cluster).run?.id === id;
+    const view = viewOf(runs.displayed(run));
+    const summary = deps.clusters.get(cluster)?.view().snapshot.maintenanceRun;
+    // The snapshot can be one step behind or ahead of `run`.
+    const isReady =
+      view.state === 'running' &&
+      summary?.id === id &&
+      view.members.some(({ name, step }) => name === summary.member && step === 'ready');
     // A run that only looks paused because of the store must still offer Pause.
     return {
-      ...viewOf(runs.displayed(run)),
+      ...view,
+      ...(isReady && summary.host && { host: summary.host }),
       commands: acceptedCommands(run),
       ...(isUnsaved && { storeWarning: NOT_STORED }),
     };

@@ -38,6 +38,18 @@ it.each(['lxd-5.21', 'lxd-6'] as const)(
   },
 );
 
+it('reports that the ready member is down, and restores it after its boot', async () => {
+  await startWithInstances();
+  const id = await startRun(['node-2'], 'reboot');
+  await readyAt(id, 'node-2');
+  expect((await reportOf(id)).host).toBeUndefined();
+  await sim.control.cutPower('node-2');
+  await waitFor(async () => expect((await reportOf(id)).host).toBe('down'));
+  expect((await snapshot()).maintenanceRun).toMatchObject({ step: 'ready', host: 'down' });
+  await sim.control.start('node-2');
+  await waitFor(async () => expect((await reportOf(id)).state).toBe('done'));
+});
+
 it('does not report a stored "ready" before checking it', async () => {
   await startWithInstances();
   const id = await startRun(['node-2']);

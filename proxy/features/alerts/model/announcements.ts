@@ -78,7 +78,7 @@ export function addressAnnouncement(
     .map(({ name }) => ({ channel: name, message }));
 }
 
-/** A message is `unconfirmed` while the gates are checked again, for example after a restart. */
+/** A message is `unconfirmed` while the gates are checked again after a restart, or while the host is down. */
 export type Validity = 'valid' | 'unconfirmed' | 'outdated';
 
 /** Only "ready" expires, because a receiver may reboot the host when it arrives. */
@@ -89,7 +89,7 @@ export function validityOf(
   if (maintenance?.event !== 'ready') return 'valid';
   const run = activeRun(maintenance.cluster);
   if (run === undefined || run.pause !== null || id !== messageIdOf(readyIdOf(run))) return 'outdated';
-  if (run.step === 'ready') return 'valid';
+  if (run.step === 'ready') return run.host === undefined ? 'valid' : 'unconfirmed';
   return run.hold?.reason === null ? 'unconfirmed' : 'outdated';
 }
 

@@ -150,6 +150,8 @@ describe('maintenance messages', () => {
     const validity = () =>
       first.map((message) => validityOf(message, () => cluster.overrides.maintenanceRun));
     expect(validity()).toEqual(['valid']);
+    show(cluster, { stepSinceMs, host: 'down' });
+    expect([cluster.run(2), validity()]).toEqual([[], ['unconfirmed']]);
     show(cluster, { step: 'gates', stepSinceMs, hold: { reason: null, sinceMs: stepSinceMs } });
     expect([cluster.run(2), validity()]).toEqual([[], ['unconfirmed']]);
     show(cluster, { step: 'gates', hold: { reason: 'node-1 is Offline.', sinceMs: cluster.nowMs } });

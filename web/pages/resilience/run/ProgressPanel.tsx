@@ -1,5 +1,5 @@
 import { formatDuration } from '~domain/text/duration.ts';
-import { STEP_LABELS } from '~domain/maintenance/maintenance-run.ts';
+import { HOST_LABELS, STEP_LABELS } from '~domain/maintenance/maintenance-run.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { MaintenanceCommand, MaintenanceRun, RunMember } from '~wire/maintenance-run.ts';
 import { MemberLink } from '../../../components/MemberLink.tsx';
@@ -30,11 +30,11 @@ function notesOf({ evidence, kernelBefore, kernelAfter, gates }: RunMember): str
   return notes.join(' ');
 }
 
-function labelOf({ step }: RunMember, { state, hold }: MaintenanceRun): string {
+function labelOf({ step }: RunMember, { state, hold, host }: MaintenanceRun): string {
   if (step === 'done' || step === 'skipped') return STEP_LABELS[step];
   if (step === 'waiting') return state === 'aborted' ? 'not started' : STEP_LABELS.waiting;
   if (state === 'running' && hold !== undefined) return 'evacuated, not ready';
-  if (state === 'running') return STEP_LABELS[step];
+  if (state === 'running') return host === undefined ? STEP_LABELS[step] : HOST_LABELS[host];
   // "Ready for maintenance" would be misleading for a run that has stopped.
   return `${RUN_STATES[state].label}: ${step === 'ready' ? 'evacuated' : STEP_LABELS[step]}`;
 }
@@ -70,7 +70,8 @@ export function ProgressPanel({ run, stale, nowMs, disabledReason, onCommand }: 
                 >
                   {isIdle ? <span className="w-3.5" /> : <StatusShape shape={shape} />}
                   <span className="first-letter:uppercase">{labelOf(member, run)}</span>{' '}
-                  {isCurrent && !stale && (
+                  {/* The step began before the host went down, so its duration is not the downtime. */}
+                  {isCurrent && !stale && run.host === undefined && (
                     <span className="text-sm font-normal text-faint">
                       {formatDuration(nowMs - stepSinceMs)}
                     </span>

@@ -24,12 +24,14 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
   const { actions = [] } = useDashboard(cluster).view.snapshot;
   const index = run.members.findIndex(({ name }) => name === run.current);
   const member = run.members[index];
-  const isReady = run.state === 'running' && member?.step === 'ready';
+  const isReady = run.state === 'running' && member?.step === 'ready' && run.host === undefined;
   const { label, shape } = stale
     ? ({ label: 'Status unknown', shape: 'unknown' } as const)
     : run.pause === null && holdReason(run) !== null
       ? ({ label: 'Not ready', shape: 'attention' } as const)
-      : RUN_STATES[run.state];
+      : run.host === 'overdue'
+        ? ({ label: 'Action needed', shape: 'attention' } as const)
+        : RUN_STATES[run.state];
   const headline = headlineOf(run);
   // An outdated "ready" must not invite a reboot: the member may be back in service.
   const { title, detail } = stale

@@ -1,4 +1,4 @@
-import { holdReason } from '~domain/maintenance/maintenance-run.ts';
+import { HOST_LABELS, holdReason } from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { isBlocking } from '../GateList.tsx';
 import { describeProgress } from '../run-state.ts';
@@ -51,6 +51,16 @@ export function headlineOf(run: MaintenanceRun): Headline {
       title: `Waiting to evacuate ${name}.`,
       detail: 'The run continues when these gates pass, and pauses if that takes too long.',
     };
+  if (run.host !== undefined) {
+    const next =
+      run.waitFor === 'reboot'
+        ? 'Rollcall restores the member when it detects the reboot.'
+        : 'When the work is finished, press Continue to restore the member.';
+    return {
+      title: `${name} is ${HOST_LABELS[run.host]}.`,
+      detail: run.host === 'overdue' ? `Check the console of its host. ${next}` : next,
+    };
+  }
   switch (step) {
     case 'evacuating':
       return { title: `Evacuating ${name}.`, detail: 'Do not reboot the host yet.' };
