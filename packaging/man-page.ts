@@ -1,6 +1,13 @@
 /** Generates rollcall(1) from the command definitions. */
 import { COMMANDS, type CommandInfo } from '../proxy/cli/commands.ts';
-import { ENVIRONMENT, GENERAL_OPTIONS, type HelpRow, describeOption, usageOf } from '../proxy/cli/help.ts';
+import {
+  ENVIRONMENT,
+  type HelpRow,
+  describeOption,
+  detailsOf,
+  generalOptions,
+  usageOf,
+} from '../proxy/cli/help.ts';
 
 const FILES: readonly HelpRow[] = [
   ['/etc/rollcall/rollcall.yaml', 'configuration of the service'],
@@ -16,8 +23,8 @@ const formatRows = (rows: readonly HelpRow[]): string[] =>
   rows.flatMap(([term, text]) => ['.TP', `\\fB${escapeRoff(term)}\\fR`, escapeRoff(text)]);
 
 const formatCommand = (command: CommandInfo): string[] => [
-  `.SS ${escapeRoff(usageOf(command))}`,
-  escapeRoff(command.details),
+  `.SS ${escapeRoff(usageOf(command, 'rollcall'))}`,
+  escapeRoff(detailsOf(command, 'rollcall')),
   ...formatRows(command.options.map(describeOption)),
 ];
 
@@ -32,7 +39,7 @@ export function formatManPage(release: string, date: Date): string {
     '.SH SYNOPSIS',
     '\\fBrollcall\\fR COMMAND [OPTION...]',
     '.SH OPTIONS',
-    ...formatRows(GENERAL_OPTIONS),
+    ...formatRows(generalOptions('rollcall')),
     '.SH COMMANDS',
     ...COMMANDS.flatMap(formatCommand),
     '.SH ENVIRONMENT',

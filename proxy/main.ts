@@ -50,7 +50,7 @@ const DATA_IN_USE_HINT =
  * Escapes control characters, because the output can contain untrusted names of clusters, files and servers.
  */
 function print(output: Output): void {
-  const { exitCode, stdout, stderr } = adaptOutput(output, commandLine, INVOCATION.command);
+  const { exitCode, stdout, stderr } = adaptOutput(output, commandLine);
   process.stdout.write(escapeLines(stdout));
   process.stderr.write(escapeLines(stderr));
   process.exitCode = exitCode;
@@ -188,7 +188,7 @@ function createDataLocks(log: Logger): DataLocks {
       else
         log.warn(
           { dataDir, reason: lock.error.message },
-          'the data directory could not be locked, so a second Rollcall process could write to it (run rollcall doctor for details)',
+          `the data directory could not be locked, so a second Rollcall process could write to it (run ${INVOCATION.command} doctor for details)`,
         );
       return null;
     },

@@ -1,45 +1,40 @@
-import { expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { adaptOutput } from './adapt-output.ts';
 import { parseCommandLine } from './command-line.ts';
-import { COMMANDS } from './commands.ts';
 import { successOutput } from './output.ts';
 
-const adapt = (text: string, invocation = './rollcall.mjs', args = ['doctor']) =>
-  adaptOutput(successOutput(text, text), parseCommandLine(args, '1.0.0'), invocation);
-
-it('adapts every command', () => {
-  for (const { name } of COMMANDS)
-    expect(adapt(`run "rollcall ${name}"`).stdout).toBe(`run "./rollcall.mjs ${name}"`);
+afterEach(() => {
+  // Other test files share the module cache.
+  vi.resetModules();
 });
 
-it.each([
-  'rollcall: check rollcall.yaml',
-  'lxc config trust add --name rollcall --restricted',
-  'the rollcall user runs the rollcall service',
-  '/opt/rollcall start',
-  'rollcall started',
-])('leaves "%s" unchanged', (text) => {
-  expect(adapt(text).stdout).toBe(text);
+function installAs(command: string): void {
+  vi.stubEnv('ROLLCALL_COMMAND', command);
+  vi.resetModules();
+}
+
+it('names every command in its help as the installation runs it', async () => {
+  installAs('./rollcall.mjs');
+  const { COMMANDS } = await import('./commands.ts');
+  const { commandHelp, generalHelp } = await import('./help.ts');
+  const help = [generalHelp(), ...COMMANDS.map(commandHelp)].join('\n');
+  for (const { name } of COMMANDS) {
+    expect(help).toContain(`./rollcall.mjs ${name} `);
+    expect(help).not.toContain(`rollcall ${name}`);
+  }
 });
 
-it.each([
-  ['sudo rollcall', 'sudo rollcall service install'],
-  ['/opt/$&/rollcall', 'sudo /opt/$&/rollcall service install'],
-])('writes sudo once for %s', (invocation, expected) => {
-  expect(adapt('sudo rollcall service install', invocation).stderr).toBe(expected);
+it('does not change a command in text from a user or a cluster', async () => {
+  installAs('sudo rollcall');
+  const installed = await import('./adapt-output.ts');
+  const output = successOutput('note: rollcall doctor', 'note: rollcall doctor');
+  expect(installed.adaptOutput(output, parseCommandLine(['history', 'export'], '1.0.0'))).toEqual(output);
 });
 
-it('keeps JSON valid', () => {
-  const { stdout } = adapt('["rollcall check"]', String.raw`node "C:\r.mjs"`, ['doctor', '--json']);
-  expect(JSON.parse(stdout)).toEqual([String.raw`node "C:\r.mjs" check`]);
+it.each([[['enroll', '--scriptlet']], [['user', 'list']]])('adapts stderr but not stdout for %j', (args) => {
+  const text = 'docs/setup.md#options';
+  expect(adaptOutput(successOutput(text, text), parseCommandLine(args, '1.0.0'))).toMatchObject({
+    stdout: text,
+    stderr: expect.stringContaining('setup.md (#options)'),
+  });
 });
-
-it.each([[['enroll', '--scriptlet']], [['user', 'list']]])(
-  'rewrites stderr but not stdout for %j',
-  (args) => {
-    expect(adapt('rollcall check', 'sudo rollcall', args)).toMatchObject({
-      stdout: 'rollcall check',
-      stderr: 'sudo rollcall check',
-    });
-  },
-);

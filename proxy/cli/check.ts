@@ -7,6 +7,7 @@ import { expiresSoon } from '../config/tls.ts';
 import { formatDuration, formatListen, formatSize } from '../config/values.ts';
 import { type PostgresLocation, formatLocation } from '../history/location/location.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
+import { INVOCATION } from '../util/invocation.ts';
 import { describeAlerts } from './check-alerts.ts';
 import { EXIT, type Output, successOutput } from './output.ts';
 
@@ -46,7 +47,7 @@ function describeConfig(config: Config, nowMs: number): string {
     `time zone  ${config.timeZone}`,
     ...describeAlerts(config.alerts),
     ...(config.clusters.length === 0
-      ? ['clusters   none: rollcall start shows a simulated cluster (DEMO)']
+      ? [`clusters   none: ${INVOCATION.command} start shows a simulated cluster (DEMO)`]
       : []),
     ...config.clusters.flatMap(describeCluster),
   ];

@@ -1,6 +1,7 @@
 import { isLikeKeyMaterial } from '../config/problems.ts';
 import { parseArgs } from 'node:util';
 import { suggest } from '../domain/text/suggest.ts';
+import { INVOCATION } from '../util/invocation.ts';
 import {
   COMMANDS,
   type CommandInfo,
@@ -80,7 +81,7 @@ function parseOptions(command: (typeof COMMANDS)[number], args: string[]): Comma
   const isOptional =
     info.operand?.unless?.some((name) => (hasValue(name) ? name in values : switches.has(name))) === true;
   if (info.operand?.required === true && operand === null && !isOptional)
-    return usageError(`rollcall ${info.name} needs a ${info.operand.name}`, info);
+    return usageError(`${INVOCATION.command} ${info.name} needs a ${info.operand.name}`, info);
   return { kind: 'run', command: command.name, given: { values, switches, operand } };
 }
 
@@ -97,7 +98,9 @@ function unknownCommand(args: readonly string[]): CommandLine {
   const alike = names.filter((name) => name.startsWith(`${args[0]} `));
   const near = alike.length > 0 ? alike : names.filter((name) => !name.includes(' '));
   const hint =
-    suggestion === undefined ? `use ${oneOf(near)}, or see rollcall --help` : `did you mean ${suggestion}?`;
+    suggestion === undefined
+      ? `use ${oneOf(near)}, or see ${INVOCATION.command} --help`
+      : `did you mean ${suggestion}?`;
   return fail(`unknown command ${displayArgument(typedName)}; ${hint}`);
 }
 
@@ -112,7 +115,7 @@ function unknownOption(rawName: string, command: CommandInfo): CommandLine {
 }
 
 function usageError(what: string, { name }: CommandInfo): CommandLine {
-  return fail(`${what}; see rollcall help ${name}`);
+  return fail(`${what}; see ${INVOCATION.command} help ${name}`);
 }
 
 function fail(line: string): CommandLine {

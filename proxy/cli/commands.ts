@@ -83,7 +83,8 @@ export type CommandInfo = {
   /** One word, or two for a subcommand. */
   name: string;
   summary: string;
-  details: string;
+  /** A function if the text names a command. */
+  details: string | ((rollcall: string) => string);
   options: readonly OptionName[];
   /** The positional argument. */
   operand?: {
@@ -145,9 +146,9 @@ export const COMMANDS = [
   {
     name: 'check',
     summary: 'validate the configuration without starting',
-    details:
-      'Validates the configuration and prints the values that `rollcall start` would use. It opens no connections;\n' +
-      'use `rollcall doctor` to test those.',
+    details: (rollcall) =>
+      `Validates the configuration and prints the values that \`${rollcall} start\` would use. It opens no connections;\n` +
+      `use \`${rollcall} doctor\` to test those.`,
     options: ['config', 'insecure-listen'],
   },
   {
@@ -388,8 +389,8 @@ export const COMMANDS = [
   {
     name: 'service remove',
     summary: 'stop and remove the service, keeping configuration and data',
-    details:
-      'Stops and removes the service created by "rollcall service install". Configuration and data are kept.',
+    details: (rollcall) =>
+      `Stops and removes the service created by "${rollcall} service install". Configuration and data are kept.`,
     options: [],
   },
   {

@@ -56,7 +56,7 @@ export function startAdvice(configPath: string, displayPath: PathFormatter): str
   if (INVOCATION.supervisor === 'container') return 'start its container.';
   if (configPath === CONFIG_FILE) return 'start it: sudo systemctl start rollcall';
   const shown = displayPath(configPath);
-  return `start it: rollcall start${shown === DEFAULT_FILE ? '' : ` --config ${shellArg(shown, 'FILE')}`}`;
+  return `start it: ${INVOCATION.command} start${shown === DEFAULT_FILE ? '' : ` --config ${shellArg(shown, 'FILE')}`}`;
 }
 
 export function formatClientEnrolled(enrolled: ClientEnrolled, displayPath: PathFormatter): CommandText {
@@ -72,7 +72,7 @@ export function formatClientEnrolled(enrolled: ClientEnrolled, displayPath: Path
   const { stdout, stderr } = formatEnrolled(enrolled, displayPath, { details, advice });
   if (metrics === null || (metrics.ok && metrics.value.isTrusted)) return { stdout, stderr };
   const problem = metrics.ok ? 'could not be verified' : `was not added: ${metrics.error.what}`;
-  const warning = `rollcall: warning: the metrics certificate ${problem}; run: ${metricsCommand(idFromName(name))}`;
+  const warning = `rollcall: warning: the metrics certificate ${problem}; run: ${metricsCommand(idFromName(name), INVOCATION.command)}`;
   return { stdout, stderr: stderr + lines(warning) };
 }
 
@@ -82,7 +82,7 @@ export function formatActionsEnrolled(
 ): CommandText {
   if (scriptlet === 'denies') {
     const what = `the actions certificate was added to ${name}, but the authorization scriptlet denies it`;
-    return errorOutput(`${what}; ${scriptletUpdateAdvice(id)}`, EXIT.failed);
+    return errorOutput(`${what}; ${scriptletUpdateAdvice(id, INVOCATION.command)}`, EXIT.failed);
   }
   const changes = listOf(rights.writes, 'allowed');
   return {
@@ -143,7 +143,7 @@ export function formatMetricsEnrolled(
       'EOF',
       `${trust} rollcall-metrics.crt --type=metrics`,
       '',
-      `Then verify it: ${metricsCommand(id)}`,
+      `Then verify it: ${metricsCommand(id, INVOCATION.command)}`,
     ),
     stderr: '',
   };

@@ -1,10 +1,12 @@
+import { INVOCATION } from '../util/invocation.ts';
 import { COMMANDS, type CommandInfo, hasValue, type OptionName, SWITCHES, VALUES } from './commands.ts';
 import { toColumns } from './history/columns.ts';
 
 export type HelpRow = readonly [term: string, description: string];
 
-export const GENERAL_OPTIONS: readonly HelpRow[] = [
-  ['--help', 'show this help; use rollcall help COMMAND for a single command'],
+/** `rollcall` is the program's command. The manual page writes it the same way for every installation. */
+export const generalOptions = (rollcall: string): HelpRow[] => [
+  ['--help', `show this help; use ${rollcall} help COMMAND for a single command`],
   ['--version', 'print the version'],
 ];
 
@@ -25,13 +27,13 @@ export function generalHelp(): string {
   return [
     'Rollcall: a live dashboard for LXD and Incus clusters.',
     '',
-    'Usage: rollcall COMMAND [OPTION...]',
+    `Usage: ${INVOCATION.command} COMMAND [OPTION...]`,
     '',
     'Commands:',
     ...inColumns(COMMANDS.map(nameAndSummary)),
     '',
     'Options:',
-    ...inColumns(GENERAL_OPTIONS),
+    ...inColumns(generalOptions(INVOCATION.command)),
     '',
     'Configuration is read from rollcall.yaml in the working directory or from the environment:',
     ...inColumns(ENVIRONMENT),
@@ -39,18 +41,21 @@ export function generalHelp(): string {
   ].join('\n');
 }
 
-export function usageOf({ name, operand }: CommandInfo): string {
+export function usageOf({ name, operand }: CommandInfo, rollcall: string): string {
   const after = operand === undefined ? '' : operand.required ? ` ${operand.name}` : ` [${operand.name}]`;
-  return `rollcall ${name} [OPTION...]${after}`;
+  return `${rollcall} ${name} [OPTION...]${after}`;
 }
 
+export const detailsOf = ({ details }: CommandInfo, rollcall: string): string =>
+  typeof details === 'string' ? details : details(rollcall);
+
 export function commandHelp(command: CommandInfo): string {
-  const { name, details, options } = command;
+  const { name, options } = command;
   const more = COMMANDS.filter((other) => other.name.startsWith(`${name} `));
   return [
-    `Usage: ${usageOf(command)}`,
+    `Usage: ${usageOf(command, INVOCATION.command)}`,
     '',
-    details,
+    detailsOf(command, INVOCATION.command),
     '',
     ...(more.length === 0 ? [] : ['Commands:', ...inColumns(more.map(nameAndSummary)), '']),
     'Options:',

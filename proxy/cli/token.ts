@@ -11,6 +11,7 @@ import { type IssuedToken, type Tokens, openTokens } from '../auth/tokens.ts';
 import { openStore } from '../history/open.ts';
 import { type StoreLocation, formatLocation } from '../history/location/location.ts';
 import type { HistoryStore } from '../history/store.ts';
+import { INVOCATION } from '../util/invocation.ts';
 import type { AuditKind } from '../wire/audit.ts';
 import { Role } from '../wire/session.ts';
 import type { CommandArgs } from './command-line.ts';
@@ -98,7 +99,8 @@ async function list({ tokens, now }: TokenCommandContext): Promise<Output> {
 
 async function revoke({ given: commandArgs, tokens, store, now }: TokenCommandContext): Promise<Output> {
   const found = activeTokens(tokens).find(({ name }) => name === commandArgs.operand);
-  if (found === undefined) return errorOutput('there is no token with this name; see rollcall token list');
+  if (found === undefined)
+    return errorOutput(`there is no token with this name; see ${INVOCATION.command} token list`);
   const revoked = await tokens.revoke(found);
   if (!revoked.ok) return failureOutput('the token could not be revoked', revoked.error);
   await writeAudit(store, 'token-revoked', found, now());

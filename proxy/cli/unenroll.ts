@@ -10,6 +10,7 @@ import { SNAP_DIRECTORIES, findAdminClient } from '../features/enroll/admin/clie
 import { systemFileSystem } from '../features/enroll/system-file-system.ts';
 import { type UnenrollPlan, applyUnenroll, planUnenroll } from '../features/enroll/unenroll/unenroll.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
+import { INVOCATION } from '../util/invocation.ts';
 import type { CommandArgs } from './command-line.ts';
 import { enrollFailureOutput } from './enroll.ts';
 import { probeHealth } from './health.ts';
@@ -59,7 +60,7 @@ export async function unenrollCommand({
     );
   if (!after.ok && (await probeHealth(listen, tls !== null)).ok)
     return errorOutput(
-      `nothing was changed, because the running Rollcall cannot load the configuration and would keep monitoring ${plan.name}; correct the errors that rollcall check reports, or stop Rollcall`,
+      `nothing was changed, because the running Rollcall cannot load the configuration and would keep monitoring ${plan.name}; correct the errors that ${INVOCATION.command} check reports, or stop Rollcall`,
     );
 
   stdout.write(formatPlan(plan, configPath));

@@ -14,6 +14,7 @@ import { readText, systemFiles } from '../config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
 import { type Problem, quote } from '../config/problems.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
+import { INVOCATION } from '../util/invocation.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import { Role } from '../wire/session.ts';
 import { formatWarnings } from './check.ts';
@@ -70,7 +71,7 @@ function readConfig(path: string, mayBeMissing: boolean): Result<ConfigText, str
   const accounts = accountsIn(text);
   return accounts.ok
     ? ok({ path, text, accounts: accounts.value })
-    : err(`${path} ${accounts.error}; run rollcall check for details`);
+    : err(`${path} ${accounts.error}; run ${INVOCATION.command} check for details`);
 }
 
 function planEdit(
@@ -86,7 +87,7 @@ function planEdit(
   const { text, message } = edit.value;
   return text === null
     ? err(
-        `${path} uses YAML anchors or aliases for its accounts; edit it by hand, with a hash from rollcall passwd`,
+        `${path} uses YAML anchors or aliases for its accounts; edit it by hand, with a hash from ${INVOCATION.command} passwd`,
       )
     : ok({ text, message });
 }
@@ -95,7 +96,7 @@ function list({ path, accounts }: ConfigText): Output {
   if (accounts.length === 0)
     return successOutput(
       '',
-      `${path} has no accounts; add one with rollcall user add NAME --role operator\n`,
+      `${path} has no accounts; add one with ${INVOCATION.command} user add NAME --role operator\n`,
     );
   const rows = accounts.map(({ name, role, clusters }) =>
     [name, role, clusters?.join(',') ?? 'all'].map((cell) => escapeControlCharacters(cell)),
@@ -107,14 +108,14 @@ const nameOf = ({ given }: UserDeps): string => (given.operand ?? '').trim().nor
 const indexOf = ({ accounts }: ConfigText, name: string): number =>
   accounts.findIndex((account) => account.name.normalize('NFC') === name);
 const unknownAccount = ({ path }: ConfigText, name: string): string =>
-  `${path} has no account ${quote(name)}; see rollcall user list`;
+  `${path} has no account ${quote(name)}; see ${INVOCATION.command} user list`;
 
 function planAdd(file: ConfigText, password: string, deps: UserDeps): Result<Edit, string> {
   const name = nameOf(deps);
   if (name === '') return err('the account name is empty; pass a NAME');
   if (indexOf(file, name) >= 0)
     return err(
-      `the account ${quote(name)} already exists; to change its password, run rollcall user passwd NAME`,
+      `the account ${quote(name)} already exists; to change its password, run ${INVOCATION.command} user passwd NAME`,
     );
   const { role = 'viewer', clusters: written } = deps.given.values;
   if (!Role.safeParse(role).success) return err(`--role must be ${Role.options.join(' or ')}`);
@@ -128,8 +129,11 @@ function planAdd(file: ConfigText, password: string, deps: UserDeps): Result<Edi
   if (invalid !== undefined) return err(`${invalid.what}; ${invalid.remedy}`);
   const lines = [`Added ${name} to ${file.path} as ${role} of ${clusters?.join(', ') ?? 'all clusters'}.`];
   if (file.accounts.length === 0 && !hasOtherLogin(file.text)) {
-    lines.push('Login is now required. Scripts and Prometheus need a token: rollcall token create NAME');
-    if (role === 'viewer') lines.push('There is no operator yet: rollcall user add NAME --role operator');
+    lines.push(
+      `Login is now required. Scripts and Prometheus need a token: ${INVOCATION.command} token create NAME`,
+    );
+    if (role === 'viewer')
+      lines.push(`There is no operator yet: ${INVOCATION.command} user add NAME --role operator`);
   }
   return ok({ text, message: lines.join('\n') });
 }

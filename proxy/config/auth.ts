@@ -2,6 +2,7 @@ import { type Account, DEFAULT_LIMITS } from '../auth/account.ts';
 import type { SessionLimits } from '../auth/session.ts';
 import { MAX_USER_NAME_LENGTH } from '../domain/access/user-name.ts';
 import { parsePasswordHash } from '../auth/password-hash.ts';
+import { INVOCATION } from '../util/invocation.ts';
 import { Role } from '../wire/session.ts';
 import type { AccessConfig } from './config.ts';
 import type { Environment } from './environment.ts';
@@ -83,5 +84,8 @@ export function parseAccountName(text: string): Parsed<string> {
 /** The error omits the value, because it could be a plaintext password. */
 const parsePassword = (text: string): Parsed<string> =>
   parsePasswordHash(text) === null
-    ? invalid('is not a password hash', 'run `rollcall passwd` and paste its output here')
+    ? invalid(
+        'is not a password hash',
+        `run \`${INVOCATION.publicCommand} passwd\` and paste its output here`,
+      )
     : { ok: true, value: text };

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { X509Certificate } from 'node:crypto';
+import { INVOCATION } from '../util/invocation.ts';
 import { parseCertificate, parsePrivateKey, toFingerprint } from './certificates.ts';
 import type { ClientPair, ClusterConfig, ClusterFiles } from './config.ts';
 import type { Settings } from './file-schema.ts';
@@ -150,7 +151,7 @@ function readActions(
   const withoutLogIn = actions?.read('withoutLogIn', parseBoolean) ?? false;
   if (actions === undefined || pair === null) return undefined;
   if (pollingPair !== null && isSameCertificate(pair, pollingPair)) {
-    const remedy = 'create a separate certificate for actions: rollcall enroll --actions TOKEN --name NAME';
+    const remedy = `create a separate certificate for actions: ${INVOCATION.publicCommand} enroll --actions TOKEN --name NAME`;
     actions.problem('is the same as the cluster client certificate', remedy, 'clientCert');
   }
   return { ...pair, withoutLogIn };

@@ -3,6 +3,7 @@ import type { X509Certificate } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { createSecureContext } from 'node:tls';
 import type * as X509 from '@peculiar/x509';
+import { INVOCATION } from '../util/invocation.ts';
 import { parsePemCertificate, parsePrivateKey, toDay } from './certificates.ts';
 import type { TlsConfig, TlsPair, TlsPaths } from './config.ts';
 import type { Settings } from './file-schema.ts';
@@ -111,7 +112,9 @@ export function validateTlsPair(
 }
 
 const renewalAdvice = (path: string): string =>
-  path === SELF_SIGNED.cert ? 'run rollcall setup to renew the certificate' : 'renew the certificate';
+  path === SELF_SIGNED.cert
+    ? `run ${INVOCATION.publicCommand} setup to renew the certificate`
+    : 'renew the certificate';
 
 /** Returns null if the certificate, which was read from `path`, is within its validity period. */
 export function validityProblem(

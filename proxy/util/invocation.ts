@@ -3,9 +3,9 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join, relative, sep } from 'node:path';
 
 export type Invocation = {
-  /** Replaces `rollcall` in commands. It can contain a path. */
+  /** What a message writes for `rollcall` when it names a command. It can contain a path. */
   command: string;
-  /** The same without directories, for users who may not see paths on the host. */
+  /** The same without directories, for text that viewers can read, such as the errors of a configuration. */
   publicCommand: string;
   /** The program that restarts Rollcall. Null if it was started from a shell. */
   supervisor: 'systemd' | 'container' | null;

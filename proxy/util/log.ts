@@ -3,9 +3,7 @@ import { createRequire } from 'node:module';
 import { type Logger, pino } from 'pino';
 import type * as pretty from 'pino-pretty';
 import type { LogLevel } from '../config/config.ts';
-import { withInvocation } from '../domain/text/invocation.ts';
 import { escapeControlCharacters } from './escape-control-characters.ts';
-import { INVOCATION } from './invocation.ts';
 
 export type LogOutput = { isTTY?: boolean; write(line: string): unknown };
 
@@ -35,9 +33,6 @@ export function createLog(level: LogLevel, out: LogOutput): Logger {
     base: null,
     serializers: { err: serializeError },
     formatters: { log: sanitizeFields },
-    hooks: {
-      streamWrite: (line: string) => withInvocation(line, JSON.stringify(INVOCATION.command).slice(1, -1)),
-    },
   };
   if (out.isTTY !== true) return pino({ ...options, timestamp: pino.stdTimeFunctions.isoTime }, out);
   // Loaded lazily to save memory when running as a service.

@@ -1,5 +1,4 @@
 import { queryOptions, useQuery } from '@tanstack/react-query';
-import { PLAIN_INVOCATION, withInvocation } from '~domain/text/invocation.ts';
 import { Installation } from '~wire/installation.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
@@ -12,12 +11,9 @@ export const installationQuery = () =>
     gcTime: Infinity,
   });
 
-const NOT_LOADED: Installation = { command: PLAIN_INVOCATION, supervisor: null, canAddCluster: false };
+const NOT_LOADED: Installation = { command: 'rollcall', supervisor: null, canAddCluster: false };
 
 export const useInstallation = (): Installation => useQuery(installationQuery()).data ?? NOT_LOADED;
 
-/** Returns a function that adapts each `rollcall COMMAND` in a text to the way Rollcall was installed. */
-export function useCommands(): (text: string) => string {
-  const { command } = useInstallation();
-  return (text) => withInvocation(text, command);
-}
+/** The command that runs this installation, such as `sudo rollcall`. */
+export const useInvocation = (): string => useInstallation().command;

@@ -1,4 +1,3 @@
-import { useCommands } from '../api/installation.ts';
 import { CopyButton } from '../ui/CopyButton.tsx';
 
 type CommandLineProps = {
@@ -7,11 +6,8 @@ type CommandLineProps = {
   command: string | null;
 };
 
-/** A shell command with a copy button. A leading `rollcall` is adapted to the way Rollcall was installed. */
-export function CommandLine({ description, command: written }: CommandLineProps) {
-  const adapt = useCommands();
-  // Arguments can contain cluster names, which must not change.
-  const command = written?.replace(/^rollcall [\w -]*/, adapt) ?? null;
+/** A shell command with a copy button. */
+export function CommandLine({ description, command }: CommandLineProps) {
   return (
     <div>
       <p className="text-sm text-faint">{description}</p>

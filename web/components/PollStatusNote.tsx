@@ -1,5 +1,5 @@
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
-import { useCommands } from '../api/installation.ts';
+import { useInvocation } from '../api/installation.ts';
 import { type PollTopic, pollStatusMessage } from '../lib/poll-messages.ts';
 import { DocLink } from '../ui/DocLink.tsx';
 import { Timestamp } from './Timestamp.tsx';
@@ -23,12 +23,11 @@ export function PollStatusNote({
   subject,
   className = 'text-sm text-soft',
 }: PollStatusNoteProps) {
-  const message = pollStatusMessage(topic, part, cluster, subject);
-  const adapt = useCommands();
+  const message = pollStatusMessage(topic, part, cluster, useInvocation(), subject);
   if (message === null) return null;
   return (
     <p className={className}>
-      {part.status === 'refused' ? adapt(message) : message}
+      {message}
       {part.status === 'failed' && part.observedAtMs !== null && (
         <>
           {' '}

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import type { ReloadProblem } from '~wire/settings.ts';
-import { useCommands } from '../api/installation.ts';
 import { useNow } from '../api/live-context.tsx';
 import { StatusShape } from './StatusShape.tsx';
 import { Timestamp } from './Timestamp.tsx';
@@ -10,7 +9,6 @@ type Props = { problem: ReloadProblem; maxErrors: number; children?: ReactNode }
 /** Warns that the configuration on disk is not the one in use. */
 export function ReloadNote({ problem, maxErrors, children }: Props) {
   const nowMs = useNow('live');
-  const adapt = useCommands();
   const { kind, atMs, errors, errorCount, suspendedAccounts } = problem;
   const shown = errors.slice(0, maxErrors);
   const isRejected = kind === 'rejected';
@@ -38,7 +36,7 @@ export function ReloadNote({ problem, maxErrors, children }: Props) {
       </p>
       {shown.map((error, index) => (
         <p key={`${index} ${error}`} className="font-mono text-sm wrap-anywhere">
-          <bdi>{adapt(error)}</bdi>
+          <bdi>{error}</bdi>
         </p>
       ))}
       <p className="text-soft">

@@ -15,17 +15,20 @@ function denying(
   return { ...snapshot, rings, cluster: { ...snapshot.cluster, key: 'prod', ...server } };
 }
 const commandsFor = (snapshot: ClusterSnapshot) =>
-  accessAdvice(snapshot)?.steps.map(({ command }) => command);
+  accessAdvice(snapshot, 'sudo rollcall')?.steps.map(({ command }) => command);
 
 it('lists all denied data', () => {
-  const text = accessAdvice(denying(ACCESS_TOPICS, { product: 'incus' }))?.text;
+  const text = accessAdvice(denying(ACCESS_TOPICS, { product: 'incus' }), 'sudo rollcall')?.text;
   for (const topic of ['instances', 'events', 'operations', 'warnings']) expect(text).toContain(topic);
 });
 
 it.each<[Partial<ClusterIdentity>, string[]]>([
-  [{ product: 'incus' }, ['enroll --scriptlet --name prod']],
-  [{ product: 'lxd' }, ['enroll --metrics --name prod']],
-  [{ product: 'lxd', hasIdentities: true }, ['identity create tls/rollcall', 'enroll --renew prod TOKEN']],
+  [{ product: 'incus' }, ['sudo rollcall enroll --scriptlet --name prod']],
+  [{ product: 'lxd' }, ['sudo rollcall enroll --metrics --name prod']],
+  [
+    { product: 'lxd', hasIdentities: true },
+    ['identity create tls/rollcall', 'sudo rollcall enroll --renew prod TOKEN'],
+  ],
 ])('gives the commands for %j', (server, commands) => {
   expect(commandsFor(denying(ACCESS_TOPICS, server))).toEqual(
     commands.map((each) => expect.stringContaining(each)),
@@ -45,6 +48,6 @@ it('gives no command once the server has no more read-only access to offer', () 
 });
 
 it('is absent if nothing is denied or the certificate is not trusted', () => {
-  expect(accessAdvice(denying([], {}))).toBeNull();
-  expect(accessAdvice(denying(ACCESS_TOPICS, {}, 'untrusted'))).toBeNull();
+  expect(accessAdvice(denying([], {}), 'sudo rollcall')).toBeNull();
+  expect(accessAdvice(denying(ACCESS_TOPICS, {}, 'untrusted'), 'sudo rollcall')).toBeNull();
 });

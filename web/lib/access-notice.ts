@@ -16,7 +16,10 @@ export type AccessAdvice = { text: string; steps: CommandStep[] };
 const EITHER = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
 /** Returns null if the certificate can read everything. */
-export function accessAdvice({ cluster, rings, certificates, trust }: ClusterSnapshot): AccessAdvice | null {
+export function accessAdvice(
+  { cluster, rings, certificates, trust }: ClusterSnapshot,
+  rollcall: string,
+): AccessAdvice | null {
   const denied = ACCESS_TOPICS.filter((topic) => isInAccessNotice(topic, rings[topic]));
   if (denied.length === 0) return null;
   const text = `Rollcall's certificate cannot read ${EITHER.format(denied)}.`;
@@ -31,7 +34,7 @@ export function accessAdvice({ cluster, rings, certificates, trust }: ClusterSna
       { description: 'For read-only access, run on a member', command: `${VIEWERS_GROUP}; ${VIEWER_TOKEN}` },
       {
         description: 'Then on the Rollcall host',
-        command: `rollcall enroll --renew ${cluster.key} TOKEN`,
+        command: `${rollcall} enroll --renew ${cluster.key} TOKEN`,
       },
     ];
     return { text, steps };
@@ -43,11 +46,11 @@ export function accessAdvice({ cluster, rings, certificates, trust }: ClusterSna
     method === 'scriptlet'
       ? {
           description: 'For read-only access to all but warnings, run on the Rollcall host',
-          command: scriptletCommand(cluster.key),
+          command: scriptletCommand(cluster.key, rollcall),
         }
       : {
           description: 'For read-only access to instance CPU and memory, run on the Rollcall host',
-          command: metricsCommand(cluster.key),
+          command: metricsCommand(cluster.key, rollcall),
         };
   return { text, steps: [step] };
 }

@@ -13,18 +13,18 @@ test.each([
 ] satisfies [Grant['kind'], string[], string][])(
   'explains a grant of kind %s with projects %j as: %s',
   (kind, projects, words) => {
-    expect(explainGrant({ kind, projects, groups: [] }, older)).toContain(words);
+    expect(explainGrant({ kind, projects, groups: [] }, older, 'rollcall')).toContain(words);
   },
 );
 
 test('recommends only a view-only identity if the server supports identities', () => {
   for (const kind of ['restricted', 'unrestricted'] as const) {
-    const words = explainGrant({ kind, projects: [], groups: [] }, newer);
+    const words = explainGrant({ kind, projects: [], groups: [] }, newer, 'rollcall');
     expect(words).toMatch(/A view-only identity has full read access and no write access\.$/);
-    expect(explainGrant({ kind, projects: [], groups: [] }, older)).not.toContain('identity');
+    expect(explainGrant({ kind, projects: [], groups: [] }, older, 'rollcall')).not.toContain('identity');
   }
 });
 
 test('describes a missing grant as unknown', () => {
-  expect(explainGrant(null, older)).toContain('unknown');
+  expect(explainGrant(null, older, 'rollcall')).toContain('unknown');
 });

@@ -16,7 +16,7 @@ const HINTS: Readonly<Record<ReadOnlyMethod, string>> = {
     'Without write access, this server shows only the CPU and memory of instances, to a metrics certificate.',
 };
 
-export function explainGrant(grant: Grant | null, server: GrantServer): string {
+export function explainGrant(grant: Grant | null, server: GrantServer, rollcall: string): string {
   const hint = HINTS[readOnlyMethod(server)];
   switch (grant?.kind) {
     case undefined:
@@ -29,7 +29,7 @@ export function explainGrant(grant: Grant | null, server: GrantServer): string {
       return 'It has the permissions of its groups.';
     case 'restricted':
       if (grant?.scriptlet === true)
-        return 'An authorization scriptlet lets it view every project. To test that it has no write access, run rollcall doctor.';
+        return `An authorization scriptlet lets it view every project. To test that it has no write access, run ${rollcall} doctor.`;
       return grant?.projects.length === 0
         ? `It has read-only access to the cluster and cannot see instances or warnings. ${hint}`
         : `It can read the cluster and the instances in these projects. Anyone with its key can modify their instances, profiles and images. ${hint}`;

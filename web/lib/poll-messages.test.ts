@@ -66,28 +66,28 @@ describe('poll status messages', () => {
     ['pools', pendingPart, lxd5, undefined, 'Storage pools: not loaded yet.'],
     ['pools', failed('timeout', 1000), lxd5, undefined, 'Storage pools could not be read: no response.'],
   ])('describe the %s poll in state %j', (topic, part, identity, what, words) => {
-    expect(pollStatusMessage(topic, part, identity, what)).toBe(words);
+    expect(pollStatusMessage(topic, part, identity, 'rollcall', what)).toBe(words);
   });
 
   it.each(['6', '6.1', 'strange'])('name a server of version %s', (serverVersion) => {
-    const words = pollStatusMessage('state', lacking, { ...cluster, serverVersion }, 'load');
+    const words = pollStatusMessage('state', lacking, { ...cluster, serverVersion }, 'rollcall', 'load');
     expect(words).toMatch(/^LXD( 6(\.1)?)? does not report load: /);
   });
 
   it("include the server's error message", () => {
     const message = 'GET /1.0/x: 500 Failed getting storage pool "remote"';
     const part: PartState = { ...failed('lxd-error', null), failure: { kind: 'lxd-error', message } };
-    expect(pollStatusMessage('pools', part, cluster)).toContain(message);
+    expect(pollStatusMessage('pools', part, cluster, 'rollcall')).toContain(message);
   });
 
   it('report data omitted from a successful poll', () => {
     const part: PartState = { ...ok(), failure: { kind: 'garbage', message: 'metadata.3.name: odd' } };
-    expect(pollStatusMessage('instances', part, cluster)).toBe(
+    expect(pollStatusMessage('instances', part, cluster, 'rollcall')).toBe(
       'Not all instances could be read (metadata.3.name: odd).',
     );
   });
 
   it('are null for a fully successful poll', () => {
-    expect(pollStatusMessage('state', ok(), cluster)).toBeNull();
+    expect(pollStatusMessage('state', ok(), cluster, 'rollcall')).toBeNull();
   });
 });

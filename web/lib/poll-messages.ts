@@ -51,6 +51,7 @@ export function pollStatusMessage(
   topic: PollTopic,
   { status, failure }: PartState,
   cluster: ClusterIdentity,
+  rollcall: string,
   subject: string = TOPICS[topic].subject,
 ): string | null {
   const { extension, grant } = TOPICS[topic];
@@ -68,7 +69,7 @@ export function pollStatusMessage(
       const method = readOnlyMethod(cluster);
       if (method === 'identity') return `${denied} Use a view-only identity for read-only access.`;
       if (method === 'scriptlet' && topic !== 'warnings')
-        return `${denied} For read-only access, run: ${scriptletCommand(cluster.key)}`;
+        return `${denied} For read-only access, run: ${scriptletCommand(cluster.key, rollcall)}`;
       return `${denied} ${grant.certificate} can read this, but can also modify ${grant.canModify}.`;
     }
     case 'failed':

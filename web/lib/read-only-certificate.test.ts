@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { readOnlyCertificateSteps } from './read-only-certificate.ts';
 
-const commands = (...given: Parameters<typeof readOnlyCertificateSteps>) =>
-  readOnlyCertificateSteps(...given).map(({ command }) => command);
+const commands = (subject: Parameters<typeof readOnlyCertificateSteps>[0], configOption: string | null) =>
+  readOnlyCertificateSteps(subject, configOption, 'rollcall').map(({ command }) => command);
 
 it('renews a file-configured cluster with a restricted token from lxc or incus', () => {
   expect(commands({ name: 'prod', product: 'lxd', from: 'file' }, ' --config /etc/r.yaml')).toEqual([
@@ -24,8 +24,12 @@ it('creates a view-only identity if the server supports identities', () => {
 });
 
 it('enrolls a cluster again if it is configured through environment variables', () => {
-  const [, second] = readOnlyCertificateSteps({ name: 'lxd', product: null, from: 'environment' }, '');
-  expect(second?.command).toBe('rollcall enroll --name lxd TOKEN');
+  const [, second] = readOnlyCertificateSteps(
+    { name: 'lxd', product: null, from: 'environment' },
+    '',
+    './rollcall.mjs',
+  );
+  expect(second?.command).toBe('./rollcall.mjs enroll --name lxd TOKEN');
   expect(second?.description).toContain('unset the LXD_* variables');
 });
 

@@ -21,11 +21,14 @@ export type CommandStep = { description: string; command: string | null };
 export function readOnlyCertificateSteps(
   subject: EnrolledCluster,
   configOption: string | null,
+  rollcall: string,
 ): CommandStep[] {
   const { name, product, from } = subject;
   const quotedName = shellQuote(name);
   const enroll = (options: string): string | null =>
-    quotedName === null || configOption === null ? null : `rollcall enroll ${options} TOKEN${configOption}`;
+    quotedName === null || configOption === null
+      ? null
+      : `${rollcall} enroll ${options} TOKEN${configOption}`;
   const token = subject.hasIdentities
     ? [
         {

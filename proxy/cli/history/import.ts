@@ -1,6 +1,7 @@
 import { type ImportOptions, type ImportResult, importHistory } from '../../history/transfer/import.ts';
 import { acquireLock } from '../../history/location/lock.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Output, dataInUse, successOutput, failureOutput } from '../output.ts';
 import { formatCount } from './columns.ts';
 import { readLines } from './lines.ts';
@@ -12,7 +13,7 @@ function formatNotes({ tokens, damaged }: ImportResult): string {
       : `API tokens and display links imported: ${formatCount(tokens)}. Any that were revoked after the export are valid again.\n`;
   return damaged === 0
     ? access
-    : `${access}Damaged rows imported: ${formatCount(damaged)}. Run rollcall history check to list them.\n`;
+    : `${access}Damaged rows imported: ${formatCount(damaged)}. Run ${INVOCATION.command} history check to list them.\n`;
 }
 
 /**

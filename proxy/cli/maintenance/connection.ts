@@ -6,6 +6,7 @@ import { type Environment, read } from '../../config/environment.ts';
 import { type Files, readText } from '../../config/files.ts';
 import type { ConfigResult } from '../../config/parse-config.ts';
 import { formatListen } from '../../config/values.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { localAddressOf } from '../health.ts';
@@ -92,7 +93,7 @@ function readToken(sources: ConnectionSources): Result<string | null, string> {
   const token = text.value?.trim() ?? null;
   if (token === null || /^[!-~]+$/.test(token)) return ok(token);
   return err(
-    `${path === undefined ? 'ROLLCALL_TOKEN' : '--token-file'}: not an API token; create one with rollcall token create NAME --role operator`,
+    `${path === undefined ? 'ROLLCALL_TOKEN' : '--token-file'}: not an API token; create one with ${INVOCATION.command} token create NAME --role operator`,
   );
 }
 

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
 import { isLoopback, parseDuration } from '../../config/values.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { Result } from '../../util/result.ts';
 import {
   type MaintenanceCommand,
@@ -76,14 +77,14 @@ const splitList = (text: string | undefined): string[] | null =>
 
 function optionProblem(command: MaintenanceCliCommand, { values, operand }: CommandArgs): string | null {
   if (values.run !== undefined && !z.uuid().safeParse(values.run).success)
-    return '--run: not a UUID; use the ID that rollcall maintenance status prints';
+    return `--run: not a UUID; use the ID that ${INVOCATION.command} maintenance status prints`;
   if (!['reboot', 'continue', undefined].includes(values['wait-for']))
     return '--wait-for: unknown value; use reboot or continue';
   for (const option of ['members', 'gates'] as const)
     if (splitList(values[option])?.includes('')) return `--${option}: a name is empty; use the form A,B`;
-  if (operand === '') return `the MEMBER is empty; see rollcall help ${command}`;
+  if (operand === '') return `the MEMBER is empty; see ${INVOCATION.command} help ${command}`;
   if (command === 'maintenance override' && values.gates === undefined)
-    return 'rollcall maintenance override needs --gates; rollcall maintenance status lists the gates that did not pass';
+    return `${INVOCATION.command} maintenance override needs --gates; ${INVOCATION.command} maintenance status lists the gates that did not pass`;
   return null;
 }
 

@@ -1,5 +1,6 @@
 /** The maintenance routes of one cluster. */
 import * as z from 'zod/mini';
+import { INVOCATION } from '../../util/invocation.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import { MaintenanceReport, MaintenanceRuns } from '../../wire/maintenance-run.ts';
 import type { ApiClient, ApiFailure } from './api-client.ts';
@@ -40,7 +41,7 @@ export async function findRun(
   return found === undefined
     ? err({
         kind: 'rejected',
-        message: 'the cluster has no maintenance run; start one with rollcall maintenance start',
+        message: `the cluster has no maintenance run; start one with ${INVOCATION.command} maintenance start`,
       })
     : ok(`${path.value}/maintenance/${encodeURIComponent(found.id)}`);
 }

@@ -6,6 +6,7 @@ import type { Environment } from '../../config/environment.ts';
 import { systemFiles } from '../../config/files.ts';
 import { type ConfigResult, parseConfig } from '../../config/parse-config.ts';
 import { formatListen, isLoopback } from '../../config/values.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { VERSION } from '../../util/version.ts';
 import { parseCommandLine } from '../command-line.ts';
 import { localAddressOf } from '../health.ts';
@@ -34,7 +35,7 @@ export async function describeService({ pid, listen, localUrl }: RunningService)
     ...others.map((other) => `Also at ${other}\n`),
     settings.ok
       ? restartNotice(changes)
-      : 'The configuration is invalid, so the service would not start again. For details, run rollcall check\n',
+      : `The configuration is invalid, so the service would not start again. For details, run ${INVOCATION.command} check\n`,
   ].join('');
 }
 

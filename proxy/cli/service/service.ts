@@ -1,5 +1,6 @@
 /** The `rollcall service` commands. The systemd service runs as a dedicated user. */
 import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { CommandName } from '../commands.ts';
 import { EXIT, type Output, successOutput, errorOutput } from '../output.ts';
 import { EXAMPLE_CONFIG } from './example-config.ts';
@@ -47,7 +48,8 @@ export function checkPreconditions(
 ): string | null {
   if (!hasSystemd)
     return 'systemd is not running on this machine; see docs/install.md for other ways to run Rollcall';
-  if (uid !== 0) return `this command requires root; run sudo rollcall ${command}`;
+  const sudo = INVOCATION.command.startsWith('sudo ') ? '' : 'sudo ';
+  if (uid !== 0) return `this command requires root; run ${sudo}${INVOCATION.command} ${command}`;
   if (command === 'service remove' && kind === 'deb')
     return 'the service belongs to the Debian package; run sudo apt remove rollcall, or sudo systemctl disable --now rollcall';
   const hidden = [node, program].find((path) => /^\/(?:home|root|run\/user)\//.test(path));
@@ -95,5 +97,5 @@ async function remove(): Promise<string> {
   await run('systemctl', 'disable', '--quiet', '--now', 'rollcall');
   rmSync(UNIT_FILE);
   await run('systemctl', 'daemon-reload');
-  return `Removed the service. The configuration in ${CONFIG_DIR} and the data in ${DATA_DIR} were not deleted.\nEnrolled clusters still trust Rollcall. To revoke its access, run rollcall unenroll --config ${CONFIG_FILE}\n`;
+  return `Removed the service. The configuration in ${CONFIG_DIR} and the data in ${DATA_DIR} were not deleted.\nEnrolled clusters still trust Rollcall. To revoke its access, run ${INVOCATION.command} unenroll --config ${CONFIG_FILE}\n`;
 }

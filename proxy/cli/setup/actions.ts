@@ -2,6 +2,7 @@
 import { enrollActions } from '../../features/enroll/enroll-actions.ts';
 import { enrollActionsWithClient } from '../../features/enroll/enroll-with-client.ts';
 import { labelsWithResult } from '../../lxd/read/permissions.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { Change } from './changes.ts';
 import { type Setup, readOptionFile } from './context.ts';
 import { ask } from './dialog.ts';
@@ -45,7 +46,7 @@ export async function planActions(setup: Setup, target: Target): Promise<Change[
         if (labelsWithResult('allowed', rights.writes).includes('instances'))
           return 'Enabled actions on instances.';
         throw new SetupError(
-          'the actions certificate can change neither members nor instances; run rollcall doctor for details',
+          `the actions certificate can change neither members nor instances; run ${INVOCATION.command} doctor for details`,
         );
       },
     },

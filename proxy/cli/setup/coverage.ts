@@ -8,6 +8,7 @@ import { fetchGrant } from '../../lxd/read/grant.ts';
 import { fetchAllInstances } from '../../lxd/read/instances.ts';
 import { type PermissionReport, checkPermissions } from '../../lxd/read/permissions.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { SetupError, orThrow } from './error.ts';
@@ -29,7 +30,9 @@ export async function readCoverage(cluster: ClusterConfig): Promise<Coverage> {
     if (response.ok) return response.value.value;
     const { kind, message } = response.error;
     if (kind === 'forbidden' || kind === 'not-found') return null;
-    throw new SetupError(`${cluster.name} cannot be read: ${message}; run rollcall doctor for details`);
+    throw new SetupError(
+      `${cluster.name} cannot be read: ${message}; run ${INVOCATION.command} doctor for details`,
+    );
   }
   try {
     const { origin, server } = orThrow(await firstResponding(client, cluster));

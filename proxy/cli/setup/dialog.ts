@@ -1,6 +1,5 @@
 /** The questions and messages of `rollcall setup`, with and without a terminal. */
 import type { Parsed } from '../../config/values.ts';
-import { withInvocation } from '../../domain/text/invocation.ts';
 import { escapeLines } from '../../util/escape-control-characters.ts';
 import { INVOCATION } from '../../util/invocation.ts';
 import { withManualPaths } from '../../util/manual.ts';
@@ -29,8 +28,7 @@ export type Dialog = {
 };
 
 /** Messages can contain names and errors from a cluster. */
-const printable = (text: string): string =>
-  escapeLines(withManualPaths(withInvocation(text, INVOCATION.command)));
+const printable = (text: string): string => escapeLines(withManualPaths(text));
 
 export function parseAnswer<T>({ flag, parse }: Pick<Question<T>, 'flag' | 'parse'>, text: string): T {
   const parsed = parse(text);
@@ -53,7 +51,7 @@ export function createPlainDialog(stdout: Writer, stderr: Writer): Dialog {
       if (question.fallback !== undefined) return parseAnswer(question, question.fallback);
       throw usageError(
         `${question.flag} is missing`,
-        'pass it, or run rollcall setup in a terminal without --yes',
+        `pass it, or run ${INVOCATION.command} setup in a terminal without --yes`,
       );
     },
     select: async (_message, _labels, fallback) => fallback,

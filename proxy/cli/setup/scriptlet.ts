@@ -5,6 +5,7 @@ import type { AdminClient } from '../../features/enroll/admin/client.ts';
 import { readScriptlet } from '../../features/enroll/admin/installed-scriptlet.ts';
 import { scriptletOwner } from '../../features/enroll/scriptlet-source.ts';
 import { prepareScriptlet } from '../../features/enroll/scriptlet.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { Change } from './changes.ts';
 import type { Setup } from './context.ts';
 import { SetupError, orThrow } from './error.ts';
@@ -19,7 +20,7 @@ export const installScriptlet = (setup: Setup, target: Target, client: AdminClie
   async apply() {
     const installed = await client.runScript(await installerFor(setup, target));
     if (installed.ok) return 'Installed the authorization scriptlet.';
-    const manual = `To run the installer yourself: ${scriptletCommand(enrolled(setup, target).key)}`;
+    const manual = `To run the installer yourself: ${scriptletCommand(enrolled(setup, target).key, INVOCATION.command)}`;
     throw new SetupError(`the scriptlet's installer failed: ${installed.error}\n${manual}`);
   },
 });

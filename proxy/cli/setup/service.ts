@@ -2,6 +2,7 @@
 import type { Config } from '../../config/config.ts';
 import { formatListen } from '../../config/values.ts';
 import { shellArg } from '../../domain/text/shell.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { localAddressOf } from '../health.ts';
 import { readServiceEnvironment } from '../service/environment.ts';
 import { pendingOptions } from '../service/report.ts';
@@ -46,5 +47,5 @@ export function describeNextStep({ isService, given }: Setup, config: Config): s
   if (isService) return `Open ${url}`;
   const option =
     given.values.config === undefined ? '' : ` --config ${shellArg(given.values.config, 'FILE')}`;
-  return `Start or restart Rollcall (rollcall start${option}), then open ${url}`;
+  return `Start or restart Rollcall (${INVOCATION.command} start${option}), then open ${url}`;
 }

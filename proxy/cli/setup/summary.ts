@@ -6,6 +6,7 @@ import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { ROUTING_EXTENSION } from '../../features/enroll/admin/installed-scriptlet.ts';
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import { labelsWithResult } from '../../lxd/read/permissions.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { methodsFor } from './access-choice.ts';
 import type { Coverage } from './coverage.ts';
 
@@ -52,7 +53,8 @@ export function summarize(
 
 function accessAdvice({ key, name }: ClusterConfig, { server }: Coverage, hasClient: boolean): string {
   const hasIdentities = server.apiExtensions.has(IDENTITIES_EXTENSION);
-  if (hasIdentities || !hasClient) return `On ${name}, ${readOnlyAdvice({ ...server, hasIdentities }, key)}`;
+  if (hasIdentities || !hasClient)
+    return `On ${name}, ${readOnlyAdvice({ ...server, hasIdentities }, key, INVOCATION.command)}`;
   const { apiExtensions } = server;
   const [best, other] = methodsFor(
     apiExtensions.has(SCRIPTLET_EXTENSION),

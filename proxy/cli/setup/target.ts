@@ -10,6 +10,7 @@ import { freeName } from '../../features/enroll/free-name.ts';
 import { type Progress, progressOf } from '../../features/enroll/progress.ts';
 import { systemFileSystem } from '../../features/enroll/system-file-system.ts';
 import { parseToken } from '../../features/enroll/token.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { Change } from './changes.ts';
 import { type Setup, readConfig, readOptionFile } from './context.ts';
 import { ask } from './dialog.ts';
@@ -101,7 +102,9 @@ export function findEnrolled(setup: Setup, { fingerprint }: Target): EnrolledClu
 export function enrolled(setup: Setup, target: Target): EnrolledCluster {
   const cluster = findEnrolled(setup, target);
   if (cluster !== undefined) return cluster;
-  throw new SetupError(`the cluster is missing from ${setup.configPath}; run rollcall check for details`);
+  throw new SetupError(
+    `the cluster is missing from ${setup.configPath}; run ${INVOCATION.command} check for details`,
+  );
 }
 
 export function enrollRequest<Name>(

@@ -16,12 +16,13 @@ export const VIEWERS_GROUP =
 
 export const SCRIPTLET_EXTENSION = 'authorization_scriptlet';
 
-/** `id` is a cluster ID, which needs no quoting. */
-export const scriptletCommand = (id: string): string =>
-  `rollcall enroll --scriptlet --name ${id} > rollcall-access.sh`;
-export const scriptletUpdateAdvice = (id: string): string =>
-  `run "${scriptletCommand(id)}", then "sh rollcall-access.sh" on a member; if you wrote the scriptlet yourself, allow the certificate there`;
-export const metricsCommand = (id: string): string => `rollcall enroll --metrics --name ${id}`;
+/** `id` is a cluster ID, which needs no quoting. `rollcall` is the command that runs this installation. */
+export const scriptletCommand = (id: string, rollcall: string): string =>
+  `${rollcall} enroll --scriptlet --name ${id} > rollcall-access.sh`;
+export const scriptletUpdateAdvice = (id: string, rollcall: string): string =>
+  `run "${scriptletCommand(id, rollcall)}", then "sh rollcall-access.sh" on a member; if you wrote the scriptlet yourself, allow the certificate there`;
+export const metricsCommand = (id: string, rollcall: string): string =>
+  `${rollcall} enroll --metrics --name ${id}`;
 
 /** The way to see more than a restricted certificate does, without write access. */
 export type ReadOnlyMethod = 'identity' | 'scriptlet' | 'metrics';
@@ -35,14 +36,14 @@ export function readOnlyMethod({ product, hasIdentities }: AccessServer): ReadOn
 }
 
 /** Explains in one sentence how to see more of the cluster `id` without write access. */
-export function readOnlyAdvice(server: AccessServer, id: string): string {
+export function readOnlyAdvice(server: AccessServer, id: string, rollcall: string): string {
   switch (readOnlyMethod(server)) {
     case 'identity':
-      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP}; ${VIEWER_TOKEN}", then run: rollcall enroll --renew ${id} TOKEN`;
+      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP}; ${VIEWER_TOKEN}", then run: ${rollcall} enroll --renew ${id} TOKEN`;
     case 'scriptlet':
-      return `an authorization scriptlet also shows instances, events and operations, without write access: ${scriptletCommand(id)}`;
+      return `an authorization scriptlet also shows instances, events and operations, without write access: ${scriptletCommand(id, rollcall)}`;
     case 'metrics':
-      return `a metrics certificate shows the CPU and memory of running instances, which is all that this version offers without write access: ${metricsCommand(id)}`;
+      return `a metrics certificate shows the CPU and memory of running instances, which is all that this version offers without write access: ${metricsCommand(id, rollcall)}`;
   }
 }
 

@@ -11,6 +11,7 @@ import {
 } from '../../lxd/read/permissions.ts';
 import { fetchServer } from '../../lxd/read/cluster.ts';
 import { fetchGrant } from '../../lxd/read/grant.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { within } from './collect.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import type { DoctorContext } from './context.ts';
@@ -32,7 +33,7 @@ export async function examineActions(
         reporter.problem(
           'actions',
           what,
-          `remove the "actions" section and its files, then enroll a new actions certificate: rollcall enroll --actions TOKEN --name ${shellArg(name, 'NAME')}`,
+          `remove the "actions" section and its files, then enroll a new actions certificate: ${INVOCATION.command} enroll --actions TOKEN --name ${shellArg(name, 'NAME')}`,
         ),
       ];
     }
@@ -51,7 +52,7 @@ export async function examineActions(
     if (grant.ok && isDeniedByScriptlet(rights, grant.value.value, own.extensions)) {
       const denied =
         'operators cannot run actions: the authorization scriptlet denies the actions certificate';
-      return [reporter.problem('actions', denied, scriptletUpdateAdvice(key))];
+      return [reporter.problem('actions', denied, scriptletUpdateAdvice(key, INVOCATION.command))];
     }
     const remedy = 'to evacuate members, use an unrestricted actions certificate (docs/actions.md)';
     return [reporter.warning('actions', what, remedy)];

@@ -4,6 +4,7 @@ import { toDay } from '../../config/certificates.ts';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
 import { expiresSoon, validityProblem } from '../../config/tls.ts';
 import { CERTIFICATE_NOTICE_MS } from '../../domain/problems/kinds/certificates.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Check, type Finding, type FindingReporter, reporterFor } from './finding.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
@@ -19,7 +20,7 @@ export function examineClientCertificate(cluster: ClusterConfig, nowMs: number):
   const messages = {
     label: "Rollcall's certificate",
     whenExpired: ', so servers reject it',
-    renew: 'enroll a new one: rollcall enroll TOKEN',
+    renew: `enroll a new one: ${INVOCATION.command} enroll TOKEN`,
   };
   return checkExpiry(reporter, 'client-certificate', notAfterMs, nowMs, messages);
 }
@@ -29,7 +30,7 @@ export function examineMetricsCertificate({ key, name, metrics }: ClusterConfig,
   const messages = {
     label: 'the metrics certificate',
     whenExpired: ', so servers reject it',
-    renew: `create a new one: rollcall enroll --metrics --renew ${key}`,
+    renew: `create a new one: ${INVOCATION.command} enroll --metrics --renew ${key}`,
   };
   const reporter = reporterFor(name, name);
   return [checkExpiry(reporter, 'metrics-certificate', metrics.clientCertNotAfterMs, nowMs, messages)];

@@ -4,6 +4,7 @@ import { access, constants, mkdtemp, rmdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { shellArg } from '../../domain/text/shell.ts';
 import { lockFile, acquireLock } from '../../history/location/lock.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { formatMode, modeOf } from './files.ts';
 
@@ -65,7 +66,7 @@ async function missing(dataDir: string): Promise<Finding> {
   const nearest = nearestExisting(dataDir);
   try {
     await access(nearest, constants.W_OK | constants.X_OK);
-    return reporter.note('data', 'it does not exist yet; rollcall start will create it', null);
+    return reporter.note('data', `it does not exist yet; ${INVOCATION.command} start will create it`, null);
   } catch (error) {
     const remedy = `create it for the user that Rollcall runs as; or ${CHOOSE_ANOTHER}`;
     return reporter.problem(

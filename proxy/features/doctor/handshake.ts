@@ -4,6 +4,7 @@ import type { ClusterConfig } from '../../config/config.ts';
 import type { Address } from '../../lxd/address.ts';
 import { toFailure } from '../../lxd/failure.ts';
 import { pinnedConnector } from '../../lxd/pinned-connector.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { ReportFinding } from './collect.ts';
@@ -45,7 +46,7 @@ export async function examineHandshake(
 
 const OTHER_CERTIFICATE =
   'compare with certificate_fingerprint in `lxc info` or `incus info` on a member: if the cluster has a new certificate, accept it with ' +
-  'rollcall enroll --accept FINGERPRINT --name NAME; otherwise remove the endpoint, which belongs to another service or a former member';
+  `${INVOCATION.command} enroll --accept FINGERPRINT --name NAME; otherwise remove the endpoint, which belongs to another service or a former member`;
 const FROZEN =
   'the daemon is hung or overloaded: check it on that machine (systemctl status, journalctl); to restart it without stopping instances, see docs/problems.md';
 const PLAIN = 'connect directly to the daemon (core.https_address), not through a proxy that terminates TLS';

@@ -7,6 +7,7 @@ import { shellArg } from '../../domain/text/shell.ts';
 import { type PlannedCluster, forecast } from '../../history/upkeep/forecast.ts';
 import { type StoreLocation, historyFile } from '../../history/location/location.ts';
 import type { Retention, StoreFailure, StoreFailureKind, StoreSize } from '../../history/store.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err } from '../../util/result.ts';
 import { nearestExisting } from './data-directory.ts';
 import { formatMode, modeOf } from './files.ts';
@@ -49,7 +50,7 @@ export async function examineHistory(
   ];
 }
 
-const DEFAULT_REMEDY = 'run rollcall history check for details; to restore a backup see docs/history.md';
+const DEFAULT_REMEDY = `run ${INVOCATION.command} history check for details; to restore a backup see docs/history.md`;
 const REMEDIES: Partial<Record<StoreFailureKind, string>> = {
   newer: 'run the version of Rollcall that created it, or a later one',
   busy: 'stop the process that uses it, such as an import, and try again',

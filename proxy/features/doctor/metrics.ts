@@ -2,6 +2,7 @@
 import type { ClusterConfig } from '../../config/config.ts';
 import { metricsCommand } from '../../domain/access/grant.ts';
 import { checkMetricsAccess } from '../../lxd/read/metrics-access.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { DoctorContext } from './context.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
@@ -18,6 +19,6 @@ export async function examineMetrics(
     return [reporter.ok('metrics', 'the metrics certificate can read instance usage')];
   if (access !== 'refused')
     return [reporter.note('metrics', 'the metrics certificate could not be tested', 'try again later')];
-  const remedy = `print the command that trusts it: ${metricsCommand(key)}`;
+  const remedy = `print the command that trusts it: ${metricsCommand(key, INVOCATION.command)}`;
   return [reporter.problem('metrics', 'the cluster does not trust the metrics certificate', remedy)];
 }

@@ -7,6 +7,7 @@ import {
   type PermissionReport,
   labelsWithResult,
 } from '../../lxd/read/permissions.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { Grant } from '../../wire/grant.ts';
 import {
   RESTRICTED_TOKEN,
@@ -46,7 +47,7 @@ export function evaluatePermissions(
   }[readOnlyMethod(server)];
   // Only an identity can read warnings without write access.
   const wouldHelp = hasIdentities || denied !== 'warnings';
-  const better = isInUse || !wouldHelp ? null : readOnlyAdvice(server, key);
+  const better = isInUse || !wouldHelp ? null : readOnlyAdvice(server, key, INVOCATION.command);
   return [
     checkWrites(),
     ...(denied === '' ? [] : [reporter.note('rights', `cannot read: ${denied}`, better)]),

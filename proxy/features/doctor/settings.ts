@@ -2,6 +2,7 @@
 import type { ConfigResult } from '../../config/parse-config.ts';
 import type { Problem } from '../../config/problems.ts';
 import { formatListen } from '../../config/values.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 export function examineSettings(settings: ConfigResult): Finding[] {
@@ -19,10 +20,14 @@ export function examineSettings(settings: ConfigResult): Finding[] {
   const scheme = tls === null ? 'http' : 'https';
   const reporter = reporterFor(source);
   if (clusters.length === 0) {
-    const remedy = 'add one with rollcall enroll TOKEN, or see docs/configuration.md';
+    const remedy = `add one with ${INVOCATION.command} enroll TOKEN, or see docs/configuration.md`;
     return [
       ...issues,
-      reporter.note('settings', 'no cluster is configured: rollcall start shows a simulated one', remedy),
+      reporter.note(
+        'settings',
+        `no cluster is configured: ${INVOCATION.command} start shows a simulated one`,
+        remedy,
+      ),
     ];
   }
   const count = clusters.length === 1 ? 'one cluster' : `${clusters.length} clusters`;

@@ -5,6 +5,7 @@ import type { ClusterConfig } from '../../config/config.ts';
 import { shellArg } from '../../domain/text/shell.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { ReportFinding } from './collect.ts';
 import type { FindingReporter } from './finding.ts';
 import type { DoctorContext } from './context.ts';
@@ -62,6 +63,6 @@ const trustRemedy = ({ files }: ClusterConfig): string => {
   const file = shellArg(files?.clientCert ?? 'client.crt', 'FILE');
   return (
     `add it to the trust store: lxc config trust add ${file} --name rollcall --restricted (incus config trust add-certificate), or ` +
-    'rollcall enroll TOKEN; if the other members trust it, this one has just joined or has left the cluster'
+    `${INVOCATION.command} enroll TOKEN; if the other members trust it, this one has just joined or has left the cluster`
   );
 };

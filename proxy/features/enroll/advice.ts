@@ -1,6 +1,7 @@
 /** Describes a certificate's permissions and suggests safer alternatives. */
 import { idFromName } from '../../config/values.ts';
 import { readOnlyAdvice } from '../../domain/access/grant.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import type { Enrolled } from './enroll.ts';
 import { type PermissionResult, type PermissionCheck, labelsWithResult } from '../../lxd/read/permissions.ts';
 
@@ -33,7 +34,7 @@ export function adviceFor({ name, product, rights, grant, hasIdentities }: Enrol
   return {
     warning: null,
     better: canImprove
-      ? `This certificate cannot see every instance. On ${name}, ${readOnlyAdvice({ product, hasIdentities }, idFromName(name))}`
+      ? `This certificate cannot see every instance. On ${name}, ${readOnlyAdvice({ product, hasIdentities }, idFromName(name), INVOCATION.command)}`
       : null,
   };
 }

@@ -5,6 +5,7 @@ import { bundleProblem } from '../../config/certificates.ts';
 import { storedPinFile, effectivePin } from '../../config/stored-pin.ts';
 import { parseEndpoint, parseFingerprint } from '../../config/values.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { fingerprintOf } from './client-pair.ts';
 import { type EnrollFailure, reasonOf, configFailure } from './failure.ts';
@@ -38,7 +39,9 @@ export function findCluster(
   if (!text.ok) return text;
   const found = clusterIn(text.value, name);
   if (!found.ok)
-    return err(configFailure(`${configPath} ${found.error}`, 'run rollcall check to list the clusters'));
+    return err(
+      configFailure(`${configPath} ${found.error}`, `run ${INVOCATION.command} check to list the clusters`),
+    );
   const { clientCert, clientKey, serverCert, serverFingerprint } = found.value;
   const endpoints = found.value.endpoints.flatMap((each) => {
     const endpoint = parseEndpoint(each);
@@ -55,7 +58,7 @@ export function findCluster(
       : effectivePin(configuredPin, storedPin?.ok === true ? storedPin.value : null);
   if (pin === null || endpoints.length === 0 || clientCert === null || clientKey === null) {
     const what = `${configPath} has incomplete connection details for ${name}`;
-    return err(configFailure(what, 'correct it; run rollcall check for details'));
+    return err(configFailure(what, `correct it; run ${INVOCATION.command} check for details`));
   }
   return ok({
     name,

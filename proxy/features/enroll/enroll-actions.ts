@@ -6,6 +6,7 @@ import {
   mayMaintain,
   checkPermissions,
 } from '../../lxd/read/permissions.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { type EnrollFailure, serverFailure, configFailure } from './failure.ts';
 import { findCluster, readRequired } from './configured-cluster.ts';
@@ -97,7 +98,7 @@ export async function enrollActionsInProgress(
             learned.error.message,
             remedyAfterAcceptance(
               learned.error,
-              'the configuration was updated; run rollcall doctor for details',
+              `the configuration was updated; run ${INVOCATION.command} doctor for details`,
             ),
           ),
         );

@@ -1,5 +1,6 @@
 /** Implements `--local` and `--remote`: the administrator's client creates the token that enrollment redeems. */
 import { shellArg } from '../../domain/text/shell.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { AdminClient } from './admin/client.ts';
 import { admitToScriptlet } from './admin/installed-scriptlet.ts';
@@ -116,7 +117,7 @@ export async function reachCluster(
   if (!cluster.ok) return cluster;
   if (server.value.fingerprint !== cluster.value.pin) {
     const what = `the server that ${client.name} reached does not have the pinned certificate of ${name}`;
-    const remedy = `select a member of ${name}, or accept its new certificate with rollcall enroll --accept FINGERPRINT first`;
+    const remedy = `select a member of ${name}, or accept its new certificate with ${INVOCATION.command} enroll --accept FINGERPRINT first`;
     return err(configFailure(what, remedy));
   }
   return ok({ server: server.value, cluster: cluster.value });

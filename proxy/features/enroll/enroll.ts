@@ -1,6 +1,7 @@
 /** Redeems a trust token and adds the cluster to the configuration. */
 import { basename, dirname, join } from 'node:path';
 import { idFromName, parseClusterName } from '../../config/values.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { findCluster, readRequired } from './configured-cluster.ts';
@@ -126,7 +127,12 @@ export function readConfig({
   }
   const known = clustersIn(text);
   if (!known.ok)
-    return err(configFailure(`${configPath} ${known.error}`, 'correct it; run rollcall check for details'));
+    return err(
+      configFailure(
+        `${configPath} ${known.error}`,
+        `correct it; run ${INVOCATION.command} check for details`,
+      ),
+    );
   const same = name === null ? undefined : known.value.find(({ id }) => id === idFromName(name));
   if (same !== undefined) {
     return err(configFailure(`${configPath} already has a cluster "${same.name}"`, 'use another --name'));
@@ -177,7 +183,7 @@ async function finishEnrollment(
   }
   if (!learned.ok) {
     progress.clear();
-    const remedy = `the token was accepted and the cluster was added to ${files.config}; Rollcall will retry once started; run rollcall doctor for details`;
+    const remedy = `the token was accepted and the cluster was added to ${files.config}; Rollcall will retry once started; run ${INVOCATION.command} doctor for details`;
     return err(serverFailure(learned.error.message, remedyAfterAcceptance(learned.error, remedy)));
   }
   const rights = await checkPermissions(client, origin, learned.value.extensions);

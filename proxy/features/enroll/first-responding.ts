@@ -1,6 +1,7 @@
 /** Finds an endpoint of a configured cluster that responds and trusts the client certificate. */
 import type { LxdClient } from '../../lxd/client.ts';
 import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { ConfiguredCluster } from './configured-cluster.ts';
 import { type EnrollFailure, serverFailure } from './failure.ts';
@@ -17,5 +18,7 @@ export async function firstResponding(
     if (server.ok) return ok({ origin, server: server.value.value });
     reason = server.error.message;
   }
-  return err(serverFailure(`${name} cannot be read: ${reason}`, 'run rollcall doctor for details'));
+  return err(
+    serverFailure(`${name} cannot be read: ${reason}`, `run ${INVOCATION.command} doctor for details`),
+  );
 }

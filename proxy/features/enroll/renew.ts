@@ -12,6 +12,7 @@ import { SCRIPTLET_EXTENSION, scriptletCommand } from '../../domain/access/grant
 import { fetchGrant } from '../../lxd/read/grant.ts';
 import { fetchServer } from '../../lxd/read/cluster.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
@@ -171,7 +172,7 @@ async function renewWithCertificate(
   next: PinnedIdentity,
   cluster: ConfiguredCluster,
 ): Promise<Result<string, NotTrusted>> {
-  const withToken = `create a new token on a member and run: rollcall enroll --renew ${cluster.id} TOKEN`;
+  const withToken = `create a new token on a member and run: ${INVOCATION.command} enroll --renew ${cluster.id} TOKEN`;
   const trusting = await firstTrustingServer(old, cluster.endpoints);
   if (!trusting.ok) {
     const { kind, message } = trusting.error;
@@ -211,8 +212,7 @@ async function renewWithToken(
 ): Promise<Result<string, NotTrusted>> {
   if (token.fingerprint !== cluster.pin) {
     const what = `the fingerprint in this token does not match the pinned certificate of ${cluster.name}`;
-    const remedy =
-      'if its certificate was changed, accept that first: rollcall enroll --accept FINGERPRINT --name NAME';
+    const remedy = `if its certificate was changed, accept that first: ${INVOCATION.command} enroll --accept FINGERPRINT --name NAME`;
     return err({ settled: true, failure: configFailure(what, remedy) });
   }
   const client = createLxdClient(next, ENROLL_CLIENT_OPTIONS);
@@ -275,7 +275,7 @@ async function activate(
     grant: learned.value.grant,
     scriptletCommand:
       learned.value.extensions.has(SCRIPTLET_EXTENSION) && learned.value.grant?.kind === 'restricted'
-        ? scriptletCommand(id)
+        ? scriptletCommand(id, INVOCATION.command)
         : null,
     notAfterMs: new X509Certificate(next.clientCertPem).validToDate.getTime(),
     fingerprint: fingerprintOf(next.clientCertPem),

@@ -1,7 +1,6 @@
 /** The `/api/enrolment` routes, which add a cluster from the browser. */
 import { finished } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
-import { withInvocation } from '../../domain/text/invocation.ts';
 import type { Audit } from '../../http/audit.ts';
 import type { Enroller } from '../../http/enroller.ts';
 import { mayAddCluster } from '../../http/installation.ts';
@@ -98,9 +97,7 @@ export function registerEnrollment(
         const { kind, what, remedy } = outcome.error;
         return await reply
           .code(kind === 'settings' ? 400 : 502)
-          .send(
-            apiError('not-enrolled', sentence(what), withInvocation(sentence(remedy), INVOCATION.command)),
-          );
+          .send(apiError('not-enrolled', sentence(what), sentence(remedy)));
       } finally {
         // Keep rejecting requests if the service is about to restart, so that a second single-use token is
         // not wasted.

@@ -8,6 +8,7 @@ import {
 import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import { fetchTrustStore } from '../../lxd/read/trust-store.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
@@ -63,13 +64,13 @@ async function prepare(
   if (!extensions.has(SCRIPTLET_EXTENSION)) {
     const remedy = extensions.has(IDENTITIES_EXTENSION)
       ? `use a read-only identity instead: ${VIEWER_TOKEN}`
-      : `add a metrics certificate instead: ${metricsCommand(id)}`;
+      : `add a metrics certificate instead: ${metricsCommand(id, INVOCATION.command)}`;
     return err(serverFailure(`${name} does not support authorization scriptlets`, remedy));
   }
   const trustStore = await fetchTrustStore(client, origin, REQUEST_OPTIONS);
   if (!trustStore.ok) {
     const what = `the trust store of ${name} cannot be read: ${trustStore.error.message}`;
-    return err(serverFailure(what, 'run rollcall doctor for details'));
+    return err(serverFailure(what, `run ${INVOCATION.command} doctor for details`));
   }
   const fingerprint = client.clientFingerprint();
   const own = trustStore.value.value.find((each) => each.fingerprint === fingerprint);
@@ -78,7 +79,7 @@ async function prepare(
     return err(
       serverFailure(
         `the scriptlet requires a restricted certificate with no projects, and the one for ${name} has more rights`,
-        `create a token with "${RESTRICTED_TOKEN.incus}", then run: rollcall enroll --renew ${id} TOKEN`,
+        `create a token with "${RESTRICTED_TOKEN.incus}", then run: ${INVOCATION.command} enroll --renew ${id} TOKEN`,
       ),
     );
   const hasRouting = extensions.has('authorization_client_routing');

@@ -3,6 +3,7 @@ import { statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { shellArg } from '../../domain/text/shell.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import {
   type StoreLocation,
   type PostgresLocation,
@@ -58,7 +59,7 @@ export async function resolveActiveLocation(
   const url = place.isFromEnvironment ? '"$DATABASE_URL"' : shellArg(formatLocation(place), 'URL');
   return useFile(
     contents.value === 'empty' ? 'has no history yet' : 'has only part of the history',
-    `to use the database, run rollcall history move --to ${url} and restart Rollcall`,
+    `to use the database, run ${INVOCATION.command} history move --to ${url} and restart Rollcall`,
   );
 }
 

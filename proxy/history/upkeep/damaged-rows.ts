@@ -2,6 +2,7 @@
  * Reports damaged rows that the store skips or replaces by itself, such as a chunk of samples during a write.
  * Those calls succeed, so their result cannot carry the report.
  */
+import { INVOCATION } from '../../util/invocation.ts';
 import type { UnreadableRow } from '../stored/read.ts';
 
 type Listener = (row: UnreadableRow) => void;
@@ -26,7 +27,7 @@ export function logDamagedRows(log: { error(details: object, message: string): v
     logged.add(`${kind} ${id}`);
     log.error(
       { kind, id, problem, count: logged.size },
-      'a stored row is damaged and is ignored (run rollcall history check for details)',
+      `a stored row is damaged and is ignored (run ${INVOCATION.command} history check for details)`,
     );
   });
 }

@@ -1,5 +1,6 @@
 /** The states that replace the instance table. */
 import type { ClusterIdentity } from '~wire/snapshot.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { accessAdvice } from '../../lib/access-notice.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useAt } from '../../url/at.tsx';
@@ -24,7 +25,7 @@ export function NoInstances({ title, cluster }: { title: string; cluster: Cluste
 }
 
 export function InstancesDenied({ cluster }: { cluster: ClusterIdentity }) {
-  const advice = accessAdvice(useDashboard(cluster.key).view.snapshot);
+  const advice = accessAdvice(useDashboard(cluster.key).view.snapshot, useInvocation());
   return (
     <EmptyState
       title="No access to instances"

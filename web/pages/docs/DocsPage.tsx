@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { Link, NavLink, useParams } from 'react-router';
-import { useCommands } from '../../api/installation.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { MANUAL_SECTIONS, ManualIndex } from '../../components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
 import { Panel } from '../../ui/Panel.tsx';
@@ -48,7 +48,7 @@ const ENTRY = 'block rounded-sm px-2 py-1 text-soft hover:bg-hover hover:text-in
 function Page({ page }: { page: ManualPage }) {
   usePageTitle(manualTitle(page), 'Manual');
   const parsed = useMemo(() => parsePage(page), [page]);
-  const adapt = useCommands();
+  const rollcall = useInvocation();
   const [titleAnchor] = parsed.anchors.values();
   return (
     <div className="mx-auto flex w-full max-w-[84rem] items-start gap-10 px-4 py-5 md:px-6 md:py-7">
@@ -66,7 +66,10 @@ function Page({ page }: { page: ManualPage }) {
           </h1>
         </header>
         {/* The installation page covers every kind of installation, so its commands stay as written. */}
-        <Article parsed={parsed} adapt={(text) => (page === 'install' ? text : adaptCommands(text, adapt))} />
+        <Article
+          parsed={parsed}
+          adapt={(text) => (page === 'install' ? text : adaptCommands(text, rollcall))}
+        />
       </main>
       <HeadingList parsed={parsed} />
     </div>

@@ -1,6 +1,8 @@
 /** Matches only where a shell command starts, so `sudo -u rollcall rollcall history` stays as written. */
-const COMMAND_START = /(?<=^ *|[|&;] |\$\()(?:sudo )?rollcall [\w -]*/gm;
+const COMMAND_START = /(?<=^ *|[|&;] |\$\()(sudo )?rollcall(?= (?:--)?[a-zA-Z])/gm;
 
-/** Applies `adapt`, from `useCommands`, to each Rollcall command in a shell script. */
-export const adaptCommands = (script: string, adapt: (text: string) => string): string =>
-  script.replaceAll(COMMAND_START, (command) => adapt(command));
+/** The manual writes `rollcall`. Replaces it in a shell script with `invocation`, such as `./rollcall.mjs`. */
+export const adaptCommands = (script: string, invocation: string): string =>
+  script.replaceAll(COMMAND_START, (_match, sudo: string = '') =>
+    invocation.startsWith('sudo ') ? invocation : sudo + invocation,
+  );

@@ -2,7 +2,6 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { describe, expect, test } from 'vitest';
 import { anchorGenerator } from '~domain/text/heading-anchors.ts';
-import { withInvocation } from '~domain/text/invocation.ts';
 import { MANUAL_SECTIONS } from '../../components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle, withoutReferences } from '../../lib/manual.ts';
 import { Message } from '../../ui/Message.tsx';
@@ -79,7 +78,14 @@ describe('pages', () => {
     ['A=$(rollcall token create ci)', 'A=$(./rollcall.mjs token create ci)'],
     ['docker compose exec rollcall rollcall doctor', 'docker compose exec rollcall rollcall doctor'],
   ])('shows %s as %s in a checkout', (written, shown) => {
-    expect(adaptCommands(written, (text) => withInvocation(text, './rollcall.mjs'))).toBe(shown);
+    expect(adaptCommands(written, './rollcall.mjs')).toBe(shown);
+  });
+
+  test.each([
+    ['sudo rollcall', 'sudo rollcall service install'],
+    ['/opt/$&/rollcall', 'sudo /opt/$&/rollcall service install'],
+  ])('writes sudo once for %s', (invocation, shown) => {
+    expect(adaptCommands('sudo rollcall service install', invocation)).toBe(shown);
   });
 });
 

@@ -1,6 +1,5 @@
 import { useEffect, useRef } from 'react';
 import type { Enrollment } from '~wire/enrollment.ts';
-import { useCommands } from '../../api/installation.ts';
 import { Fact, FactList } from '../../components/FactList.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { describeGrant } from '../../lib/certificate-labels.ts';
@@ -14,7 +13,6 @@ const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 /** Shows the result of an enrollment, the certificate's permissions and the next step. */
 export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollment; endsDemo: boolean }) {
   const { name, key, product, version, members, grant, mayRead, mayNotRead, mayChange, files } = enrolment;
-  const adapt = useCommands();
   const heading = useRef<HTMLHeadingElement>(null);
   // Move focus to the heading, because the form that had focus was unmounted.
   useEffect(() => heading.current?.focus(), []);
@@ -56,7 +54,7 @@ export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollme
           text !== null && (
             <p key={text} className="flex items-baseline gap-2">
               <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />
-              <Message text={adapt(text)} />
+              <Message text={text} />
             </p>
           ),
       )}

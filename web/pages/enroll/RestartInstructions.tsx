@@ -3,7 +3,7 @@ import { useInstallation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 
 export function RestartInstructions({ title, children }: { title: string; children: ReactNode }) {
-  const { supervisor } = useInstallation();
+  const { supervisor, command } = useInstallation();
   return (
     <>
       <h3 className="font-semibold">{title}</h3>
@@ -13,7 +13,7 @@ export function RestartInstructions({ title, children }: { title: string; childr
       )}
       {supervisor === 'container' && <p className="text-sm text-faint">Restart the container.</p>}
       {supervisor === null && (
-        <CommandLine description="Stop it (Ctrl-C) and run:" command="rollcall start" />
+        <CommandLine description="Stop it (Ctrl-C) and run:" command={`${command} start`} />
       )}
     </>
   );

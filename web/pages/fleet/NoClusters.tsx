@@ -6,7 +6,7 @@ import { usePaths } from '../../url/paths.ts';
 
 export function NoClusters() {
   const paths = usePaths();
-  const { canAddCluster } = useInstallation();
+  const { canAddCluster, command } = useInstallation();
   return (
     <main className="mx-auto flex w-full max-w-[44rem] flex-col gap-4 px-5 py-16">
       <h1 className="text-verdict font-medium">No clusters yet</h1>
@@ -19,7 +19,7 @@ export function NoClusters() {
           Add a cluster
         </ButtonLink>
       ) : (
-        <CommandLine description="Run on the Rollcall host" command="rollcall enroll TOKEN" />
+        <CommandLine description="Run on the Rollcall host" command={`${command} enroll TOKEN`} />
       )}
     </main>
   );

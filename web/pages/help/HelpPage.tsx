@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import { useCommands } from '../../api/installation.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { ManualIndex } from '../../components/ManualIndex.tsx';
 import { ShortcutList } from '../../components/ShortcutList.tsx';
 import { useCluster } from '../../components/useCluster.tsx';
@@ -25,7 +25,7 @@ const PAGE_DESCRIPTIONS: Readonly<Partial<Record<NavItemName, string>>> = {
 };
 
 export function HelpPage() {
-  const adapt = useCommands();
+  const rollcall = useInvocation();
   usePageTitle('Help');
   const paths = usePaths();
   const cluster = useCluster();
@@ -67,7 +67,7 @@ export function HelpPage() {
           </li>
           <li>Links include the filters, sort order and time, so others see the same view.</li>
           <li>
-            <code className="font-mono text-sm wrap-anywhere">{adapt('rollcall doctor')}</code> checks the
+            <code className="font-mono text-sm wrap-anywhere">{`${rollcall} doctor`}</code> checks the
             connection to every member and reports problems. Run it on the Rollcall host.
           </li>
         </ul>

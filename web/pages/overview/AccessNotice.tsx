@@ -1,4 +1,5 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { accessAdvice } from '../../lib/access-notice.ts';
@@ -9,7 +10,7 @@ const POPOVER_ID = 'read-access';
 
 /** Lists the data that Rollcall's certificate cannot read, with the commands that give it read access. */
 export function AccessNotice({ snapshot }: { snapshot: ClusterSnapshot }) {
-  const advice = accessAdvice(snapshot);
+  const advice = accessAdvice(snapshot, useInvocation());
   if (advice === null) return null;
   return (
     <div role="note" aria-label="Limited access" className="flex-1 basis-64 text-sm text-soft">

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
 import { CertificateValidity } from '../../components/CertificateValidity.tsx';
@@ -19,8 +20,9 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
   const { cluster, certificates, trust } = snapshot;
   const { clientNotAfterMs, serverNotAfterMs, metricsNotAfterMs } = certificates;
   const paths = usePaths();
+  const rollcall = useInvocation();
   const name = shellQuote(cluster.key);
-  const renew = name === null ? null : `rollcall enroll --renew ${name}`;
+  const renew = name === null ? null : `${rollcall} enroll --renew ${name}`;
   const update = `${cluster.product === 'incus' ? 'incus' : 'lxc'} cluster update-certificate`;
   return (
     <Modal label="Certificates" onClose={onClose}>
@@ -35,7 +37,7 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
             <CertificateValidity notAfterMs={metricsNotAfterMs} nowMs={nowMs} />
             <CommandLine
               description="To replace it, run on the Rollcall host"
-              command={name === null ? null : `rollcall enroll --metrics --renew ${name}`}
+              command={name === null ? null : `${rollcall} enroll --metrics --renew ${name}`}
             />
           </Section>
         )}

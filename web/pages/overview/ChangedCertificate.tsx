@@ -2,6 +2,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { OtherCertificate } from '~wire/trust.ts';
 import { changedCertificate } from '~domain/access/trust.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { shellQuote } from '~domain/text/shell.ts';
@@ -56,6 +57,7 @@ function Since({ changed: { sinceMs }, nowMs }: { changed: OtherCertificate; now
 
 function Steps({ snapshot, fingerprint }: { snapshot: ClusterSnapshot; fingerprint: string }) {
   const { key, product } = snapshot.cluster;
+  const rollcall = useInvocation();
   const name = shellQuote(key);
   const client = product === 'incus' ? 'incus' : 'lxc';
   return (
@@ -75,7 +77,7 @@ function Steps({ snapshot, fingerprint }: { snapshot: ClusterSnapshot; fingerpri
       <li>
         <CommandLine
           description="If both are true, accept it on the Rollcall host"
-          command={name === null ? null : `rollcall enroll --accept ${fingerprint} --name ${name}`}
+          command={name === null ? null : `${rollcall} enroll --accept ${fingerprint} --name ${name}`}
         />
       </li>
     </ol>

@@ -1,11 +1,13 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** Replaces the overview when there are no members to show, and explains why. */
 export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapshot; verdict: Verdict }) {
+  const rollcall = useInvocation();
   const failure = snapshot.parts.members.failure ?? snapshot.parts.server.failure;
   const code = verdict.reasons[0]?.code;
   return (
@@ -21,7 +23,10 @@ export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapsh
       )}
       {code !== 'waiting' && code !== 'not-clustered' && (
         <>
-          <CommandLine description="To find the cause, run on the Rollcall host" command="rollcall doctor" />
+          <CommandLine
+            description="To find the cause, run on the Rollcall host"
+            command={`${rollcall} doctor`}
+          />
           <p>
             <DocLink page="troubleshooting">Troubleshooting</DocLink>
           </p>

@@ -1,4 +1,5 @@
 import { formatDuration } from '~domain/text/duration.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
 import { LongText } from '../../ui/LongText.tsx';
@@ -9,8 +10,9 @@ import type { SectionProps } from './sections.ts';
 /** Shows Rollcall's version, uptime, poll intervals and time zone, and how to change its configuration. */
 export function AboutSection({ settings: { program }, configOption, nowMs }: SectionProps) {
   const { version, startedAtMs, rollCallIntervalMs, probeIntervalMs, timeZone, configFile, source } = program;
+  const rollcall = useInvocation();
   const command = (name: string): string | null =>
-    configOption === null ? null : `rollcall ${name}${configOption}`;
+    configOption === null ? null : `${rollcall} ${name}${configOption}`;
   return (
     <div className="grid items-start gap-5 xl:grid-cols-2">
       <Panel title="Rollcall">

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { ClusterSettings } from '~wire/settings.ts';
+import { useInvocation } from '../../api/installation.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
@@ -30,11 +31,12 @@ export function CertificateTable({
   nowMs,
 }: SectionProps & { cluster: ClusterSettings }) {
   const { name, from, product, grant, actions, metricsFingerprint, metricsNotAfterMs = null } = cluster;
+  const rollcall = useInvocation();
   const quotedName = shellQuote(name);
   const enroll = (options: string): string | null =>
     quotedName === null || configOption === null
       ? null
-      : `rollcall enroll ${options} --name ${quotedName}${configOption}`;
+      : `${rollcall} enroll ${options} --name ${quotedName}${configOption}`;
   const row = (title: string, certificate: Certificate | undefined, rights: ReactNode) => ({
     key: title,
     cells: [
@@ -63,7 +65,7 @@ export function CertificateTable({
       {grant?.kind === 'unrestricted' && cluster.allowWriteAccess !== true && from !== 'demo' && (
         <StepsButton
           label="Replace with a read-only certificate"
-          steps={readOnlyCertificateSteps(cluster, configOption)}
+          steps={readOnlyCertificateSteps(cluster, configOption, rollcall)}
           page="enrollment#renew-the-client-certificate"
         />
       )}

@@ -1,6 +1,7 @@
 /** Sends API requests through the administrator's `lxc` or `incus` client. Used only during enrollment. */
 import { delimiter, dirname } from 'node:path';
 import { z } from 'zod';
+import { INVOCATION } from '../../../util/invocation.ts';
 import { type Result, err, ok } from '../../../util/result.ts';
 import { type EnrollFailure, configFailure, serverFailure } from '../failure.ts';
 import { type RunAs, type Variables, findProgram, runProgram, sudoUser } from './program.ts';
@@ -49,7 +50,7 @@ export async function findAdminClient(choice: ClientChoice): Promise<Result<Admi
   if (programs.length === 0) {
     const remedy =
       choice.withoutClient ??
-      'run this on a cluster member, or create a token there and run: rollcall enroll TOKEN';
+      `run this on a cluster member, or create a token there and run: ${INVOCATION.command} enroll TOKEN`;
     return err(configFailure(`no ${names.join(' or ')} client is installed on this machine`, remedy));
   }
   const remote = choice.remote?.replace(/:$/, '') ?? 'local';

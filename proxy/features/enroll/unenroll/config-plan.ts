@@ -1,6 +1,7 @@
 /** Decides how to remove a cluster from the configuration, including the references that would become invalid. */
 import { hasOtherLogin } from '../../../config/edit-accounts.ts';
 import { type ConfigEdit, contentOf, editConfigText, valueAt } from '../../../config/edit-file.ts';
+import { INVOCATION } from '../../../util/invocation.ts';
 import { type Result, err, ok } from '../../../util/result.ts';
 import { clusterIn } from '../edit-config.ts';
 
@@ -41,7 +42,7 @@ export function planConfig(text: string, name: string): Result<ConfigPlan, strin
       count -= 1;
       if (count === 0 && kind === 'account' && !hasOtherLogin(text))
         return err(
-          `limits every account to ${id}, so nobody could log in afterward; add an account with rollcall user add NAME`,
+          `limits every account to ${id}, so nobody could log in afterward; add an account with ${INVOCATION.command} user add NAME`,
         );
       edits.push({ remove: count === 0 ? path : [...path, position] });
       labels.push(`${label}, which is limited to ${id}`);
