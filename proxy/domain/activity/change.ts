@@ -34,7 +34,7 @@ export function describeChange(
     case 'answering':
       return reachabilityPhrase(after);
     case 'roles':
-      return rolesPhrase(before, after) || `roles ${step}`;
+      return roleClauses(before, after).join(', ') || `roles ${step}`;
     case 'leader':
       return before === null ? 'leads the cluster database' : `took over as leader from ${before}`;
     case 'verdict':
@@ -68,10 +68,10 @@ const ROLE_LABELS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Describes the difference between two comma-separated role lists, such as `became database voter, is no
+ * Describes the difference between two comma-separated role lists, such as `became database voter` and `is no
  * longer database stand-by`.
  */
-function rolesPhrase(before: string | null, after: string | null): string {
+export function roleClauses(before: string | null, after: string | null): string[] {
   const [had, has] = [before, after].map((roles) => or(roles, '').split(', ').filter(Boolean));
   const labelsMissingFrom = (roles: readonly string[] = [], others: readonly string[] = []): string =>
     roles
@@ -79,7 +79,7 @@ function rolesPhrase(before: string | null, after: string | null): string {
       .map((role) => ROLE_LABELS.get(role) ?? role)
       .join(' and ');
   const [gained, lost] = [labelsMissingFrom(has, had), labelsMissingFrom(had, has)];
-  return [gained && `became ${gained}`, lost && `is no longer ${lost}`].filter(Boolean).join(', ');
+  return [gained && `became ${gained}`, lost && `is no longer ${lost}`].filter(Boolean);
 }
 
 function reachabilityPhrase(after: string | null): string {

@@ -109,7 +109,7 @@ export function problemLines(
       formatPreciseDuration(ms),
       first.since.atMs < fromMs ? ' of this range' : '',
       knownUntil(last, Infinity) > toMs ? ', ongoing at the end' : '',
-      period?.detail ? ` (${period.detail.replace(/\.$/, '')})` : '',
+      period?.detail ? ` (${period.detail})` : '',
       down.length === 0 ? '' : `; ${formatNameList(down)} unreachable`,
     ].join('');
     return [

@@ -42,6 +42,9 @@ const SECTIONS = {
   about: AboutSection,
 } satisfies Record<SettingsSection, (props: SectionProps) => unknown>;
 
+/** A phone shows these, so that the tabs fit in one row. */
+const SHORT_LABELS: Partial<Record<SettingsSection, string>> = { tokens: 'Tokens', audit: 'Audit' };
+
 const PAGE = 'mx-auto flex w-full max-w-[80rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7';
 
 /** Shows the problems of all sections, the tabs and the selected section. */
@@ -64,7 +67,7 @@ export function SettingsPage() {
       <Tabs label="Settings sections">
         {SETTINGS_SECTIONS.map((name) => (
           <Tab key={name} to={settingsPath(name)} isCurrent={name === section}>
-            <TabLabel label={SECTION_LABELS[name]} />
+            <TabLabel section={name} />
           </Tab>
         ))}
       </Tabs>
@@ -87,12 +90,15 @@ export function SettingsPage() {
   );
 }
 
-/** A phone shows only the first word, so that the tabs fit in one row. */
-function TabLabel({ label }: { label: string }) {
-  const [first, ...rest] = label.split(' ');
+function TabLabel({ section }: { section: SettingsSection }) {
+  const [label, short] = [SECTION_LABELS[section], SHORT_LABELS[section]];
+  if (short === undefined) return label;
   return (
     <>
-      {first} <span className="max-sm:sr-only">{rest.join(' ')}</span>
+      <span aria-hidden="true" className="sm:hidden">
+        {short}
+      </span>
+      <span className="max-sm:sr-only">{label}</span>
     </>
   );
 }

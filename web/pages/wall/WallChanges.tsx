@@ -16,7 +16,7 @@ export function WallChanges({ view, nowMs }: WallChangesProps) {
     <ol aria-label="Recent changes" style={{ flex: '1 1 17em' }} className="wall-changes min-w-0">
       {lines.length === 0 && <li className="text-soft">No changes yet.</li>}
       {lines.map((each) => {
-        const { key, atMs, text, member } = each;
+        const { key, atMs, text, shortText, member } = each;
         return (
           <li
             key={key}
@@ -30,7 +30,7 @@ export function WallChanges({ view, nowMs }: WallChangesProps) {
             )}{' '}
             {/* If the text is too long, show only its first clause. Truncating the middle could make the
                 previous state look like the new one. */}
-            <FittingText texts={[text, ...text.split(', ', 1)]} />
+            <FittingText texts={[text, shortText ?? text]} />
           </li>
         );
       })}

@@ -56,6 +56,15 @@ describe('recent changes', () => {
       'Database roles changed: n2 is now a voter, n3 a stand-by, n1 a spare',
       'Online → Offline',
     ]);
+    expect(lines(changes)[0]?.shortText).toBe('Database roles changed: n2 is now a voter');
+  });
+
+  it('shorten a change of roles to the new role, and leave text from the cluster whole', () => {
+    const changes: RecordedChange[] = [
+      { ...turned(2, 'n2'), kind: 'roles', before: 'event-hub', after: 'ovn-chassis' },
+      { ...turned(1, 'n1'), kind: 'message', before: '', after: 'Not ready, upgrading' },
+    ];
+    expect(lines(changes).map(({ shortText }) => shortText)).toEqual(['became ovn-chassis', undefined]);
   });
 
   it('show "at least" if the list may be truncated', () => {

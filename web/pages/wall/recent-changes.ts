@@ -3,7 +3,7 @@
  * they do not displace other changes.
  */
 import { type ChangeKind, MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
-import { describeChange } from '~domain/activity/change.ts';
+import { describeChange, roleClauses } from '~domain/activity/change.ts';
 import { withOutcome } from '~domain/activity/problem-changes.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { Flapping } from '~wire/flapping.ts';
@@ -22,6 +22,8 @@ export type RecentChange = {
   others: number;
   atLeast: boolean;
   text: string;
+  /** The first of several clauses, for a line that has no room for `text`. */
+  shortText: string | undefined;
 };
 
 /** Identical changes to several members within this window (about two polls) are grouped into one line. */
@@ -42,6 +44,7 @@ type Line = {
   atMs: number;
   member: string | null;
   text: string;
+  shortText?: string | undefined;
   others: Set<string>;
   otherCount: number | null;
 };
@@ -70,11 +73,12 @@ export function recentChanges(
   }
   // If the list is truncated, groups near the cutoff may be incomplete.
   const cutMs = changes.length >= MAX_CHANGES ? (changes.at(-1)?.atMs ?? nowMs) : -Infinity;
-  return [...lines.values()].map(({ key, atMs, member, text, others, otherCount }) => ({
+  return [...lines.values()].map(({ key, atMs, member, text, shortText, others, otherCount }) => ({
     key,
     atMs,
     member,
     text,
+    shortText,
     others: otherCount ?? others.size,
     atLeast: otherCount === null && atMs - cutMs <= GROUP_WINDOW_MS,
   }));
@@ -85,6 +89,7 @@ const singleLine = (change: RecordedChange): Line => ({
   atMs: change.atMs,
   member: change.member,
   text: describeChange(withOutcome(change)),
+  shortText: change.kind === 'roles' ? roleClauses(change.before, change.after)[0] : undefined,
   others: new Set(),
   otherCount: null,
 });
@@ -92,7 +97,8 @@ const singleLine = (change: RecordedChange): Line => ({
 function failoverLine({ key, atMs, moves }: Failover): Line {
   const phrases = moves.map((move, index) => `${move.member} ${describeMove(move, index)}`);
   const text = `${FAILOVER_TITLE}: ${phrases.join(', ')}`;
-  return { key, atMs, member: null, text, others: new Set(), otherCount: 0 };
+  const shortText = `${FAILOVER_TITLE}: ${phrases[0]}`;
+  return { key, atMs, member: null, text, shortText, others: new Set(), otherCount: 0 };
 }
 
 /** Finds the line of another member that had the same change at about the same time. */
@@ -112,8 +118,9 @@ function flappingLine(
 ): Line | null {
   const leader = flappers.get(null);
   if (kind === 'leader' && leader !== undefined) {
-    const text = `Leader changed ${flapCount(leader)}, latest: ${member ?? 'none'}`;
-    return { key: 'leadership', atMs, member: null, text, others: new Set(), otherCount: 0 };
+    const shortText = `Leader changed ${flapCount(leader)}`;
+    const text = `${shortText}, latest: ${member ?? 'none'}`;
+    return { key: 'leadership', atMs, member: null, text, shortText, others: new Set(), otherCount: 0 };
   }
   const own = member === null ? undefined : flappers.get(member);
   if (own === undefined || !FLAPPING_KINDS.has(kind)) return null;
