@@ -201,8 +201,11 @@ async function createBridge(
   onFinished: (cleanUp: () => Promise<void>) => void,
 ): Promise<string> {
   const bridge = `rc${randomBytes(4).toString('hex')}`;
-  await run(['ip', 'link', 'add', bridge, 'up', 'type', 'bridge'], process.env);
+  await run(['ip', 'link', 'add', bridge, 'type', 'bridge'], process.env);
   onFinished(async () => void (await run(['ip', 'link', 'delete', bridge], process.env)));
+  // A new address, even a link-local one, makes the Chromium of a concurrent test abort its pending requests.
+  await run(['ip', 'link', 'set', bridge, 'addrgenmode', 'none'], process.env);
+  await run(['ip', 'link', 'set', bridge, 'up'], process.env);
   const network = { name: MANAGED_NETWORK, type: 'macvlan' };
   for (const member of memberNames)
     await api.request('POST', `/1.0/networks?target=${member}`, { ...network, config: { parent: bridge } });

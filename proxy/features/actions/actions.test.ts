@@ -98,7 +98,7 @@ describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
       ]);
       const report = await service.app.inject('/api/clusters/prod/export?format=md');
       expect(report.payload).toMatch(
-        /(?:From|At) [\d: to-]+ UTC an operator evacuated node-2: \d+ instances? moved[^.]*\. (?:From|At) [\d: to-]+ UTC an operator restored node-2/,
+        /(?:From|At) [\d:]+ UTC on [^,]+, an operator evacuated node-2: \d+ instances? moved[^.]*\. (?:From|At) [^,]+, an operator restored node-2/,
       );
     });
   },
@@ -238,9 +238,14 @@ describe('while an action runs', { tags: 'slow' }, () => {
       trust === 'admin' ? [path] : [],
     );
     const looks = paths.filter((path) => path.startsWith('/1.0/operations/')).length;
-    const asked = paths.filter((path) => path.startsWith('/1.0/instances/'));
+    // The requests before the operation starts belong to the preview.
+    const asked = paths
+      .slice(paths.findIndex((path) => path.startsWith('/1.0/operations/')))
+      .filter((path) => path.startsWith('/1.0/instances/'));
     expect(asked.length).toBeLessThanOrEqual(10 * looks);
-    expect(asked.filter((path) => !path.includes('/many-'))).toEqual([]);
+    expect(paths.filter((path) => path.startsWith('/1.0/instances/') && !path.includes('/many-'))).toEqual(
+      [],
+    );
     expect(paths.filter((path) => path.startsWith('/1.0/instances?'))).toHaveLength(2);
   });
 
