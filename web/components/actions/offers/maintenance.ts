@@ -63,7 +63,10 @@ export function recoveryOffers(member: Member, context: OfferContext): Offer[] {
   const last = lastMaintenance(name, context.snapshot);
   const hasFailed = last !== null && last.unsuccessful && last.kind !== 'restore';
   if (!hasFailed && !isEvacuationIncomplete(member)) return [];
-  const disabledReason = whyUnavailable(member, context);
+  // Whether a failure leaves the member Evacuated depends on the server, and decides what the offers request.
+  const isSettled = (context.snapshot.parts.members.observedAtMs ?? 0) > (last?.run?.endedAtMs ?? 0);
+  const disabledReason =
+    whyUnavailable(member, context) ?? (isSettled ? null : `Waiting for the status of ${name}.`);
   const lastAction = last?.run?.action;
   return [
     {
