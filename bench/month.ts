@@ -92,6 +92,7 @@ async function simulateDays(
     clusters,
     store,
     publicUrl: null,
+    timeZone: 'UTC',
     send: async () => ok(undefined),
     resend: async () => ok(undefined),
     log,

@@ -35,7 +35,7 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   const leader = await cluster.leader();
   const [follower = '', other = ''] = cluster.memberNames.filter((name) => name !== leader).toReversed();
   await cluster.freeze(follower);
-  await headline(new RegExp(`^${follower} has been offline for`));
+  await headline(new RegExp(`^${follower} is offline`));
   await row(follower).filter({ hasText: 'no response' }).waitFor();
   await page.getByRole('link', { name: 'View incident' }).waitFor();
   await captureVariants(page, 'offline', [WIDE_DARK, WIDE_LIGHT]);
@@ -45,7 +45,7 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   await headline(/^All 3 members are online and reachable\./);
   await cluster.kill(other);
   await cluster.kill(leader);
-  await headline(/^Quorum is lost: 1 of 3 voters reachable/);
+  await headline(/^Quorum is lost/);
   // Wait until the status reported by LXD is stale and only the probe result remains.
   await row(leader)
     .filter({ hasText: /Unknown/ })
@@ -60,13 +60,13 @@ async function captureWall({ page, url, watch }: ScreenshotEnvironment): Promise
     page.getByRole('heading', { level: 1 }).filter({ hasText: sentence });
   await applyVariant(page, WALL_DARK);
   await page.goto(`${url}/wall`);
-  await headline(/has been offline for/).waitFor();
+  await headline(/is offline/).waitFor();
   await page.getByText(/^live · /).waitFor();
   await captureAnimated(page, 'wall-dark-1920.png');
   watch.freeze();
   await headline(/^No data for/).waitFor();
   await captureAnimated(page, 'wall-old-dark-1920.png');
   watch.thaw();
-  await headline(/has been offline for/).waitFor();
+  await headline(/is offline/).waitFor();
   await page.goto(before);
 }

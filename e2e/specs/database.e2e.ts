@@ -13,18 +13,18 @@ test('an election is shown as an election, not an outage', { tag: '@slow' }, asy
   for (const name of survivors) await expect(board.probeCell(name)).toContainText(LATENCY);
   const records = await Promise.all(survivors.map((name) => recordText(board.row(name))));
   const reached = await Promise.all(survivors.map((name) => recordText(board.probeCell(name))));
-  const titles = await recordText(board.title);
+  const verdicts = await recordText(board.verdict);
 
   await sim.control.kill('node-1');
   await expect(board.probeCell('node-1')).toContainText('connection refused');
   await expect(board.verdict).not.toContainText('Quorum holds');
   await expect
-    .poll(async () => (await titles()).join('\n'))
+    .poll(async () => (await verdicts()).join('\n'))
     .toContain('The cluster database is electing a leader');
 
   const newLeader = board.rows.filter({ hasText: 'leader', hasNotText: 'was leader' });
   await expect(newLeader).toContainText(/node-[23]/);
-  await expect(board.title).toContainText('node-1 has been offline');
+  await expect(board.title).toContainText('node-1 is offline');
   await sim.control.mend();
   await expect(board.title).toContainText(
     'All 4 members are online and reachable. Instances are not monitored.',
@@ -39,7 +39,7 @@ test('an election is shown as an election, not an outage', { tag: '@slow' }, asy
   for (const record of reached) {
     for (const text of await record()) expect(text.trim()).toMatch(LATENCY);
   }
-  expect((await titles()).join('\n')).not.toMatch(/every member|Quorum is lost/);
+  expect((await verdicts()).join('\n')).not.toMatch(/every member|Quorum is lost/);
 });
 
 test.describe('at 10x simulation speed', () => {
@@ -54,7 +54,10 @@ test.describe('at 10x simulation speed', () => {
     expect(killed).toHaveLength(2);
 
     await expect(board.page).toHaveTitle('✕ Critical · prod · Rollcall');
-    await expect(board.title).toContainText('Quorum is lost: 1 of 3 voters reachable, 2 needed.');
+    await expect(board.title).toContainText('Quorum is lost');
+    for (const name of killed) await expect(board.title.getByRole('link', { name })).toBeVisible();
+    await expect(board.verdict).toContainText('1 of 3 voters reachable, 2 needed.');
+    await expect(board.verdict.getByText('Quorum is lost')).toHaveCount(1);
     const help = board.problems;
     await expect(help.getByRole('listitem').first()).toContainText('2 of 3 voters');
     // Recovery is harmful unless the members are permanently lost, so the page only links to the

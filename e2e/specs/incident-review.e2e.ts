@@ -22,9 +22,9 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await board.open();
   await expect(board.row('node-3')).toContainText(/\d of \d/);
   await sim.control.kill('node-3');
-  await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
+  await page.goto(`/incidents/${await waitForIncident(rollcall)}?zone=Asia/Tokyo`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
-  await expect(panel('Summary')).toContainText(/node-3 was (?:offline|unreachable) for .*still open/);
+  await expect(panel('Summary')).toContainText(/node-3 became unavailable at \S+ GMT\+9 .*still open/);
   await expect(panel('Problems')).toContainText('node-3');
   const lanes = panel('Impact').getByRole('listitem').getByRole('link');
   await expect(lanes.first()).toHaveText('node-3');
@@ -41,13 +41,13 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expectNoSidewaysScroll(page, 'open incident');
 
   await sim.control.start('node-3');
-  await expect(panel('Summary')).toContainText(/node-3 came back.*resolved/);
+  await expect(panel('Summary')).toContainText(/node-3 .* was back after .*incident ended/);
   await expect(panel('Problems')).toHaveCount(0);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
   const report = await (await page.request.get(href ?? '')).text();
   // The incident outlasts the outage if the cluster reports the member as Offline only after its return.
-  expect(report).toMatch(/The incident (?:is resolved|was resolved at)/);
-  expect(report).not.toMatch(/flapping|repeatedly/);
+  expect(report).toMatch(/[Tt]he incident ended (?:at|between)/);
+  expect(report).not.toMatch(/flapping|repeated/);
 
   await expect(log).toContainText([/Problem/, /Note/, /Recovery.*node-3/]);
   await log.first().getByRole('link').click();

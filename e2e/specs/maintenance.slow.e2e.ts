@@ -28,7 +28,7 @@ test.use({
 });
 
 /** A restore can start and end within the same second. */
-const TIME = String.raw`(?:From \d\d:\d\d:\d\d to|At) \d\d:\d\d:\d\d UTC`;
+const TIME = String.raw`(?:From|At) \d\d:\d\d:\d\d[^,]*,`;
 
 async function selectAction({ page, row }: Board, { press }: Hand, word: string): Promise<void> {
   await press(row('node-2').getByRole('button', { name: 'Actions on node-2' }));

@@ -104,13 +104,13 @@ test(
       const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
       const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
       const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
-      expect(report).toMatch(/\n\n\*\*node-3 was (?:offline|unreachable) for /);
+      expect(report).toMatch(/\n\n\*\*node-3 is offline/);
       const links = [...report.matchAll(/\]\(<([^>]+\?at=([^>]+))>\)/g)];
       expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([wellMs, lostMs]);
-      const [, headline = ''] = /\| degraded \| (.+?\.) /.exec(report) ?? [];
+      expect(report).toMatch(/\| degraded \| node-3 has been offline/);
       for (const [[, url = ''] = [], status, title] of [
         [links[0], 'Online', HEALTHY],
-        [links[1], 'Offline', headline],
+        [links[1], 'Offline', /^node-3 is offline/],
       ] as const) {
         await page.goto(url);
         await expect(board.statusCell('node-3')).toContainText(status);

@@ -16,7 +16,7 @@ async function walk({ page, ...board }: Board, control: Sim['control']): Promise
 
   await page.goto('/clusters/prod');
   await control.kill('node-3');
-  await expect(board.title).toContainText('node-3 has been offline');
+  await expect(board.title).toContainText('node-3 is offline');
   await control.start('node-3');
   await expect(board.title).toHaveText(WELL);
 
@@ -70,7 +70,7 @@ test.describe('a cluster whose certificate is renewed', () => {
     await page.keyboard.press('Escape');
     // New connections must also accept the renewed certificate.
     await sim.control.kill('node-3');
-    await expect(board.title).toContainText('node-3 has been offline');
+    await expect(board.title).toContainText('node-3 is offline');
     await sim.control.start('node-3');
     await expect(board.title).toHaveText(WELL);
 

@@ -47,7 +47,8 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
     'pool local was unavailable on node-3',
   );
   const report = await (await page.request.get(EXPORT)).text();
-  expect(report).toMatch(/depended on .* Storage pool local was unavailable on node-3 for .*, since /);
+  expect(report).toMatch(/\*\*Storage pool local on node-3 is unavailable\*\*.* without a pool.*still open/);
+  expect(report).toMatch(/Storage pool local was unavailable on node-3 .*\| ongoing \| at least /);
 });
 
 test('reports a watched instance that stops without a request', async ({ board, page, sim, chat }) => {

@@ -14,14 +14,14 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
   for (const name of [follower, survivor]) await expect(board.probeCell(name)).toContainText(/\d\sm?s/);
 
   await test.step('probes detect a dead leader before LXD does and stay live during the election', async () => {
-    const titles = await recordText(board.title);
+    const verdicts = await recordText(board.verdict);
     const rows = await Promise.all([follower, survivor].map((name) => recordText(board.row(name))));
     const leaders = await recordText(board.row(leader));
     await real.kill(leader);
     await expect
-      .poll(async () => (await titles()).join('\n'))
+      .poll(async () => (await verdicts()).join('\n'))
       .toContain('The cluster database is electing a leader');
-    await expect(board.title).toContainText(`${leader} has been offline`);
+    await expect(board.title).toContainText(`${leader} is offline`);
     expect((await leaders()).join('\n')).toContain('LXD reports Online; unreachable for');
     for (const row of rows) {
       for (const text of await row()) {
@@ -34,7 +34,8 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
 
   await test.step('freezing a follower shows lost quorum and the probe result of each member', async () => {
     await real.freeze(follower);
-    await expect(board.title).toContainText('Quorum is lost: 1 of 3 voters reachable, 2 needed.');
+    await expect(board.title).toContainText('Quorum is lost');
+    await expect(board.verdict).toContainText('1 of 3 voters reachable, 2 needed.');
     await expect(board.probeCell(leader)).toContainText('connection refused');
     await expect(board.probeCell(follower)).toContainText('no response');
     await expect(board.probeCell(survivor)).toContainText(/\d ms|\d\.\d s/);

@@ -39,7 +39,7 @@ test(
     await sim.control.garbage('node-3', 'not-json');
     await expect(board.probeCell('node-3')).toContainText('invalid response');
     await expect(board.statusCell('node-3')).toContainText('Online');
-    await expect(board.title).toHaveText('Unexpected response from node-3: invalid response.');
+    await expect(board.title).toHaveText('node-3 is sending unexpected responses');
     await expect(board.probeCell('node-1')).toContainText(' ms');
 
     for (const { name } of await sim.control.members()) await sim.control.garbage(name, 'html-502');

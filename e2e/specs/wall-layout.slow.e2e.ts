@@ -71,7 +71,9 @@ for (const count of [1, 12, 60, 200, 1000]) {
     const parts = count === 1 ? { server: timedOut, members: timedOut } : {};
     boards.show([{ key: 'prod', members: membersWithProblems(count), parts }]);
     await expect(page).toHaveTitle(count === 1 ? /Unknown/ : /Degraded/);
-    await expect(title).toContainText(count === 1 ? 'respond' : `node-${count} has been offline`);
+    await expect(title).toContainText(
+      count === 1 ? 'respond' : new RegExp(`node-${count} (is offline|are unreachable)`),
+    );
     for (const screen of screens) {
       await resizeWall(page, screen);
       await expectReadableLayout(page, screen, `broken, ${screen.width} wide`);
@@ -113,7 +115,7 @@ test.describe('with all members unhealthy', () => {
       const { title, members, tiles, problems } = wallOf(page);
       await page.setViewportSize({ width: 1920, height: 1080 });
       await page.goto(`${boards.url}/wall?shift=off`);
-      await expect(title).toContainText(/unreachable|been offline/);
+      await expect(title).toContainText(/unreachable|offline/);
       await expect(tiles).toHaveCount(count);
       for (const screen of SCREENS) {
         await resizeWall(page, screen);
@@ -168,7 +170,7 @@ test('the quorum summary fits every screen with 5 to 51 voters', async ({ page, 
   );
   for (const voters of VOTERS) {
     await page.goto(`${boards.url}/wall/voters-${voters}?shift=off`);
-    await expect(title).toContainText('node-3 has been offline');
+    await expect(title).toContainText('node-3 is offline');
     await expect(database).toContainText(`${voters - 1} of ${voters} voters up`);
     for (const screen of SCREENS) {
       await resizeWall(page, screen);
@@ -187,7 +189,7 @@ test('the layout fits every screen with different scale and show settings', asyn
   boards.show([{ key: 'prod', members: membersWithProblems(12) }]);
   for (const query of ['scale=0.5', 'scale=3', 'show=none', 'show=clock,numbers']) {
     await page.goto(`${boards.url}/wall?${query}`);
-    await expect(title).toContainText('been offline');
+    await expect(title).toContainText(/offline|unreachable/);
     const scale = Number(/scale=(.*)/.exec(query)?.[1] ?? 1);
     for (const screen of [PHONE, ...SCREENS]) {
       await resizeWall(page, screen, scale);
@@ -259,7 +261,7 @@ test('long names omit their common domain', async ({ page, serve }) => {
   const boards = await serve([{ key: 'prod', members }]);
   const { title, tiles } = wallOf(page);
   await page.goto(`${boards.url}/wall?shift=off`);
-  await expect(title).toContainText('rack12-node-07.dc2.example.net has been offline');
+  await expect(title).toContainText('rack12-node-07.dc2.example.net is offline');
   await expect(tiles.last().locator('bdi').first()).toHaveText('rack12-node-07');
   await expect(
     page.getByRole('listitem', { name: /^rack12-node-07\.dc2\.example\.net: Offline/ }),
@@ -323,7 +325,7 @@ test.describe('with the proxy down', () => {
       await page.clock.install();
       const keyboard = keyboardOf(page);
       await page.goto(`${boards.url}/wall?shift=off`);
-      await expect(title).toContainText('node-3 has been offline');
+      await expect(title).toContainText('node-3 and node-7 are unreachable');
       await expect(page.locator('.tone-online').first()).toBeVisible();
       // Let the lazy chunks load before stopping the proxy.
       await keyboard.arrived();
@@ -397,8 +399,9 @@ test('right-to-left names do not reverse sentences or lists', async ({ page, ser
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.goto(`${boards.url}/wall?shift=off`);
   const panel = page.getByRole('complementary').locator('p');
+  await expect(title).toContainText(`${HEBREW.join(' and ')} are offline`);
+  await expect(panel).toContainText(`${HEBREW.join(' and ')} have been offline for 4 min.`);
   for (const sentence of [title, panel]) {
-    await expect(sentence).toContainText(`${HEBREW.join(' and ')} have been offline for 4 min.`);
     await expect(sentence.locator('bdi')).toHaveText(HEBREW);
     // Retry, because the layout can shift between the two measurements.
     await expect(async () => {
@@ -424,7 +427,7 @@ test('every unhealthy member is named or counted at any font size', async ({ pag
   const { title, verdict, problems } = wallOf(page);
   for (const scale of [1, 3]) {
     await page.goto(`${boards.url}/wall?shift=off&scale=${scale}`);
-    await expect(title).toContainText('7 others have been offline for 4 d');
+    await expect(title).toContainText('9 members are offline');
     for (const screen of [UPRIGHT, PHONE]) {
       const state = `${screen.width} wide, scale ${scale}`;
       await resizeWall(page, screen, scale);

@@ -23,7 +23,7 @@ test('shows changes, fault tolerance, the time and the data age', async ({ page,
     /^\d\d:\d\d:\d\d node-3 Online → Evacuated$/,
   );
   await sim.control.kill('node-2');
-  await expect(title).toContainText('node-2 has');
+  await expect(title).toContainText('node-2 is offline');
   await expect(database).toContainText('none to spare');
   expect(await changes.getByRole('listitem').count()).toBe(3);
 });

@@ -100,7 +100,7 @@ for (const [label, software] of products) {
         const report = await fetch(
           `${proxy.url}/api/clusters/prod/export?format=md&from=${new Date(healthy.snapshot.observedAtMs).toISOString()}&to=${new Date().toISOString()}`,
         );
-        expect(await report.text()).toContain('the host was up and the daemon was not');
+        expect(await report.text()).toContain('probably kept running without the daemon');
       });
       daemon.start();
       await daemon.listening();

@@ -164,9 +164,10 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     ...(maintenanceRun !== null && { maintenanceRun: withHost(maintenanceRun, rest) }),
     ...(endedRun !== null && now() - endedRun.endedAtMs < DAY_MS && { endedMaintenanceRun: endedRun }),
   });
+  const attribute = (event: LifecycleEvent): LifecycleEvent =>
+    withOperator(event, actions, actor.fingerprint());
   const publish = (snapshot: ClusterSnapshot, newEvents: readonly LifecycleEvent[] = []): void => {
-    const attributed = newEvents.map((event) => withOperator(event, actions, actor.fingerprint()));
-    const { view: next, delta } = views.publish(annotate(snapshot), attributed);
+    const { view: next, delta } = views.publish(annotate(snapshot), newEvents.map(attribute));
     hasUnsavedChanges ||= delta.changes.length > 0 || delta.events.length > 0;
     recording.add(next, delta);
   };
@@ -198,6 +199,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       metricsClient: metrics.current,
       details: members,
       runs: () => actions,
+      withOperator: attribute,
       dismissed: () => dismissed,
       monitoring: () => config.monitoring,
       withOwnHost: ownHost.apply,

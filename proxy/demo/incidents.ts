@@ -18,7 +18,13 @@ export function pastIncidents(past: DemoTimeline, endMs: number): Incident[] {
   const times = past.changeTimes.flatMap((atMs) => OFFSETS_S.map((seconds) => atMs + seconds * SECOND_MS));
   for (const nowMs of new Set(times.filter((atMs) => atMs <= endMs).toSorted((a, b) => a - b))) {
     const { snapshot } = views.publish(past.at(nowMs).snapshot).view;
-    const outcome = step(state, snapshot, { nowMs, silences: [], settings: DEFAULT_ALERTS, publicUrl: null });
+    const outcome = step(state, snapshot, {
+      nowMs,
+      silences: [],
+      settings: DEFAULT_ALERTS,
+      publicUrl: null,
+      timeZone: 'UTC',
+    });
     ({ state } = outcome);
     resolved.push(...outcome.incidents.filter(({ endedAtMs }) => endedAtMs !== null));
   }

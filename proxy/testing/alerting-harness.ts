@@ -60,6 +60,7 @@ export class AlertingHarness {
       clusters: { all: () => [watched] },
       store: this.store,
       publicUrl: null,
+      timeZone: 'UTC',
       send: async ({ name }, message) => {
         const error = this.reject(name, message);
         if (error === null) this.received.push({ ...message, channel: name });

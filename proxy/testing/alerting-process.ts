@@ -47,6 +47,7 @@ const alerting = await startAlerting({
   clusters: { all: () => [{ key: 'prod', view: () => ({ snapshot: snapshot() }), showIncident: () => {} }] },
   store: store.value,
   publicUrl: null,
+  timeZone: 'UTC',
   send,
   resend: resendOpenAlerts,
   log: { error: console.error, warn: console.error },

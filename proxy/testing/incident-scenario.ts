@@ -37,6 +37,7 @@ export class Scenario {
   nowMs = NOW_MS;
   state = initialState('prod');
   silences: Silence[] = [];
+  timeZone = 'UTC';
   /** Full pools, as `POOL/MEMBER`. */
   readonly fullPools = new Set<string>();
   overrides: Partial<ClusterSnapshot> = {};
@@ -58,8 +59,8 @@ export class Scenario {
   }
 
   get context(): Context {
-    const { nowMs, silences, settings } = this;
-    return { nowMs, silences, settings, publicUrl: 'https://rollcall.example.org' };
+    const { nowMs, silences, settings, timeZone } = this;
+    return { nowMs, silences, settings, publicUrl: 'https://rollcall.example.org', timeZone };
   }
 
   isDown = (name: string): boolean => this.#changes.get(name)?.isDown ?? false;
@@ -161,5 +162,5 @@ export class Scenario {
   }
 
   acknowledge = (comment = ''): ReturnType<Scenario['apply']> =>
-    this.apply(acknowledge(this.state, { by: 'ops', comment }, this.context));
+    this.apply(acknowledge(this.state, { by: 'ops', comment }, this.#tracked, this.context));
 }

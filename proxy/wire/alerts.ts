@@ -1,5 +1,6 @@
 /** Schemas for `/api/alerts` and for webhook payloads. */
 import * as z from 'zod/mini';
+import { Account } from './account.ts';
 import { IncidentSummary } from './incident.ts';
 import { InstanceRef } from './instance-problem.ts';
 import { Level } from './verdict.ts';
@@ -48,6 +49,8 @@ export const AlertMessage = z.object({
   alert: z.nullable(Alert),
   /** The incident after the change. Omitted if `alert` is null, and in messages of older versions. */
   incident: z.exactOptional(IncidentSummary),
+  /** Set only for webhooks, together with `incident`. Each of its lists has at most 100 entries. */
+  account: z.exactOptional(Account),
   /** Set for the kind `maintenance`. `run` is the run's ID, and `member` is null at the end of the run. */
   maintenance: z.exactOptional(
     z.object({

@@ -5,7 +5,7 @@ import { HistoryPoint } from './history-point.ts';
 import { IncidentSummary } from './incident.ts';
 import { MaintenanceSummary } from './maintenance-summary.ts';
 import { SessionViewer } from './session.ts';
-import { Level, Verdict } from './verdict.ts';
+import { Level, ReasonCode, Verdict } from './verdict.ts';
 
 /** `state` is the worse of the reported status and the probe result. */
 const ListedMember = z.object({
@@ -22,6 +22,8 @@ export const ClusterSummary = z.object({
   serverVersion: z.nullable(z.string()),
   level: Level,
   sentence: z.string(),
+  /** The problem or maintenance with which `sentence` begins. Omitted if there is none. */
+  leadingReason: z.exactOptional(z.object({ code: ReasonCode, text: z.string() })),
   quorumSentence: z.string(),
   memberCount: z.number(),
   /** The number of members in each status, as reported by the cluster. */

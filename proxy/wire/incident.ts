@@ -55,9 +55,9 @@ export type AcknowledgmentDraft = z.infer<typeof AcknowledgmentDraft>;
 export const IncidentSummary = z.object({
   id: z.string(),
   cluster: z.string(),
-  /** Names the worst problem, without the cluster's name. */
+  /** Says what is down, without the cluster's name. Once the incident is resolved, it names the worst problem. */
   title: z.string(),
-  /** The title in the past tense, once the incident is resolved. Incidents of older versions lack it. */
+  /** Says what was down and for how long, once the incident is resolved. Incidents of older versions lack it. */
   pastTitle: z.exactOptional(z.string()),
   /** The highest severity that the incident reached. */
   severity: Severity,

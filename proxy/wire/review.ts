@@ -1,5 +1,6 @@
 /** Schemas for `/api/clusters/:cluster/review`. Texts can contain untrusted names from the cluster. */
 import * as z from 'zod/mini';
+import { Account } from './account.ts';
 import { ProblemSubject, Severity } from './incident.ts';
 import { ProblemPeriod } from './problem-period.ts';
 
@@ -96,6 +97,8 @@ export const ReviewResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   opening: z.array(Passage),
+  /** That of the incident, or of the worst one in the range. */
+  account: z.exactOptional(Account),
   /** Most important first. Counts cover the whole range, however many events it has. */
   summary: z.array(SummaryEntry),
   instances: z.array(AffectedInstance),

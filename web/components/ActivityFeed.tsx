@@ -7,7 +7,7 @@ import { MIGRATED, foldMoves, instanceOf, instancesIn } from '~domain/instances/
 import { nameList } from '~domain/problems/phrases.ts';
 import { type Activity, mergeActivity, rendersSame } from '../lib/activity.ts';
 import { FAILOVER_TITLE, type RoleMove, describeMove } from '../lib/failovers.ts';
-import { type NearbyInstances, actorOf, describeEvents, nameOf } from '../lib/format-event.ts';
+import { type NearbyInstances, describeEvents, nameOf } from '../lib/format-event.ts';
 import { EmptyState } from '../ui/EmptyState.tsx';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';
@@ -15,6 +15,7 @@ import { DocLink } from '../ui/DocLink.tsx';
 import { InstanceLink } from './InstanceLink.tsx';
 import { MaintenanceEntry } from './MaintenanceEntry.tsx';
 import { MemberLink } from './MemberLink.tsx';
+import { actorOf } from '~domain/activity/operator.ts';
 
 type ActivityFeedProps = {
   changes: readonly RecordedChange[];

@@ -16,7 +16,7 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
   const paths = usePaths();
   const look = LEVEL_STYLES[summary.level];
   const { maintenanceRun: run } = summary;
-  const statesQuorum = summary.sentence.includes(summary.quorumSentence.replace(/\..*/s, ''));
+  const statesQuorum = summary.leadingReason?.code === 'quorum-lost';
   return (
     <article
       className={`${TONES[look.shape]} tint-tone relative flex min-w-0 flex-1 flex-col gap-2 rounded-md border border-line border-l-4 border-l-(--glow) px-4 py-3.5 hover:border-edge hover:border-l-(--glow) ${summary.level === 'unknown' ? 'hatched' : ''}`}

@@ -1,10 +1,11 @@
 import { describeChange } from '~domain/activity/change.ts';
 import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance/maintenance.ts';
-import { type NearbyInstances, actorOf } from '../lib/format-event.ts';
+import { type NearbyInstances } from '../lib/format-event.ts';
 import { type InstanceStep, type MaintenanceGroup, instanceSteps } from '../lib/maintenance-activity.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { InstanceLink } from './InstanceLink.tsx';
 import { MemberLink } from './MemberLink.tsx';
+import { actorOf } from '~domain/activity/operator.ts';
 
 const MAX_VISIBLE_STEPS = 8;
 

@@ -2,7 +2,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal, moveTarget } from '~domain/activity/operation.ts';
-import { requestorLabel } from '../lib/format-event.ts';
+import { requestorLabel } from '~domain/activity/operator.ts';
 import { progressShare, subjectLabels } from '../lib/progress.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { Meter } from '../ui/Meter.tsx';

@@ -5,6 +5,7 @@ import { instanceLabel } from '~domain/instances/instance.ts';
 import { MIGRATED, describeMove } from '~domain/instances/instance-events.ts';
 import type { Instance } from '~wire/instance.ts';
 import { decodePathSegment } from './untrusted-text.ts';
+import { actorOf, isFingerprint } from '~domain/activity/operator.ts';
 
 /**
  * An event description, split around the resource name so that the name can be rendered as untrusted text.
@@ -72,14 +73,8 @@ const IN_INSTANCE_PHRASES: ReadonlyMap<string, string> = new Map([
   ['instance-metadata-updated', 'changed the image metadata of'],
 ]);
 
-const FINGERPRINT = /^[0-9a-f]{64}$/;
-
 /** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
-const shortName = (name: string): string => (FINGERPRINT.test(name) ? shortFingerprint(name) : name);
-
-/** The server identifies a TLS client only by the fingerprint of its certificate. */
-export const requestorLabel = (username: string): string =>
-  FINGERPRINT.test(username) ? `certificate ${shortName(username)}` : username;
+const shortName = (name: string): string => (isFingerprint(name) ? shortFingerprint(name) : name);
 
 function parseAction(action: string): { verb: string; noun: string } | null {
   const [, type, verb] = /^([a-z-]{1,40})-([a-z]{1,20}ed|reset|shutdown|run)$/.exec(action) ?? [];
@@ -131,13 +126,6 @@ export function describeEvents(
 }
 
 const times = (count: number): string => (count === 1 ? '' : `${count} times`);
-
-/** Who requested the event, such as `ana` or `certificate 5aefa2e81b15`. Null unless it was a client. */
-export function actorOf({ requestor, operator }: LifecycleEvent): string | null {
-  if (operator !== undefined) return operator ?? 'a Rollcall operator';
-  if (requestor === null || requestor.protocol === 'cluster') return null;
-  return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? 'a local user' : null);
-}
 
 type EventWording = { text: string; evidence: string | null };
 

@@ -1,4 +1,4 @@
-import { parseQualifiedName } from '~domain/activity/problem-changes.ts';
+import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import type { Change } from '~wire/change.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 

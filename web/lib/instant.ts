@@ -1,4 +1,5 @@
 /** Formats timestamps. A displayed time always includes its time zone. */
+import { type TimeParts, timePartsOf } from '~domain/text/local-time.ts';
 
 /** The display time zone: `utc`, `local` (the user's system zone) or an IANA name. */
 export type Zone = string;
@@ -27,59 +28,30 @@ export function setLocalZone(zone: Zone | undefined): void {
   localZone = zone;
 }
 
-type Parts = { day: string; time: string; zone: string };
-
-const OPTIONS: Intl.DateTimeFormatOptions = {
-  year: 'numeric',
-  month: 'short',
-  day: 'numeric',
-  hour: '2-digit',
-  minute: '2-digit',
-  second: '2-digit',
-  hourCycle: 'h23',
-  timeZoneName: 'short',
-};
+/** Returns undefined for the system zone. */
+const resolve = (zone: Zone): string | undefined => (zone === 'local' ? localZone : zone);
 
 /** Creating an `Intl.DateTimeFormat` is expensive, so cache one per zone. */
-function cached(options: Intl.DateTimeFormatOptions): (zone: Zone) => Intl.DateTimeFormat {
-  const formats = new Map<Zone, Intl.DateTimeFormat>();
-  return (requested) => {
-    const zone = requested === 'local' ? (localZone ?? requested) : requested;
-    const cache = formats.get(zone);
-    if (cache !== undefined) return cache;
-    const format = new Intl.DateTimeFormat(
-      'en-GB',
-      zone === 'local' ? options : { ...options, timeZone: zone },
-    );
-    formats.set(zone, format);
-    return format;
-  };
+const offsetFormats = new Map<string | undefined, Intl.DateTimeFormat>();
+
+function offsetFormat(zone: Zone): Intl.DateTimeFormat {
+  const timeZone = resolve(zone);
+  const format =
+    offsetFormats.get(timeZone) ?? new Intl.DateTimeFormat('en-GB', { timeZoneName: 'longOffset', timeZone });
+  offsetFormats.set(timeZone, format);
+  return format;
 }
 
-const dateTimeFormat = cached(OPTIONS);
-const offsetFormat = cached({ timeZoneName: 'longOffset' });
-
 /** Formatted times are cached because table rows format the same few timestamps every second. */
-const cache = new Map<string, Parts>();
+const cache = new Map<string, TimeParts>();
 const MAX_CACHE_SIZE = 500;
 
-function partsOf(atMs: number, zone: Zone): Parts {
+function partsOf(atMs: number, zone: Zone): TimeParts {
   const key = `${atMs} ${zone} ${localZone}`;
-  const parts = cache.get(key) ?? readParts(atMs, zone);
+  const parts = cache.get(key) ?? timePartsOf(atMs, resolve(zone));
   if (cache.size > MAX_CACHE_SIZE) cache.clear();
   cache.set(key, parts);
   return parts;
-}
-
-function readParts(atMs: number, zone: Zone): Parts {
-  const found = dateTimeFormat(zone).formatToParts(atMs);
-  const part = (wanted: Intl.DateTimeFormatPartTypes): string =>
-    found.find(({ type }) => type === wanted)?.value ?? '';
-  return {
-    day: `${part('day')} ${part('month')} ${part('year')}`,
-    time: `${part('hour')}:${part('minute')}:${part('second')}`,
-    zone: part('timeZoneName'),
-  };
 }
 
 /** Formats a time as `03:12:07`. Use it only next to a time zone label. */

@@ -75,7 +75,7 @@ export function pageSummary(
   const sentence = proxyLost
     ? lostSentence(summary, ageMs)
     : `No data from this cluster for ${formatDuration(ageMs)}.`;
-  const { maintenanceRun: _outdated, ...rest } = summary;
+  const { maintenanceRun: _outdatedRun, leadingReason: _outdatedReason, ...rest } = summary;
   return {
     ...rest,
     level: 'unknown',

@@ -20,6 +20,12 @@ export type ReviewScope = ClosedRange | { incident: string };
 const scopeParams = (scope: ReviewScope): [string, string][] =>
   'incident' in scope ? [['incident', scope.incident]] : rangeParams(scope);
 
+/** The proxy takes IANA names only. */
+const zoneParam = (zone: Zone): [string, string] => [
+  'zone',
+  zone === 'local' ? Intl.DateTimeFormat().resolvedOptions().timeZone : zone === 'utc' ? 'UTC' : zone,
+];
+
 export const EXPORT_FORMATS = ['md', 'csv', 'json'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
@@ -31,13 +37,12 @@ export const reviewApiPaths = {
   },
   note: (cluster: string, id: number): string => `${reviewApiPaths.notes(cluster)}/${id}`,
   revisions: (cluster: string, id: number): string => `${reviewApiPaths.note(cluster, id)}/revisions`,
-  review: (cluster: string, scope: ReviewScope): string =>
-    `${apiPaths.cluster(cluster)}/review?${new URLSearchParams(scopeParams(scope))}`,
+  /** The summary shows its times in `zone`. */
+  review: (cluster: string, scope: ReviewScope, zone: Zone): string =>
+    `${apiPaths.cluster(cluster)}/review?${new URLSearchParams([...scopeParams(scope), zoneParam(zone)])}`,
   /** The download URL. The Markdown report shows the times in `zone` as well as in UTC. */
   export: (cluster: string, scope: ReviewScope, format: ExportFormat, zone: Zone): string => {
-    const iana =
-      zone === 'local' ? Intl.DateTimeFormat().resolvedOptions().timeZone : zone === 'utc' ? 'UTC' : zone;
-    const query = new URLSearchParams([...scopeParams(scope), ['format', format], ['zone', iana]]);
+    const query = new URLSearchParams([...scopeParams(scope), ['format', format], zoneParam(zone)]);
     return `${apiPaths.cluster(cluster)}/export?${query}`;
   },
 };

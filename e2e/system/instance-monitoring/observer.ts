@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
-import * as z from 'zod/mini';
+import { AlertMessage } from '../../../proxy/wire/alerts.ts';
 import type { Verdict } from '../../../proxy/wire/verdict.ts';
 import type { Identity, TestCluster } from '../../clusters/cluster.ts';
 import { writeFiles } from '../../clusters/credentials.ts';
@@ -12,8 +12,6 @@ import { startChat } from '../../fixtures/receivers.ts';
 import { KEY } from '../cluster-fixture.ts';
 import { getText } from '../http.ts';
 import { startRestartableProxy } from '../restartable-proxy.ts';
-
-const Webhook = z.object({ kind: z.string(), atMs: z.number(), text: z.string() });
 
 export type Observer = Awaited<ReturnType<typeof startObserver>>;
 
@@ -27,18 +25,21 @@ export async function startObserver(cluster: TestCluster, identity: Identity, br
   const env = environmentOf({ endpoints: cluster.endpoints, files });
   const proxy = await startRestartableProxy({ key: KEY, cwd: dir, env });
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  const messages = (kind: 'began' | 'ended', sinceMs: number): AlertMessage[] =>
+    webhook.messages
+      .map((body) => AlertMessage.parse(JSON.parse(body)))
+      .filter((message) => message.kind === kind && message.atMs >= sinceMs);
 
   return {
     proxy,
     verdict: async (): Promise<Verdict> => (await proxy.cluster()).verdict,
     open: async (path: string): Promise<void> => void (await page.goto(`${proxy.url}${path}`)),
     pageText: (): Promise<string> => page.locator('body').innerText(),
-    /** The texts of the alerts of one kind since `sinceMs`, one per line. */
+    messages,
+    /** The titles and texts of the alerts of one kind since `sinceMs`, one alert per line. */
     alerts: (kind: 'began' | 'ended', sinceMs: number): string =>
-      webhook.messages
-        .map((body) => Webhook.parse(JSON.parse(body)))
-        .filter((message) => message.kind === kind && message.atMs >= sinceMs)
-        .map(({ text }) => text)
+      messages(kind, sinceMs)
+        .map(({ title, text }) => `${title}. ${text}`)
         .join('\n'),
     /** The Markdown report from `sinceMs` until now. */
     report(sinceMs: number): Promise<string> {

@@ -14,7 +14,6 @@ import { POOL, type Workload, createWorkload } from './workload.ts';
 import { followCluster } from '../live-view.ts';
 
 const OVERVIEW = `/clusters/${KEY}`;
-const ANY_INSTANCE = /\b(db|web|files|app)-1\b/;
 /** Longer than the slowest poll that these tests depend on. */
 const TIMEOUT_MS = 90_000;
 
@@ -101,11 +100,17 @@ function defineTests(software: Software, { identity, faults }: Variant, browser:
   });
 
   it('reports a container whose init was killed', async () => {
-    const stopped = /db-1 stopped at .*without a request/;
     await cluster.killInit({ name: 'db-1' });
-    await pageShows(stopped);
-    expect(await rollcall.verdict()).toMatchObject({ level: 'degraded' });
-    await alertShows(stopped);
+    await pageShows(/db-1 stopped (unexpectedly|at .*without a request)/);
+    expect(await rollcall.verdict()).toMatchObject({
+      level: 'degraded',
+      sentence: expect.stringMatching(/db-1 stopped at .*without a request/),
+    });
+    await alertShows(/db-1 stopped unexpectedly.*without a request/);
+    expect(rollcall.messages('began', startMs).at(-1)?.account?.nextStep?.action).toEqual({
+      kind: 'start',
+      instances: [{ project: 'default', name: 'db-1' }],
+    });
     expect(await reportShows(/db-1 stopped without a request/)).not.toContain('No outage was recorded');
     await rollcall.open(`${OVERVIEW}/instances/default/db-1`);
     await pageShows(/without a request/);
@@ -138,7 +143,13 @@ function defineTests(software: Software, { identity, faults }: Variant, browser:
     await alertShows(new RegExp(third), 'ended');
     await live.close();
 
-    expect(rollcall.alerts('began', startMs)).not.toMatch(ANY_INSTANCE);
+    // The alert about the member names the instances that it ran, but none of them has a problem of its own.
+    expect(rollcall.alerts('began', startMs)).not.toMatch(/\b(db|web)-1\b/);
+    for (const { account } of rollcall.messages('began', startMs)) {
+      expect(account).toBeDefined();
+      const stated = [...(account?.open ?? []), ...(account?.ended ?? [])];
+      expect(stated.filter(({ subject }) => subject.kind === 'instance')).toEqual([]);
+    }
     const problems = live.since(startMs).flatMap(({ view }) => view.snapshot.instanceProblems ?? []);
     expect([...new Set(problems.map(({ name, kind }) => `${name} ${kind}`))]).toEqual([]);
   });
@@ -154,7 +165,7 @@ function defineTests(software: Software, { identity, faults }: Variant, browser:
         expect(await instanceStatuses()).toMatchObject({ 'db-1': 'Unknown', 'web-1': 'Unknown' });
       });
       expect(await pageShows(/probably still running/)).not.toMatch(wrong);
-      await alertShows(/probably still running/);
+      await alertShows(/db-1 and web-1, which are probably still running/);
       expect(rollcall.alerts('began', startMs)).not.toMatch(wrong);
       expect(await reportShows(/probably kept running/)).not.toMatch(wrong);
       expect((await rollcall.proxy.cluster()).snapshot.instanceProblems).toBeUndefined();
@@ -177,14 +188,13 @@ function defineTests(software: Software, { identity, faults }: Variant, browser:
 
   if (faults.includes('missed-stop'))
     it('reports a container that stopped while Rollcall was down', async () => {
-      const stopped = /web-1 stopped /;
       await rollcall.proxy.stop();
       await cluster.killInit({ name: 'web-1' });
       await workload.reaches('web-1', 'Stopped');
       await rollcall.proxy.start();
       await rollcall.open(OVERVIEW);
-      await pageShows(stopped);
-      await alertShows(stopped);
-      await reportShows(stopped);
+      await pageShows(/web-1 (is stopped|stopped )/);
+      await alertShows(/web-1 is stopped.*cannot tell whether that was requested/);
+      await reportShows(/web-1 stopped /);
     });
 }

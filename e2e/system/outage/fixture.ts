@@ -1,4 +1,4 @@
-/** A real LXD cluster with instances, and a Rollcall with the default settings and four alert channels. */
+/** A real LXD cluster with instances, and a Rollcall with the default delays and four alert channels. */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -47,6 +47,7 @@ export async function startOutageFixture(undo: (() => unknown)[]) {
   const endpoints = [cluster.endpointOf(CONFIGURED)];
   const settings = [
     `clusters: ${JSON.stringify([{ name: KEY, endpoints, clientCert, clientKey, serverFingerprint }])}`,
+    'timeZone: UTC',
     await documentedAlerts(mailbox.url, chat.url),
     `    - { type: webhook, url: '${webhook.url}' }`,
     alertmanager === undefined ? '' : `    - { type: alertmanager, url: '${alertmanager.url}' }`,

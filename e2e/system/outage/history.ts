@@ -28,6 +28,7 @@ import { CONFIGURED, KEY, type OutageFixture } from './fixture.ts';
 const TIMEOUT_MS = 270_000;
 /** Tall enough to render every row of the timeline table. */
 const TALL_PX = 8000;
+const RESOLVED = /prod: resolved, /;
 /** The timeline table's labels, where they differ from the stored value. */
 const LABELS: Readonly<Record<string, string>> = { silent: 'unreachable', answering: 'reachable' };
 
@@ -144,8 +145,8 @@ async function playSteps(fixture: OutageFixture) {
   for (const each of missed)
     each.toMs = Math.max(each.toMs, (each === poweredOff ? stopped : killed).listed.atMs);
   await healthy();
-  await soon(() => expect(fixture.mails().at(-1)?.subject).toMatch(/resolved after/i));
-  await soon(() => expect(fixture.chat.messages.at(-1)).toMatch(/resolved after/i));
+  await soon(() => expect(fixture.mails().at(-1)?.subject).toMatch(RESOLVED));
+  await soon(() => expect(fixture.chat.messages.at(-1)).toMatch(RESOLVED));
 
   const range = { fromMs, toMs: Date.now() };
   const { changes } = ChangesResponse.parse(await proxy.ask(`/changes?${rangeOf(range)}&limit=1000`));
@@ -220,7 +221,9 @@ function defineTests(fixture: () => OutageFixture): void {
 
   it('notifies of the frozen leader once, and of its recovery after the crash', async () => {
     const { leader, mails, chats } = played;
-    const expected = [expect.stringContaining(leader), expect.stringMatching(/resolved after/i)];
+    const expected = [`prod: ${leader} is `, `prod: resolved, ${leader} `].map((title) =>
+      expect.stringContaining(title),
+    );
     expect(mails.map(({ subject }) => subject)).toEqual(expected);
     expect(chats).toEqual(expected);
     expect(mails[1]?.headers.get('in-reply-to')).toBe(mails[0]?.headers.get('message-id') ?? '');

@@ -1,6 +1,7 @@
 /** Kills two members one after the other, and compares the views, notifications and report with the faults. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { formatDuration, formatPreciseDuration } from '../../../proxy/domain/text/duration.ts';
+import { formatUtc } from '../../../proxy/domain/text/utc.ts';
 import { AlertMessage } from '../../../proxy/wire/alerts.ts';
 import { IncidentResponse } from '../../../proxy/wire/incident.ts';
 import { environmentOf } from '../../clusters/environment.ts';
@@ -19,9 +20,12 @@ import {
 } from '../view-assertions.ts';
 import { KEY, type OutageFixture } from './fixture.ts';
 
+const INSTANCES = ['db-1', 'web-1', 'files-1', 'app-1'];
 const COMMENT = 'Replacing the power supply';
-/** The outage takes about two minutes. */
-const TIMEOUT_MS = 360_000;
+/** The outage takes about three minutes. */
+const TIMEOUT_MS = 540_000;
+/** How long progress waits for another message, with the default settings. */
+const PROGRESS_DELAY_MS = 60_000;
 
 const textsOf = (messages: readonly { text: string }[]): string =>
   messages.map(({ text }) => text).join('\n');
@@ -34,12 +38,18 @@ async function playOutage(fixture: OutageFixture) {
   const live = fixture.live();
   const [mailsBefore, webhooksBefore] = [fixture.mails().length, fixture.webhook.messages.length];
   const mails = () => fixture.mails().slice(mailsBefore);
-  /** Waits until the mails since the step match the patterns. */
-  const step = async (act: () => Promise<unknown>, ...patterns: RegExp[]): Promise<Window> => {
-    const before = mails().length;
+  const webhooks = () =>
+    fixture.webhook.messages.slice(webhooksBefore).map((body) => AlertMessage.parse(JSON.parse(body)));
+  /** Waits until the messages since the step match the pattern. The text of a mail begins with its subject. */
+  const step = async (
+    act: () => Promise<unknown>,
+    pattern: RegExp,
+    received: () => { text: string }[] = mails,
+  ): Promise<Window> => {
+    const before = received().length;
     const fromMs = Date.now();
     await act();
-    for (const pattern of patterns) await soon(() => expect(textsOf(mails().slice(before))).toMatch(pattern));
+    await soon(() => expect(textsOf(received().slice(before))).toMatch(pattern));
     return { fromMs, toMs: Date.now() };
   };
 
@@ -48,7 +58,7 @@ async function playOutage(fixture: OutageFixture) {
 
   const other = await startProxy({ cwd: await fixture.newDir(), env: environmentOf(cluster) });
   const otherView = await followCluster(other.url, 'lxd');
-  const thirdKilled = await step(() => cluster.kill('lxd-3'), /Quorum is lost/);
+  const thirdKilled = await step(() => cluster.kill('lxd-3'), /quorum is lost/);
   const ask = (path: string) => getJson(proxy.url + path);
   const [readyz, healthz, server, list, otherExit] = await Promise.all([
     ask('/readyz'),
@@ -59,7 +69,12 @@ async function playOutage(fixture: OutageFixture) {
     otherView.ended,
   ]);
 
-  const thirdStarted = await step(() => cluster.start('lxd-3'), /Quorum restored/, /lxd-3 is back/);
+  // A webhook learns of the end at once. The mail waits, because lxd-2 could return in the meantime.
+  const thirdStarted = await step(() => cluster.start('lxd-3'), /Quorum was lost for/, webhooks);
+  await eventually(() => expect(textsOf(mails())).toMatch(/quorum is restored/), {
+    withinMs: 2 * PROGRESS_DELAY_MS,
+    pauseMs: 300,
+  });
   const id = live.latest().view.snapshot.incident?.id ?? '';
   await step(async () => {
     const response = await fetch(`${proxy.url}/api/incidents/${id}/acknowledge`, {
@@ -69,7 +84,7 @@ async function playOutage(fixture: OutageFixture) {
     });
     expect(response.status, await response.text()).toBe(200);
   }, /Acknowledged/);
-  const secondStarted = await step(() => cluster.start('lxd-2'), /Resolved/);
+  const secondStarted = await step(() => cluster.start('lxd-2'), /prod: resolved/);
   const incident = await soon(async () => {
     const found = IncidentResponse.parse((await ask(`/api/incidents/${id}`)).body);
     expect(found.endedAtMs).not.toBeNull();
@@ -85,9 +100,7 @@ async function playOutage(fixture: OutageFixture) {
     withoutQuorum: { readyz, healthz, server, list, otherExit },
     readyzAfterward: await ask('/readyz'),
     mails: mails(),
-    webhooks: fixture.webhook.messages
-      .slice(webhooksBefore)
-      .map((body) => AlertMessage.parse(JSON.parse(body))),
+    webhooks: webhooks(),
     incident,
     // Markdown escapes punctuation in text from the cluster.
     report: report.replaceAll('\\', ''),
@@ -108,8 +121,7 @@ function defineTests(fixture: () => OutageFixture): void {
     const found = outage.incident.problems.find((each) => each.key === key);
     if (found === undefined || found.endedAtMs === null) throw new Error(`no ended problem ${key}`);
     const { startedAtMs, endedAtMs } = found;
-    const [start, end] = [timeOf(startedAtMs), timeOf(endedAtMs)];
-    return { startedAtMs, endedAtMs, start, end, duration: formatPreciseDuration(endedAtMs - startedAtMs) };
+    return { startedAtMs, endedAtMs, duration: formatPreciseDuration(endedAtMs - startedAtMs) };
   };
   const problems = () => ({
     second: problem('member-down/lxd-2'),
@@ -135,6 +147,10 @@ function defineTests(fixture: () => OutageFixture): void {
       startedAtMs: second.startedAtMs,
       endedAtMs: second.endedAtMs,
       acknowledgment: { comment: COMMENT },
+    });
+    expect(incident.history.at(-1)).toMatchObject({
+      kind: 'resolved',
+      text: expect.stringContaining(`Resolved after ${second.duration}.`),
     });
   });
 
@@ -199,27 +215,40 @@ function defineTests(fixture: () => OutageFixture): void {
     expect(outage.withoutQuorum.otherExit.code).toBe(0);
   });
 
-  it('sends one mail per change, each with the current state', () => {
-    const { second, third, quorum } = problems();
+  it('sends one mail for each piece of news, each with the current state', () => {
+    const { second, quorum } = problems();
     const { mails } = outage;
-    expect(mails[0]?.subject).toMatch(/^prod is degraded: lxd-2 /);
-    expect(mails[0]?.text).toContain(`since ${second.start} UTC`);
-    const lost = mails.find(({ subject }) => subject.includes('is critical'));
-    expect(lost?.subject).toMatch(/quorum is lost.*lxd-2 and lxd-3/);
-    expect(lost?.text).toContain(
-      `Quorum is lost: 1 of 3 voters reachable, 2 needed. This began at ${quorum.start} UTC`,
+    expect(
+      mails.map(({ subject }) => subject),
+      textsOf(mails),
+    ).toEqual(
+      [
+        /^prod: lxd-2 is (unreachable|offline)/,
+        /^prod: quorum is lost, lxd-2 and lxd-3 /,
+        /^prod: quorum is restored, lxd-2 is still offline/,
+        /^prod: acknowledged, lxd-2 is offline/,
+        /^prod: resolved, lxd-2 .*back$/,
+      ].map((pattern) => expect.stringMatching(pattern)),
     );
-    const restored = mails.find(({ subject }) => subject.includes('quorum restored'));
-    expect(restored?.text).toContain(`Quorum restored after ${quorum.duration}.`);
-    expect(restored?.text).toContain('Still degraded');
-    expect(restored?.text).toContain(`lxd-2 has been offline since ${second.start} UTC`);
-    expect(textsOf(mails)).toContain(`lxd-3 is back after ${third.duration}.`);
-    expect(mails.at(-2)?.text).toContain(COMMENT);
-    expect(mails.at(-1)?.text).toContain(`Resolved after ${second.duration}: lxd-2 is back`);
+    const [first, lost, restored, acknowledged, resolved] = mails.map(({ text }) => text);
+    expect(first).toMatch(since('lxd-2', second.startedAtMs));
+    expect(first).toContain('db-1 and web-1');
+    expect(lost).toMatch(since('No changes to the cluster are possible', quorum.startedAtMs));
+    for (const name of INSTANCES) expect(lost).toContain(name);
+    expect(restored).toContain(`Quorum was lost for ${quorum.duration}.`);
+    expect(restored).toContain('lxd-3 is back.');
+    expect(restored).toMatch(since('lxd-2', second.startedAtMs));
+    expect(acknowledged).toContain(COMMENT);
+    expect(resolved).toMatch(new RegExp(`lxd-2 [^.]*for (up to )?${second.duration}\\.`));
     expect(textsOf(mails.slice(0, -1))).not.toMatch(/resolved|electing/i);
-    // The end of the quorum loss and the return of lxd-3 share a mail only if they are confirmed together.
-    const others = mails.filter(({ subject }) => !subject.startsWith('prod: lxd-3 is back'));
-    expect(others, textsOf(mails)).toHaveLength(5);
+  });
+
+  it('delays the mail about the restored quorum, which is only progress', () => {
+    const { deliveries } = outage.incident;
+    const mail = deliveries.find(
+      ({ channel, title }) => channel === 'email' && title.includes('quorum is restored'),
+    );
+    expect(mail?.atMs).toBeGreaterThanOrEqual(problems().quorum.endedAtMs + PROGRESS_DELAY_MS);
   });
 
   it('threads the mails', () => {
@@ -237,24 +266,43 @@ function defineTests(fixture: () => OutageFixture): void {
       ['ended', 'degraded', ['lxd-2']],
     ]);
     expect(webhooks.map(({ title }) => /resolved/i.test(title))).toEqual([false, false, false, true]);
-    expect(webhooks[2]?.text).toContain('lxd-2 has been offline');
+    const { second, third } = problems();
+    expect(webhooks[2]?.text).toMatch(new RegExp(`lxd-3 [^.]*for ${third.duration}\\.`));
+    expect(webhooks[2]?.text).toMatch(since('lxd-2', second.startedAtMs));
+    expect(webhooks[2]?.account?.open).toMatchObject([{ key: 'member-down/lxd-2', code: 'offline' }]);
+    expect(webhooks[3]?.account).toMatchObject({ open: [], trigger: 'member-down/lxd-2', nextStep: null });
   });
 
   it('opens the report with the trigger, impact, duration and resolution', () => {
-    const { second, third, quorum } = problems();
-    const [, opening = ''] = outage.report.split('\n\n');
+    const { second, quorum } = problems();
+    const [heading, opening = ''] = outage.report.split('\n\n');
+    expect(heading).toBe(`# prod: Quorum was lost for ${quorum.duration}`);
     for (const fact of [
-      `Quorum was lost for ${quorum.duration}`,
-      `began at ${second.start} UTC, when lxd-2`,
-      '4 instances',
-      ...['db-1', 'web-1', 'files-1', 'app-1'],
-      `lxd-3 was back at ${third.end} UTC, after ${third.duration}`,
-      `lxd-2 was back at ${second.end} UTC, after ${second.duration}`,
-      'The incident is resolved.',
-      'no member list',
+      `lxd-2 and lxd-3 became unavailable, the first at ${timeOf(second.startedAtMs)} UTC`,
+      `were back after up to ${second.duration}`,
+      `quorum was lost for ${quorum.duration}`,
+      ...INSTANCES,
+      `incident ended at ${timeOf(second.endedAtMs)}`,
     ])
       expect(opening).toContain(fact);
     expect(opening).not.toMatch(/never-started|operation/);
+    expect(opening.split('. ').length, opening).toBeLessThanOrEqual(4);
+  });
+
+  it("lists each member's times, the acknowledgment and the missing member list in the report", () => {
+    const { second, third } = problems();
+    const section = (title: string): string =>
+      outage.report.split('\n## ').find((each) => each.startsWith(`${title}\n`)) ?? '';
+    const rows = section('Problems').split('\n');
+    for (const [member, { startedAtMs, endedAtMs, duration }] of [
+      ['lxd-2', second],
+      ['lxd-3', third],
+    ] as const)
+      expect(rows.find((row) => row.startsWith(`| ${member} `))).toContain(
+        `| ${formatUtc(startedAtMs)} UTC | ${formatUtc(endedAtMs)} UTC | ${duration} |`,
+      );
+    expect(section('Acknowledgment')).toContain(COMMENT);
+    expect(section('Changes')).toContain('no member list');
   });
 
   it('does not contradict the opening in the rest of the report', () => {
@@ -265,3 +313,7 @@ function defineTests(fixture: () => OutageFixture): void {
 }
 
 const timeOf = (atMs: number): string => new Date(atMs).toISOString().slice(11, 19);
+
+/** A message has the date too if it is sent on a later day. */
+const since = (subject: string, atMs: number): RegExp =>
+  new RegExp(`${subject} since ([^.]*, )?${timeOf(atMs).slice(0, 5)} UTC`);

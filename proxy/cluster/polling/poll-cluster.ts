@@ -60,6 +60,8 @@ export type ClusterPollingDeps = {
   recording(): Recording;
   /** Actions that were started from Rollcall. */
   runs?: () => readonly ActionRun[];
+  /** Adds the user whose action caused the event. */
+  withOperator?: (event: LifecycleEvent) => LifecycleEvent;
   monitoring?: () => MonitoringConfig | undefined;
   withOwnHost?: (snapshot: ClusterSnapshot) => ClusterSnapshot;
   /** Identifies the instance problems and disruptions that an operator has dismissed. */
@@ -267,7 +269,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     ...components,
     operations,
     onFrame: deps.onFrame,
-    onLifecycleEvent: instanceMonitor.onEvent,
+    onLifecycleEvent: (event) => instanceMonitor.onEvent(deps.withOperator?.(event) ?? event),
   });
   const monitor = createMemberMonitor({
     ...components,

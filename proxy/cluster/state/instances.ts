@@ -14,6 +14,7 @@ import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { InstanceCounts } from '../../wire/member-metrics.ts';
 import type { Member } from '../../wire/snapshot.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
 
 /** The optional `readAtMs` is when the request was sent. A response never overwrites a newer one. */
 export type Instances = {
@@ -32,7 +33,7 @@ export type Instances = {
   /** Returns a copy of the current read times, by `instanceId`. */
   readTimes(): (id: string) => number;
   /** Returns the instance as it was last read, even if its member is unreachable. */
-  lastReading(instance: InstanceRef): Instance | undefined;
+  lastReading(instance: InstanceRef): MonitoredInstance | undefined;
   /** Returns the instances on one member, sorted by project and name. */
   on(member: string): Instance[];
   /** Returns the same array until an instance changes. Null if the list has not been loaded. */

@@ -2,6 +2,7 @@
  * Follows each member's evacuation or restore and adds it to the member. History stores members, so `?at=` and a restarted
  * Rollcall show the same state as the live view did.
  */
+import { actorOf } from '../../domain/activity/operator.ts';
 import { instanceKey, instanceOf } from '../../domain/instances/instance-events.ts';
 import { UNKNOWN } from '../../domain/instances/instance.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
@@ -178,7 +179,11 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     },
     attribute(event) {
       const owner = [...tracked.values()].find((entry) => isPartOf(entry, event));
-      return owner === undefined ? event : { ...event, maintenanceOf: owner.name };
+      if (owner === undefined) return event;
+      // The operations of Incus have no requestor, but the event at their end has.
+      if (owner.record?.by === null && END_EVENT.test(event.action))
+        owner.record = { ...owner.record, by: actorOf(event) };
+      return { ...event, maintenanceOf: owner.name };
     },
   };
 }

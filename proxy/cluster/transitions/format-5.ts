@@ -1,6 +1,6 @@
 /** Converts the state that store format 5 and earlier left behind, so that an upgrade continues open problems. */
-import { namesIn } from '../../domain/instances/instance-evidence.ts';
-import { parseQualifiedName } from '../../domain/activity/problem-changes.ts';
+import { namesIn } from '../../domain/instances/instance-lists.ts';
+import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
 import type { Attribution, InstanceRecord } from '../../domain/instances/instance-record.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
 import { shapeOf } from '../../domain/members/member-status.ts';

@@ -22,6 +22,7 @@ import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.t
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import type { InstanceStates, Observe } from './instance-states.ts';
+import { restartOf } from '../../domain/instances/stop-evidence.ts';
 
 /** Usage is read once a minute, so the reading that showed an OOM kill can be this much older than the stop. */
 const OOM_WINDOW_MS = 150_000;
@@ -40,12 +41,16 @@ function endOf({ kind }: InstanceProblem, record: InstanceRecord | undefined): I
   const state = record?.state;
   if (state?.is === 'idle') return { outcome: state.outcome };
   if (kind === 'restart-loop') return { outcome: 'recovered' };
-  return state?.is === 'running'
-    ? { outcome: 'recovered', at: state.since, afterMs: state.afterMs }
-    : { outcome: 'superseded' };
+  if (state?.is !== 'running') return { outcome: 'superseded' };
+  const by = record && restartOf(record.evidence)?.by;
+  return { outcome: 'recovered', at: state.since, afterMs: state.afterMs, ...(by && { by }) };
 }
 
-function workloadsOf({ states, watch }: InstanceFindingsDeps, observe: Observe): Map<string, Workload> {
+function workloadsOf(
+  { states, instances, watch }: InstanceFindingsDeps,
+  observe: Observe,
+  { pools }: ClusterSnapshot,
+): Map<string, Workload> {
   const awaited = [...states.records.values()].filter((record) => {
     if (record.by?.kind !== 'outage') return false;
     const { instance } = observe(record);
@@ -54,9 +59,15 @@ function workloadsOf({ states, watch }: InstanceFindingsDeps, observe: Observe):
   const workloads = new Map<string, Workload>();
   for (const [member, records] of Map.groupBy(awaited, (record) => record.member)) {
     const outage = records[0] && observe(records[0]).disruptionOf(member)?.outage;
-    const workload = workloadOf(records, outage, (record) => {
-      const observed = observe(record);
-      return observed.instance === undefined || isHidden(observed);
+    const workload = workloadOf(records, outage, {
+      isHidden(record) {
+        const observed = observe(record);
+        return observed.instance === undefined || isHidden(observed);
+      },
+      isLocal(record) {
+        const rootPool = instances.lastReading(record)?.placement?.rootPool;
+        return pools.some(({ name, remote }) => name === rootPool && remote === false);
+      },
     });
     if (workload) workloads.set(member, workload);
   }
@@ -172,7 +183,7 @@ export function deriveInstanceFindings(
       instanceEvidence: {
         ends,
         hidden,
-        workloads: observe && workloadsOf(deps, observe),
+        workloads: observe && workloadsOf(deps, observe, snapshot),
         unread: unreadOf(deps, snapshot),
       },
       findInstance: instances.lastReading,

@@ -1,6 +1,7 @@
-/** The server knows only Rollcall's certificate, so the user behind an event comes from Rollcall's actions. */
+/** Names the user behind an event. The server knows only Rollcall's certificate, not who used it. */
 import type { Action, ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
+import { shortFingerprint } from '../access/trust.ts';
 import { SECOND_MS } from '../time.ts';
 
 /** An event has the time of the member's clock, and can follow the response that ended its action. */
@@ -25,4 +26,17 @@ export function withOperator(
   );
   const [user, ...others] = new Set(candidates.map(({ by }) => by));
   return user === undefined ? event : { ...event, operator: others.length === 0 ? user : null };
+}
+
+export const isFingerprint = (name: string): boolean => /^[0-9a-f]{64}$/.test(name);
+
+/** The server identifies a TLS client only by the fingerprint of its certificate. */
+export const requestorLabel = (username: string): string =>
+  isFingerprint(username) ? `certificate ${shortFingerprint(username)}` : username;
+
+/** Who requested the event, such as `ana` or `certificate 5aefa2e81b15`. Null unless it was a client. */
+export function actorOf({ requestor, operator }: LifecycleEvent): string | null {
+  if (operator !== undefined) return operator ?? 'a Rollcall operator';
+  if (requestor === null || requestor.protocol === 'cluster') return null;
+  return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? 'a local user' : null);
 }

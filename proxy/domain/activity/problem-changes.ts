@@ -141,8 +141,3 @@ export function instanceProblemChanges(before: ClusterSnapshot, after: ClusterSn
     })),
   ];
 }
-
-export function parseQualifiedName(qualified: string): { project: string; name: string } {
-  const slash = qualified.lastIndexOf('/');
-  return { project: slash < 0 ? 'default' : qualified.slice(0, slash), name: qualified.slice(slash + 1) };
-}

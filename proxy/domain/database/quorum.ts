@@ -101,11 +101,13 @@ function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number, tooFe
 
 type Counts = Pick<Quorum, 'voters' | 'present' | 'needed' | 'headroom'>;
 
+export const DATABASE_STOPPED = 'The cluster database has stopped.';
+
 function quorumSentence(state: Quorum['state'], counts: Counts): string {
   const { voters, needed } = counts;
   switch (state) {
     case 'lost':
-      return `Quorum is lost: ${votersReachable(counts)}, ${needed} needed. The cluster database has stopped.`;
+      return `Quorum is lost: ${votersReachable(counts)}, ${needed} needed. ${DATABASE_STOPPED}`;
     case 'electing':
       return `The cluster database is electing a leader: ${votersReachable(counts)}, ${needed} needed.`;
     case 'unknown':

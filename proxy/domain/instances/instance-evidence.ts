@@ -1,12 +1,18 @@
 /** What the states of the instances pass to the problem tracker. It is not published. */
 import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
 import type { Reboot } from '../members/reboot.ts';
 import type { SensorReadings } from '../problems/sensed.ts';
 
-export type InstanceProblemEnd = { outcome: ProblemEnd['outcome']; at?: Since; afterMs?: number };
+/** `by` is who started the instance. */
+export type InstanceProblemEnd = {
+  outcome: ProblemEnd['outcome'];
+  at?: Since;
+  afterMs?: number;
+  by?: string;
+};
 
 /** The instances that a member ran when it became unreachable. `params` are those of `workload-down`. */
 export type Workload = { since: Since; params: ProblemRecord['params']; end?: InstanceProblemEnd };
@@ -25,18 +31,9 @@ export type InstanceEvidence = {
 export type ObservedSnapshot = ClusterSnapshot & {
   instanceEvidence?: InstanceEvidence;
   /** Looks up an instance in the current list. */
-  findInstance?: (instance: InstanceRef) => Pick<Instance, 'type' | 'pools'> | undefined;
+  findInstance?: (
+    instance: InstanceRef,
+  ) => Pick<MonitoredInstance, 'type' | 'pools' | 'placement'> | undefined;
   reboots?: readonly Reboot[];
   readings?: SensorReadings;
 };
-
-export const MAX_LISTED_NAMES = 20;
-
-export function namesIn({ params }: Pick<Workload, 'params'>, list: string): string[] {
-  const names = params[list];
-  return Array.isArray(names) ? names : [];
-}
-
-/** The count can exceed the number of names, because lists are capped. */
-export const countOf = ({ params }: Pick<Workload, 'params'>, list: string): number =>
-  Number(params[`${list}Count`] ?? 0);

@@ -14,7 +14,8 @@ export type EventTime = { atMs: number; seenAtMs: number };
 export type StopEvidence = {
   /** `isExit` is set for `instance-shutdown`. The server sends `instance-stopped` if it forced the stop. */
   stop?: EventTime & { isExit: boolean };
-  start?: EventTime;
+  /** `by` is who requested the start. */
+  start?: EventTime & { by?: string };
   /** A stop event with a requestor, or an operation that stops the instance. */
   requestedAtMs?: number;
   /** An operation whose purpose is the stop. An evacuation has none. */

@@ -2,8 +2,9 @@
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
-import { GRACE_MS } from '../disruptions/grace.ts';
 import { isFinal } from '../activity/operation.ts';
+import { actorOf } from '../activity/operator.ts';
+import { GRACE_MS } from '../disruptions/grace.ts';
 import type { InstanceRecord, StopEvidence } from './instance-record.ts';
 import { hasRequestor, isTimedOutStop } from './instance-requests.ts';
 
@@ -17,8 +18,10 @@ export function withEvent(evidence: StopEvidence, event: LifecycleEvent, nowMs: 
   const { action, atMs } = event;
   // The event's own time is more exact, unless the clocks differ.
   const time = { atMs, seenAtMs: atMs <= nowMs && nowMs - atMs < GRACE_MS.lateEvent ? atMs : nowMs };
-  if (action === 'instance-started' || action === 'instance-restarted')
-    return { ...evidence, start: later(evidence.start, time) };
+  if (action === 'instance-started' || action === 'instance-restarted') {
+    const by = actorOf(event);
+    return { ...evidence, start: later(evidence.start, { ...time, ...(by !== null && { by }) }) };
+  }
   return {
     ...evidence,
     stop: later(evidence.stop, { ...time, isExit: action === 'instance-shutdown' }),

@@ -1,7 +1,8 @@
 /** Sums up what became of the instances that a member ran when its outage began. */
 import type { Outage } from '../../wire/disruption.ts';
 import type { Since } from '../../wire/snapshot.ts';
-import { type InstanceProblemEnd, MAX_LISTED_NAMES, type Workload } from './instance-evidence.ts';
+import type { InstanceProblemEnd, Workload } from './instance-evidence.ts';
+import { listParams, namesIn } from './instance-lists.ts';
 import { qualifiedName } from './instance-name.ts';
 import type { InstanceRecord } from './instance-record.ts';
 
@@ -34,11 +35,6 @@ const lastStartOf = (records: readonly InstanceRecord[]): Since | undefined =>
     .toSorted(byTime)
     .at(-1);
 
-const listed = (list: string, names: readonly string[]): Workload['params'] => ({
-  [list]: names.toSorted().slice(0, MAX_LISTED_NAMES),
-  [`${list}Count`]: names.length,
-});
-
 function endOf(results: ReadonlyMap<OutageResult, unknown>, at: Since | undefined): InstanceProblemEnd {
   if (results.has('failed')) return { outcome: 'superseded' };
   if (
@@ -54,7 +50,7 @@ function endOf(results: ReadonlyMap<OutageResult, unknown>, at: Since | undefine
 export function workloadOf(
   all: readonly InstanceRecord[],
   outage: Outage | undefined,
-  isHidden: (record: InstanceRecord) => boolean,
+  { isHidden, isLocal }: Record<'isHidden' | 'isLocal', (record: InstanceRecord) => boolean>,
 ): Workload | undefined {
   const outageAtMs = ({ by }: InstanceRecord): number => (by?.kind === 'outage' ? by.outageAtMs : 0);
   const latestMs = all.reduce((atMs, each) => Math.max(atMs, outageAtMs(each)), 0);
@@ -71,14 +67,21 @@ export function workloadOf(
       lost.some(({ bootAtMs }) => bootAtMs !== undefined) ||
       (outage?.rebooted ?? (results.has('keptRunning') ? false : null)),
   };
-  for (const list of LISTS) Object.assign(params, listed(list, results.get(list)?.map(qualifiedName) ?? []));
-  const healed = results.get('healed') ?? [];
-  const lastHealed = lastStartOf(healed);
-  if (lastHealed !== undefined) {
-    const targets = new Set(healed.flatMap(({ state }) => (state.is === 'running' ? state.on : [])));
-    Object.assign(params, listed('healedTo', [...targets]), {
-      healedAfterMs: Math.max(0, lastHealed.atMs - since.atMs),
-    });
+  for (const list of LISTS)
+    Object.assign(params, listParams(list, results.get(list)?.map(qualifiedName) ?? []));
+  for (const list of ['restarted', 'healed'] as const) {
+    const last = lastStartOf(results.get(list) ?? []);
+    if (last !== undefined) params[`${list}AfterMs`] = Math.max(0, last.atMs - since.atMs);
   }
+  const targets = new Map(
+    results
+      .get('healed')
+      ?.map((each) => [qualifiedName(each), each.state.is === 'running' ? each.state.on : '']),
+  );
+  if (targets.size > 0)
+    Object.assign(params, listParams('healedTo', [...new Set(targets.values())]), {
+      healedOn: namesIn({ params }, 'healed').map((name) => targets.get(name) ?? ''),
+    });
+  if (results.get('pending')?.every(isLocal)) params['arePendingLocal'] = true;
   return { since, params, ...(!results.has('pending') && { end: endOf(results, lastStartOf(records)) }) };
 }

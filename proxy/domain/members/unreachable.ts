@@ -3,8 +3,8 @@
  * without their daemon, so an unreachable member does not prove that they have stopped.
  */
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { nameList, namesOf, singularOrPlural } from '../problems/phrases.ts';
 import { isSilence, probeStatusOf } from './member-status.ts';
-import { namesOf, singularOrPlural } from '../problems/phrases.ts';
 
 /**
  * - `daemon-down`: the host rejected the connection, so it is up.
@@ -47,38 +47,35 @@ function causeOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): Unre
   return contact === 'refusing' ? 'daemon-down' : 'daemon-down-unseen';
 }
 
-function explain(cause: UnreachableCause, members: Member[]): Pick<Diagnosis, 'finding' | 'advice'> {
+function findingOf(cause: UnreachableCause, members: Member[]): string {
   const names = namesOf(members);
   const form = (one: string, many: string): string => singularOrPlural(members, one, many);
   const [hosts, its] = [form('the host', 'the hosts'), form('its', 'their')];
   const hostsAre = `${hosts} ${form('is', 'are')}`;
-  const refused = `${names} ${form('refuses', 'refuse')} connections: ${hostsAre} up and the daemon is not`;
-  if (cause === 'daemon-down-idle')
-    return {
-      finding: `${refused}. None of ${its} instances was running when last observed.`,
-      advice: 'Start the daemon.',
-    };
-  if (cause === 'daemon-down') {
-    return {
-      finding: `${refused}, so ${its} instances are probably still running.`,
-      advice: `Start the daemon. Rebooting ${hosts} would stop ${its} instances.`,
-    };
-  }
+  const refused = `${names} ${form('refuses', 'refuse')} connections`;
+  const daemonDown = `${refused}: ${hostsAre} up and the daemon is not`;
   const unknown = `The state of ${its} instances is unknown.`;
-  if (cause === 'daemon-down-unseen')
-    return { finding: `${refused}. ${unknown}`, advice: 'Start the daemon.' };
-  if (cause === 'booting')
-    return {
-      finding: `${names} ${form('refuses', 'refuse')} connections after a time of silence: ${hostsAre} probably booting. ${unknown}`,
-      advice: 'Start the daemon if it does not start by itself.',
-    };
   return {
-    finding:
-      cause === 'no-response'
-        ? `${names} ${form('does', 'do')} not respond: ${hosts} may be down. ${unknown}`
-        : `Rollcall cannot determine whether ${hosts} of ${names} ${form('is', 'are')} up. ${unknown}`,
-    advice: `Check that ${hostsAre} up and connected to the network, then check the daemon.`,
-  };
+    'daemon-down': `${daemonDown}, so ${its} instances are probably still running.`,
+    'daemon-down-idle': `${daemonDown}. None of ${its} instances was running when last observed.`,
+    'daemon-down-unseen': `${daemonDown}. ${unknown}`,
+    booting: `${refused} after a time of silence: ${hostsAre} probably booting. ${unknown}`,
+    'no-response': `${names} ${form('does', 'do')} not respond: ${hosts} may be down. ${unknown}`,
+    undetermined: `Rollcall cannot determine whether ${hosts} of ${names} ${form('is', 'are')} up. ${unknown}`,
+  }[cause];
+}
+
+export function adviceFor(cause: UnreachableCause, members: readonly string[]): string {
+  const names = nameList(members);
+  const start = `Start the daemon on ${names}`;
+  return {
+    'daemon-down': `${start}. A reboot would stop ${members.length === 1 ? 'its' : 'their'} instances.`,
+    'daemon-down-idle': `${start}.`,
+    'daemon-down-unseen': `${start}.`,
+    booting: `${start} if it does not start by itself.`,
+    'no-response': `Check the power and network of ${names}.`,
+    undetermined: `Check the power, network and daemon of ${names}.`,
+  }[cause];
 }
 
 /** Groups unreachable members by what their probe results show, with a finding and advice for each group. */
@@ -90,7 +87,11 @@ export const diagnoseUnreachable = (
   [...Map.groupBy(members, (member) => causeOf(member, snapshot, nowMs))].map(([cause, group]) => ({
     cause,
     members: group,
-    ...explain(cause, group),
+    finding: findingOf(cause, group),
+    advice: adviceFor(
+      cause,
+      group.map(({ server_name }) => server_name),
+    ),
   }));
 
 /** Returns how many instances were running when they were last observed, or null if that is unknown. */

@@ -1,6 +1,7 @@
 /** Renders problems as clauses for notifications, incidents and reports. */
 import type { ProblemSubject } from '../../wire/incident.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
+import { type Clause, leading, words } from '../text/clause.ts';
 import type { Described, Predicate, Tense } from './kind.ts';
 import { nameList } from './phrases.ts';
 import { KINDS } from './registry.ts';
@@ -8,18 +9,18 @@ import { KINDS } from './registry.ts';
 const NOUNS: Readonly<Record<ProblemSubject['kind'], Predicate>> = {
   cluster: ['', ''],
   member: ['', ''],
-  pool: ['Storage pool ', 'Storage pools '],
-  network: ['Network ', 'Networks '],
-  instance: ['Instance ', 'Instances '],
+  pool: ['storage pool ', 'storage pools '],
+  network: ['network ', 'networks '],
+  instance: ['instance ', 'instances '],
 };
 
 export const causeOf = (problem: Described): string => KINDS[problem.code].cause?.(problem) ?? problem.code;
 
-/** Returns a name such as `node-2`, `data on node-2` or `Quorum`. */
+/** Returns a name such as `node-2`, `data on node-2` or `quorum`. */
 function subjectName(problem: Described): string {
   const own = KINDS[problem.code].name?.(problem);
   const { kind, name, project = 'default', member } = problem.subject;
-  if (own !== undefined || name === null) return own ?? 'The cluster';
+  if (own !== undefined || name === null) return own ?? 'the cluster';
   const place = (kind === 'pool' || kind === 'network') && member !== null ? ` on ${member}` : '';
   return qualifiedName({ name, project }) + place;
 }
@@ -29,15 +30,24 @@ export function predicateOf(problem: Described, tense: Tense): Predicate {
   return typeof wording === 'function' ? wording(problem) : wording;
 }
 
-/** Returns a clause such as `Instances db and web are stopped`. The subjects must be of one kind. */
-export function clauseOf(
+/** Returns a clause such as `instances db and web are stopped`. The subjects must be of one kind. */
+export function innerClauseOf(
   problems: readonly Described[],
   predicate: Predicate,
   list: (names: readonly string[]) => string = nameList,
-): string {
+): Clause {
+  const [first] = problems;
+  if (first === undefined) return words('');
   const names = [...new Set(problems.map(subjectName))];
   const form = names.length === 1 ? 0 : 1;
-  const [first] = problems;
-  const noun = first === undefined ? '' : (KINDS[first.code].noun ?? NOUNS[first.subject.kind][form]);
-  return `${noun}${list(names)} ${predicate[form]}`;
+  const kind = KINDS[first.code];
+  const noun = kind.noun ?? NOUNS[first.subject.kind][form];
+  return {
+    text: `${noun}${list(names)} ${predicate[form]}`,
+    startsWithName: noun === '' && first.subject.name !== null && kind.name?.(first) === undefined,
+  };
 }
+
+/** Like `innerClauseOf`, at the beginning of a sentence. */
+export const clauseOf = (...parts: Parameters<typeof innerClauseOf>): string =>
+  leading(innerClauseOf(...parts));

@@ -74,13 +74,11 @@ export type ProblemKind = {
   delayMs?: number;
   /** One or two words for a tile or a timeline bar. */
   label: string;
-  /** The grammatical subject of `wording`. Defaults to the name of the problem's subject. */
-  name?(problem: Described): string;
-  /** Precedes the names. Defaults to the kind of subject, such as `Instance `. */
+  /** The grammatical subject of `wording`, as it reads inside a sentence. Defaults to the problem's subject. */
+  name?(problem: Described): string | undefined;
+  /** Precedes the names. Defaults to the kind of subject, such as `instance `. */
   noun?: string;
   wording: Record<Tense, Predicate | ((problem: Described) => Predicate)> & { recovering?: Predicate };
-  /** A sentence that follows the recovery in a notification. */
-  aftermath?(problem: Described): string;
   /** Problems of one level share a sentence unless this returns different values. */
   groupBy?(problem: Detected): unknown;
   /** The sentence in the verdict, or null if the page states the problem elsewhere. */

@@ -30,13 +30,15 @@ export const namesOf = (members: readonly Member[]): string =>
  * Returns the text to append after the worst problem in views that show only one sentence. One additional
  * problem is included in full. Several are summarized as a count and the affected members.
  */
-export function otherProblemsSuffix(worst: Reason, others: readonly Reason[]): string {
-  const [other, ...more] = others;
-  if (other === undefined) return '';
-  if (more.length === 0) return ` ${other.text}`;
-  const mentioned = new Set(worst.members);
+export const otherProblemsSuffix = (worst: Reason, others: readonly Reason[]): string =>
+  others.length === 0 ? '' : ` ${describeOtherProblems(worst.members, others)}`;
+
+/** States a single problem in full, and counts several. `named` are the members that the reader already knows. */
+export function describeOtherProblems(named: readonly string[], others: readonly Reason[]): string {
+  if (others.length <= 1) return others[0]?.text ?? '';
+  const mentioned = new Set(named);
   const additional = new Set(others.flatMap(({ members }) => members).filter((name) => !mentioned.has(name)));
-  return ` ${others.length} more problems${additional.size === 0 ? '' : `, also affecting ${nameList([...additional])}`}.`;
+  return `${others.length} more problems${additional.size === 0 ? '' : `, also affecting ${nameList([...additional])}`}.`;
 }
 
 /** Picks the singular or plural form for the number of members. */

@@ -10,18 +10,23 @@ import type { Situation } from './situation.ts';
 import { detectUnrecorded } from './unrecorded.ts';
 
 /**
- * Returns the recorded problems. They do not apply once the snapshot or its member list has become stale, as
- * in a browser that has lost the proxy. The stale data is then assessed like unrecorded history.
+ * Whether the recorded problems apply. They do not once the snapshot or its member list has become stale, as
+ * in a browser that has lost the proxy.
  */
-export function openProblems(situation: Situation): Detected[] {
-  const { snapshot, nowMs } = situation;
+export function hasCurrentRecords({ snapshot, nowMs }: Situation): boolean {
   const { problems, parts, observedAtMs } = snapshot;
-  const isCurrent =
+  return (
+    problems !== undefined &&
     parts.members.status !== 'pending' &&
     isFresh(snapshot, snapshot, nowMs) &&
-    (isFresh(parts.members, snapshot, nowMs) || !isFresh(parts.members, snapshot, observedAtMs));
-  return problems !== undefined && isCurrent
-    ? problems.filter(isOpenProblem)
+    (isFresh(parts.members, snapshot, nowMs) || !isFresh(parts.members, snapshot, observedAtMs))
+  );
+}
+
+/** Returns the recorded problems. Stale data is assessed like unrecorded history. */
+export function openProblems(situation: Situation): Detected[] {
+  return hasCurrentRecords(situation)
+    ? (situation.snapshot.problems ?? []).filter(isOpenProblem)
     : [...detectUnrecorded(situation).values()];
 }
 

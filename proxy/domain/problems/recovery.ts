@@ -1,9 +1,9 @@
 /** The kinds of evidence that end a problem. */
-import { allReportedOffline } from '../conditions.ts';
 import type { Member, SlowPollState } from '../../wire/snapshot.ts';
+import { allReportedOffline } from '../conditions.ts';
+import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import { isReadingFresh } from '../freshness.ts';
 import { shapeOf } from '../members/member-status.ts';
-import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import type { Detected, ProblemKind, Recovery } from './kind.ts';
 import type { Situation } from './situation.ts';
 
@@ -44,7 +44,12 @@ export function byReading(readAtMs: number | null, poll: SlowPollState, nowMs: n
 }
 
 /** For problems that last until the member is back in service. */
-export const byRestore: ProblemKind['recovery'] = byMember(({ status, statusSince }, situation) => {
+export const byRestore: ProblemKind['recovery'] = byMember((member, situation, { params }) => {
+  const { status, statusSince, maintenance } = member;
   if (!hasStatuses(situation)) return 'unobserved';
-  return shapeOf(status) === 'evacuated' ? 'recovering' : { outcome: 'recovered', at: statusSince };
+  const restore = maintenance?.kind === 'restore' ? maintenance : undefined;
+  // The status changes before the restore has a result, and before its last event names the user.
+  if (shapeOf(status) === 'evacuated' || restore?.state === 'running') return 'recovering';
+  const by = restore?.by ?? null;
+  return { outcome: 'recovered', at: statusSince, ...(by !== null && { params: { ...params, by } }) };
 });

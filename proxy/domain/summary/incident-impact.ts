@@ -1,10 +1,14 @@
 /** Describes and searches the members and instances that an incident affected. */
-import type { IncidentSummary } from '../../wire/incident.ts';
+import type { Account } from '../../wire/account.ts';
+import type { IncidentSummary, ListedIncident } from '../../wire/incident.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
+import { pastTitleOf } from '../account/title.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
+import { leading, paragraph } from '../text/clause.ts';
 
-export type IncidentImpact = { members: string[]; instances: AffectedInstance[] };
+/** `account` is null if the history has nothing about the incident. */
+export type IncidentImpact = { members: string[]; instances: AffectedInstance[]; account: Account | null };
 
 /** Worst first. The labels have no tense, so they fit open and resolved incidents. */
 const LABELS: Readonly<Record<NonNullable<AffectedInstance['effect' | 'outcome']>, string>> = {
@@ -28,22 +32,34 @@ const contains = (name: string, text: string): boolean => name.toLowerCase().inc
 export const affects = ({ members, instances }: IncidentImpact, text: string): boolean =>
   [...members, ...instances.map(qualifiedName)].some((name) => contains(name, text));
 
-/** Returns what the title does not state. Names that contain `searched` come first, because lists are cut. */
-export function describeImpact(
-  { title }: Pick<IncidentSummary, 'title'>,
-  { members, instances }: IncidentImpact,
+/** Store format 4 has the title of a resolved incident only in the present tense. */
+export function withPastTitle<T extends IncidentSummary>(incident: T, account: Account | null): T {
+  if (incident.endedAtMs === null || incident.pastTitle !== undefined) return incident;
+  const title = account && pastTitleOf(account);
+  return title ? { ...incident, pastTitle: paragraph(leading(title)) } : incident;
+}
+
+/** Names that contain `searched` come first, because lists are cut. */
+export function withImpact(
+  incident: IncidentSummary,
+  { members, instances, account }: IncidentImpact,
   searched: string,
-): string {
-  const words = new Set(title.split(/[ ,]+/));
-  const isNew = (name: string): boolean => !words.has(name);
+): ListedIncident {
   const list = (names: string[]): string =>
     nameList(names.toSorted((a, b) => Number(contains(b, searched)) - Number(contains(a, searched))));
-  const groups = Map.groupBy(instances, impactLabel);
+  const problems = [...(account?.open ?? []), ...(account?.ended ?? [])];
+  // The title names the subject of the only problem.
+  const titled = problems.length === 1 ? problems[0]?.subject : undefined;
+  const isTitled = (kind: string, name: string): boolean => titled?.kind === kind && titled.name === name;
+  const groups = Map.groupBy(
+    instances.filter(({ name }) => !isTitled('instance', name)),
+    impactLabel,
+  );
   const sentences = Object.values(LABELS).flatMap((label) => {
     const names = groups.get(label)?.map(qualifiedName) ?? [];
-    return names.some(isNew) ? `${instanceCount(names.length)} ${label}: ${list(names)}.` : [];
+    return names.length > 0 ? `${instanceCount(names.length)} ${label}: ${list(names)}.` : [];
   });
-  if (members.some(isNew))
+  if (members.some((name) => !isTitled('member', name)))
     sentences.push(`${members.length === 1 ? 'Member' : 'Members'}: ${list(members)}.`);
-  return sentences.join(' ');
+  return { ...withPastTitle(incident, account), impact: sentences.join(' ') };
 }

@@ -37,6 +37,15 @@ const MAINTENANCE_CODES: ReadonlySet<ReasonCode> = new Set([
 
 export const isMaintenanceNotice = ({ code }: Reason): boolean => MAINTENANCE_CODES.has(code);
 
+/** Returns the reason with which the summary sentence begins, unless the cluster is simply healthy. */
+export function leadingReason(reasons: readonly Reason[]): Reason | undefined {
+  const problems = reasons.filter(({ level }) => level !== 'notice');
+  // On LXD 6, evacuating a member removes its database vote. The maintenance causes the problem, so it is
+  // mentioned first.
+  const isExplained = problems.every(({ code }) => code === 'few-voters');
+  return (isExplained ? reasons.find(isMaintenanceNotice) : undefined) ?? problems[0];
+}
+
 /** Builds the summary sentence. Returns null if there is no problem or maintenance to report. */
 function headline(reasons: readonly Reason[]): string | null {
   const problems = reasons.filter(({ level }) => level !== 'notice');
@@ -45,9 +54,7 @@ function headline(reasons: readonly Reason[]): string | null {
   const problemText = worst === undefined ? null : worst.text + otherProblemsSuffix(worst, others);
   if (notice === undefined) return problemText;
   if (problemText === null) return notice.text + otherProblemsSuffix(notice, otherNotices.slice(0, 1));
-  // On LXD 6, evacuating a member removes its database vote. The maintenance causes the problem, so it is
-  // mentioned first.
-  if (problems.every(({ code }) => code === 'few-voters')) return `${notice.text} ${problemText}`;
+  if (leadingReason(reasons) === notice) return `${notice.text} ${problemText}`;
   return notice.code === 'evacuating' ? `${problemText} ${notice.text}` : problemText;
 }
 

@@ -1,7 +1,7 @@
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Level, Verdict } from '../../wire/verdict.ts';
-import { assess } from './assess.ts';
+import { assess, leadingReason } from './assess.ts';
 import { listedMembers } from '../members/listed-members.ts';
 import { reportedStatusOf } from '../members/member-status.ts';
 
@@ -15,6 +15,7 @@ export function summaryOf(
 ): ClusterSummary {
   const { cluster, members, parts, rollCallIntervalMs, incident, maintenanceRun } = snapshot;
   const { level, sentence, quorum } = verdict;
+  const reason = leadingReason(verdict.reasons);
   const statuses: Record<string, number> = {};
   for (const member of members) {
     const { word } = reportedStatusOf(member, snapshot, nowMs);
@@ -28,6 +29,7 @@ export function summaryOf(
     serverVersion: cluster.serverVersion,
     level,
     sentence,
+    ...(reason !== undefined && { leadingReason: { code: reason.code, text: reason.text } }),
     quorumSentence: quorum.sentence,
     memberCount: members.length,
     statuses,

@@ -18,8 +18,16 @@ import { situationOf } from '../problems/situation.ts';
 import { isStandalone } from '../members/standalone.ts';
 import { loadPerThread, memoryShare } from '../resources/usage.ts';
 
-/** `sentence` describes the most important finding. `reasons` are sorted worst first. */
-export type MemberVerdict = { level: Level; sentence: string; reasons: readonly Reason[] };
+/**
+ * `sentence` describes the most important finding. `reasons` are sorted worst first, and `stated` are those
+ * that the sentence contains.
+ */
+export type MemberVerdict = {
+  level: Level;
+  sentence: string;
+  reasons: readonly Reason[];
+  stated: readonly Reason[];
+};
 
 /** `nowMs` is on the proxy's clock. */
 export function assessMember(member: Member, snapshot: ClusterSnapshot, nowMs: number): MemberVerdict {
@@ -30,11 +38,12 @@ export function assessMember(member: Member, snapshot: ClusterSnapshot, nowMs: n
   const probeStatus = probeStatusOf(member.probe, snapshot, nowMs);
   if (worst !== undefined) {
     const sentence = `${withProbeResult(worst, probeStatus)}${otherProblemsSuffix(worst, others)}`;
-    return { level: worst.level === 'notice' ? 'ok' : worst.level, sentence, reasons };
+    const stated = others.length === 1 ? [worst, ...others] : [worst];
+    return { level: worst.level === 'notice' ? 'ok' : worst.level, sentence, reasons, stated };
   }
   const unknownReason = whyUnknown(member, snapshot, probeStatus, nowMs);
-  if (unknownReason !== null) return { level: 'unknown', sentence: unknownReason, reasons };
-  return { level: 'ok', sentence: healthySentence(member, snapshot, reasons, probeStatus, nowMs), reasons };
+  if (unknownReason !== null) return { level: 'unknown', sentence: unknownReason, reasons, stated: [] };
+  return { level: 'ok', reasons, ...describeHealthy(member, snapshot, reasons, probeStatus, nowMs) };
 }
 
 /**
@@ -72,26 +81,28 @@ const ageOf = (atMs: number | null, nowMs: number): string =>
   atMs === null ? 'not known yet' : `${formatDuration(nowMs - atMs)} old`;
 
 /** Builds the summary sentence for a member that has no problems, although it may have notices. */
-function healthySentence(
+function describeHealthy(
   member: Member,
   snapshot: ClusterSnapshot,
   reasons: readonly Reason[],
   probeStatus: ProbeStatus,
   nowMs: number,
-): string {
+): Pick<MemberVerdict, 'sentence' | 'stated'> {
   const maintenance = reasons.find(isMaintenanceNotice);
-  if (maintenance !== undefined) return maintenance.text;
+  if (maintenance !== undefined) return { sentence: maintenance.text, stated: [maintenance] };
   const evacuated = reasons.find(({ code }) => code === 'evacuated');
   const online = `${member.server_name} is online`;
   const capacity = reasons.find(({ code }) => code === 'pool-full' || code === 'memory-full');
-  if (capacity !== undefined) return `${evacuated?.text ?? `${online}.`} ${capacity.text}`;
+  const stated = [evacuated, capacity].filter((reason) => reason !== undefined);
+  if (capacity !== undefined)
+    return { sentence: `${evacuated?.text ?? `${online}.`} ${capacity.text}`, stated };
   const response =
     probeStatus.state === 'pending' ? 'has not been probed yet' : `responds in ${probeStatus.word}`;
   const state = hasNoRoute(member.probe)
     ? (evacuated?.text ?? `${online}; ${probeStatus.word}.`)
     : `${evacuated === undefined ? `${online} and` : `${evacuated.text} It`} ${response}.`;
   const usage = describeUsage(member, snapshot, nowMs);
-  return usage === null ? state : `${state} ${usage}.`;
+  return { sentence: usage === null ? state : `${state} ${usage}.`, stated };
 }
 
 const percent = (share: number): string => `${Math.round(share * 100)}%`;

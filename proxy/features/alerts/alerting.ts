@@ -5,9 +5,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
 import type { AlertChannel, AlertSettings } from '../../config/config.ts';
+import { situationOf } from '../../domain/problems/situation.ts';
 import { createRecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore, StoreResult } from '../../history/store.ts';
 import { ok } from '../../util/result.ts';
+import type { Account } from '../../wire/account.ts';
 import type { AlertsResponse, AlertTestResponse, Silence } from '../../wire/alerts.ts';
 import type { Acknowledgment, Incident, IncidentSummary } from '../../wire/incident.ts';
 import type { ParkedMembers } from '../../wire/maintenance.ts';
@@ -24,6 +26,7 @@ import { validityOf } from './model/announcements.ts';
 import { summaryOf } from './model/engine.ts';
 import { findParked } from './model/parked.ts';
 import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
+import { accountOfState } from './model/tracked-account.ts';
 import { createRecordBuffer } from './record-buffer.ts';
 import { deleted, loadRecords, silenceRecord } from './records.ts';
 import { type ResenderDeps, createResender } from './resender.ts';
@@ -34,6 +37,8 @@ import { type TrackerDeps, createTracker } from './tracker.ts';
 export type Alerting = {
   state(): AlertsResponse;
   incidents: IncidentQueries;
+  /** Returns undefined unless the incident is open. */
+  accountOf(incident: string): Account | undefined;
   silence(draft: NewSilence, by: string | null): StoreResult<Silence>;
   unsilence(silence: Silence): StoreResult<void>;
   acknowledge(incident: string, acknowledgment: Acknowledgment): StoreResult<void>;
@@ -52,7 +57,7 @@ type WatchedCluster = {
   showIncident(incident: IncidentSummary | null, parked?: ParkedMembers): void;
 };
 
-export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs'> & {
+export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone'> & {
   settings: AlertSettings;
   clusters: { all(): readonly WatchedCluster[] };
   store: Pick<HistoryStore, 'records' | 'putRecords'>;
@@ -117,6 +122,8 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
   const checkLostRuns = createLostRunCheck({ ...parts, notify: dispatcher.notify });
   const pingAlive = createAlivePing(settings.aliveUrl, log, now);
 
+  const snapshots = (): Map<string, ClusterSnapshot> =>
+    new Map(clusters.all().map(({ key, view }) => [key, view().snapshot]));
   const currentSilences = (): Silence[] => silencesAt(silences, now());
   const openIncidents = (): Incident[] => tracker.openIncidents().map(acknowledgments.overlay);
   const publish = (): void => {
@@ -130,7 +137,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     }
   };
   const applyAcknowledgments = (): void => {
-    if (isActive) acknowledgments.apply((each) => tracker.acknowledge(each, silences));
+    if (isActive) acknowledgments.apply((each) => tracker.acknowledge(each, snapshots(), silences));
   };
   const applyRenames = (): void => {
     const renames = isActive ? statuses.applyRenames(channels) : new Map<string, string>();
@@ -171,7 +178,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     if (isStale) void refresh();
     applyAcknowledgments();
     if (isActive) {
-      tracker.evaluate(new Map(clusters.all().map(({ key, view }) => [key, view().snapshot])), silences);
+      tracker.evaluate(snapshots(), silences);
       dispatcher.resendOpenAlerts();
       void checkLostRuns(clusters.all().map(({ key }) => key));
       if (channels.every((channel) => dispatcher.stateOf(channel).problem === null)) pingAlive();
@@ -190,6 +197,11 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
       silences: currentSilences(),
     }),
     incidents: createIncidentQueries({ buffer, parse, openIncidents }),
+    accountOf(incident) {
+      const state = tracker.stateOf(incident);
+      const snapshot = state && snapshots().get(state.cluster);
+      return state && accountOfState(state, snapshot ? situationOf(snapshot, now()) : null);
+    },
     async silence(draft, by) {
       const loaded = await ensureLoaded();
       const silence = { ...draft, id: silenceId(draft, by), by };

@@ -8,12 +8,13 @@ import { resendOpenAlerts, send } from './send.ts';
 
 export const alertsFeature: Feature = async (app, deps) => {
   const { config, peers, gauges } = deps;
-  const { alerts: settings, publicUrl } = config;
+  const { alerts: settings, publicUrl, timeZone } = config;
   const { channels } = settings;
   const alerting = await startAlerting({
     ...deps,
     settings,
     publicUrl,
+    timeZone,
     send,
     resend: resendOpenAlerts,
     clockJumpMs: measureClockJumps(deps.now),

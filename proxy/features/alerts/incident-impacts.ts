@@ -1,5 +1,6 @@
 /** Reads what incidents affected from the history, so that incidents of older versions have an impact too. */
 import type { Clusters } from '../../cluster/clusters.ts';
+import { accountOfEpisode } from '../../domain/account/recorded.ts';
 import { problemsWithin } from '../../domain/problems/interval.ts';
 import { episodeOfIncident } from '../../domain/summary/episodes.ts';
 import type { IncidentImpact } from '../../domain/summary/incident-impact.ts';
@@ -22,7 +23,7 @@ const MAX_CACHED = 10_000;
 async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise<IncidentImpact> {
   const incident = await unwrap(deps.incidents.get(id));
   const history = deps.clusters.get(cluster)?.history;
-  if (incident === null || history === undefined) return { members: [], instances: [] };
+  if (incident === null || history === undefined) return { members: [], instances: [], account: null };
   const nowMs = deps.now();
   const [fromMs, toMs] = [incident.startedAtMs, Math.min(nowMs, (incident.endedAtMs ?? nowMs) + SETTLE_MS)];
   // The end of an incident is backdated, but the entry that resolves it has the time of writing.
@@ -30,15 +31,18 @@ async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise
   const recordedByMs = Math.min(nowMs, resolvedAtMs + SETTLE_MS);
   const recorded = await unwrap(history.problems(fromMs, toMs, recordedByMs));
   const records = problemsWithin({ problems: recorded }, fromMs, toMs);
-  const problems = episodeOfIncident(incident, records, nowMs)[0]?.problems ?? [];
+  const [episode] = episodeOfIncident(incident, records, nowMs);
+  const problems = episode?.problems ?? [];
   const outages = await readMemberImpact(history, problems, records, recordedByMs);
   const subjects = [...incident.problems.map(({ subject }) => subject), ...outages];
+  const instances = distinctInstances([
+    ...outages.flatMap((each) => each.instances),
+    ...(await readProblemImpact(history, problems)),
+  ]);
   return {
     members: [...new Set(subjects.flatMap(({ member }) => member ?? []))],
-    instances: distinctInstances([
-      ...outages.flatMap(({ instances }) => instances),
-      ...(await readProblemImpact(history, problems)),
-    ]),
+    instances,
+    account: episode ? accountOfEpisode(episode, records, instances) : null,
   };
 }
 

@@ -9,8 +9,10 @@ import { historyUnavailable } from '../../http/request/at.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
 import { parseLimit, sendReadError } from '../../http/request/list.ts';
 import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../http/request/query.ts';
+import { withPastTitle } from '../../domain/summary/incident-impact.ts';
 import { parseRfc3339 } from '../../domain/text/rfc3339.ts';
 import { err, ok } from '../../util/result.ts';
+import { IncidentWithAccount } from '../../wire/account.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AcknowledgmentDraft, IncidentResponse, IncidentsResponse, Severity } from '../../wire/incident.ts';
 import { visibleChannels } from './channel-access.ts';
@@ -63,6 +65,15 @@ export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): 
     return ok({ ...found.value, deliveries });
   };
 
+  /** An open incident is in memory, so it has an account even while the store is unavailable. */
+  const withAccount = async (incident: IncidentResponse): Promise<IncidentWithAccount> => {
+    const current = alerting.accountOf(incident.id);
+    if (current !== undefined) return { ...incident, account: current };
+    const impact = await sources.impactOf(incident);
+    const account = impact.ok ? impact.value.account : null;
+    return account === null ? incident : { ...withPastTitle(incident, account), account };
+  };
+
   app.get(
     '/api/incidents',
     {
@@ -92,17 +103,17 @@ export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): 
       config: { access: 'viewer' },
       schema: {
         tags: ['alerts'],
-        summary: 'Get an incident with its problems, history and notifications',
+        summary: 'Get an incident with its account, problems, history and notifications',
         description:
           'The `channel` and `error` of a delivery are null unless the caller can see that channel.',
-        response: { 200: IncidentResponse, 304: z.null(), 404: ApiError, 503: ApiError },
+        response: { 200: IncidentWithAccount, 304: z.null(), 404: ApiError, 503: ApiError },
       },
     },
     async (request, reply) => {
       const found = await readVisible(Params.parse(request.params).id, viewerOf(request));
       if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
       if (found.value === null) return reply.code(404).send(UNKNOWN_INCIDENT);
-      return sendWithEtag(request, reply, jsonBody(found.value));
+      return sendWithEtag(request, reply, jsonBody(await withAccount(found.value)));
     },
   );
 

@@ -1,5 +1,5 @@
 /** Lists incidents with their impact, and finds them by the name of a member or an instance. */
-import { affects, describeImpact } from '../../domain/summary/incident-impact.ts';
+import { affects, withImpact } from '../../domain/summary/incident-impact.ts';
 import type { StoreResult } from '../../history/store.ts';
 import { err, ok } from '../../util/result.ts';
 import type { IncidentsResponse } from '../../wire/incident.ts';
@@ -21,10 +21,11 @@ export async function listWithImpact(
   if (!page.ok) return page;
   const timeout = Promise.withResolvers<null>();
   const timer = setTimeout(timeout.resolve, IMPACT_TIMEOUT_MS, null);
-  for (const item of page.value.items) {
+  const { items } = page.value;
+  for (const [index, item] of items.entries()) {
     const impact = await Promise.race([timeout.promise, impactOf(item)]);
     if (impact?.ok !== true) break;
-    item.impact = describeImpact(item, impact.value, '');
+    items[index] = withImpact(item, impact.value, '');
   }
   clearTimeout(timer);
   return page;
@@ -52,7 +53,7 @@ export async function searchIncidents(
       if (!affects(impact.value, text)) continue;
       const last = items[query.limit - 1];
       if (last !== undefined) return ok({ items, next: formatCursor(last) });
-      items.push({ ...item, impact: describeImpact(item, impact.value, text) });
+      items.push(withImpact(item, impact.value, text));
     }
     cursor = page.value.next ?? undefined;
   } while (cursor !== undefined);

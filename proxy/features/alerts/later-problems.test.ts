@@ -12,7 +12,7 @@ function outageOf(member: string, members: string[] | null = null): Scenario {
 
 it('raises and ends a separate alert for a second failure', () => {
   const cluster = outageOf('node-4');
-  const messages = [...cluster.stop('node-5').run(30), ...cluster.restart().start('node-5').run(30)];
+  const messages = [...cluster.stop('node-5').run(30), ...cluster.restart().start('node-5').run(80)];
   const [incident, alert] = [cluster.state.incident?.id, [...cluster.alerts.keys()].at(-1)];
   expect(messages.map((message) => [message.kind, incidentIdOf(message)])).toEqual([
     ['began', alert],

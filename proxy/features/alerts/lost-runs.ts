@@ -7,7 +7,7 @@ import {
 } from '../../history/stored/maintenance-run.ts';
 import { addressAnnouncement } from './model/announcements.ts';
 import { idOf } from './model/ids.ts';
-import type { Addressed } from './model/notifications.ts';
+import type { Addressed } from './model/dispatch.ts';
 import type { Recipient } from './model/routing.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 

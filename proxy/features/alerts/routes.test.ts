@@ -133,9 +133,10 @@ describe('GET /api/incidents', () => {
     expect(await ids('q=+HOST-2')).toEqual(['past-2']);
     expect(await ids('q=shop/db&cluster=lab')).toEqual(['past-1', 'past-3']);
     expect(await ids('q=.*')).toEqual([]);
-    expect((await list('impact=true')).items[1]?.impact).toBe(
-      '1 instance stopped or failed: shop/db-0. Member: host-0.',
-    );
+    expect((await list('impact=true')).items[1]).toMatchObject({
+      pastTitle: expect.stringMatching(/^shop\/db-0 was down/),
+      impact: 'Member: host-0.',
+    });
   });
 
   it('rejects invalid parameters', async () => {

@@ -34,10 +34,16 @@ export type Tracker = {
   /** Takes the snapshots of all configured clusters by key, and closes the incidents of other clusters. */
   evaluate(snapshots: ReadonlyMap<string, ClusterSnapshot>, silences: readonly Silence[]): void;
   /** Returns false if the incident is not open. */
-  acknowledge(acknowledgment: StoredAcknowledgment, silences: readonly Silence[]): boolean;
+  acknowledge(
+    acknowledgment: StoredAcknowledgment,
+    snapshots: ReadonlyMap<string, ClusterSnapshot>,
+    silences: readonly Silence[],
+  ): boolean;
   /** Takes the new name of each renamed channel. */
   rename(renames: ReadonlyMap<string, string>): void;
   openIncidents(): Incident[];
+  /** Returns undefined unless the incident is open. */
+  stateOf(incident: string): IncidentState | undefined;
   /** Whether receivers still await the end of this incident or alert. */
   isOpen(id: string): boolean;
   /** Newest first. */
@@ -47,6 +53,7 @@ export type Tracker = {
 export type TrackerDeps = {
   settings: AlertSettings;
   publicUrl: string | null;
+  timeZone: string;
   buffer: RecordBuffer;
   notify(queued: StoredMessage): void;
   onDuplicate(duplicateId: string, keptId: string): void;
@@ -60,7 +67,7 @@ const MAX_RESOLVED_ALERTS = 200;
 const STATEFUL_TYPES: ReadonlySet<string> = new Set(['webhook', 'pagerduty', 'alertmanager']);
 
 export function createTracker(deps: TrackerDeps): Tracker {
-  const { settings, publicUrl, buffer, notify, now } = deps;
+  const { settings, publicUrl, timeZone, buffer, notify, now } = deps;
   const writer = randomUUID();
   const rows = new Map<string, StoredClusterState>();
   let alerts = new Map<string, Alert>();
@@ -72,6 +79,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
     silences,
     settings,
     publicUrl,
+    timeZone,
   });
   const rowOf = (cluster: string, state: IncidentState): StoredClusterState => ({
     cluster,
@@ -95,7 +103,9 @@ export function createTracker(deps: TrackerDeps): Tracker {
     else rows.set(row.cluster, next);
     saveAlerts(outcome.alerts);
     buffer.put(outcome.incidents.filter(({ endedAtMs }) => endedAtMs !== null).flatMap(incidentRecords));
-    for (const addressed of outcome.messages) notify({ ...addressed, ...incidentOf(outcome) });
+    // The messages of a maintenance run belong to no incident.
+    for (const addressed of outcome.messages)
+      notify({ ...addressed, ...(addressed.message.kind !== 'maintenance' && incidentOf(outcome)) });
   };
   const endDuplicate = (
     outcome: IncidentTransition,
@@ -187,9 +197,10 @@ export function createTracker(deps: TrackerDeps): Tracker {
       if (alerts.size > 2 * MAX_RESOLVED_ALERTS)
         alerts = new Map(listAlerts().map((each) => [each.id, each]));
     },
-    acknowledge({ incident, by, comment }, silences) {
+    acknowledge({ incident, by, comment }, snapshots, silences) {
       const row = [...rows.values()].find(({ state }) => state.incident?.id === incident);
-      if (row !== undefined) apply(row, acknowledge(row.state, { by, comment }, contextOf(silences)));
+      if (row !== undefined)
+        apply(row, acknowledge(row.state, { by, comment }, snapshots.get(row.cluster), contextOf(silences)));
       return row !== undefined;
     },
     rename(renames) {
@@ -208,6 +219,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
       }
     },
     openIncidents: () => [...rows.values()].flatMap(({ state }) => state.incident ?? []),
+    stateOf: (id) => [...rows.values()].find(({ state }) => state.incident?.id === id)?.state,
     isOpen: (id) =>
       allStates().some((state) => state.incident?.id === id || state.alerts.some((alert) => alert.id === id)),
     alerts: listAlerts,

@@ -1,38 +1,36 @@
 /** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
 import { isLimitedToProjects } from '../../domain/access/grant.ts';
+import { accountOfEpisode } from '../../domain/account/recorded.ts';
+import { endOf, isMemberOutage, isReported, problemsWithin } from '../../domain/problems/interval.ts';
+import { type Episode, episodeOfIncident, episodesOf } from '../../domain/summary/episodes.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';
+import { distinctInstances, readMemberImpact, readProblemImpact } from '../../history/read/impact.ts';
 import { unwrap } from '../../history/read/store-reads.ts';
 import type { Range } from '../../http/request/range.ts';
-import type { RecordedChange } from '../../wire/change.ts';
+import type { Account } from '../../wire/account.ts';
 import type { Incident, IncidentSummary } from '../../wire/incident.ts';
 import type { AffectedInstance, ReviewResponse } from '../../wire/review.ts';
-import { distinctInstances, readMemberImpact, readProblemImpact } from '../../history/read/impact.ts';
-import type { MemberImpact } from '../../history/read/transitions.ts';
-import { type Preceding, readPreceding } from './preceding.ts';
-import { endOf, isMemberOutage, isReported, problemsWithin } from '../../domain/problems/interval.ts';
 import type { StatusHistory } from '../../wire/series.ts';
-import { type Episode, episodeOfIncident, episodesOf } from '../../domain/summary/episodes.ts';
+import { readPreceding } from './preceding.ts';
 
 export type Findings = {
   /** Worst first. */
   episodes: Episode[];
-  /** The impact of the first episode. */
-  impacts: MemberImpact[];
-  dependents: AffectedInstance[];
+  /** The account of each episode. */
+  accounts: Account[];
   /** Every affected instance once, including those of the other episodes. */
   instances: AffectedInstance[];
-  preceding: Preceding | null;
-  /** The reboots and daemon restarts that were detected during the outage or right after it. */
-  restarts: RecordedChange[];
+  /** What may have caused the first episode, as a clause. */
+  preceding: string | null;
   instanceAccess: ReviewResponse['instanceAccess'];
   hasEvents: boolean;
 };
 
 type Past = Pick<HistoryReader, 'view' | 'instances' | 'transitions' | 'changes' | 'occurrences'>;
 
-/** A restart is detected within this time after the member's return. */
-export const RESTART_DETECTION_MS = MINUTE_MS;
+/** A reboot is detected within this time after the member's return. */
+const RESTART_DETECTION_MS = MINUTE_MS;
 
 /** Call within `catchStoreErrors`. `trails` must cover `range`, and `incidents` are those in it. */
 export async function investigate(
@@ -57,20 +55,25 @@ export async function investigate(
     nowMs,
   );
   const own = await readProblemImpact(past, worst?.problems ?? []);
+  const ofWorst = [...impacts.flatMap((each) => each.instances), ...own];
   const affected = [
-    ...impacts.flatMap((each) => each.instances),
-    ...own,
+    ...ofWorst,
     ...otherImpacts.flatMap((each) => each.instances),
     ...(await readProblemImpact(past, incident === null ? records.filter(isReported) : [])),
   ];
   const first = worst?.problems[0];
+  const accounts = episodes.map((each) => accountOfEpisode(each, records, each === worst ? ofWorst : []));
+  // A member without instances has no workload whose record would show its reboot.
+  if (worst && accounts[0]) {
+    const hosts = impacts.flatMap(({ member, hostRebooted }) => (hostRebooted === true ? member : []));
+    const rebooted = [...accounts[0].rebooted, ...hosts, ...(await readReboots(past, worst, nowMs))];
+    accounts[0] = { ...accounts[0], rebooted: [...new Set(rebooted)] };
+  }
   return {
     episodes,
-    impacts,
-    dependents: own.filter(({ effect }) => effect === 'dependent'),
+    accounts,
     instances: distinctInstances(affected),
     preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
-    restarts: worst?.problems.some(isMemberOutage) === true ? await readRestarts(past, worst, nowMs) : [],
     ...(await readAccess(
       past,
       Math.min((worst?.since.atMs ?? range.toMs) - 1, nowMs),
@@ -79,15 +82,14 @@ export async function investigate(
   };
 }
 
-async function readRestarts(past: Past, episode: Episode, nowMs: number): Promise<RecordedChange[]> {
+async function readReboots(past: Past, episode: Episode, nowMs: number): Promise<string[]> {
+  const members = new Set(episode.problems.filter(isMemberOutage).map(({ subject }) => subject.member));
+  if (members.size === 0) return [];
   const toMs = Math.min(endOf(episode), nowMs) + RESTART_DETECTION_MS;
-  const query = {
-    fromMs: episode.since.atMs,
-    toMs,
-    kinds: ['reboot', 'daemon-restart'],
-    limit: 1000,
-  } as const;
-  return (await unwrap(past.changes(query))).items;
+  const { items } = await unwrap(
+    past.changes({ fromMs: episode.since.atMs, toMs, kinds: ['reboot'], limit: 1000 }),
+  );
+  return items.flatMap(({ member }) => (members.has(member) && member) || []);
 }
 
 /** Uses the time before the failure, or `endMs` if recording had not started by then. */

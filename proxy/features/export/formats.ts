@@ -8,8 +8,8 @@ import { problemsIn } from '../../domain/summary/summary.ts';
 import type { ExportResponse } from '../../wire/export.ts';
 import type { ReviewResponse } from '../../wire/review.ts';
 import { describeAction } from '../../domain/activity/action.ts';
-import { actionsIn } from './opening/actions.ts';
-import { openingParagraph } from './opening/paragraph.ts';
+import { actionsIn } from './actions.ts';
+import { openingParagraph } from './opening.ts';
 import { incidentReport, summaryOf } from './report.ts';
 import type { Report } from './report-data.ts';
 import { lanesOf } from './lanes.ts';
@@ -102,6 +102,7 @@ export function toReviewResponse(report: Report): ReviewResponse {
     fromMs,
     toMs,
     opening: openingParagraph(report),
+    ...(findings.accounts[0] && { account: findings.accounts[0] }),
     summary: summaryOf(report),
     instances: findings.instances,
     instanceAccess: findings.instanceAccess,

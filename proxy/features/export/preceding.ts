@@ -1,17 +1,18 @@
-/** Finds the action, operation or change that directly preceded a failure and concerned the same subject. */
+/** Finds the action, operation or change that directly preceded a failure, concerned the same subject and could have caused it. */
 import { describeAction } from '../../domain/activity/action.ts';
 import { describeChange } from '../../domain/activity/change.ts';
+import { qualifiedName } from '../../domain/instances/instance-name.ts';
+import { isMemberOutage } from '../../domain/problems/interval.ts';
 import { HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { unwrap } from '../../history/read/store-reads.ts';
 import type { ChangeKind } from '../../wire/change.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
-import { qualifiedName } from '../../domain/instances/instance-name.ts';
 import type { ProblemSubject } from '../../wire/incident.ts';
+import type { Occurrence } from '../../wire/occurrence.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 
 /** `text` is a clause such as `ana evacuated node-3`. */
-export type Preceding = { atMs: number; text: string };
+type Preceding = { atMs: number; text: string };
 
 const WINDOW_MS = 2 * MINUTE_MS;
 const LIMIT = 1000;
@@ -23,19 +24,33 @@ const COLLECTIONS: Readonly<Record<ProblemSubject['kind'], string>> = {
   network: 'networks',
   instance: 'instances',
 };
-const DELIBERATE_CHANGES: readonly ChangeKind[] = [
-  'config',
-  'version',
-  'url',
-  'certificate',
-  'member-removed',
-];
+/** These restart the daemon, or change how it is reached. */
+const DISRUPTIVE_CHANGES: readonly ChangeKind[] = ['version', 'url', 'certificate'];
+/** Starting or editing something, or acknowledging a warning, takes nothing down. */
+const DISRUPTIVE_VERBS: ReadonlySet<string> = new Set([
+  'evacuate',
+  'restore',
+  'remove',
+  'stop',
+  'restart',
+  'freeze',
+  'move',
+]);
+const DISRUPTIVE_OPERATION =
+  /^(?:Evacuating|Restoring|Removing|Stopping|Restarting|Freezing|Rebuilding|Moving|(?:Live[- ]m|M)igrating) /;
 
 /** Prefers an operator's action, because it accounts for the operations and changes that it caused. */
 export async function readPreceding(
   past: Pick<HistoryReader, 'changes' | 'occurrences'>,
-  { since: { atMs }, subject }: ProblemRecord,
-): Promise<Preceding | null> {
+  problem: ProblemRecord,
+): Promise<string | null> {
+  const {
+    since: { atMs },
+    subject,
+  } = problem;
+  // Nothing of this fills a pool or lets a certificate expire.
+  if (!isMemberOutage(problem) && subject.kind !== 'instance' && problem.code !== 'evacuation-incomplete')
+    return null;
   const { kind, member } = subject;
   const query = { fromMs: atMs - WINDOW_MS, limit: LIMIT };
   const isRelated = (each: { member: string | null }): boolean =>
@@ -51,31 +66,31 @@ export async function readPreceding(
         member: member ?? undefined,
       }),
     ),
-    unwrap(past.changes({ ...query, toMs: atMs, kinds: DELIBERATE_CHANGES })),
+    unwrap(past.changes({ ...query, toMs: atMs, kinds: DISRUPTIVE_CHANGES })),
   ]);
   const latest = (candidates: Preceding[]): Preceding | undefined =>
     candidates.filter((each) => each.atMs <= atMs).toSorted((a, b) => b.atMs - a.atMs)[0];
-  const changed = (kind === 'member' || kind === 'cluster' ? changes.items : [])
-    .filter(isRelated)
+  const changed = (kind === 'member' ? changes.items : [])
+    .filter((change) => change.member === member)
     .map((change) => ({
       atMs: change.atMs,
-      text: `${change.member ?? 'the cluster'} changed (${describeChange(change)})`,
+      text: `${member} changed (${describeChange(change)})`,
     }));
-  return (
-    latest(actions.items.filter(isRelated).flatMap((each) => fromAction(each, subject))) ??
+  const found =
+    latest(actions.items.filter(isRelated).flatMap((each) => fromAction(each, problem))) ??
     latest([
       ...operations.items.filter(isRelated).flatMap((each) => fromOperation(each, subject, atMs)),
       ...changed,
-    ]) ??
-    null
-  );
+    ]);
+  return found?.text ?? null;
 }
 
-function fromAction(event: Occurrence, subject: ProblemSubject): Preceding[] {
+function fromAction(event: Occurrence, { subject, params }: ProblemRecord): Preceding[] {
   if (event.kind !== 'action') return [];
   const { action } = event;
-  const { name, member } = subject;
-  if (name === null || ![member, name, qualifiedName({ ...subject, name })].includes(action.what)) return [];
+  // Work on a member concerns an instance only if the instance's problem is attributed to it.
+  const names = [qualifiedName({ ...subject, name: subject.name ?? '' }), params['causeMember']];
+  if (!DISRUPTIVE_VERBS.has(action.verb) || !names.includes(action.what)) return [];
   const text = describeAction({ ...action, by: action.by ?? 'an operator', instances: null });
   return [{ atMs: action.startedAtMs, text }];
 }
@@ -83,6 +98,7 @@ function fromAction(event: Occurrence, subject: ProblemSubject): Preceding[] {
 function fromOperation(event: Occurrence, subject: ProblemSubject, atMs: number): Preceding[] {
   if (event.kind !== 'operation') return [];
   const { description, status_code, createdAtMs, subjects } = event.operation;
+  if (!DISRUPTIVE_OPERATION.test(description)) return [];
   const hasFailed = status_code === FAILED && event.atMs <= atMs;
   // A member runs operations all the time. Only one on the failed subject itself says anything about it.
   if (!subjects.includes(`/1.0/${COLLECTIONS[subject.kind]}/${encodeURIComponent(subject.name ?? '')}`))

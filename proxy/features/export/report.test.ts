@@ -20,6 +20,7 @@ import { problemInterval } from '../../domain/testing/problem-intervals.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { episodesOf } from '../../domain/summary/episodes.ts';
 import type { Report } from './report-data.ts';
+import { accountOfEpisode } from '../../domain/account/recorded.ts';
 
 const MINUTE = 60_000;
 const FROM_MS = Date.UTC(2026, 10, 20, 3);
@@ -32,11 +33,9 @@ const troubled = snapshotOf({
 
 const NO_FINDINGS: Findings = {
   episodes: [],
-  dependents: [],
-  impacts: [],
+  accounts: [],
   instances: [],
   preceding: null,
-  restarts: [],
   instanceAccess: 'all',
   hasEvents: true,
 };
@@ -137,7 +136,7 @@ it('renders the full incident report as Markdown', async () => {
   expect(await reportOf()).toBe(
     `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
 
-**node-3 was offline for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. 1 instance was last seen running on node-3 (web); its state during the outage is unknown. node-3 came back. There is no data for 3 min (Rollcall was stopped).
+**node-3 was offline for 7 min**. node-3 became unavailable at 04:12:00 CET on 20 Nov 2026, and was back after 7 min. web was last seen running on node-3. The incident ended at 04:19:00. The state of the instances on node-3 during the outage is unknown; there is no data for 3 min (Rollcall was stopped).
 
 - Cluster: prod, LXD 6.1
 - From: 2026-11-20 03:00:00.000 UTC (2026-11-20 04:00:00 +01:00)
@@ -246,12 +245,12 @@ describe('operator actions', () => {
     });
     const restored = acted('restore', 20, 21, { instances: { moved: 5, stopped: 0, started: 2 } });
     expect(paragraphOf([evacuated, restored])).toBe(
-      'From 03:05:00 to 03:07:00 UTC ana evacuated node-3: 5 instances moved, 2 stopped (db-1 and mail). ' +
-        'From 03:20:00 to 03:21:00 UTC ana restored node-3: 5 instances moved back, 2 started.',
+      'From 04:05:00 CET on 20 Nov 2026 to 04:07:00, ana evacuated node-3: 5 instances moved, 2 stopped (db-1 and mail). ' +
+        'From 04:20:00 to 04:21:00, ana restored node-3: 5 instances moved back, 2 started.',
     );
   });
 
-  it('include the failure reason, and dates in a multi-day range', () => {
+  it('include the failure reason', () => {
     const failed = acted('evacuate', 5, 5, {
       by: null,
       state: 'failed',
@@ -260,8 +259,8 @@ describe('operator actions', () => {
       stopped: ['db-1', 'mail'],
     });
     expect(paragraphOf([failed], { fromMs: FROM_MS - 1440 * MINUTE })).toBe(
-      'At 2026-11-20 03:05:00 UTC an operator tried to evacuate node-3, which failed after 3 instances stopped ' +
-        '(db-1, mail and 1 other). Reason: node-3 went down before the operation completed.',
+      'At 04:05:00 CET on 20 Nov 2026, an operator tried to evacuate node-3, which failed after 3 instances stopped ' +
+        '(db-1, mail and 1 other). Reason: "node-3 went down before the operation completed."',
     );
   });
 });
@@ -306,7 +305,7 @@ describe('the first paragraph', () => {
   const at = (minutes: number, seconds = 0): number => FROM_MS + minutes * MINUTE + seconds * 1000;
   const reportWith = (problems: ProblemRecord[], differs: Partial<Report> = {}, changes = [change(0)]) => {
     const trails = statusHistoryOf({ nowMs: TO_MS, toMs: TO_MS, firstMs: 0, problems });
-    return reportOf({ happenings: { trails, changes, occurrences: [], notes: [] }, ...differs });
+    return reportOf({ happenings: { trails, changes, occurrences: [], notes: [] }, zone: 'UTC', ...differs });
   };
   const first = async (...args: Parameters<typeof reportWith>) =>
     (await reportWith(...args)).split('\n\n')[1];
@@ -318,19 +317,19 @@ describe('the first paragraph', () => {
     problemInterval('offline', 'node-4', at(20), at(28)),
   ];
   const signs = [
-    change(at(11), { kind: 'config', member: 'node-1', before: '', after: 'a=1' }),
-    change(at(11, 30), { kind: 'config', member: 'node-2', before: '', after: 'b=1' }),
+    change(at(11), { kind: 'version', member: 'node-1', before: '6.1', after: '6.2' }),
+    change(at(11, 20), { kind: 'config', member: 'node-1', before: '', after: 'a=1' }),
+    change(at(11, 30), { kind: 'version', member: 'node-2', before: '6.1', after: '6.2' }),
   ];
   const QUORUM =
-    '**Quorum was lost for 1 min 20 s**, from 2026-11-20 03:12:05 to 03:13:25 UTC, during an incident of 1 min 25 s. ' +
-    'The incident began at 03:12:00 UTC, when node-1 became unavailable. ' +
-    'Before the incident, at 03:11:00 UTC, node-1 changed (config none → a=1). node-3 became unavailable at 03:12:02 UTC. ' +
-    '3 instances were last seen running on node-1 and node-3 (db, mail and web); their state during the outage is unknown. ' +
-    'node-1 was back at 03:13:25 UTC, after 1 min 25 s. node-3 was back at 03:13:25 UTC, after 1 min 23 s.';
+    '**Quorum was lost for 1 min 20 s**. node-1 and node-3 became unavailable, the first at 03:12:00 UTC on 20 Nov 2026, ' +
+    'shortly after node-1 changed (version 6.1 → 6.2), and were back after up to 1 min 25 s; quorum was lost for 1 min 20 s. ' +
+    'db, mail and web were last seen running on node-1 and node-3. The incident ended at 03:13:25. ' +
+    'The state of the instances on node-1 and node-3 during the outage is unknown.';
 
   it('leads with the most severe incident, then names the others', async () => {
     expect(await first(lost, {}, signs)).toBe(
-      `${QUORUM} This range has 1 more incident. **node-4 was offline for 8 min**, from 03:20:00 to 03:28:00 UTC.`,
+      `${QUORUM} This range has 1 more incident. **node-4 was offline for 8 min**, from 03:20:00.`,
     );
   });
 
@@ -346,9 +345,7 @@ describe('the first paragraph', () => {
       problemInterval('unreachable', CLUSTER, at(1), at(1, 18), { level: 'unknown' }),
       problemInterval('quorum-lost', CLUSTER, at(1, 18), at(1, 20), { level: 'critical' }),
     ];
-    expect(await first(problems)).toMatch(
-      /^\*\*The cluster was unreachable for 18 s[^.]+ incident of 20 s\./,
-    );
+    expect(await first(problems)).toMatch(/^\*\*The cluster was unreachable for 18 s.+ ended at 03:01:20/);
   });
 
   it('leads with a new outage rather than an old one', async () => {
@@ -356,9 +353,7 @@ describe('the first paragraph', () => {
       problemInterval('offline', 'node-9', 0, null),
       problemInterval('silent', 'node-3', at(3), at(4)),
     ];
-    expect(await first(problems)).toMatch(
-      /^\*\*node-3 was unreachable for 1 min.+node-9 was offline for at least/,
-    );
+    expect(await first(problems)).toMatch(/^\*\*node-3 was unreachable for 1 min.+node-9 is offline/);
   });
 
   it('lists planned work separately, however long it took', async () => {
@@ -375,39 +370,33 @@ describe('the first paragraph', () => {
   it('gives an unobserved end as a bound', async () => {
     const end = { afterMs: at(2), atMs: at(21), outcome: 'recovered' } as const;
     expect(await first([problemInterval('offline', 'node-3', at(1), null, { end })])).toMatch(
-      /for at least 1 min and at most 20 min\*\*.+ back between 03:02:00 and 03:21:00 UTC/,
+      /for at most 20 min\*\*.+ ended between 03:02:00 and 03:21:00/,
     );
     expect(
-      await first([problemInterval('offline', 'node-3', at(1), null, { lastPresentAtMs: at(2) })]),
-    ).toMatch(/for at least 1 min\*\*.+ still down at 03:02:00 UTC/);
+      await first([
+        problemInterval('offline', 'node-3', at(1), null, { state: 'unobserved', lastPresentAtMs: at(2) }),
+      ]),
+    ).toMatch(/node-3 was offline when last observed\*\*.+ still open/);
   });
 
   it('names the instances that a forced removal lost', async () => {
     const text = await first([
       problemInterval('offline', 'node-1', at(1), null, { end: { atMs: at(2), outcome: 'removed' } }),
     ]);
-    expect(text).toContain(
-      '2 instances were lost with the removal of node-1 (db and mail). node-1 was removed',
-    );
+    expect(text).toContain('db and mail were removed from the cluster. node-1 was removed');
     expect(text).not.toContain('back');
   });
 
   it.each([
-    [
-      { hostRebooted: false, keptRunning: ['web'] },
-      'did not reboot. 1 instance kept running on node-3 (web).',
-    ],
-    [
-      { hostRebooted: true, restarted: ['web'] },
-      'rebooted. 1 instance went down and restarted on node-3 (web).',
-    ],
+    [{ hostRebooted: false, keptRunning: ['web'] }, 'back after 1 min. web kept running.'],
+    [{ hostRebooted: true, restarted: ['web'] }, 'and a reboot. web was down for up to 2 min.'],
   ])('states the recorded impact %j', async (params, impact) => {
     const outage = problemInterval('offline', 'node-3', at(1), at(2));
     const text = await first([
       outage,
       problemInterval('workload-down', 'node-3', at(1), at(3), { causedBy: outage.key, params }),
     ]);
-    expect(text).toContain(`The host of node-3 ${impact}`);
+    expect(text).toContain(impact);
     expect(text).not.toContain('unknown');
   });
 
@@ -419,8 +408,26 @@ describe('the first paragraph', () => {
       params,
     });
     expect(await first([outage, workload])).toMatch(
-      /incident of 2 min.+ restarted on node-1 \(db and mail\)/,
+      /^\*\*db and 1 other were down for up to 2 min after the cluster failed/,
     );
+  });
+
+  it('leads with the longest outage of an instance, not with its member', async () => {
+    const outage = problemInterval('offline', 'node-3', at(1), at(2, 14));
+    const params = { restarted: ['db'], healed: ['web'], healedOn: ['node-1'], healedAfterMs: 38_000 };
+    const text = await first([
+      outage,
+      problemInterval('workload-down', 'node-3', at(1), at(14), { causedBy: outage.key, params }),
+      problemInterval('healed', 'node-3', at(1, 36), at(13, 50), {
+        causedBy: outage.key,
+        params: { by: 'ana' },
+      }),
+    ]);
+    expect(text).toMatch(/^\*\*db and web were down for up to 13 min after node-3 failed/);
+    expect(text).toMatch(
+      /web on node-1 after 38 s.* restored by ana.* 03:14:00, when the last instance started/,
+    );
+    expect([text?.match(/UTC/g), text?.match(/Nov/g)].map((found) => found?.length)).toEqual([1, 1]);
   });
 
   it('reports a pool outage with its dependent instances', async () => {
@@ -438,7 +445,7 @@ describe('the first paragraph', () => {
       note: 'db-1 depends on it.',
     });
     const report = await reportWith([pool], {}, [start]);
-    expect(report).toContain('**Storage pool data was unavailable on node-2 for 4 min**');
+    expect(report).toContain('**Storage pool data on node-2 was unavailable for 4 min**');
     expect(report).toContain('| storage pool data is unavailable | db-1 depends on it. |');
   });
 
@@ -446,7 +453,7 @@ describe('the first paragraph', () => {
     const subject = { kind: 'instance', project: 'shop', name: 'db-1', member: 'node-2' } as const;
     expect(
       await first([problemInterval('instance-stopped', subject, at(-1), null, { level: 'notice' })]),
-    ).toMatch(/^Instance shop\/db-1 .+ for at least 31 min, since 2026-11-20 02:59:00 UTC\.$/);
+    ).toMatch(/^Instance shop\/db-1 .+ for at least 31 min, from 02:59:00 UTC on 20 Nov 2026\.$/);
   });
 
   it('claims nothing about a range without data', async () => {
@@ -499,7 +506,10 @@ it('keeps its Markdown structure for any text from a cluster', () => {
           ...NO_FINDINGS,
           episodes: episodesOf(problems, [], FROM_MS, TO_MS),
           instances: [{ project: text, name: text, member: text, effect: 'dependent' }],
-          preceding: { atMs: FROM_MS, text },
+          accounts: episodesOf(problems, [], FROM_MS, TO_MS).map((each) =>
+            accountOfEpisode(each, problems, []),
+          ),
+          preceding: text,
         },
         links: [{ label: text, url: `https://board.example/clusters/${text}` }],
         happenings: {

@@ -22,15 +22,17 @@ import { foldMoveOccurrences } from '../../domain/instances/instance-events.ts';
 import type { Passage, SummaryEntry } from '../../wire/review.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
-import { openingParagraph } from './opening/paragraph.ts';
+import { headlineOf, openingParagraph } from './opening.ts';
 import { endOf, isReported, overlaps, problemsWithin } from '../../domain/problems/interval.ts';
 import type { Report } from './report-data.ts';
 
 export function incidentReport(report: Report): string {
   const { fromMs, toMs, zone, happenings, incident } = report;
   const clock = clockOf(zone);
+  const [account] = report.findings.accounts;
+  const range = `${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`;
   const sections = [
-    `# ${markdownText(report.cluster.name)}: ${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`,
+    `# ${markdownText(report.cluster.name)}: ${incident && account ? markdownText(headlineOf(account)) : range}`,
     openingParagraph(report).map(formatPassage).join(' '),
     head(report, clock),
     ...problemSections(report, clock),
@@ -54,9 +56,7 @@ function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): 
   const lines = [
     [
       `- Cluster: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
-      ...(incident === null
-        ? []
-        : [`- Incident: ${markdownText(`${incident.title} (${incident.severity}, ID ${incident.id})`)}`]),
+      ...(incident === null ? [] : [`- Incident: ${markdownText(`${incident.id} (${incident.severity})`)}`]),
       `- From: ${clock.both(fromMs)}`,
       `- To: ${clock.both(endMs)}, ${formatPreciseDuration(endMs - fromMs)} later`,
       `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,

@@ -137,24 +137,30 @@ describe('the review of an incident', () => {
       occurrences: [failure(-20, 'node-2', 'Migrating instance'), failure(-5, 'node-1', 'Creating snapshot')],
       changes: [change(at(152), { kind: 'reboot', member: 'node-2' })],
     });
-    expect(await opening()).toBe(
-      'Quorum was lost for 46 s, from 2026-11-23 02:42:41 to 02:43:27 UTC, during an incident of 2 min 30 s. ' +
-        'The incident began at 02:42:07 UTC, when node-2 became unavailable. ' +
-        'node-3 became unavailable at 02:42:37 UTC. ' +
-        '5 instances were last seen running on node-2 and node-3 (db, mail, web-1, web-2 and web-3); their state during the outage is unknown. ' +
-        'ana acknowledged the incident at 02:42:47 UTC. ' +
-        'node-3 was back at 02:43:27 UTC, after 50 s. node-2 was back at 02:44:37 UTC, after 2 min 30 s and a reboot. ' +
-        'The incident is resolved.',
-    );
+    const { opening: sentences, account } = await review();
+    expect(sentences.map(({ text }) => text)).toEqual([
+      expect.stringMatching(
+        /^node-2 and node-3 .* 02:42:07 UTC on 23 Nov 2026, .* 2 min 30 s .* reboot of node-2.* lost for 46 s/,
+      ),
+      expect.stringContaining('db, mail, web-1, web-2 and web-3'),
+      'The incident ended at 02:44:37.',
+      expect.stringContaining('unknown'),
+    ]);
+    expect(await opening()).not.toMatch(/Migrating|snapshot/);
+    expect(account).toMatchObject({ trigger: 'member-down/node-2', open: [], rebooted: ['node-2'] });
   });
 
-  it('omits a routine operation and places the acknowledgment by its time', async () => {
-    const acknowledgment = { atMs: at(100), by: 'ana', comment: '' };
-    const occurrences = [{ ...operationEnded(at(-5), 200, 'Starting instance'), member: 'node-2' }];
-    await start({ incident: { ...INCIDENT, acknowledgment }, occurrences });
-    const text = await opening();
-    expect(text).toMatch(/node-3 was back.* ana acknowledged .* node-2 was back/);
-    expect(text).not.toContain('Starting instance');
+  it('gives its times in the requested zone', async () => {
+    await start();
+    expect(await opening('incident=abc&zone=Europe/Berlin')).toContain('03:42:07 CET');
+  });
+
+  it('omits an operation on the member that cannot have caused its failure', async () => {
+    const event = failure(-20, 'node-2', 'Updating cluster member');
+    if (event.kind === 'operation')
+      event.operation = { ...event.operation, subjects: ['/1.0/cluster/members/node-2'] };
+    await start({ occurrences: [event] });
+    expect(await opening()).not.toContain('Updating');
   });
 
   it('mentions an operation on the failed member itself', async () => {
@@ -162,7 +168,7 @@ describe('the review of an incident', () => {
     if (event.kind === 'operation')
       event.operation = { ...event.operation, subjects: ['/1.0/cluster/members/node-2'] };
     await start({ occurrences: [event] });
-    expect(await opening()).toContain('at 02:41:47 UTC, the operation "Evacuating cluster member" failed');
+    expect(await opening()).toContain('shortly after the operation "Evacuating cluster member" failed');
   });
 
   it('finds the same instances for a time range', async () => {
@@ -178,7 +184,7 @@ describe('the review of an incident', () => {
         : running(member);
     await start({ reader: { instances: listing(listAt) } });
     expect(await opening()).toMatch(
-      /3 instances were last seen running on node-3 .* 1 instance stopped shortly before node-2 went down \(db\)/,
+      /db was stopped; web-1, web-2 and web-3 were last seen running on node-3/,
     );
   });
 
@@ -211,7 +217,7 @@ describe('the review of an incident', () => {
       occurrences: [failure(-5, 'node-2', 'Migrating instance')],
     });
     const text = await opening();
-    expect(text).toMatch(/for at least 2 min 30 s.* to 02:44:37 UTC.* did not see it fail.* is resolved/);
+    expect(text).toMatch(/or earlier.* at least 2 min 30 s.* 02:44:37.* did not see the incident begin/);
     expect(text).not.toMatch(/began|Migrating/);
   });
 

@@ -7,7 +7,7 @@ import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
-import { type ApiResult, SingleParam, quoted } from '../../http/request/query.ts';
+import { SingleParam, quoted } from '../../http/request/query.ts';
 import { type Range, parseRangeParams } from '../../http/request/range.ts';
 import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 import { type Result, err, ok } from '../../util/result.ts';
@@ -21,11 +21,11 @@ import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';
 
-const ScopeQuery = z.object({ from: SingleParam, to: SingleParam, incident: SingleParam });
-const ExportQuery = z.extend(ScopeQuery, { format: SingleParam, zone: SingleParam });
+const ScopeQuery = z.object({ from: SingleParam, to: SingleParam, incident: SingleParam, zone: SingleParam });
+const ExportQuery = z.extend(ScopeQuery, { format: SingleParam });
 
 const SCOPE_DESCRIPTION =
-  'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day. The `incident` parameter selects one incident instead.';
+  'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day. The `incident` parameter selects one incident instead. The `zone` parameter is the IANA time zone of the summary, by default the `timeZone` setting.';
 
 const CONTENT_TYPES: Readonly<Record<Format, string>> = {
   md: 'text/markdown; charset=utf-8',
@@ -38,6 +38,7 @@ export type ExportRoutesDeps = {
   store: HistoryStore;
   /** The base path of the public URL. */
   root: string;
+  timeZone: string;
   log: FastifyBaseLogger;
   now(): number;
 };
@@ -58,16 +59,18 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
         summary: 'Export the history of a time range or an incident as a file',
         description:
           `${SCOPE_DESCRIPTION} The \`format\` parameter is \`md\` (the default), \`csv\` or \`json\`. ` +
-          'The `zone` parameter is an IANA time zone that the Markdown report shows in addition to UTC.',
+          'The tables of the Markdown report show the time zone in addition to UTC.',
         querystring: ExportQuery,
         response: { 200: FILE, ...ERRORS },
       },
     },
     async (request, reply) => {
-      const options = parseFileOptions(ExportQuery.parse(request.query));
-      if (!options.ok) return reply.code(400).send(options.error);
-      const { format, zone } = options.value;
-      const report = await loadReport(request, zone, deps);
+      const { format = 'md' } = ExportQuery.parse(request.query);
+      if (format !== 'md' && format !== 'csv' && format !== 'json') {
+        const message = `The format ${quoted(format)} is not supported.`;
+        return reply.code(400).send(apiError('bad-format', message, 'Use md, csv or json.'));
+      }
+      const report = await loadReport(request, deps);
       if (!report.ok) return reply.code(report.error.status).send(report.error.body);
       const name = fileName(report.value.cluster.key, report.value, format);
       return reply
@@ -90,7 +93,7 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
       },
     },
     async (request, reply) => {
-      const report = await loadReport(request, 'UTC', deps);
+      const report = await loadReport(request, deps);
       if (!report.ok) return reply.code(report.error.status).send(report.error.body);
       return reply.header('cache-control', 'no-store').send(toReviewResponse(report.value));
     },
@@ -99,9 +102,17 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
 
 async function loadReport(
   request: FastifyRequest,
-  zone: string,
   deps: ExportRoutesDeps,
 ): Promise<Result<Report, Rejection>> {
+  const { zone: named = deps.timeZone } = ScopeQuery.parse(request.query);
+  const zone = resolveTimeZone(named);
+  if (zone === null) {
+    const remedy = 'Use an IANA name such as Europe/Berlin, or UTC.';
+    return err({
+      status: 400,
+      body: apiError('bad-zone', `There is no time zone ${quoted(named)}.`, remedy),
+    });
+  }
   const cluster = resolveCluster(request, deps.clusters);
   if (!cluster.ok) return err({ status: 404, body: cluster.error });
   const { key, view } = cluster.value;
@@ -165,28 +176,6 @@ const FILE = {
     'application/json': { schema: ExportResponse },
   },
 };
-
-function parseFileOptions({
-  format = 'md',
-  zone: named = 'UTC',
-}: z.infer<typeof ExportQuery>): ApiResult<{ format: Format; zone: string }> {
-  if (format !== 'md' && format !== 'csv' && format !== 'json') {
-    return err(
-      apiError('bad-format', `The format ${quoted(format)} is not supported.`, 'Use md, csv or json.'),
-    );
-  }
-  const zone = resolveTimeZone(named);
-  if (zone === null) {
-    return err(
-      apiError(
-        'bad-zone',
-        `There is no time zone ${quoted(named)}.`,
-        'Use an IANA name such as Europe/Berlin, or UTC.',
-      ),
-    );
-  }
-  return ok({ format, zone });
-}
 
 /**
  * Returns a name such as `rollcall-prod-20261120T0300Z-20261120T0330Z.md`, using only characters that never

@@ -1,10 +1,6 @@
 /** Derives problem records from the lanes and changes of store formats 3 and 4, which recorded none. */
 import { intervalsOf } from '../../domain/summary/intervals.ts';
-import {
-  INSTANCE_PROBLEM_PHASES,
-  RESOURCE_PHASES,
-  parseQualifiedName,
-} from '../../domain/activity/problem-changes.ts';
+import { INSTANCE_PROBLEM_PHASES, RESOURCE_PHASES } from '../../domain/activity/problem-changes.ts';
 import { identify } from '../../domain/problems/detect.ts';
 import { type Timed, endOf, knownDuration, overlaps } from '../../domain/problems/interval.ts';
 import type { Detected } from '../../domain/problems/kind.ts';
@@ -13,6 +9,7 @@ import type { Change } from '../../wire/change.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { StatusHistory, StatusSpan } from '../../wire/series.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
+import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
 
 type Run<T> = Timed & { spans: T[]; next?: T };
 

@@ -1,8 +1,8 @@
 /** Rows of `records` that hold the current state of alerting. */
 import * as z from 'zod/mini';
-import { TIME_OF_DAY, isTimeZone } from './wall-clock.ts';
 import { StoredIncidentSummary } from './incident-records.ts';
 import { IncidentState } from './incident-state.ts';
+import { TIME_OF_DAY, isTimeZone } from './wall-clock.ts';
 
 const text = z.string();
 const textOrNull = z.nullable(text);
@@ -102,6 +102,8 @@ export const StoredMessage = z.object({
     incidentLink: z.exactOptional(text),
     alert: z.nullable(z.object(alert)),
     incident: z.exactOptional(StoredIncidentSummary),
+    /** Not validated, because it is only passed on to the webhook. */
+    account: z.exactOptional(z.any()),
     maintenance: z.exactOptional(
       z.object({
         cluster: text,

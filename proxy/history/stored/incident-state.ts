@@ -18,8 +18,6 @@ const TrackedProblem = z.object({
   isSilenced: z._default(z.boolean(), false),
   /** Set for a consequence without an alert of its own: the key of the problem whose alerts it shares. */
   follows: z._default(z.nullable(z.string()), null),
-  /** When the parameters of such a consequence last changed, until that is reported. */
-  progressAtMs: z._default(z.nullable(z.number()), null),
   /** The delay counts from this time, because the start can be much earlier. */
   firstSeenMs: z.number(),
   /** False until the problem has lasted for the delay. */
@@ -38,7 +36,7 @@ const TrackedProblem = z.object({
   ),
   recurrences: z.number(),
   isFlapping: z.boolean(),
-  /** Increases with every change that is worth a notification. `change` is the latest one. */
+  /** Increases with every change that is notified at once. Only store format 5 has the change `progressed`. */
   revision: z.number(),
   change: z.enum(['began', 'escalated', 'flapping', 'settled', 'progressed']),
   /** The last revision for which an alert was raised, or 0. */
@@ -58,6 +56,7 @@ const OpenAlert = z.object({
   endedAtMs: z.nullable(z.number()),
   /** The keys of its problems that are still open. */
   keys: z.array(z.string()),
+  endedKeys: z._default(z.array(z.string()), []),
   /** The channels that were notified of this alert. Null for an alert of an older version until it is matched. */
   channels: z.nullable(z.array(z.string())),
   /** The latest end among its problems that have ended. */
@@ -65,13 +64,27 @@ const OpenAlert = z.object({
 });
 export type OpenAlert = z.infer<typeof OpenAlert>;
 
+/** What a channel's last message said, by the keys of the problems and the IDs of the next steps. */
+const Told = z.object({
+  channel: z.string(),
+  keys: z.array(z.string()),
+  steps: z.array(z.string()),
+  /** Since when there has been progress that no message has reported. */
+  pendingSinceMs: z.nullable(z.number()),
+});
+export type Told = z.infer<typeof Told>;
+
 export const IncidentState = z.object({
   cluster: z.string(),
   /** The display name, for messages that are built without a snapshot. */
   name: z.string(),
   incident: z.nullable(PastIncident),
   problems: z.array(TrackedProblem),
+  /** The problems of the open incident that have ended, for its account. */
+  ended: z._default(z.array(z.extend(TrackedProblem, { endedAtMs: z.number() })), []),
   alerts: z.array(OpenAlert),
+  /** Empty before store format 6. */
+  told: z._default(z.array(Told), []),
   /** The channels that received a `began` message for the open incident. */
   introducedTo: z.array(z.string()),
   /** The number of ended problems that were dropped from the incident's list. */

@@ -44,7 +44,7 @@ export const InstanceStateFact = z.object({
   lastUsedAtMs: z.nullable(time),
   evidence: z.object({
     stop: z.exactOptional(z.object({ ...eventTime, isExit: z.boolean() })),
-    start: z.exactOptional(z.object(eventTime)),
+    start: z.exactOptional(z.object({ ...eventTime, by: z.exactOptional(text) })),
     requestedAtMs: z.exactOptional(time),
     stopOperationAtMs: z.exactOptional(time),
     seenDownAtMs: z.exactOptional(time),

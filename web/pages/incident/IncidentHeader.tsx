@@ -1,6 +1,5 @@
 import { Link } from 'react-router';
 import { formatSpan } from '~domain/summary/incident-span.ts';
-import { incidentTitle } from '~domain/summary/incident-title.ts';
 import type { Incident } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
@@ -27,7 +26,7 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
   const paths = pagePaths(display);
   const name = useClusterName()(cluster);
   const isOpen = endedAtMs === null;
-  const title = incidentTitle(incident);
+  const title = incident.pastTitle ?? incident.title;
   usePageTitle(`${isOpen ? 'Open' : 'Resolved'}: ${title}`, name);
   const members = incident.problems.flatMap((each) =>
     each.endedAtMs === null ? (each.subject.member ?? []) : [],

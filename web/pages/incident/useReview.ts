@@ -4,6 +4,7 @@ import { MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { ReviewResponse } from '~wire/review.ts';
 import { reviewQuery } from '../../api/review.ts';
+import { useZone } from '../../url/display.tsx';
 
 /** `data` is undefined until the first response. It is kept if a later request fails. */
 export type LoadedReview = { data: ReviewResponse | undefined; error: Error | null };
@@ -14,10 +15,11 @@ const SETTLE_MS = 2 * MINUTE_MS;
 
 export function useReview(incident: Incident, nowMs: number): LoadedReview {
   const { id, cluster, endedAtMs, problems, acknowledgment } = incident;
+  const zone = useZone();
   const isSettled = endedAtMs !== null && nowMs - endedAtMs > SETTLE_MS;
   const revision = [id, endedAtMs, acknowledgment?.atMs, problems.map((each) => [each.text, each.endedAtMs])];
   const { data, error } = useQuery({
-    ...reviewQuery(cluster, { incident: id }, revision),
+    ...reviewQuery(cluster, { incident: id }, zone, revision),
     refetchInterval: ({ state }) => (isSettled && state.error === null ? false : REFETCH_MS),
   });
   const [latest, setLatest] = useState(data);

@@ -1,7 +1,6 @@
 import { Link } from 'react-router';
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
-import { incidentTitle } from '~domain/summary/incident-title.ts';
 import type { ListedIncident } from '~wire/incident.ts';
 import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.tsx';
 import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';
@@ -29,7 +28,8 @@ export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps
           to={paths.incident(id)}
           className="w-fit font-medium wrap-anywhere underline-offset-3 hover:text-accent hover:underline"
         >
-          <UntrustedText text={nameOf(cluster)} />: <UntrustedText text={incidentTitle(incident)} />
+          <UntrustedText text={nameOf(cluster)} />:{' '}
+          <UntrustedText text={incident.pastTitle ?? incident.title} />
         </Link>
         <UntrustedText text={incident.impact ?? null} className="wrap-anywhere" />
         <p className="text-sm text-soft">

@@ -23,12 +23,12 @@ export function MemberHeader() {
   const verdict = assessMember(member, snapshot, nowMs);
   // If the cluster's status is unknown, so is the member's. Show the cluster's status sentence, which also
   // states for how long.
-  const sentence =
-    missing !== null && clusterVerdict.level === 'unknown' ? clusterVerdict.sentence : verdict.sentence;
+  const { sentence, stated } =
+    missing !== null && clusterVerdict.level === 'unknown' ? { ...clusterVerdict, stated: [] } : verdict;
   const lxd = reportedStatusOf(member, snapshot, nowMs);
   const shape =
     lxd.shape === 'online' || isStandalone(snapshot) ? LEVEL_STYLES[verdict.level].shape : lxd.shape;
-  const otherReasons = verdict.reasons.filter(({ text }) => !sentence.includes(text.replace(/\.$/, '')));
+  const otherReasons = verdict.reasons.filter((reason) => !stated.some((each) => each === reason));
   return (
     <SubjectHeader
       label="Verdict"

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { incidentTitle } from '~domain/summary/incident-title.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { IncidentsResponse } from '~wire/incident.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
@@ -63,7 +62,8 @@ function LastIncident({ cluster, nowMs }: { cluster: string; nowMs: number }) {
           )
         ) : (
           <Link to={paths.incident(last.id)} className="underline decoration-edge underline-offset-3">
-            {formatDuration(nowMs - last.startedAtMs)} ago: <UntrustedText text={incidentTitle(last)} />
+            {formatDuration(nowMs - last.startedAtMs)} ago:{' '}
+            <UntrustedText text={last.pastTitle ?? last.title} />
           </Link>
         )}
       </dd>

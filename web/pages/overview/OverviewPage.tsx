@@ -2,8 +2,10 @@ import { lazy } from 'react';
 import { useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
+import { situationOf } from '~domain/problems/situation.ts';
 import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { headlineOf } from '../../lib/headline.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { ActivityPanel } from './ActivityPanel.tsx';
 import { MembersPanel } from './MembersPanel.tsx';
@@ -63,10 +65,11 @@ export function OverviewPage() {
       </Suspense>
     );
   }
+  const headline = headlineOf(verdict, situationOf(snapshot, nowMs));
   return (
     <main className="board flex flex-1 flex-col gap-3">
       <div className="flex gap-3 max-xl:flex-col">
-        <VerdictBand verdict={verdict} nowMs={nowMs} aside={outlook}>
+        <VerdictBand verdict={verdict} headline={headline} nowMs={nowMs} aside={outlook}>
           {snapshot.incident !== undefined && (
             <Suspense>
               <OpenIncident incident={snapshot.incident} stale={proxyLost} nowMs={nowMs} />

@@ -9,6 +9,7 @@ import { HostCommands } from '../../components/HostCommands.tsx';
 import { Sentence } from '../../components/Sentence.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { SinceWhen } from '../../components/Timestamp.tsx';
+import { headlineOf } from '../../lib/headline.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -29,7 +30,7 @@ export function ProblemList({ snapshot, verdict, nowMs, isPast = false }: Proble
   const [showsAll, setShowsAll] = useState(false);
   const zone = useZone();
   const situation = situationOf(snapshot, nowMs, (atMs) => formatInstant(atMs, zone, nowMs));
-  const rows = problemRows(situation, verdict.sentence);
+  const rows = problemRows(situation, headlineOf(verdict, situation));
   // A browser that has lost the proxy must not blame the cluster.
   if (rows.length === 0 || !isFresh(snapshot, snapshot, nowMs)) return null;
   const faults = rows.filter(({ level }) => level !== 'notice').length;

@@ -1,9 +1,12 @@
 import type { ReactNode } from 'react';
+import { DATABASE_STOPPED, votersReachable } from '~domain/database/quorum.ts';
+import { DATABASE_KEY } from '~domain/problems/record.ts';
 import { levelSince } from '~domain/verdict/assess.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { SinceWhen } from '../../components/Timestamp.tsx';
 import { Sentence } from '../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
+import type { Headline } from '../../lib/headline.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 
 /** Background tint strength for each level. */
@@ -14,12 +17,17 @@ const TINTS = {
   unknown: '[--tint:6%] hatched',
 } as const;
 
-type VerdictBandProps = { verdict: Verdict; nowMs: number; aside?: ReactNode; children?: ReactNode };
+type VerdictBandProps = {
+  verdict: Verdict;
+  headline: Headline;
+  nowMs: number;
+  aside?: ReactNode;
+  children?: ReactNode;
+};
 
 /** Shows the cluster verdict as the page headline, with `children` beside its status if there is room. */
-export function VerdictBand({ verdict, nowMs, aside, children }: VerdictBandProps) {
+export function VerdictBand({ verdict, headline, nowMs, aside, children }: VerdictBandProps) {
   const levelStyle = LEVEL_STYLES[verdict.level];
-  const leading = verdict.reasons.find(({ text }) => verdict.sentence.startsWith(text));
   return (
     <section
       aria-label="Verdict"
@@ -35,13 +43,9 @@ export function VerdictBand({ verdict, nowMs, aside, children }: VerdictBandProp
             </span>
           </p>
           <h1 className="col-span-full line-clamp-5 max-w-[64ch] text-verdict font-medium tracking-[-0.012em] text-pretty">
-            <Sentence
-              text={leading?.text ?? verdict.sentence}
-              members={(leading ?? verdict.reasons[0])?.members ?? []}
-              subjects={leading?.subjects}
-            />
+            <Sentence text={headline.text} members={headline.members} subjects={headline.subjects} />
           </h1>
-          <p className="col-span-full text-pretty text-soft md:text-lg">{quorumDetail(verdict)}</p>
+          <p className="col-span-full text-pretty text-soft md:text-lg">{quorumDetail(verdict, headline)}</p>
           <div className="empty:hidden @lg:col-start-2 @lg:row-start-1 @lg:justify-self-end">{children}</div>
         </div>
         {aside}
@@ -50,9 +54,10 @@ export function VerdictBand({ verdict, nowMs, aside, children }: VerdictBandProp
   );
 }
 
-/** Returns the quorum sentence without the part that repeats the verdict. */
-function quorumDetail({ reasons: [worst], quorum: { sentence } }: Verdict): string {
-  return worst !== undefined && sentence.startsWith(worst.text)
-    ? sentence.slice(worst.text.length)
-    : sentence;
+/** Describes the quorum without repeating the headline. */
+function quorumDetail({ quorum }: Verdict, { source, keys }: Headline): string {
+  if (quorum.state !== 'lost' || !keys.has(DATABASE_KEY)) return quorum.sentence;
+  // The verdict counts the voters itself.
+  if (source === 'verdict') return DATABASE_STOPPED;
+  return `${votersReachable(quorum)}, ${quorum.needed} needed. ${DATABASE_STOPPED}`;
 }

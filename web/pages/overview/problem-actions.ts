@@ -1,5 +1,4 @@
 /** Chooses the action for a problem: the next step of its kind, with the commands for its subject. */
-import { instanceLabel } from '~domain/instances/instance.ts';
 import { runWarning } from '~domain/maintenance/maintenance-run.ts';
 import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
@@ -42,7 +41,7 @@ function instanceCommands(
 }
 
 function detailsOf(problem: Detected, { snapshot, memberNamed }: Situation): Partial<ProblemAction> {
-  const { cluster, instanceProblems = [], maintenanceRun } = snapshot;
+  const { cluster, maintenanceRun } = snapshot;
   const cli = commandsOf(cluster.product, cluster.serverVersion, isStandalone(snapshot));
   const { kind, name, project } = problem.subject;
   const member = memberNamed(problem.subject.member);
@@ -50,14 +49,7 @@ function detailsOf(problem: Detected, { snapshot, memberNamed }: Situation): Par
   const host = member.server_name;
   if (kind === 'instance') {
     const instance = { project: project ?? 'default', name };
-    const known = instanceProblems.find((each) => each.project === instance.project && each.name === name);
-    const isStopped = problem.code === 'instance-stopped' || problem.code === 'instance-not-restarted';
-    return {
-      ...(known?.outOfMemory && {
-        text: `Raise the memory limit of ${instanceLabel(instance, instanceProblems)} or reduce its memory use${isStopped ? ', then start it' : ''}.`,
-      }),
-      commands: instanceCommands(problem, instance, cli),
-    };
+    return { commands: instanceCommands(problem, instance, cli) };
   }
   if (kind === 'member') {
     if (member.status !== 'Evacuated' || problem.planned || problem.level === 'notice') return {};

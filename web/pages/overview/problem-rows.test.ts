@@ -12,13 +12,18 @@ import {
   snapshotOf,
   threeHealthy,
 } from '~domain/testing/snapshots.ts';
+import { assess } from '~domain/verdict/assess.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { ClusterIdentity, Member } from '~wire/snapshot.ts';
+import { headlineOf } from '../../lib/headline.ts';
 import { actionOf } from './problem-actions.ts';
-import { problemRows } from './problem-rows.ts';
+import { type ProblemRow, problemRows } from './problem-rows.ts';
 
-const rowsFor = (members: Member[], problems?: ProblemRecord[]) =>
-  problemRows(situationOf(snapshotOf({ members, ...(problems && { problems }) }), NOW_MS), '');
+function rowsFor(members: Member[], problems?: ProblemRecord[]): ProblemRow[] {
+  const snapshot = snapshotOf({ members, ...(problems && { problems }) });
+  const situation = situationOf(snapshot, NOW_MS);
+  return problemRows(situation, headlineOf(assess(snapshot, NOW_MS), situation));
+}
 const actionFor = (problem: ProblemRecord, members = threeHealthy()) =>
   actionOf(problem, situationOf(snapshotOf({ members }), NOW_MS));
 const down = (name: string, kind: 'refused' | 'timeout'): Member =>

@@ -1,19 +1,18 @@
 /** Turns the open problems into the rows of the problem list. */
-import { parseQualifiedName } from '~domain/activity/problem-changes.ts';
+import { tally } from '~domain/account/instance-groups.ts';
+import { parseQualifiedName, qualifiedName } from '~domain/instances/instance-name.ts';
 import { isDown } from '~domain/conditions.ts';
-import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { evacuationBehind } from '~domain/maintenance/maintenance.ts';
 import { type Diagnosis, diagnoseUnreachable, isHostUp } from '~domain/members/unreachable.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import type { Detected } from '~domain/problems/kind.ts';
-import { workloadKey } from '~domain/problems/kinds/workload.ts';
 import { downSince, earliest, instanceCount, nameList } from '~domain/problems/phrases.ts';
 import { type ReasonGroup, openProblems, reasonGroups } from '~domain/problems/reasons.ts';
 import { memberDownKey } from '~domain/problems/record.ts';
 import type { Situation } from '~domain/problems/situation.ts';
 import type { Reason } from '~wire/verdict.ts';
-import { affectedBy } from '../../lib/affected-instances.ts';
 import { daemonServices } from '../../lib/cli.ts';
+import type { Headline } from '../../lib/headline.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type ProblemAction, actionOf } from './problem-actions.ts';
 
@@ -29,7 +28,11 @@ const MAX_SPLIT = 3;
 const MAX_NAMES = 8;
 
 /** Describes the instances that depend on the subjects. Returns null if none is known. */
-function impactOf(problems: readonly Detected[], { snapshot, memberNamed }: Situation): ProblemRow['impact'] {
+function impactOf(
+  problems: readonly Detected[],
+  { affected }: Headline,
+  { memberNamed }: Situation,
+): ProblemRow['impact'] {
   const [only] = problems.length === 1 ? problems : [];
   const host = memberNamed(only?.subject.member ?? null);
   if (host !== undefined && (only?.code === 'evacuated' || only?.code === 'down-for-maintenance')) {
@@ -38,24 +41,26 @@ function impactOf(problems: readonly Detected[], { snapshot, memberNamed }: Situ
     return { text: `The evacuation moved ${instanceCount(moved)} and stopped ${stopped}.` };
   }
   const lists = problems.flatMap(({ key, subject: { kind, name, project, member } }) => {
-    if (key === memberDownKey(member)) {
-      const workload = snapshot.problems?.find((each) => each.key === workloadKey(member) && !each.end);
-      return workload ? affectedBy(workload, snapshot.members) : [];
-    }
+    if (key === memberDownKey(member)) return tally(affected.filter((group) => group.member === member));
     const users = memberNamed(member)?.unavailable?.find(
       (each) => each.kind === kind && each.name === name && each.project === project,
     )?.instances;
-    return users ? { count: users.count, names: users.names.map(qualifiedName) } : [];
+    return users ? { total: users.count, names: users.names.map(qualifiedName) } : [];
   });
   const names = lists.flatMap((list) => list.names).slice(0, MAX_NAMES);
-  const total = lists.reduce((sum, { count }) => sum + count, 0);
+  const total = lists.reduce((sum, list) => sum + list.total, 0);
   if (names.length === 0) return null;
   const refs = names.map(parseQualifiedName);
   const subjects = refs.map((ref) => ({ ...ref, kind: 'instance' as const, member: null }));
   return { text: `Affects ${nameList(names, { max: Infinity, total })}.`, subjects };
 }
 
-function outageRow(diagnosis: Diagnosis, open: readonly Detected[], situation: Situation): ProblemRow {
+function outageRow(
+  diagnosis: Diagnosis,
+  open: readonly Detected[],
+  headline: Headline,
+  situation: Situation,
+): ProblemRow {
   const members = diagnosis.members.map(({ server_name }) => server_name);
   const keys = new Set(members.map(memberDownKey));
   const problems = open.filter(({ key }) => keys.has(key));
@@ -73,14 +78,14 @@ function outageRow(diagnosis: Diagnosis, open: readonly Detected[], situation: S
     members,
     sinceMs: since?.atMs ?? null,
     ...(since?.witnessed === false && { witnessed: false }),
-    impact: impactOf(problems, situation),
+    impact: impactOf(problems, headline, situation),
     action: { text: diagnosis.advice, commands, host: members[0] },
   };
 }
 
-/** A problem that the headline states gets a short clause, and a row only if the row adds to the headline. */
-function rowsOf(group: ReasonGroup, headline: string, situation: Situation): ProblemRow[] {
-  const isHeadline = headline.startsWith(group.reason.text);
+/** A problem that the headline states gets a row only if the row adds to the headline. */
+function rowsOf(group: ReasonGroup, headline: Headline, situation: Situation): ProblemRow[] {
+  const isHeadline = group.problems.every(({ key }) => headline.keys.has(key));
   const byAction = Map.groupBy(
     group.problems,
     (problem) => group.problems.length <= MAX_SPLIT && actionOf(problem, situation)?.text,
@@ -92,11 +97,15 @@ function rowsOf(group: ReasonGroup, headline: string, situation: Situation): Pro
         ...reason,
         key: first.key,
         isPlanned: first.planned === true,
-        impact: impactOf(problems, situation),
+        impact: impactOf(problems, headline, situation),
         action: actionOf(first, situation),
       };
       if (!isHeadline) return row;
+      // A title omits the details, such as what healing did with a workload. The verdict has them all.
+      const hasDetails = headline.source === 'account';
+      if (hasDetails && first.code === 'workload-down') return row;
       if (row.action === null && row.level !== 'notice') return [];
+      if (hasDetails) return row;
       const place = first.subject.kind === 'instance' ? ` (on ${nameList(reason.members)})` : '';
       const clause = clauseOf(problems, predicateOf(first, 'present'), (names) =>
         nameList(names.toSorted(compareNatural)),
@@ -106,7 +115,7 @@ function rowsOf(group: ReasonGroup, headline: string, situation: Situation): Pro
 }
 
 /** Members that are down come first, led by those that only need their daemon started. The rest is worst first. */
-export function problemRows(situation: Situation, headline: string): ProblemRow[] {
+export function problemRows(situation: Situation, headline: Headline): ProblemRow[] {
   const { snapshot, nowMs } = situation;
   const open = openProblems(situation);
   const down = snapshot.members.filter((member) => isDown(member, snapshot, nowMs));
@@ -118,7 +127,7 @@ export function problemRows(situation: Situation, headline: string): ProblemRow[
   return [
     ...diagnoseUnreachable(down, snapshot, nowMs)
       .toSorted((a, b) => Number(isHostUp(b)) - Number(isHostUp(a)))
-      .map((diagnosis) => outageRow(diagnosis, open, situation)),
+      .map((diagnosis) => outageRow(diagnosis, open, headline, situation)),
     ...reasonGroups(others, situation)
       .toSorted((a, b) => urgencyOf(b) - urgencyOf(a))
       .flatMap((group) => rowsOf(group, headline, situation)),

@@ -10,13 +10,14 @@ import { isMemberOutage, isReported, occurrenceId } from '~domain/problems/inter
 import { atWorst, isWithdrawn } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { levelShape } from '../../components/lanes/member-lanes.ts';
-import { type NearbyInstances, actorOf, eventWording } from '../../lib/format-event.ts';
+import { type NearbyInstances, eventWording } from '../../lib/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 import { foldRuns } from './maintenance-runs.ts';
 import { actionSpans, operationSpans } from './operations.ts';
 import { warningSpans } from './warnings.ts';
 import type { EventSources } from './event-sources.ts';
+import { actorOf } from '~domain/activity/operator.ts';
 
 const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
   'member-added': 'members',

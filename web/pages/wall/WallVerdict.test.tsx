@@ -1,6 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { expect, it } from 'vitest';
+import { situationOf } from '~domain/problems/situation.ts';
+import { problemOf } from '~domain/testing/problem-records.ts';
 import { assess } from '~domain/verdict/assess.ts';
 import {
   type SnapshotOverrides,
@@ -14,6 +16,8 @@ import {
   threeHealthy,
   vitals,
 } from '~domain/testing/snapshots.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import { headlineOf } from '../../lib/headline.ts';
 import { VerdictBand } from '../overview/VerdictBand.tsx';
 import { WallVerdict } from './WallVerdict.tsx';
 
@@ -27,14 +31,18 @@ const fullSince = (agoMs: number, witnessed = true) => ({
 const textOf = (markup: string): string => markup.replaceAll(/<[^>]*>/g, '');
 
 /** Renders the verdict for a snapshot on both the wall and the overview. */
-function saidOf(scene: SnapshotOverrides) {
+function saidOf(scene: SnapshotOverrides, nowMs = NOW_MS) {
   const snapshot = snapshotOf(scene);
-  const verdict = assess(snapshot, NOW_MS);
+  const verdict = assess(snapshot, nowMs);
   const view = { seq: 1, snapshot, changes: [], events: [], flapping: [] };
-  const board = { view, verdict, stale: false, nowMs: NOW_MS, proxyLost: false, missing: null };
+  const board = { view, verdict, stale: nowMs > NOW_MS, nowMs, proxyLost: false, missing: null };
   const overview = renderToStaticMarkup(
     <MemoryRouter>
-      <VerdictBand verdict={verdict} nowMs={NOW_MS} />
+      <VerdictBand
+        verdict={verdict}
+        headline={headlineOf(verdict, situationOf(snapshot, nowMs))}
+        nowMs={nowMs}
+      />
     </MemoryRouter>,
   );
   const wall = renderToStaticMarkup(<WallVerdict board={board} />);
@@ -73,6 +81,50 @@ it('names the second problem if there are two', () => {
   const { wall } = saidOf({ members: [...threeHealthy().slice(0, 1), offline('node-2', MINUTE), full] });
   expect(wall).toContain('node-2 has been offline');
   expect(wall).toContain('Storage pool local is 97% full on node-3.');
+});
+
+const OUTAGE: ProblemRecord[] = [
+  { ...problemOf('offline'), key: 'member-down/node-2' },
+  {
+    ...problemOf('workload-down'),
+    key: 'workload/node-2',
+    params: { pending: ['db', 'web'], pendingCount: 2, unknownCount: 2 },
+  },
+];
+
+function outageWith(kind: 'timeout' | 'refused'): SnapshotOverrides {
+  const down = offline('node-2', MINUTE, { probe: silent({}, kind) });
+  return { members: threeHealthy().with(1, down), problems: OUTAGE };
+}
+
+it('titles a host outage alike on the wall and the overview', () => {
+  const { wall, overview } = saidOf(outageWith('timeout'));
+  for (const text of [wall, overview]) expect(text).toContain('node-2 is offline, 2 instances affected');
+});
+
+it.each(['timeout', 'refused'] as const)('counts and names the affected instances once: %s', (kind) => {
+  const { wall } = saidOf(outageWith(kind));
+  expect(wall.match(/2 instances affected/g)).toHaveLength(1);
+  expect(wall).toContain('db, web');
+});
+
+it('shows a problem that the title of an outage omits', () => {
+  const problem = {
+    ...problemOf('pool-full', 'pool', 'local'),
+    members: ['node-3'],
+    params: { percent: 97 },
+  };
+  const members = [online('node-1'), offline('node-2', MINUTE), full];
+  const { wall } = saidOf({ members, problems: [...OUTAGE, problem] });
+  expect(wall).toMatch(/2 instances affected.*97% full on node-3/);
+});
+
+it('does not state an outage from stale data', () => {
+  const { wall, overview } = saidOf(outageWith('timeout'), NOW_MS + 10 * MINUTE);
+  for (const text of [wall, overview]) {
+    expect(text).toContain('No data');
+    expect(text).not.toMatch(/is offline|affected/);
+  }
 });
 
 it('mentions an instance in error that does not affect the verdict', () => {

@@ -1,14 +1,19 @@
 import { useLayoutEffect, useRef } from 'react';
-import { instanceCount } from '~domain/problems/phrases.ts';
-import { isOpenProblem } from '~domain/problems/record.ts';
+import { tally } from '~domain/account/instance-groups.ts';
+import { keyOfGroup } from '~domain/account/topics.ts';
+import { describeOtherProblems, instanceCount } from '~domain/problems/phrases.ts';
+import { openProblems, reasonGroups } from '~domain/problems/reasons.ts';
+import { type Situation, situationOf } from '~domain/problems/situation.ts';
 import { type ReasonStart, levelSince } from '~domain/verdict/assess.ts';
 import { SinceWhen } from '../../components/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { affectedBy } from '../../lib/affected-instances.ts';
+import { type Headline, headlineOf } from '../../lib/headline.ts';
+import { formatInstant } from '../../lib/instant.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
+import { useZone } from '../../url/display.tsx';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
 import { contentFits, largestFitting } from './fit.ts';
@@ -59,32 +64,49 @@ function instanceErrorNote({ verdict, view, nowMs, stale }: ClusterDashboard): s
   return count === 0 ? null : `${instanceCount(count)} in error.`;
 }
 
-/** Returns the instances that outages affect, with labels from longest to shortest. */
-function affectedInstances({ view, stale }: ClusterDashboard): { count: number; labels: string[] } {
-  const open = stale ? [] : (view.snapshot.problems ?? []).filter(isOpenProblem);
-  const workloads = open.filter(({ code }) => code === 'workload-down');
-  const affected = workloads.map((each) => affectedBy(each, view.snapshot.members));
-  const count = affected.reduce((sum, each) => sum + each.count, 0);
-  const names = affected.flatMap((each) => each.names).slice(0, MAX_AFFECTED_NAMES);
-  const labels = names.map(
-    (_, index) => names.slice(0, index + 1).join(', ') + (index + 1 < count ? `, +${count - index - 1}` : ''),
-  );
-  return { count, labels: [...labels.toReversed(), ''] };
+/** `count` is null if the headline states it. `labels` name the instances, from longest to shortest. */
+function affectedLine({
+  source,
+  keys,
+  affected,
+}: Headline): { count: string | null; labels: string[] } | null {
+  const { names, total } = tally(affected);
+  if (total === 0) return null;
+  // If only the daemon is down, the title says that the host is up instead of counting its instances.
+  const isCounted =
+    source === 'account' &&
+    affected.every((group) => keys.has(keyOfGroup(group))) &&
+    affected.some(({ state }) => state !== 'probably-running');
+  const labels = names.slice(0, MAX_AFFECTED_NAMES).map((_, index) => {
+    const rest = total - index - 1;
+    return `${isCounted ? 'Affects ' : ''}${names.slice(0, index + 1).join(', ')}${rest > 0 ? `, +${rest}` : ''}`;
+  });
+  return {
+    count: isCounted ? null : `${instanceCount(total)} affected`,
+    labels: [...labels.toReversed(), ''],
+  };
 }
 
-function verdictText({ verdict, view }: ClusterDashboard): { sentence: string; below: string | null } {
+type BannerText = { sentence: string; below: string[] };
+
+/** Viewers of a wall display cannot expand details, so whatever the title omits follows it. */
+function outageText({ text, keys, members }: Headline, situation: Situation): BannerText {
+  const unstated = reasonGroups(openProblems(situation), situation).filter(({ problems }) =>
+    problems.some(({ key }) => !keys.has(key)),
+  );
+  const reasons = unstated.map(({ reason }) => reason);
+  const others = reasons.filter(({ level }) => level !== 'notice');
+  const evacuating = reasons.find(({ code, level }) => code === 'evacuating' && level === 'notice');
+  return { sentence: text, below: [describeOtherProblems(members, others), evacuating?.text ?? ''] };
+}
+
+function verdictText({ verdict }: ClusterDashboard): BannerText {
   const [worst, other, ...others] = verdict.reasons.filter((reason) => reason.level !== 'notice');
   // If there is exactly one other problem, show its full text, because viewers of a wall display cannot
   // expand details.
   const isEvacuating = verdict.reasons.some(({ code }) => code === 'evacuating');
   const showBoth = worst !== undefined && other !== undefined && others.length === 0 && !isEvacuating;
-  return {
-    // The demo label goes first, where it is never clipped.
-    sentence: keepUnits(
-      (view.snapshot.cluster.demo ? 'DEMO: ' : '') + (showBoth ? worst.text : verdict.sentence),
-    ),
-    below: showBoth ? other.text : null,
-  };
+  return showBoth ? { sentence: worst.text, below: [other.text] } : { sentence: verdict.sentence, below: [] };
 }
 
 /** Shows the verdict at the largest font size that fits. */
@@ -92,9 +114,14 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
   const { verdict, view, stale, nowMs } = board;
   const look = LEVEL_STYLES[verdict.level];
   const since = sinceOf(board);
-  const { sentence, below: detail } = verdictText(board);
-  const below = [detail, instanceErrorNote(board)].filter((text) => text !== null).join(' ');
-  const affected = affectedInstances(board);
+  const zone = useZone();
+  const situation = situationOf(view.snapshot, nowMs, (atMs) => formatInstant(atMs, zone, nowMs));
+  const headline = headlineOf(verdict, situation);
+  const text = headline.source === 'account' ? outageText(headline, situation) : verdictText(board);
+  // The demo label goes first, where it is never clipped.
+  const sentence = keepUnits((view.snapshot.cluster.demo ? 'DEMO: ' : '') + text.sentence);
+  const below = [...text.below, instanceErrorNote(board)].filter(Boolean).join(' ');
+  const affected = stale ? null : affectedLine(headline);
   const { name } = view.snapshot.cluster;
   const display = useWallDisplay();
   const hydrating = useHydrating();
@@ -121,7 +148,7 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
       ? [SENTENCE_SIZE.min, SENTENCE_SIZE.max]
       : [SENTENCE_SIZE.fallback, SENTENCE_SIZE.min];
     largestFitting(min, max, fits);
-  }, [sentence, below, affected.count, since.sinceMs, stale, display, hydrating]);
+  }, [sentence, below, affected?.count, since.sinceMs, stale, display, hydrating]);
   return (
     <section
       ref={banner}
@@ -158,13 +185,13 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
         <WallSentence text={sentence} />
       </h1>
       <div ref={line} className="wall-detail shrink-0 empty:hidden">
-        {affected.count > 0 && (
+        {below !== '' && <p>{below}</p>}
+        {affected !== null && (
           <p className="flex gap-[0.6em]">
-            <span className="font-semibold">{instanceCount(affected.count)} affected</span>{' '}
+            {affected.count !== null && <span className="font-semibold">{affected.count}</span>}{' '}
             <FittingText texts={affected.labels} className="wall-affected flex-1" />
           </p>
         )}
-        {below !== '' && <p>{below}</p>}
       </div>
     </section>
   );

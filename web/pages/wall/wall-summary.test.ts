@@ -66,6 +66,14 @@ describe('clusters on a wall', () => {
     ]);
   });
 
+  it('show only the main reason in the sidebar if their status is unknown', () => {
+    const leadingReason = { code: 'unreachable', text: 'No member is responding.' } as const;
+    const clusters = [{ ...summaryOf('omega', 'unknown'), leadingReason }];
+    const after = (agoMs: number) => sentencesOf(wallSummaries({ ...list, clusters }, NOW_MS + agoMs, true));
+    expect(after(0)).toEqual([leadingReason.text]);
+    expect(after(3 * BEAT_MS + 1)).toEqual([expect.stringContaining('cannot reach Rollcall')]);
+  });
+
   it('become stale after three heartbeats', () => {
     expect(staleAtMs(list)).toBe(NOW_MS + 3 * BEAT_MS);
     expect(staleAtMs({ nowMs: NOW_MS, clusters: [] })).toBe(NOW_MS);

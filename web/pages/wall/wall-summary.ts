@@ -55,12 +55,12 @@ export const countByStatus = (
 
 /**
  * Shows the last known status for a stale cluster in the sidebar. The main dashboard already explains why the
- * data is stale. A cluster without data gets only its first sentence, because the rest is detail.
+ * data is stale. A cluster without data gets only its main reason, because the rest is detail.
  */
 export function sidebarSummary(summary: WallSummary): WallSummary {
   if (isStale(summary)) return { ...summary, sentence: `Last known: ${summary.reported.sentence}` };
   if (summary.level !== 'unknown') return summary;
-  return { ...summary, sentence: summary.sentence.replace(/(?<=\.) .*/s, '') };
+  return { ...summary, sentence: summary.leadingReason?.text ?? summary.sentence };
 }
 
 const isStale = ({ level, reported }: Pick<WallSummary, 'level' | 'reported'>): boolean =>

@@ -125,7 +125,7 @@ export const notTrusted: ProblemKind = {
 export const notClustered: ProblemKind = {
   ...unreadable('not-clustered'),
   label: 'not clustered',
-  name: () => 'The server',
+  name: () => 'the server',
   wording: {
     present: is('not part of a cluster'),
     past: was('not part of a cluster'),
@@ -138,7 +138,7 @@ export const notClustered: ProblemKind = {
 export const listFailing: ProblemKind = {
   ...unreadable('list-failing'),
   label: 'unreadable',
-  name: () => 'The member list',
+  name: () => 'the member list',
   wording: { present: is('unreadable'), past: was('unreadable'), resolved: is('readable again') },
   sentence: (_group, { snapshot, nowMs, product }) =>
     isMemberListCurrent(snapshot, nowMs)
@@ -192,7 +192,7 @@ export const groupsFailing: ProblemKind = {
   recovery: byMemberList,
   notifies: 'none',
   label: 'groups unreadable',
-  name: () => 'The list of cluster groups',
+  name: () => 'the list of cluster groups',
   wording: { present: is('unreadable'), past: was('unreadable'), resolved: is('readable again') },
   sentence(_group, { snapshot }) {
     const { failure } = snapshot.parts.groups;

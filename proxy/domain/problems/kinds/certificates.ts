@@ -16,6 +16,7 @@ import {
 } from '../kind.ts';
 import { byMemberList } from '../recovery.ts';
 import { accessFailure } from './access.ts';
+import { capitalize } from '../../text/clause.ts';
 
 /**
  * A certificate that expires within 30 days causes a notice. Within 7 days, the cluster is reported as
@@ -41,7 +42,7 @@ export const certificateMismatch: ProblemKind = {
   key: () => 'cluster/pin',
   notifies: 'faults',
   label: 'new certificate',
-  name: () => 'The server certificate',
+  name: () => 'the server certificate',
   wording: { present: is('not trusted'), past: was('not trusted'), resolved: is('trusted again') },
   sentence({ first }, { snapshot }) {
     const { pin } = snapshot.trust;
@@ -65,12 +66,12 @@ export const certificateMismatch: ProblemKind = {
 const NAMES: Readonly<Record<string, string>> = {
   client: "Rollcall's certificate",
   metrics: "Rollcall's metrics certificate",
-  server: 'The server certificate',
-  cluster: 'The cluster certificate',
+  server: 'the server certificate',
+  cluster: 'the cluster certificate',
 };
 
 const certificateName = (problem: Described): string =>
-  NAMES[textParam(problem, 'certificate')] ?? 'A certificate';
+  NAMES[textParam(problem, 'certificate')] ?? 'a certificate';
 
 export const certificateExpiring: ProblemKind = {
   detect({ snapshot, nowMs }) {
@@ -92,7 +93,7 @@ export const certificateExpiring: ProblemKind = {
     });
   },
   recovery: byMemberList,
-  key: (problem) => `certificate-expiring/${certificateName(problem)}`,
+  key: (problem) => `certificate-expiring/${capitalize(certificateName(problem))}`,
   notifies: 'faults',
   delayMs: MINUTE_MS,
   label: 'certificate expiring',
@@ -103,7 +104,7 @@ export const certificateExpiring: ProblemKind = {
     const leftMs = Number(first.params['notAfterMs']) - nowMs;
     const when =
       leftMs > 0 ? `expires in ${formatDuration(leftMs)}` : `expired ${formatDuration(-leftMs)} ago`;
-    return `${certificateName(first)} ${when}.`;
+    return `${capitalize(certificateName(first))} ${when}.`;
   },
   nextStep: () => 'Renew the certificate. See docs/enrollment.md.',
 };

@@ -1,8 +1,9 @@
+import { capitalize } from '../../text/clause.ts';
 import { type Described, type ProblemKind, is, textParam, was } from '../kind.ts';
 import { sensed } from '../sensed.ts';
 
 const nameOf = (problem: Described): string =>
-  `The check ${textParam(problem, 'id')}${problem.subject.member === null ? '' : ` on ${problem.subject.member}`}`;
+  `the check ${textParam(problem, 'id')}${problem.subject.member === null ? '' : ` on ${problem.subject.member}`}`;
 
 export const checkFailing: ProblemKind = {
   ...sensed('check-failing'),
@@ -12,9 +13,10 @@ export const checkFailing: ProblemKind = {
   wording: { present: is('failing'), past: was('failing'), resolved: is('passing again') },
   groupBy: ({ key }) => key,
   sentence({ first }) {
-    if (first.state === 'recovering') return `${nameOf(first)} was failing and has just started to pass.`;
+    const name = capitalize(nameOf(first));
+    if (first.state === 'recovering') return `${name} was failing and has just started to pass.`;
     const status = textParam(first, 'status');
-    return `${nameOf(first)} is failing${first.planned ? ' during maintenance' : ''} (${status === '' ? 'no response' : `HTTP status ${status}`}).`;
+    return `${name} is failing${first.planned ? ' during maintenance' : ''} (${status === '' ? 'no response' : `HTTP status ${status}`}).`;
   },
   nextStep: (problem) =>
     `Inspect the service behind the check ${textParam(problem, 'id')}. If it is healthy, correct the check's URL or credentials.`,

@@ -64,7 +64,7 @@ const failing = ({ snapshot }: Situation, level: Finding['level']): Finding => (
 /** The election that follows an outage of the database is the last phase of that outage. */
 const outage: Pick<ProblemKind, 'key' | 'name' | 'recovery' | 'notifies'> = {
   key: () => DATABASE_KEY,
-  name: () => 'The cluster database',
+  name: () => 'the cluster database',
   recovery: (problem, situation) =>
     situation.quorum.state === 'electing' ? 'recovering' : byMemberList(problem, situation),
   notifies: 'faults',
@@ -94,8 +94,8 @@ export const quorumLost: ProblemKind = {
         ]
       : [],
   label: 'quorum lost',
-  name: () => 'Quorum',
-  wording: { present: is('lost'), past: was('lost'), resolved: did('restored') },
+  name: () => 'quorum',
+  wording: { present: is('lost'), past: was('lost'), resolved: is('restored') },
   sentence: (_group, { quorum }) => `Quorum is lost: ${votersReachable(quorum)}, ${quorum.needed} needed.`,
   nextStep: () => 'Start the members that are down.',
 };
@@ -204,7 +204,7 @@ export const electing: ProblemKind = {
   causedBy: precedingOutage,
   notifies: 'none',
   label: 'election',
-  name: () => 'The cluster database',
+  name: () => 'the cluster database',
   wording: {
     present: is('electing a leader'),
     past: was('electing a leader'),

@@ -81,7 +81,8 @@ function memorySuffix(problems: Group): string {
 const nameOf = ({ subject: { name, project = 'default' } }: Described): string =>
   qualifiedName({ name: name ?? '', project });
 
-const paramsOf = ({ cause, needs, unresponsive }: InstanceProblem): ProblemRecord['params'] => ({
+const paramsOf = ({ cause, needs, unresponsive, outOfMemory }: InstanceProblem): ProblemRecord['params'] => ({
+  ...(outOfMemory && { outOfMemory }),
   ...(unresponsive && { unresponsive }),
   ...(cause && { cause: cause.kind, causeMember: cause.member, failed: cause.failed === true }),
   ...(needs && { needs: needs.name, needsKind: needs.kind }),
@@ -128,6 +129,14 @@ function vmParamsOf(problem: InstanceProblem, situation: Situation): ProblemReco
   return { isVm: true, ...(fullPool !== undefined && { fullPool }) };
 }
 
+function bootParamsOf(problem: InstanceProblem, { snapshot }: Situation): ProblemRecord['params'] {
+  if (problem.cause?.kind !== 'outage') return {};
+  const noAutostart = snapshot.findInstance
+    ? snapshot.findInstance(problem)?.placement?.noAutostart
+    : openRecordOf(problem, snapshot.problems)?.params['noAutostart'];
+  return noAutostart === true ? { noAutostart } : {};
+}
+
 const byList = byMember((_member, { snapshot: { rings }, nowMs }) =>
   byReading(rings.instances.observedAtMs, rings.instances, nowMs),
 );
@@ -136,7 +145,8 @@ const recovery: ProblemKind['recovery'] = (problem, situation) => {
   const { instanceEvidence, instanceProblems } = situation.snapshot;
   const { name, project = 'default' } = problem.subject;
   const end = instanceEvidence?.ends.get(instanceId({ project, name: name ?? '' }));
-  if (end !== undefined) return end;
+  if (end !== undefined)
+    return end.by === undefined ? end : { ...end, params: { ...problem.params, by: end.by } };
   // A notice has its own key, so the record changes when the instance becomes watched or unwatched.
   const open = instanceProblems?.find((each) => each.name === name && each.project === project);
   return open === undefined
@@ -212,7 +222,11 @@ const instanceKind = (
         return {
           subject: { kind: 'instance', name, project, member },
           level: watched ? 'degraded' : 'notice',
-          params: { ...paramsOf(problem), ...vmParamsOf(problem, situation) },
+          params: {
+            ...paramsOf(problem),
+            ...vmParamsOf(problem, situation),
+            ...bootParamsOf(problem, situation),
+          },
           since,
           state: isObserved ? 'present' : 'unobserved',
         };
@@ -228,7 +242,9 @@ const instanceKind = (
     past: (problem) => was(stateOf(problem, state, defaultCause)),
     resolved: is('running again'),
   },
-  groupBy: ({ params: { isVm: _isVm, ...described } }) => described,
+  groupBy: ({
+    params: { isVm: _isVm, outOfMemory: _outOfMemory, noAutostart: _noAutostart, ...described },
+  }) => described,
   sentence({ first: described, problems }, { snapshot: { instanceProblems = [] }, formatTime }) {
     const names = new Set(problems.map(nameOf));
     const [first, ...others] = instanceProblems.filter((problem) => names.has(qualifiedName(problem)));
@@ -243,7 +259,9 @@ export const instanceStopped: ProblemKind = {
   label: 'stopped',
   nextStep: (problem) =>
     stepForCause(problem) ??
-    `Check the log of ${nameOf(problem)} for the cause, then start it. If the stop was intended, dismiss the problem on its page.`,
+    ('outOfMemory' in problem.params
+      ? `Raise the memory limit of ${nameOf(problem)} or reduce its memory use, then start it.`
+      : `Check the log of ${nameOf(problem)}, then start it. If the stop was intended, dismiss the problem.`),
 };
 
 export const instanceNotRestarted: ProblemKind = {
@@ -251,7 +269,9 @@ export const instanceNotRestarted: ProblemKind = {
   label: 'not restarted',
   nextStep: (problem) =>
     stepForCause(problem) ??
-    `Start ${nameOf(problem)}. If it should start with its member, check its boot.autostart option and its log.`,
+    ('noAutostart' in problem.params
+      ? `Start ${nameOf(problem)}.`
+      : `Start ${nameOf(problem)}, and check its log to see why it did not start.`),
 };
 
 /** The server refuses to start, restart or cleanly stop an instance in Error. */
@@ -284,5 +304,7 @@ export const instanceRestartLoop: ProblemKind = {
   ...instanceKind('restart-loop', 'restarting in a loop'),
   label: 'restarting',
   nextStep: (problem) =>
-    `Check the ${problem.params['isVm'] === true ? 'logs' : 'console log'} of ${nameOf(problem)} to see why it keeps restarting.`,
+    'outOfMemory' in problem.params
+      ? `Raise the memory limit of ${nameOf(problem)} or reduce its memory use.`
+      : `Check the ${problem.params['isVm'] === true ? 'logs' : 'console log'} of ${nameOf(problem)} to see why it keeps restarting.`,
 };

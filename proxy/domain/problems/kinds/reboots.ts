@@ -2,7 +2,7 @@
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { quorumOf } from '../../database/roles.ts';
-import { MAX_LISTED_NAMES } from '../../instances/instance-evidence.ts';
+import { listParams } from '../../instances/instance-lists.ts';
 import { DETECTION_MS, type Reboot } from '../../members/reboot.ts';
 import { CLUSTER, type Described, type PastFinding, type ProblemKind, did, is, was } from '../kind.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
@@ -89,10 +89,8 @@ function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boole
       isUnclean,
       lastSeenAtMs: Math.min(lastSeenAtMs, bootAtMs),
       bootAtMs,
-      restarted: restarted.slice(0, MAX_LISTED_NAMES),
-      restartedCount: restarted.length,
-      healed: healed.slice(0, MAX_LISTED_NAMES),
-      healedCount: healed.length,
+      ...listParams('restarted', restarted),
+      ...listParams('healed', healed),
     },
     since,
     end: { atMs: backAtMs, ...(!isEndSeen && { afterMs: bootAtMs }), outcome: 'recovered' },

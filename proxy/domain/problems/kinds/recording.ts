@@ -15,7 +15,7 @@ export const recording: ProblemKind = {
   notifies: 'all',
   delayMs: MINUTE_MS,
   label: 'not recording',
-  name: () => 'History recording',
+  name: () => 'history recording',
   wording: { present: is('failing'), past: did('failed'), resolved: is('working again') },
   // Every page has a banner for it.
   sentence: () => null,

@@ -120,7 +120,7 @@ export const fewVoters: ProblemKind = {
   },
   notifies: 'uncaused',
   label: 'no vote',
-  name: ({ subject }) => subject.member ?? 'The cluster database',
+  name: ({ subject }) => (subject.member === null ? 'the cluster database' : undefined),
   wording: {
     present: bySubject(is('short of voters'), is('not voting')),
     past: bySubject(was('short of voters'), did('did not vote')),
@@ -158,7 +158,7 @@ export const noLeader: ProblemKind = {
   causedBy: precedingOutage,
   notifies: 'uncaused',
   label: 'no leader',
-  name: () => 'The cluster database',
+  name: () => 'the cluster database',
   wording: {
     present: is('without a leader'),
     past: was('without a leader'),
@@ -186,7 +186,7 @@ export const failureDomain: ProblemKind = {
   key: (problem) => `failure-domain/${textParam(problem, 'domain')}`,
   notifies: 'none',
   label: 'voters concentrated',
-  name: (problem) => `Failure domain ${textParam(problem, 'domain')}`,
+  name: (problem) => `failure domain ${textParam(problem, 'domain')}`,
   wording: {
     present: is('needed for quorum'),
     past: was('needed for quorum'),
@@ -220,7 +220,7 @@ export const leaderChanged: ProblemKind = {
   recovery: atOnce,
   notifies: 'none',
   label: 'new leader',
-  name: () => 'The leader',
+  name: () => 'the leader',
   wording: { present: has('changed'), past: did('changed'), resolved: is('stable') },
   sentence: (_group, { snapshot: { leadership: lead }, nowMs }) =>
     lead &&

@@ -7,6 +7,7 @@ import { RESOURCE_LABELS, currentUnavailable, describeDependents } from '../../r
 import { type ProblemKind, is, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
 import { RECOVERED, byMember } from '../recovery.ts';
+import type { ProblemRecord } from '../../../wire/problem.ts';
 
 const resourceOn = (
   { unavailable }: Member,
@@ -14,14 +15,21 @@ const resourceOn = (
 ): UnavailableResource | undefined =>
   unavailable?.find((each) => each.kind === kind && each.name === name && each.project === project);
 
+/** Omits the projects unless all dependent instances are known. */
+const projectParamsOf = (instances: UnavailableResource['instances']): ProblemRecord['params'] =>
+  instances === null || instances.count > instances.names.length
+    ? {}
+    : { projects: [...new Set(instances.names.map(({ project }) => project))].toSorted() };
+
 const unavailableKind = (kind: UnavailableResource['kind']): Omit<ProblemKind, 'nextStep'> => ({
   detect: ({ snapshot, nowMs }) =>
     snapshot.members.flatMap((member) =>
       currentUnavailable(member, snapshot, nowMs)
         .filter((resource) => resource.kind === kind)
-        .map(({ name, project, since, stale }) => ({
+        .map(({ name, project, since, stale, instances }) => ({
           subject: { kind, name, ...(project && { project }), member: member.server_name },
           level: 'degraded',
+          params: projectParamsOf(instances),
           since,
           state: stale ? 'unobserved' : 'present',
         })),

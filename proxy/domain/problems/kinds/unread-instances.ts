@@ -1,4 +1,4 @@
-import { MAX_LISTED_NAMES, countOf, namesIn } from '../../instances/instance-evidence.ts';
+import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
 import { MINUTE_MS } from '../../time.ts';
 import { CLUSTER, type Described, type ProblemKind, is, was } from '../kind.ts';
 import { nameList } from '../phrases.ts';
@@ -17,7 +17,7 @@ export const instancesUnreadable: ProblemKind = {
     if (instanceEvidence === undefined)
       return problems.filter((each) => each.code === 'instances-unreadable' && isOpenProblem(each));
     const { unread } = instanceEvidence;
-    const params = { unread: unread.slice(0, MAX_LISTED_NAMES), unreadCount: unread.length };
+    const params = listParams('unread', unread);
     return unread.length === 0 ? [] : [{ subject: CLUSTER, level: 'degraded', params }];
   },
   recovery: (problem, situation) =>
@@ -28,7 +28,7 @@ export const instancesUnreadable: ProblemKind = {
   // The first list after an outage of the cluster can take a while.
   delayMs: MINUTE_MS,
   label: 'instances unknown',
-  name: (problem) => `The state of ${listed(problem)}`,
+  name: (problem) => `the state of ${listed(problem)}`,
   wording: { present: is('unknown'), past: was('unknown'), resolved: is('known again') },
   sentence: ({ first }) => `Rollcall cannot read the state of ${listed(first)}.`,
   nextStep: () => "List the instances on a member, and check the daemon's log for the error.",

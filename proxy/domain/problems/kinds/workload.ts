@@ -3,7 +3,7 @@ import type { ProblemRecord } from '../../../wire/problem.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { isHidden } from '../../database/cut-off.ts';
 import { areInstancesLive } from '../../freshness.ts';
-import { countOf, namesIn } from '../../instances/instance-evidence.ts';
+import { countOf, namesIn } from '../../instances/instance-lists.ts';
 import { type Described, type Finding, type Predicate, type ProblemKind, did } from '../kind.ts';
 import { instanceCount, nameList } from '../phrases.ts';
 import {
@@ -137,7 +137,7 @@ export const workloadDown: ProblemKind = {
   causedBy: ({ subject, since }, others) => outageBehind(subject.member, since.atMs, others),
   notifies: 'none',
   label: 'awaiting instances',
-  noun: 'The instances on ',
+  noun: 'the instances on ',
   wording: {
     present: (problem) =>
       did(
@@ -147,7 +147,6 @@ export const workloadDown: ProblemKind = {
     recovering: did('are recovering'),
     resolved: resolvedOf,
   },
-  aftermath: (problem) => resultsOf(problem) && `${resultsOf(problem)}.`,
   groupBy: ({ key }) => key,
   sentence({ first }, situation) {
     const { member } = first.subject;

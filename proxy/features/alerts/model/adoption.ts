@@ -70,6 +70,7 @@ export function placeholdersOf(
     alerts: alerts.map((alert) => ({
       ...alert,
       keys: alert.keys.map((key) => PREFIX + key),
+      endedKeys: [],
       channels: null,
       lastEndMs: 0,
     })),
@@ -92,7 +93,7 @@ function assignChannels(state: IncidentState, channels: readonly Recipient[]): I
     problems: state.problems.map((problem) => {
       const told = new Set(state.alerts.filter(({ keys }) => keys.includes(problem.key)).flatMap(recipients));
       const notified = [...told].filter((channel) =>
-        concerns({ ...channel, levels: null }, state.cluster, problem),
+        concerns({ ...channel, levels: null }, problem, { ...state, situation: null }),
       );
       return { ...problem, notified: notified.map(({ name }) => ({ channel: name, revision: 1 })) };
     }),

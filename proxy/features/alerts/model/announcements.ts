@@ -1,11 +1,11 @@
 /** Builds the informational messages about a rolling maintenance run. */
-import { formatDuration } from '../../../domain/text/duration.ts';
 import { describeRunResult } from '../../../domain/maintenance/maintenance-run.ts';
+import { formatDuration } from '../../../domain/text/duration.ts';
 import type { AlertMessage } from '../../../wire/alerts.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../../../wire/maintenance-summary.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
+import type { Addressed } from './dispatch.ts';
 import { idOf } from './ids.ts';
-import type { Addressed } from './notifications.ts';
 import { type Recipient, wantsAnnouncement } from './routing.ts';
 
 type Announcement = Pick<AlertMessage, 'id' | 'title' | 'text'> &

@@ -11,10 +11,12 @@ const withoutLeader = (cluster: Scenario): Scenario => {
 
 it('sends no notification for the election after a failure', () => {
   const cluster = withoutLeader(new Scenario());
-  expect(cluster.run(20)).toMatchObject([{ title: 'prod is degraded: node-1 is unreachable' }]);
+  expect(cluster.run(20)).toMatchObject([{ title: 'prod: node-1 is unreachable' }]);
   cluster.memberOverrides['node-2'] = { roles: ['database-leader', 'database'] };
   expect(cluster.run(30)).toEqual([]);
-  expect(cluster.start('node-1').run(20)).toMatchObject([{ text: 'Resolved after 50 s: node-1 is back.' }]);
+  expect(cluster.start('node-1').run(20)).toMatchObject([
+    { kind: 'ended', text: 'node-1 was offline for 50 s.' },
+  ]);
 });
 
 it('notifies a consequence that has become a problem of its own', () => {
@@ -46,12 +48,11 @@ it('keeps one incident open until the workload is back', () => {
       .stop('node-4')
       .run(40),
   ).toHaveLength(2);
-  expect(cluster.start('node-4').run(20)).toMatchObject([
-    { kind: 'updated', text: 'node-4 was offline for 40 s. node-4 is back. Still down: db-1.' },
+  expect(cluster.start('node-4').run(80)).toMatchObject([
+    { kind: 'updated', title: 'prod: node-4 is back, db-1 is down' },
   ]);
-  const text =
-    'Resolved after 1 min: the instances on node-4 are running again. db-1 restarted. During the incident, node-4 was offline for 40 s.';
-  const resolved = { kind: 'ended', text, incident: { startedAtMs: NOW_MS, endedAtMs: NOW_MS + 60_000 } };
+  const text = expect.stringMatching(/db-1 was down for up to 2 min.* node-4 was offline for 40 s/);
+  const resolved = { kind: 'ended', text, incident: { startedAtMs: NOW_MS, endedAtMs: NOW_MS + 120_000 } };
   expect(showWorkload(cluster, { restarted: ['db-1'] }, { outcome: 'recovered' }).run(20)).toMatchObject([
     resolved,
     resolved,
@@ -59,21 +60,60 @@ it('keeps one incident open until the workload is back', () => {
   expect(cluster.incidents.size).toBe(1);
 });
 
-it('reports healing as it happens', () => {
+it('reports healing after a minute, and the restore once the member is back', () => {
   const cluster = showWorkload(new Scenario(), { pending: ['db-1', 'ha-1'] });
   cluster.stop('node-4').run(30);
   const statusSince = { atMs: cluster.nowMs, witnessed: true };
   cluster.memberOverrides['node-4'] = { status: 'Evacuated', statusSince, evacuatedBy: 'cluster' };
-  expect(cluster.run(17)).toMatchObject([{ text: expect.stringContaining('Restore node-4') }]);
-  expect(
-    showWorkload(cluster, { pending: ['db-1'], healed: ['ha-1'], healedTo: ['node-1'] }).run(60),
-  ).toMatchObject([
-    {
-      text: expect.stringMatching(
-        /^LXD restarted ha-1 on node-1 after 47 s\. 1 instance is still down\..*Restore node-4/,
-      ),
-    },
+  showWorkload(cluster, { pending: ['db-1'], healed: ['ha-1'], healedOn: ['node-1'] });
+  expect(cluster.run(70)).toEqual([]);
+  const [healed] = cluster.run(10);
+  expect(healed?.text).toContain('restarted ha-1 on node-1');
+  expect(healed?.text).not.toContain('Restore');
+  expect(cluster.start('node-4').run(20)).toMatchObject([
+    { text: expect.stringContaining('Restore node-4') },
   ]);
+});
+
+it('ends the alert of a webhook with what has ended, not with what begins in the same second', () => {
+  const cluster = showWorkload(new Scenario({ channels: [channel('webhook')] }), { pending: ['db-1'] });
+  cluster.stop('node-4').run(40);
+  cluster.start('node-4').run(30);
+  showWorkload(cluster, { failed: ['db-1'] }, { outcome: 'superseded' });
+  const since = { atMs: NOW_MS, witnessed: true };
+  const problem = { project: 'default', name: 'db-1', member: 'node-4', since, watched: true };
+  cluster.overrides.instanceProblems = [
+    { ...problem, kind: 'not-restarted', cause: { kind: 'outage', member: 'node-4' } },
+  ];
+  const [began, ended] = cluster.run(30);
+  expect([began?.kind, ended?.kind]).toEqual(['began', 'ended']);
+  expect([began?.title, ended?.title].map((title) => title?.includes('node-4 is back'))).toEqual([
+    false,
+    true,
+  ]);
+  expect(ended?.text).toMatch(/^node-4 was offline for 40 s/);
+  expect(began?.account).toMatchObject({
+    instances: [{ state: 'down', instances: [{ name: 'db-1' }] }],
+    nextStep: { action: { kind: 'start', instances: [{ name: 'db-1' }] } },
+  });
+});
+
+it('tells a team only about the instances of its projects', () => {
+  const channels = ['shop', 'lab'].map((name) => channel('slack', { name, projects: [name] }));
+  const cluster = showWorkload(new Scenario({ channels }), { pending: ['db-1', 'shop/web'] });
+  cluster.fullPools.add('data/node-1');
+  const [began, ...others] = cluster.stop('node-4').run(70);
+  expect(others).toEqual([]);
+  expect(began).toMatchObject({ channel: 'shop', text: expect.stringContaining('shop/web') });
+  expect(began?.text).not.toMatch(/db-1|pool/);
+  showWorkload(cluster, { pending: ['db-1'], restarted: ['shop/web'] });
+  expect(cluster.start('node-4').run(20)).toMatchObject([{ channel: 'shop', kind: 'ended' }]);
+  expect(
+    cluster
+      .stop('node-2', 'node-3')
+      .run(20)
+      .map((each) => each.channel),
+  ).toEqual(['shop', 'lab']);
 });
 
 it('silences what a member causes, except a quorum loss', () => {
@@ -97,8 +137,8 @@ it('sends the resolution although the last problem was silenced', () => {
 it('does not call a healthy cluster degraded after flapping', () => {
   const cluster = new Scenario().stop('node-5');
   for (const isDown of [true, false, true, false, true, false]) cluster.set(isDown, 'node-4').run(20);
-  expect(cluster.start('node-5').run(20)).toMatchObject([
-    { title: 'prod: node-5 is back; confirming the recovery' },
+  expect(cluster.start('node-5').run(80)).toMatchObject([
+    { title: 'prod: node-5 is back, node-4 is flapping' },
   ]);
 });
 
@@ -115,7 +155,7 @@ function upgraded(): Scenario {
   const settings = { channels: [channel('webhook')] };
   const [older, cluster] = [new Scenario(settings), new Scenario(settings)];
   older.stop('node-4').run(30);
-  const added = /^(?:code|params|isNotice|isSilenced|follows|progressAtMs|clearAfterMs|pastText)$/;
+  const added = /^(?:code|params|isNotice|isSilenced|follows|told|ended|clearAfterMs|pastText)$/;
   const stored = JSON.stringify(older.state, (key, value: unknown) => (added.test(key) ? undefined : value));
   cluster.state = IncidentState.parse(JSON.parse(stored));
   cluster.nowMs += DAY;
@@ -134,7 +174,7 @@ it('continues an incident of store format 4 without notifying it again', () => {
 it('states an unobserved end as a bound', () => {
   expect(upgraded().run(20)).toMatchObject([
     {
-      title: 'prod: resolved after at most 1 d, node-4 is back',
+      text: expect.stringMatching(/at most 1 d.* did not observe/),
       incident: { endedAfterMs: NOW_MS, endedAtMs: NOW_MS + DAY },
     },
   ]);

@@ -84,20 +84,22 @@ function check(script: { action: Action; seconds: number }[]): void {
       } else if (kind === 'began') openAlerts.add(alert?.id ?? '');
       else expect(openAlerts.delete(alert?.id ?? '')).toBe(true);
 
-      for (const [, names = ''] of text.matchAll(/((?:node-\d(?:, | and )?)+) (?:is|are) (?:back|stable)/g))
-        if (!text.includes(`on ${names}`))
-          expect(names.match(/node-\d/g)?.filter(cluster.isDown)).toEqual([]);
-      if (/quorum restored/i.test(text)) expect(faults.has('cluster/database')).toBe(false);
-      if (!/resolved/i.test(title + text)) continue;
+      const all = `${title}. ${text}`;
+      for (const [, names = ''] of all.matchAll(/((?:node-\d(?:, | and )?)+) (?:is|are) (?:back|stable)/g))
+        if (!all.includes(`on ${names}`)) expect(names.match(/node-\d/g)?.filter(cluster.isDown)).toEqual([]);
+      if (/quorum is restored/i.test(all)) expect(faults.has('cluster/database')).toBe(false);
+      if (!/resolved/i.test(all)) continue;
       // A pool is not a problem before its minimum duration.
       expect([...faults.keys()].filter((key) => !key.startsWith('pool') || wasOpen.includes(key))).toEqual(
         [],
       );
-      const { problems = [] } = cluster.incidents.get(incident?.id ?? '') ?? {};
+      const { problems = [], history = [] } = cluster.incidents.get(incident?.id ?? '') ?? {};
       const startMs = Math.min(...problems.map(({ startedAtMs }) => startedAtMs));
       const endMs = Math.max(...problems.map(({ endedAtMs }) => endedAtMs ?? Infinity));
       const bound = problems[0]?.witnessed ? '' : 'at least ';
-      expect(text).toContain(`Resolved after ${bound}${formatPreciseDuration(endMs - startMs)}:`);
+      expect(history.at(-1)?.text).toContain(
+        `Resolved after ${bound}${formatPreciseDuration(endMs - startMs)}.`,
+      );
     }
 
     const due = [...faults].filter(([key, { member, delayMs }]) => {

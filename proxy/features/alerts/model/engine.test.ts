@@ -19,14 +19,12 @@ describe('problems', () => {
     expect(more).toEqual([]);
     expect(began).toMatchObject({
       id: `${began?.incident?.id}-began`,
-      title: 'prod is degraded: node-2 is unreachable',
+      title: 'prod: node-2 is unreachable',
       link: `https://rollcall.example.org/incidents/${began?.incident?.id}`,
     });
-    expect(began?.text).toMatch(
-      /^node-2 has been unreachable since 03:12:07 UTC\. Quorum holds.*host may be down/,
-    );
+    expect(began?.text).toMatch(/node-2 since 03:12 UTC.* no other voter may fail.* power/);
     expect(cluster.start('node-2').run(30)).toMatchObject([
-      { kind: 'ended', text: 'Resolved after 42 s: node-2 is back.' },
+      { kind: 'ended', title: 'prod: resolved, node-2 is back', text: expect.stringContaining('42 s') },
     ]);
     expect([...cluster.incidents.values()]).toMatchObject([
       { title: 'node-2 is offline', startedAtMs: NOW_MS, endedAtMs: NOW_MS + 42_000, problems: [{}] },
@@ -44,16 +42,14 @@ describe('problems', () => {
   it('states what is still wrong when quorum is restored', () => {
     const cluster = new Scenario();
     expect(titles(cluster.stop('node-2', 'node-3').run(46))).toEqual([
-      'prod is critical: quorum is lost, node-2 and node-3 are down',
+      'prod: quorum is lost, node-2 and node-3 are unreachable',
     ]);
-    const messages = cluster.start('node-3').run(60);
+    const messages = cluster.start('node-3').run(80);
     expect(messages).toMatchObject([
-      { kind: 'updated', title: 'prod: quorum restored; still degraded: node-2 is offline' },
+      { kind: 'updated', title: 'prod: quorum is restored, node-2 is still offline' },
     ]);
-    expect(messages[0]?.text).toContain(
-      'Quorum restored after 46 s. node-3 is back after 46 s. Still degraded: node-2 has been offline since 03:12:07 UTC.',
-    );
-    expect(titles(cluster.stop('node-4').run(30))).toEqual(['prod is degraded: node-4 is unreachable']);
+    expect(messages[0]?.text).toMatch(/node-2 since 03:12 UTC.* lost for 46 s.* node-3 is back/);
+    expect(titles(cluster.stop('node-4').run(30))).toEqual(['prod: node-2 and node-4 are unreachable']);
   });
 
   it('treats the election after a quorum loss as part of that problem', () => {
@@ -63,10 +59,10 @@ describe('problems', () => {
     cluster.overrides = { parts: { ...cluster.snapshot().parts, members } };
     expect(cluster.start('node-3').run(30)).toEqual([]);
     cluster.overrides = {};
-    expect(cluster.run(30)[0]?.text).toContain('Quorum restored after 1 min 30 s.');
+    expect(cluster.run(90)[0]?.text).toContain('Quorum was lost for 1 min 30 s.');
     expect(cluster.state.incident?.problems).toHaveLength(3);
-    expect(cluster.start('node-2').run(30)[0]?.text).toBe(
-      'Resolved after 2 min: node-2 is back. During the incident, quorum was lost for 1 min 30 s.',
+    expect(cluster.start('node-2').run(30)[0]?.text).toMatch(
+      /lost for 1 min 30 s.* node-2 and node-3 were unreachable for up to 3 min/,
     );
   });
 
@@ -82,7 +78,9 @@ describe('problems', () => {
   it('reports another member failure while quorum is lost', () => {
     const cluster = new Scenario();
     cluster.stop('node-2', 'node-3').run(60);
-    expect(titles(cluster.stop('node-5').run(30))).toEqual(['prod is critical: node-5 is unreachable']);
+    expect(titles(cluster.stop('node-5').run(30))).toEqual([
+      expect.stringMatching(/quorum is lost.* node-5/),
+    ]);
   });
 
   it('reports each full pool after its minimum duration', () => {
@@ -91,7 +89,7 @@ describe('problems', () => {
     expect(cluster.run(60)).toEqual([]);
     expect(cluster.run(5)[0]?.text).toContain('98% full');
     cluster.fullPools.add('fast/node-1');
-    expect(titles(cluster.run(70))).toEqual(['prod is degraded: storage pool fast on node-1 is almost full']);
+    expect(titles(cluster.run(70))).toEqual([expect.stringContaining('fast on node-1')]);
   });
 
   it('keeps a problem open while it cannot be observed', () => {
@@ -122,7 +120,7 @@ describe('problems', () => {
     const cluster = new Scenario();
     cluster.stop('node-4').run(30);
     cluster.memberOverrides['node-4'] = { status: 'Evacuated', statusSince: since };
-    expect(cluster.run(30)[0]?.text).toContain('node-4 is now down for maintenance');
+    expect(cluster.run(30)[0]?.title).toContain('node-4 is now down for maintenance');
   });
 
   it('reports a member that stays evacuated for too long', () => {
@@ -131,7 +129,7 @@ describe('problems', () => {
       status: 'Evacuated',
       statusSince: { ...since, atMs: NOW_MS - 2 * DAY },
     };
-    expect(titles(cluster.run(20))).toEqual(['prod is degraded: node-4 is overdue for a restore']);
+    expect(titles(cluster.run(20))).toEqual(['prod: node-4 needs a restore']);
   });
 
   it('says that instances are probably running if the member refuses connections', () => {
@@ -147,16 +145,16 @@ describe('problems', () => {
     cluster.memberOverrides['node-4'] = {
       unavailable: [{ kind: 'pool', name: 'data', since, instances: null }],
     };
-    expect(titles(cluster.run(20))).toEqual(['prod is degraded: storage pool data on node-4 is unavailable']);
+    expect(titles(cluster.run(20))).toEqual(['prod: storage pool data on node-4 is unavailable']);
     expect(kinds(cluster.stop('node-4').run(100))).toEqual(['began']);
   });
 
   it('reports each watched instance, and no unwatched one', () => {
     const cluster = new Scenario();
     cluster.overrides = { instanceProblems: [stopped('scratch', false), stopped('db-1')] };
-    expect(titles(cluster.run(20))).toEqual(['prod is degraded: instance db-1 on node-2 is stopped']);
+    expect(titles(cluster.run(20))).toEqual(['prod: db-1 stopped unexpectedly']);
     cluster.overrides = { instanceProblems: [stopped('db-1'), stopped('db-2')] };
-    expect(titles(cluster.run(20))).toEqual(['prod is degraded: instance db-2 on node-2 is stopped']);
+    expect(titles(cluster.run(20))).toEqual(['prod: db-1 and db-2 stopped unexpectedly']);
   });
 
   it('reports a recording failure', () => {
@@ -187,7 +185,7 @@ describe('notifications', () => {
       ...cluster.run(25),
     ];
     const began = wave(true);
-    expect(titles(began)).toEqual(['prod is degraded: node-4, node-5 and 198 others are unreachable']);
+    expect(titles(began)).toEqual(['prod: 200 members are unreachable']);
     expect(began[0]?.text.length).toBeLessThan(500);
     expect(kinds(wave(false))).toEqual(['ended']);
   });
@@ -212,13 +210,13 @@ describe('notifications', () => {
           ...cluster.start('node-4').run(30),
         ]);
       expect(kinds(flap(2))).toEqual(['began', 'ended', 'began', 'ended']);
-      expect(titles(flap(20))).toEqual(['prod is degraded: node-4 is flapping']);
+      expect(titles(flap(20))).toEqual(['prod: node-4 is flapping']);
       expect(cluster.state.incident).toMatchObject({ problems: [{ flaps: 21 }], history: [{}] });
       expect(cluster.run(600)).toMatchObject([
-        { kind: 'ended', text: expect.stringContaining('stable again') },
+        { kind: 'ended', title: expect.stringContaining('stable again') },
       ]);
       flap(4);
-      expect(titles(cluster.stop('node-4').run(700))).toEqual(['prod is degraded: node-4 is offline']);
+      expect(titles(cluster.stop('node-4').run(700))).toEqual(['prod: node-4 is offline']);
     },
   );
 
@@ -245,7 +243,7 @@ describe('notifications', () => {
     expect(cluster.silence(100).start('node-3').run(30)).toMatchObject([
       {
         kind: 'ended',
-        title: 'prod: quorum restored; still degraded: node-2 is offline',
+        title: 'prod: quorum is restored, node-2 is still offline',
         incident: { endedAtMs: null },
       },
     ]);
@@ -257,7 +255,7 @@ describe('notifications', () => {
     const messages = [
       ...cluster.stop('node-4', 'node-5').run(30),
       ...cluster.acknowledge(),
-      ...cluster.start('node-4').run(30),
+      ...cluster.start('node-4').run(80),
       ...cluster.stop('node-4').run(30),
       ...cluster.start('node-4', 'node-5').run(30),
     ];
@@ -274,19 +272,29 @@ describe('notifications', () => {
     );
   });
 
+  it('names every problem of an alert when the last one ends', () => {
+    const cluster = new Scenario({ channels: [channel('webhook')] });
+    cluster.stop('node-4').run(30);
+    cluster.stop('node-2', 'node-3').run(30);
+    cluster.start('node-2').run(40);
+    expect(cluster.start('node-3').run(30)).toMatchObject([
+      { kind: 'ended', text: expect.stringMatching(/^Quorum was lost for 30 s\. node-2 and node-3 /) },
+    ]);
+  });
+
   it('records an incident during a silence and reports what outlasts it', () => {
     const cluster = new Scenario().silence(100, { member: 'node-4' });
     cluster.silence(1000, { instance: { project: 'default', name: 'db-1' } });
     cluster.overrides = { instanceProblems: [stopped('db-1')] };
     expect(cluster.stop('node-4').run(100)).toEqual([]);
     expect(cluster.state.incident?.problems).toHaveLength(2);
-    expect(cluster.run(1)).toMatchObject([{ kind: 'began', title: 'prod is degraded: node-4 is offline' }]);
+    expect(cluster.run(1)).toMatchObject([{ kind: 'began', title: 'prod: node-4 is offline' }]);
   });
 
   it('sends reminders until acknowledged, and clears the acknowledgment for a new problem', () => {
     const cluster = new Scenario({ remindMs: 60_000 });
     expect(kinds(cluster.stop('node-4').run(140))).toEqual(['began', 'reminder', 'reminder']);
-    expect(cluster.acknowledge('On it')[0]?.text).toMatch(/^Acknowledged by ops: On it\. Still degraded/);
+    expect(cluster.acknowledge('On it')[0]?.text).toMatch(/^Acknowledged by ops: On it\. .*node-4/);
     expect(cluster.run(200)).toEqual([]);
     expect(cluster.stop('node-5').run(80)).toMatchObject([
       { kind: 'updated', incident: { acknowledgment: null } },
@@ -305,7 +313,7 @@ describe('notifications', () => {
       update?.incident?.id,
       page?.alert?.id,
     ]);
-    expect(cluster.start('node-5').run(30)).toMatchObject([
+    expect(cluster.start('node-5').run(80)).toMatchObject([
       { kind: 'ended', alert: { id: page?.alert?.id } },
       { kind: 'updated' },
     ]);

@@ -4,6 +4,7 @@ import { trackProblems } from '../../../cluster/problems/tracker.ts';
 import { isFresh } from '../../../domain/freshness.ts';
 import { asUnobserved } from '../../../domain/problems/record.ts';
 import { type Situation, situationOf } from '../../../domain/problems/situation.ts';
+import { paragraph } from '../../../domain/text/clause.ts';
 import type { IncidentState } from '../../../history/stored/incident-state.ts';
 import type { Alert, Silence } from '../../../wire/alerts.ts';
 import type { Acknowledgment, Incident } from '../../../wire/incident.ts';
@@ -15,22 +16,23 @@ import {
   replacePlaceholders,
   upgradeState,
 } from './adoption.ts';
+import { acknowledgePages, joinCauses } from './alerts.ts';
 import { announceRun } from './announcements.ts';
-import { inTense, titleOf } from './clauses.ts';
-import {
-  type Addressed,
-  type Dispatch,
-  acknowledgePages,
-  joinCauses,
-  notifyChanges,
-  notifyStatus,
-  withWebhookLinks,
-} from './notifications.ts';
+import type { Addressed, Dispatch } from './dispatch.ts';
+import { notifyChanges, notifyStatus } from './notifications.ts';
 import { describePastOutages, findPastOutages, notifyPastOutages, pastOutageId } from './past-outages.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
 import { type Changes, isNotified, track } from './tracking.ts';
-import { describeAcknowledgment, wordAcknowledgment, wordReminder } from './wording.ts';
+import {
+  type Report,
+  type Wording,
+  clausesOf,
+  describeAcknowledgment,
+  describeResolution,
+  wordAcknowledgment,
+  wordReminder,
+} from './wording.ts';
 
 export { summaryOf } from './record.ts';
 
@@ -40,6 +42,7 @@ export type Context = {
   settings: { afterMs: number; remindMs: number | null; channels: readonly Recipient[] };
   /** The base URL for links. If null, messages have no link. */
   publicUrl: string | null;
+  timeZone: string;
 };
 
 /** `incidents` and `alerts` list only those that changed. `changed` is true if the state must be stored. */
@@ -56,7 +59,9 @@ export const initialState = (cluster: string): IncidentState => ({
   name: cluster,
   incident: null,
   problems: [],
+  ended: [],
   alerts: [],
+  told: [],
   introducedTo: [],
   droppedProblems: 0,
   remindFromMs: 0,
@@ -78,14 +83,19 @@ function dispatchOf(
   situation: Situation | null,
   context: Context,
 ): Dispatch {
-  const { nowMs, settings, publicUrl } = context;
+  const { nowMs, settings, publicUrl, timeZone } = context;
   return {
     name: state.name,
     incident,
     open: state.problems.filter(({ isOpen }) => isOpen),
+    ended: state.ended,
+    projects: null,
     situation,
+    timeZone,
     nowMs,
+    afterMs: settings.afterMs,
     introducedTo: state.introducedTo,
+    told: state.told,
     wasAcknowledged: (state.incident?.acknowledgment ?? null) !== null,
     channels: settings.channels,
     publicUrl,
@@ -113,8 +123,10 @@ function noteSilence(
     problems.filter(({ isOpen, isSilenced, follows }) => isOpen && isSilenced && follows === null);
   const noted = new Set(silencedIn(before).map(({ key }) => key));
   const added = silencedIn(state).filter(({ key, status }) => !noted.has(key) && status === 'present');
-  const text = titleOf(added, inTense('present'), 'Silenced:');
-  return text === '' ? incident : withEntry(incident, { atMs, kind: 'updated', text: `${text}.` });
+  const [clause] = clausesOf(added);
+  return clause
+    ? withEntry(incident, { atMs, kind: 'updated', text: paragraph(`Silenced: ${clause.text}.`) })
+    : incident;
 }
 
 /** Records and notifies the changes. `state` already contains the updated problems. */
@@ -135,9 +147,13 @@ function apply(
   );
   if (record === null) return outcomeOf(before, state);
   const noted = noteSilence(record.incident, before, state, nowMs);
-  const incident = checkAcknowledgment(dispatchOf(state, noted, situation, context));
-  const dispatch = dispatchOf(state, incident, situation, context);
-  const { problems, openAlerts, changedAlerts, messages, hasNewAlert } = notifyChanges(
+  const current = dispatchOf({ ...state, ended: record.ended }, noted, situation, context);
+  const incident =
+    noted.endedAtMs === null
+      ? checkAcknowledgment(current)
+      : withEntry(noted, { atMs: nowMs, kind: 'resolved', text: describeResolution(current) });
+  const dispatch = { ...current, incident };
+  const { problems, told, openAlerts, changedAlerts, messages, hasNewAlert } = notifyChanges(
     state.alerts,
     changes.ended,
     dispatch,
@@ -146,7 +162,7 @@ function apply(
   let remindFromMs = hasNewAlert ? nowMs : Math.min(state.remindFromMs, nowMs);
   const isDue = nowMs - remindFromMs >= (settings.remindMs ?? Infinity);
   if (isDue && incident.acknowledgment === null && messages.length === 0) {
-    messages.push(...notifyStatus('reminder', remindFromMs, wordReminder(dispatch), dispatch));
+    messages.push(...notifyStatus('reminder', remindFromMs, wordReminder, dispatch));
     if (messages.length > 0) remindFromMs = nowMs;
   }
 
@@ -158,7 +174,9 @@ function apply(
     ...state,
     incident: isOpen ? incident : null,
     problems: [...problems, ...state.problems.filter((problem) => !problem.isOpen)],
+    ended: isOpen ? record.ended : [],
     alerts: openAlerts,
+    told,
     introducedTo: isOpen ? [...new Set([...state.introducedTo, ...introduced])] : [],
     droppedProblems: isOpen ? record.droppedProblems : 0,
     remindFromMs,
@@ -167,7 +185,7 @@ function apply(
   return outcomeOf(before, next, {
     incidents,
     alerts: changedAlerts,
-    messages: withWebhookLinks(messages, dispatch),
+    messages,
   });
 }
 
@@ -224,22 +242,21 @@ function withPastOutages(
   if (record === null) return { ...outcome, state, changed: true };
 
   const { id = pastOutageId(state.cluster, ended), history = [] } = state.incident ?? {};
-  const incident = withEntry(
-    { ...record.incident, id, history },
-    {
-      atMs: nowMs,
-      kind: open.length === 0 ? 'resolved' : 'updated',
-      text: describePastOutages(ended, nowMs),
-    },
-  );
-  const dispatch = dispatchOf(state, incident, null, context);
+  const current = dispatchOf(state, { ...record.incident, id, history }, null, context);
+  const kind = open.length === 0 ? 'resolved' : 'updated';
+  const incident = withEntry(current.incident, {
+    atMs: nowMs,
+    kind,
+    text: describePastOutages(ended, current),
+  });
+  const dispatch = { ...current, incident };
   const { alerts, messages } = notifyPastOutages(ended, dispatch);
   return {
-    state: open.length === 0 ? state : { ...state, incident, droppedProblems: record.droppedProblems },
+    state: open.length === 0 ? state : { ...state, ...record, incident },
     changed: true,
     incidents: [incident],
     alerts: [...outcome.alerts, ...alerts],
-    messages: [...outcome.messages, ...withWebhookLinks(messages, dispatch)],
+    messages: [...outcome.messages, ...messages],
   };
 }
 
@@ -260,6 +277,7 @@ export function step(before: IncidentState, snapshot: ClusterSnapshot, context: 
 export function acknowledge(
   before: IncidentState,
   { by, comment }: Pick<Acknowledgment, 'by' | 'comment'>,
+  snapshot: ClusterSnapshot | undefined,
   context: Context,
 ): IncidentTransition {
   if (before.incident === null) return outcomeOf(before, before);
@@ -272,13 +290,13 @@ export function acknowledge(
   // A repetition is not news, but it covers the silenced problems that have begun in the meantime.
   if (hasAcknowledgment(before.incident, acknowledgment)) return outcomeOf(before, { ...assigned, problems });
   const state = { ...assigned, incident, problems };
-  const dispatch = dispatchOf(state, incident, null, context);
-  const wording = wordAcknowledgment(acknowledgment, dispatch);
+  const dispatch = dispatchOf(state, incident, snapshot ? situationOf(snapshot, atMs) : null, context);
+  const word = (report: Report): Wording => wordAcknowledgment(acknowledgment, report);
   const messages = [
-    ...notifyStatus('acknowledged', atMs, wording, dispatch),
-    ...acknowledgePages(state.alerts, wording, dispatch),
+    ...notifyStatus('acknowledged', atMs, word, dispatch),
+    ...acknowledgePages(state.alerts, word, dispatch),
   ];
-  return outcomeOf(before, state, { incidents: [incident], messages: withWebhookLinks(messages, dispatch) });
+  return outcomeOf(before, state, { incidents: [incident], messages });
 }
 
 /** Closes the incident of a cluster that was removed from the configuration, since it can never resolve. */

@@ -1,42 +1,25 @@
-/** Turns the changes of an incident into alerts and into messages for each channel. */
-import { MINUTE_MS } from '../../../domain/time.ts';
-import type { IncidentState, OpenAlert, TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { Alert, AlertMessage } from '../../../wire/alerts.ts';
+/** Turns the changes of an incident into messages for each channel. */
+import { worstSeverity } from '../../../domain/account/seriousness.ts';
+import { instancesIn } from '../../../domain/instances/instance-lists.ts';
+import type { OpenAlert, Told, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { Alert } from '../../../wire/alerts.ts';
+import { latestEnd, updateAlerts } from './alerts.ts';
+import {
+  type Addressed,
+  type Dispatch,
+  createMessage,
+  isConcerned,
+  isReportable,
+  knownTo,
+  membersOf,
+  notifiedRevision,
+  reportFor,
+} from './dispatch.ts';
 import { idOf, revisionsOf } from './ids.ts';
-import { summaryOf } from './record.ts';
-import { type Recipient, accepts, concerns } from './routing.ts';
-import { worstSeverity } from './seriousness.ts';
-import { type Changes, type EndedProblem, isEndNews } from './tracking.ts';
-import { type Report, type Wording, describeAlert, wordChanges } from './wording.ts';
-
-export type Addressed = { channel: string; message: AlertMessage };
-
-export type Dispatch = Report & {
-  channels: readonly Recipient[];
-  introducedTo: readonly string[];
-  /** Whether the incident was acknowledged before this change. */
-  wasAcknowledged: boolean;
-  publicUrl: string | null;
-};
-
-export const membersOf = (problems: readonly TrackedProblem[]): string[] => [
-  ...new Set(problems.flatMap(({ subject }) => subject.member ?? [])),
-];
-
-const toAlert = ({ keys: _keys, channels: _channels, lastEndMs: _lastEndMs, ...alert }: OpenAlert): Alert =>
-  alert;
-
-export function createMessage(
-  id: string,
-  kind: AlertMessage['kind'],
-  wording: Wording,
-  alert: Alert,
-  dispatch: Dispatch,
-): AlertMessage {
-  const { incident, publicUrl, nowMs } = dispatch;
-  const link = publicUrl === null ? null : `${publicUrl}/incidents/${incident.id}`;
-  return { id: `${id}-${kind}`, kind, atMs: nowMs, ...wording, link, alert, incident: summaryOf(incident) };
-}
+import { decideNews } from './news.ts';
+import { type Recipient, accepts } from './routing.ts';
+import type { EndedProblem } from './tracking.ts';
+import { type Report, type Wording, wordState } from './wording.ts';
 
 /** Describes the incident as one alert, limited to the problems that a channel knows of. */
 function incidentAlert(problems: readonly TrackedProblem[], text: string, { incident }: Dispatch): Alert {
@@ -52,155 +35,99 @@ function incidentAlert(problems: readonly TrackedProblem[], text: string, { inci
   };
 }
 
-const notifiedRevision = ({ notified }: TrackedProblem, { name }: Recipient): number =>
-  notified.find(({ channel }) => channel === name)?.revision ?? 0;
-
-const knownTo = <T extends TrackedProblem>(channel: Recipient, problems: readonly T[]): T[] =>
-  problems.filter((problem) => notifiedRevision(problem, channel) > 0);
-
-/** A problem that is no longer observed when its silence ends is reported only if it reappears. */
-const isReportable = ({ status, isSilenced }: TrackedProblem): boolean => status === 'present' && !isSilenced;
-
-/** A consequence joins the alerts of its cause, and counts as known to the channels that know the cause. */
-export function joinCauses(state: IncidentState, ended: readonly EndedProblem[]): IncidentState {
-  const consequences = Map.groupBy(state.problems, ({ follows }) => follows);
-  const byKey = new Map([...state.problems, ...ended].map((problem) => [problem.key, problem]));
-  const problems = state.problems.map((problem) => {
-    const inherited = (byKey.get(problem.follows ?? '')?.notified ?? [])
-      .filter(({ channel }) => problem.notified.every((own) => own.channel !== channel))
-      .map(({ channel }) => ({ channel, revision: problem.revision }));
-    return { ...problem, notified: [...problem.notified, ...inherited] };
-  });
-  const alerts = state.alerts.map((alert) => {
-    const added = alert.keys.flatMap((key) => consequences.get(key) ?? []).map(({ key }) => key);
-    return { ...alert, keys: [...new Set([...alert.keys, ...added])] };
-  });
-  return { ...state, problems, alerts };
-}
-
-const latestEnd = (ended: readonly EndedProblem[], fromMs: number): number =>
-  ended.reduce((latest, { endedAtMs }) => Math.max(latest, endedAtMs), fromMs);
-
-/** Problems of pools, networks and instances end independently of members, so they get their own alert. */
-const isHosted = ({ subject }: TrackedProblem): boolean =>
-  subject.kind !== 'cluster' && subject.kind !== 'member';
-
-/** Without `incident`, PagerDuty and Alertmanager identify the message by its alert. */
-export function addressAlert({ name, type }: Recipient, message: AlertMessage): Addressed {
-  const { incident: _incident, ...withoutIncident } = message;
-  return { channel: name, message: type === 'webhook' ? message : withoutIncident };
-}
-
-/** After this time, the on-call engineer has probably acknowledged the incident in PagerDuty. */
-const PAGE_AGAIN_MS = 30 * MINUTE_MS;
-
-/** PagerDuty and Alertmanager notify nobody of an update, so a later problem needs an alert of its own. */
-function needsOwnPage(channel: Recipient, { changed, ended }: Changes, dispatch: Dispatch): boolean {
-  const { open, incident, wasAcknowledged, nowMs } = dispatch;
-  const known = knownTo(channel, open);
-  if (channel.type === 'pagerduty')
-    return known.some(({ firstSeenMs }) => wasAcknowledged || nowMs - firstSeenMs >= PAGE_AGAIN_MS);
-  const before = [...known, ...knownTo(channel, ended)];
-  if (channel.type !== 'alertmanager' || before.length === 0) return false;
-  // A higher severity changes the labels of the incident's alert, which already causes a notification.
-  const added = changed.filter((problem) => concerns(channel, incident.cluster, problem));
-  return worstSeverity([...before, ...added]) === worstSeverity(before);
-}
-
-function endAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem[], dispatch: Dispatch) {
-  const byKey = new Map(ended.map((problem) => [problem.key, problem]));
-  const [open, changed, messages]: [OpenAlert[], Alert[], Addressed[]] = [[], [], []];
-  for (const alert of alerts) {
-    const own = alert.keys.flatMap((key) => byKey.get(key) ?? []);
-    const keys = alert.keys.filter((key) => !byKey.has(key));
-    const lastEndMs = latestEnd(own, alert.lastEndMs);
-    if (keys.length > 0) {
-      open.push({ ...alert, keys, lastEndMs });
-      continue;
-    }
-    const closed = { ...toAlert(alert), endedAtMs: Math.max(alert.beganAtMs, lastEndMs) };
-    const message = createMessage(
-      alert.id,
-      'ended',
-      wordChanges({ changed: [], ended: own }, dispatch),
-      closed,
-      dispatch,
-    );
-    changed.push(closed);
-    const recipients = dispatch.channels.filter(({ name }) => alert.channels?.includes(name));
-    messages.push(...recipients.map((channel) => addressAlert(channel, message)));
+/** Returns the open problems that a channel knows of or has to learn of, with their consequences. */
+function scopeOf(channel: Recipient, dispatch: Dispatch): TrackedProblem[] {
+  const own = new Set<string | null>();
+  for (const problem of dispatch.open) {
+    const isNew = (): boolean =>
+      problem.follows === null && isReportable(problem) && isConcerned(channel, problem, dispatch);
+    if (notifiedRevision(problem, channel) > 0 || isNew()) own.add(problem.key);
   }
-  return { open, changed, messages };
+  // A team is not waiting for the instances of other projects.
+  const isForeign = (problem: TrackedProblem): boolean =>
+    channel.projects !== null &&
+    problem.code === 'workload-down' &&
+    instancesIn(problem, 'pending', channel.projects).count === 0;
+  return dispatch.open.filter((each) => (own.has(each.key) || own.has(each.follows)) && !isForeign(each));
 }
 
-/** Raises one alert for each group of newly reported problems, and ends alerts. */
-function updateAlerts(alerts: readonly OpenAlert[], ended: readonly EndedProblem[], dispatch: Dispatch) {
-  const { cluster } = dispatch.incident;
-  const { open, changed, messages } = endAlerts(alerts, ended, dispatch);
-  const fresh = dispatch.open.filter(
-    (each) => each.follows === null && each.revision > each.alertedRevision && isReportable(each),
+/** The channel's problems are over. If the incident is not, chat and email channels later get its resolution too. */
+function endFor(channel: Recipient, ended: readonly EndedProblem[], dispatch: Dispatch): Addressed[] {
+  const { incident, introducedTo } = dispatch;
+  const told = dispatch.told.find((each) => each.channel === channel.name);
+  // A team's part of an outage can be over before its problems are.
+  if (channel.projects !== null && told === undefined) return [];
+  const known = knownTo(channel, channel.projects === null ? ended : [...ended, ...dispatch.open]);
+  const awaitsResolution =
+    incident.endedAtMs !== null &&
+    introducedTo.includes(channel.name) &&
+    channel.type !== 'pagerduty' &&
+    channel.type !== 'alertmanager';
+  const last = known.length === 0 && awaitsResolution ? ended : known;
+  if (last.length === 0) return [];
+  const keys = told?.keys ?? [];
+  const wording = wordState(reportFor(channel, dispatch), new Set([...keys, ...last.map(({ key }) => key)]));
+  const id = idOf(incident.id, [], revisionsOf(last));
+  if (channel.type === 'webhook')
+    return [
+      createMessage(
+        channel,
+        { id, kind: 'updated', alert: incidentAlert([], wording.text, dispatch) },
+        wording,
+        dispatch,
+      ),
+    ];
+  const alert = {
+    ...incidentAlert(last, wording.text, dispatch),
+    endedAtMs: incident.endedAtMs ?? (latestEnd(ended, 0) || dispatch.nowMs),
+  };
+  return [createMessage(channel, { id, kind: 'ended', alert }, wording, dispatch)];
+}
+
+function updateFor(
+  channel: Recipient,
+  open: readonly TrackedProblem[],
+  ended: readonly EndedProblem[],
+  dispatch: Dispatch,
+): { told: Told; messages: Addressed[] } {
+  const { incident, introducedTo } = dispatch;
+  const known = knownTo(channel, [...open, ...ended]);
+  const revised = known.filter(
+    (each) => each.revision > notifiedRevision(each, channel) && isReportable(each) && each.follows === null,
   );
-  for (const group of Map.groupBy(fresh, isHosted).values()) {
-    const alert: Alert = {
-      id: idOf(cluster, revisionsOf(group)),
-      cluster,
-      level: worstSeverity(group),
-      members: membersOf(group),
-      text: describeAlert(group, dispatch),
-      beganAtMs: group.reduce((first, { startedAtMs }) => Math.min(first, startedAtMs), dispatch.nowMs),
-      endedAtMs: null,
-    };
-    const recipients = dispatch.channels.filter(
-      (channel) =>
-        (channel.type === 'webhook' ||
-          needsOwnPage(channel, { changed: group, ended: [...ended] }, dispatch)) &&
-        group.some((each) => concerns(channel, cluster, each)),
-    );
-    const channels = recipients.map(({ name }) => name);
-    const message = createMessage(
-      alert.id,
-      'began',
-      wordChanges({ changed: group, ended: [] }, dispatch),
-      alert,
-      dispatch,
-    );
-    open.push({ ...alert, keys: group.map(({ key }) => key), channels, lastEndMs: 0 });
-    changed.push(alert);
-    messages.push(...recipients.map((channel) => addressAlert(channel, message)));
-  }
-  return { open, changed, messages, fresh: new Set(fresh) };
-}
-
-function changeMessage(channel: Recipient, changes: Changes, dispatch: Dispatch): AlertMessage {
-  const { changed, ended } = changes;
-  const known = knownTo(channel, dispatch.open);
-  const remaining = [...new Set([...known, ...changed])];
-  const wording = wordChanges(changes, dispatch);
-  const id = idOf(dispatch.incident.id, revisionsOf(changed), revisionsOf(ended));
-  const isWebhook = channel.type === 'webhook';
-  if (remaining.length === 0 && !isWebhook) {
-    const alert = {
-      ...incidentAlert(ended, wording.text, dispatch),
-      endedAtMs: dispatch.incident.endedAtMs ?? latestEnd(ended, 0),
-    };
-    return createMessage(id, 'ended', wording, alert, dispatch);
-  }
-  const isFirst = known.length + ended.length === 0 && !isWebhook;
-  const later = changed.some(({ change }) => change === 'flapping') ? 'flapping' : 'updated';
-  const alert = incidentAlert(remaining, wording.text, dispatch);
+  const view = { channel: channel.name, open, ended, revised };
+  // Before store format 6, a channel was told every problem that it knows of.
+  const before =
+    dispatch.told.find((each) => each.channel === channel.name) ??
+    (known.length === 0
+      ? undefined
+      : decideNews(
+          undefined,
+          { ...view, open: open.filter((each) => known.includes(each) || each.follows !== null) },
+          dispatch,
+        ).told);
+  const { told, news } = decideNews(before, view, dispatch);
+  if (news === null) return { told, messages: [] };
+  const wording = wordState(reportFor(channel, dispatch), news);
+  const isFirst = before === undefined && channel.type !== 'webhook';
+  const isFlapping = open.some(({ key, change }) => change === 'flapping' && news.has(key));
+  const kind = isFirst ? 'began' : isFlapping ? 'flapping' : 'updated';
   // Later emails reply to the first one, so its ID must follow from the incident.
-  if (isFirst && !dispatch.introducedTo.includes(channel.name))
-    return createMessage(dispatch.incident.id, 'began', wording, alert, dispatch);
-  return createMessage(id, isFirst ? 'began' : later, wording, alert, dispatch);
-}
-
-function endsFor(channel: Recipient, ended: readonly EndedProblem[], dispatch: Dispatch): EndedProblem[] {
-  const { open, introducedTo } = dispatch;
-  const known = knownTo(channel, ended);
-  if (known.length > 0) return knownTo(channel, open).length === 0 ? known : known.filter(isEndNews);
-  // The channel's last message said what was still wrong. A pager has already closed its alert.
-  const isPager = channel.type === 'pagerduty' || channel.type === 'alertmanager';
-  return open.length === 0 && introducedTo.includes(channel.name) && !isPager ? [...ended] : [];
+  const id =
+    isFirst && !introducedTo.includes(channel.name)
+      ? incident.id
+      : idOf(incident.id, revisionsOf(open), before?.keys, told.steps, dispatch.ended.length);
+  return {
+    told,
+    messages: [
+      createMessage(
+        channel,
+        { id, kind, alert: incidentAlert(open, wording.text, dispatch) },
+        wording,
+        dispatch,
+      ),
+    ],
+  };
 }
 
 /** Returns the messages, the changed alerts, and the open alerts and problems with what was sent. */
@@ -211,82 +138,47 @@ export function notifyChanges(
 ) {
   const { open, changed: changedAlerts, messages, fresh } = updateAlerts(alerts, ended, dispatch);
   const alerted = new Set(messages.map(({ channel }) => channel));
-  const sentTo = new Map<TrackedProblem, string[]>();
+  const knownBy = new Map<TrackedProblem, string[]>();
+  const told: Told[] = [];
   for (const channel of dispatch.channels) {
-    const changed = dispatch.open.filter((problem) => {
-      const revision = notifiedRevision(problem, channel);
-      const isRelevant =
-        revision > 0 || (problem.follows === null && concerns(channel, dispatch.incident.cluster, problem));
-      return problem.revision > revision && isRelevant && isReportable(problem);
-    });
-    const changes = { changed, ended: endsFor(channel, ended, dispatch) };
-    if (changed.length + changes.ended.length === 0) continue;
-    for (const problem of changed) sentTo.set(problem, [...(sentTo.get(problem) ?? []), channel.name]);
-    const message = changeMessage(channel, changes, dispatch);
-    const isRedundant = channel.type === 'webhook' && message.kind === 'updated' && alerted.has(channel.name);
-    if (accepts(channel, message.kind) && !isRedundant) messages.push({ channel: channel.name, message });
+    const scope = scopeOf(channel, dispatch);
+    const update = scope.length > 0 ? updateFor(channel, scope, ended, dispatch) : null;
+    if (update) told.push(update.told);
+    // A change during a silence is reported when the silence ends.
+    for (const problem of scope.filter((each) => isReportable(each) || each.follows !== null))
+      knownBy.set(problem, [...(knownBy.get(problem) ?? []), channel.name]);
+    for (const addressed of update?.messages ?? endFor(channel, ended, dispatch)) {
+      const { kind } = addressed.message;
+      const isRedundant = channel.type === 'webhook' && kind === 'updated' && alerted.has(channel.name);
+      if (accepts(channel, kind) && !isRedundant) messages.push(addressed);
+    }
   }
   const problems = dispatch.open.map((problem): TrackedProblem => {
     const { revision, notified, alertedRevision } = problem;
-    const names = sentTo.get(problem) ?? [];
+    const revisions = new Map(notified.map((each) => [each.channel, each.revision]));
+    for (const name of knownBy.get(problem) ?? []) revisions.set(name, revision);
     return {
       ...problem,
       alertedRevision: fresh.has(problem) ? revision : alertedRevision,
-      notified: [
-        ...notified.filter(({ channel }) => !names.includes(channel)),
-        ...names.map((channel) => ({ channel, revision })),
-      ],
+      notified: [...revisions].map(([channel, known]) => ({ channel, revision: known })),
     };
   });
-  return { problems, openAlerts: open, changedAlerts, messages, hasNewAlert: fresh.size > 0 };
+  return { problems, told, openAlerts: open, changedAlerts, messages, hasNewAlert: fresh.size > 0 };
 }
 
 /** Sends a message to the channels that know of an open problem. A silence suppresses only reminders. */
 export function notifyStatus(
   kind: 'acknowledged' | 'reminder',
   atMs: number,
-  wording: Wording,
+  word: (report: Report) => Wording,
   dispatch: Dispatch,
 ): Addressed[] {
   return dispatch.channels.flatMap((channel) => {
     const known = knownTo(channel, dispatch.open);
     const isDue = known.some((each) => kind === 'acknowledged' || isReportable(each));
     if (!isDue || !accepts(channel, kind)) return [];
+    const wording = word(reportFor(channel, dispatch));
     const alert = incidentAlert(known, wording.text, dispatch);
-    return {
-      channel: channel.name,
-      message: createMessage(idOf(alert.id, atMs), kind, wording, alert, dispatch),
-    };
-  });
-}
-
-/** Stops the escalation of the additional PagerDuty alerts of an incident. */
-export function acknowledgePages(
-  alerts: readonly OpenAlert[],
-  wording: Wording,
-  dispatch: Dispatch,
-): Addressed[] {
-  return alerts.flatMap((alert) => {
-    const message = createMessage(
-      idOf(alert.id, dispatch.nowMs),
-      'acknowledged',
-      wording,
-      toAlert(alert),
-      dispatch,
-    );
-    return dispatch.channels
-      .filter(({ name, type }) => type === 'pagerduty' && alert.channels?.includes(name))
-      .map((channel) => addressAlert(channel, message));
-  });
-}
-
-/** For webhooks, `link` is documented as the dashboard at the time of the message. */
-export function withWebhookLinks(messages: readonly Addressed[], dispatch: Dispatch): Addressed[] {
-  const { channels, incident, publicUrl, nowMs } = dispatch;
-  return messages.map(({ channel, message }) => {
-    const isWebhook = channels.some(({ name, type }) => name === channel && type === 'webhook');
-    if (!isWebhook || message.link === null) return { channel, message };
-    const link = `${publicUrl}/clusters/${encodeURIComponent(incident.cluster)}?at=${new Date(nowMs).toISOString()}`;
-    return { channel, message: { ...message, link, incidentLink: message.link } };
+    return createMessage(channel, { id: idOf(alert.id, atMs), kind, alert }, wording, dispatch);
   });
 }

@@ -119,7 +119,7 @@ describe('a reboot that Rollcall observes', () => {
   test('is notified once with its instances if it is faster than the delay', () => {
     const hosts = new Hosts();
     expect(hosts.reboot('node-2', 8)).toMatchObject([
-      { text: expect.stringMatching(/^node-2 rebooted\. .* 8 s, .* 1 instance restarted: web-2\./) },
+      { title: 'prod: node-2 rebooted', text: expect.stringMatching(/web-2 was down for up to 8 s/) },
     ]);
     expect(hosts.restart().run(5)).toEqual([]);
   });

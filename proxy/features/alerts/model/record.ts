@@ -1,5 +1,9 @@
 /** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
+import { compareSeriousness, worstSeverity } from '../../../domain/account/seriousness.ts';
+import { pastTitleOf, titleOf } from '../../../domain/account/title.ts';
+import { clauseOf, predicateOf } from '../../../domain/problems/describe.ts';
 import type { Situation } from '../../../domain/problems/situation.ts';
+import { leading, paragraph } from '../../../domain/text/clause.ts';
 import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type {
   Acknowledgment,
@@ -8,11 +12,12 @@ import type {
   IncidentSummary,
   Problem,
 } from '../../../wire/incident.ts';
-import { asPastTitle, inTense, spanOf, titleOf } from './clauses.ts';
+import { UNMATCHED } from './adoption.ts';
 import { idOf, revisionsOf } from './ids.ts';
-import { compareSeriousness, worstSeverity } from './seriousness.ts';
-import type { Changes } from './tracking.ts';
-import { describeChanges, describeResolution } from './wording.ts';
+import { accountOfTracked, spanOf } from './tracked-account.ts';
+import { hasKind } from './tracked-problem.ts';
+import type { Changes, EndedProblem } from './tracking.ts';
+import { describeChanges } from './wording.ts';
 
 /** Applies separately to open and to ended problems. */
 const MAX_PROBLEMS = 500;
@@ -39,6 +44,14 @@ export function withEntry(incident: Incident, entry: IncidentEntry): Incident {
   };
 }
 
+function textOf(problem: TrackedProblem, tense: 'present' | 'past'): string {
+  if (!hasKind(problem)) return `${UNMATCHED.name} ${UNMATCHED.wording[tense][0]}`;
+  const { kind, member } = problem.subject;
+  const place =
+    kind === 'instance' && member !== null && problem.params['causeMember'] !== member ? ` on ${member}` : '';
+  return paragraph(clauseOf([problem], predicateOf(problem, tense), (names) => names.join() + place));
+}
+
 function toProblem(problem: TrackedProblem, endedAtMs: number | null): Problem {
   const { key, subject, cause, severity, causedBy, isSilenced, isFlapping, change, recurrences } = problem;
   const hasRecurred = recurrences > 0 && problem.presentSinceMs > problem.startedAtMs;
@@ -48,8 +61,8 @@ function toProblem(problem: TrackedProblem, endedAtMs: number | null): Problem {
     subject,
     cause,
     severity,
-    text: titleOf([problem], inTense('present')),
-    pastText: titleOf([problem], inTense('past')),
+    text: textOf(problem, 'present'),
+    pastText: textOf(problem, 'past'),
     ...spanOf(problem, endedAtMs),
     ...(causedBy !== undefined && { causedBy }),
     ...(isSilenced && { silenced: true }),
@@ -57,37 +70,39 @@ function toProblem(problem: TrackedProblem, endedAtMs: number | null): Problem {
   };
 }
 
-const byStart = (a: Problem, b: Problem): number => a.startedAtMs - b.startedAtMs;
+const byStart = (a: Problem | EndedProblem, b: Problem | EndedProblem): number =>
+  a.startedAtMs - b.startedAtMs;
 
 /** Keeps the first and the last problem, which bound the incident, and then the most serious ones. */
-function limit(problems: readonly Problem[]): readonly Problem[] {
+function limit<T extends Problem | EndedProblem>(problems: T[]): T[] {
   if (problems.length <= MAX_PROBLEMS) return problems;
   const first = problems.reduce((a, b) => (byStart(a, b) <= 0 ? a : b));
   const last = problems.reduce((a, b) => ((a.endedAtMs ?? 0) > (b.endedAtMs ?? 0) ? a : b));
   return [...new Set([first, last, ...problems.toSorted(compareSeriousness)])].slice(0, MAX_PROBLEMS);
 }
 
-function entryOf(
-  incident: Incident,
-  changes: Changes,
-  situation: Situation | null,
-  nowMs: number,
-): IncidentEntry {
-  if (incident.endedAtMs !== null)
-    return { atMs: nowMs, kind: 'resolved', text: describeResolution(incident, changes.ended, situation) };
-  const text = describeChanges(changes, situation, nowMs);
-  if (incident.history.length === 0) return { atMs: nowMs, kind: 'opened', text };
-  const isFlapping = changes.changed.some(({ change }) => change === 'flapping');
-  return { atMs: nowMs, kind: isFlapping ? 'flapping' : 'updated', text };
+/** The caller adds the entry that resolves an incident. */
+function withChanges(incident: Incident, { changed, ended }: Changes, atMs: number): Incident {
+  const text = describeChanges([...changed, ...ended.filter(({ outcome }) => outcome !== 'superseded')]);
+  if (text === '' || incident.endedAtMs !== null) return incident;
+  const later = changed.some(({ change }) => change === 'flapping') ? 'flapping' : 'updated';
+  return withEntry(incident, { atMs, kind: incident.history.length === 0 ? 'opened' : later, text });
 }
 
-/** A resolved incident is named after its most serious problem, which may have ended long before. */
-function finalTitle(problems: readonly Problem[], { ended }: Changes): Pick<Incident, 'title' | 'pastTitle'> {
-  const [worst] = problems.toSorted(compareSeriousness);
-  const isLast = worst === undefined || ended.some((each) => compareSeriousness(each, worst) <= 0);
-  return isLast
-    ? { title: titleOf(ended), pastTitle: titleOf(ended, asPastTitle) }
-    : { title: worst.text, pastTitle: worst.pastText ?? worst.text };
+/** A resolved incident keeps the present tense of its most serious problem in `title`. */
+function titlesOf(
+  problems: readonly Problem[],
+  tracked: readonly (TrackedProblem | EndedProblem)[],
+  situation: Situation | null,
+): Pick<Incident, 'title' | 'pastTitle'> {
+  const open = problems.filter(({ endedAtMs }) => endedAtMs === null);
+  const [worst] = (open.length > 0 ? open : problems).toSorted(compareSeriousness);
+  const account = accountOfTracked(tracked, situation);
+  const isOpen = tracked.some((each) => !('endedAtMs' in each));
+  const clause = isOpen ? titleOf({ ...account, ended: [] }) : pastTitleOf(account);
+  const text = clause && paragraph(leading(clause));
+  const title = worst?.text ?? '';
+  return isOpen ? { title: text ?? title } : { title, pastTitle: text ?? worst?.pastText ?? title };
 }
 
 /** The end is a bound unless a problem was observed to last until then. */
@@ -104,7 +119,7 @@ export function updateRecord(
   changes: Changes,
   situation: Situation | null,
   nowMs: number,
-): { incident: Incident; droppedProblems: number } | null {
+): (Pick<IncidentState, 'ended' | 'droppedProblems'> & { incident: Incident }) | null {
   const { cluster, incident: before } = state;
   if (open.length === 0 && changes.ended.length === 0) return null;
   const earlier = before?.problems.filter(({ endedAtMs }) => endedAtMs !== null) ?? [];
@@ -122,10 +137,11 @@ export function updateRecord(
   const omittedProblems = droppedProblems + Math.max(0, allOpen.length - MAX_PROBLEMS);
   const problems = [...ended, ...limit(allOpen)].toSorted(byStart);
   const isResolved = open.length === 0;
+  const tracked = limit([...state.ended, ...changes.ended]);
   const incident: Incident = {
     id: before?.id ?? idOf(cluster, revisionsOf(open.filter(({ follows }) => follows === null))[0]),
     cluster,
-    ...(isResolved ? finalTitle(problems, changes) : { title: titleOf(open) }),
+    ...titlesOf(problems, [...tracked, ...open], situation),
     severity: worstSeverity(problems),
     currentSeverity: isResolved ? null : worstSeverity(open),
     startedAtMs: problems[0]?.startedAtMs ?? nowMs,
@@ -135,7 +151,5 @@ export function updateRecord(
     ...(omittedProblems > 0 && { omittedProblems }),
     history: before?.history ?? [],
   };
-  const entry =
-    changes.changed.length + changes.ended.length > 0 && entryOf(incident, changes, situation, nowMs);
-  return { incident: entry && entry.text !== '' ? withEntry(incident, entry) : incident, droppedProblems };
+  return { incident: withChanges(incident, changes, nowMs), ended: tracked, droppedProblems };
 }

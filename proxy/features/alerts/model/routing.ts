@@ -1,39 +1,74 @@
 /** Decides which problems concern a channel, and which are silenced. */
 import type { AlertChannel } from '../../../config/config.ts';
+import { isMemberOutage, isTotalOutage } from '../../../domain/account/seriousness.ts';
+import { instancesIn, namesIn } from '../../../domain/instances/instance-lists.ts';
+import { OUTCOMES } from '../../../domain/instances/workloads.ts';
+import { workloadKey } from '../../../domain/problems/kinds/workload.ts';
 import { memberDownKey } from '../../../domain/problems/record.ts';
+import type { Situation } from '../../../domain/problems/situation.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { AlertMessage, Silence } from '../../../wire/alerts.ts';
-import { isTotalOutage } from './seriousness.ts';
 import { activeSilences } from './silences.ts';
 
 export type Recipient = Pick<
   AlertChannel,
-  'name' | 'type' | 'levels' | 'clusters' | 'members' | 'extraKinds'
+  'name' | 'type' | 'levels' | 'clusters' | 'members' | 'projects' | 'extraKinds'
 >;
 
 export const accepts = ({ type, extraKinds }: Recipient, kind: AlertMessage['kind']): boolean =>
   type !== 'webhook' || extraKinds.some((extra) => extra === kind);
 
+/** `problems` are the others of the incident. `situation` is null if the change did not come from a snapshot. */
+export type Surroundings = {
+  cluster: string;
+  problems: readonly TrackedProblem[];
+  situation: Situation | null;
+};
+
+const LISTS = [...OUTCOMES, 'pending', 'unread'];
+
+/** If Rollcall cannot tell whose instances a problem affects, it may affect those of any project. */
+function affects(
+  problem: TrackedProblem,
+  projects: readonly string[],
+  { problems, situation }: Surroundings,
+): boolean {
+  const { subject, code, params, severity } = problem;
+  const listsAny = (each: TrackedProblem): boolean =>
+    LISTS.some((list) => instancesIn(each, list, projects).count > 0);
+  if (subject.kind === 'instance') return projects.includes(subject.project ?? 'default');
+  if (code === 'pool-unavailable' || code === 'network-unavailable')
+    return !('projects' in params) || namesIn(problem, 'projects').some((each) => projects.includes(each));
+  if (subject.kind === 'cluster') return severity !== 'degraded' || listsAny(problem);
+  if (!isMemberOutage(problem) && code !== 'healed') return listsAny(problem);
+  const workloads = problems.filter(({ key }) => key === workloadKey(subject.member));
+  return workloads.length > 0
+    ? workloads.some(listsAny)
+    : situation?.snapshot.rings.instances.status !== 'ok';
+}
+
 /** A problem without a member concerns every member. */
 export function concerns(
-  { levels, clusters, members }: Recipient,
-  cluster: string,
+  { levels, clusters, members, projects }: Recipient,
   problem: TrackedProblem,
+  surroundings: Surroundings,
 ): boolean {
   const { member } = problem.subject;
   return (
-    (clusters === null || clusters.includes(cluster)) &&
+    (clusters === null || clusters.includes(surroundings.cluster)) &&
     (members === null || member === null || members.includes(member)) &&
+    (projects === null || affects(problem, projects, surroundings)) &&
     (levels === null ||
       levels.includes(problem.severity) ||
       (levels.includes('critical') && isTotalOutage(problem)))
   );
 }
 
-/** PagerDuty and Alertmanager treat every message as a problem, and a filter for severe problems excludes news. */
+/** PagerDuty and Alertmanager treat every message as a problem, and a filter for severe problems or for projects excludes news. */
 export function wantsAnnouncement(channel: Recipient, cluster: string, member: string | null): boolean {
-  const { type, levels, clusters, members } = channel;
+  const { type, levels, clusters, members, projects } = channel;
   return (
+    projects === null &&
     type !== 'pagerduty' &&
     type !== 'alertmanager' &&
     accepts(channel, 'maintenance') &&

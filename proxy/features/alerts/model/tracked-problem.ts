@@ -40,7 +40,6 @@ export function createProblem(
     clearSeenMs: null,
     outcome: null,
     follows: null,
-    progressAtMs: null,
     recurrences: 0,
     isFlapping: false,
     isNotice: false,

@@ -1,14 +1,14 @@
-/** Decides when the start, the progress and the end of each recorded problem are reported. */
+/** Decides when the start and the end of each recorded problem are reported. */
+import { isClusterOutage, isMemberOutage } from '../../../domain/account/seriousness.ts';
+import { namesIn } from '../../../domain/instances/instance-lists.ts';
+import { qualifiedName } from '../../../domain/instances/instance-name.ts';
 import { isConsequence, isFault } from '../../../domain/problems/interval.ts';
-import { isDeepStrictEqual } from 'node:util';
-import { reasonsOf } from '../../../domain/problems/reasons.ts';
 import { LEVEL_RANK, isFlapping, isOpenProblem } from '../../../domain/problems/record.ts';
 import { KINDS } from '../../../domain/problems/registry.ts';
 import type { Situation } from '../../../domain/problems/situation.ts';
 import { HOUR_MS, SECOND_MS } from '../../../domain/time.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
-import { isClusterOutage, isMemberOutage } from './seriousness.ts';
 import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
 
 export type EndedProblem = TrackedProblem & { endedAtMs: number };
@@ -31,10 +31,6 @@ const delayOf = (problem: TrackedProblem, afterMs: number): number =>
 
 export const isNotified = (record: ProblemRecord): boolean => isOpenProblem(record) && isFault(record);
 
-/** The end of a consequence is news only if it changed on the way, as when its instances were restarted. */
-export const isEndNews = ({ follows, outcome, progressAtMs, change }: TrackedProblem): boolean =>
-  follows === null || (outcome === null && (progressAtMs !== null || change === 'progressed'));
-
 const revise = (problem: TrackedProblem, change: TrackedProblem['change']): TrackedProblem =>
   problem.isOpen ? { ...problem, change, revision: problem.revision + 1 } : problem;
 
@@ -47,7 +43,6 @@ function clampTimes(problem: TrackedProblem, nowMs: number): TrackedProblem {
     'presentSinceMs',
     'clearSinceMs',
     'clearSeenMs',
-    'progressAtMs',
   ] as const)
     if ((next[field] ?? nowMs) > nowMs) next[field] = nowMs;
   return next;
@@ -57,14 +52,13 @@ function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowM
   const isClear = problem.status === 'clear';
   if (record === undefined || (record.planned && (isClear || !problem.isOpen)))
     return { ...problem, status: 'clear', clearSeenMs: problem.clearSeenMs ?? nowMs };
-  const { state, end, causedBy, since, params } = record;
+  const { state, end, causedBy, since } = record;
   const { causedBy: _causedBy, ...rest } = problem;
   const next: TrackedProblem = {
     ...rest,
     // A phase of the recovery does not rename the problem.
     ...(hasKind(problem) && (state === 'present' || record.code === problem.code) && descriptionOf(record)),
     ...(causedBy !== undefined && { causedBy }),
-    ...(problem.follows !== null && !isDeepStrictEqual(params, problem.params) && { progressAtMs: nowMs }),
     isNotice: record.level === 'notice',
     status: end === undefined ? state : 'clear',
     presentSinceMs: Math.max(problem.startedAtMs, since.atMs),
@@ -77,7 +71,7 @@ function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowM
   };
   if (next.status !== 'present') return next;
   if (!isNotified(record)) return next.isOpen ? next : { ...next, status: 'recovering', firstSeenMs: nowMs };
-  if (next.follows !== null) return revise({ ...next, follows: null, progressAtMs: null }, 'began');
+  if (next.follows !== null) return revise({ ...next, follows: null }, 'began');
   const severity = severityOf(record);
   return LEVEL_RANK[severity] > LEVEL_RANK[problem.severity]
     ? revise({ ...next, severity, isAcknowledged: false }, 'escalated')
@@ -98,13 +92,24 @@ const causesOf = (open: readonly TrackedProblem[]): Set<string> =>
 /** Opens the problems that are due, and with them the younger ones that are part of the same failure. */
 function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment): TrackedProblem[] {
   const causes = causesOf(problems.filter(({ isOpen }) => isOpen));
-  // An instance that an open outage left down has already lasted for the delay.
+  const failed = new Set(problems.flatMap((each) => (each.isOpen ? namesIn(each, 'failed') : [])));
+  // An instance that an open outage left down has already lasted for the delay, even if its cause is unknown.
+  const isLeftDown = ({ code, causedBy = '', subject: { project, name } }: TrackedProblem): boolean =>
+    (code === 'instance-not-restarted' && causes.has(causedBy)) ||
+    (code === 'instance-stopped' &&
+      failed.has(qualifiedName({ project: project ?? 'default', name: name ?? '' })));
   const leftMs = (problem: TrackedProblem): number =>
-    problem.code === 'instance-not-restarted' && causes.has(problem.causedBy ?? '')
-      ? 0
-      : problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
+    isLeftDown(problem) ? 0 : problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
+  // A message about a member must not omit that it is down.
+  const failing = new Set(
+    problems.filter((each) => isPending(each) && isMemberOutage(each)).map(({ subject }) => subject.name),
+  );
   const groupOf = (problem: TrackedProblem): string =>
-    isMemberOutage(problem) || isClusterOutage(problem) ? 'outage' : problem.cause;
+    isMemberOutage(problem) ||
+    isClusterOutage(problem) ||
+    (problem.subject.kind === 'member' && failing.has(problem.subject.name))
+      ? 'outage'
+      : problem.cause;
   // An outage of the whole cluster hides a member's earlier one, which must not restart the delay.
   const hasClusterOutage = problems.some((each) => isPending(each) && isClusterOutage(each));
   const isHidden = (problem: TrackedProblem): boolean =>
@@ -184,27 +189,6 @@ function findEnded(problems: readonly TrackedProblem[], { afterMs, nowMs }: Mome
   return isJoining && ended.length === open.size ? [] : ended;
 }
 
-/** Reports the changes of a consequence with the next notification, or once they have paused. */
-function withProgress(
-  problems: readonly TrackedProblem[],
-  records: RecordsByKey,
-  hasNews: boolean,
-  { afterMs, nowMs, situation }: Moment,
-): TrackedProblem[] {
-  const open = openByKey(problems);
-  return problems.map((problem) => {
-    const { progressAtMs, status, follows } = problem;
-    const cause = open.get(follows);
-    if (progressAtMs === null || status !== 'present' || cause?.isFlapping) return problem;
-    const isDue = nowMs - progressAtMs >= afterMs && (cause?.status ?? 'present') === 'present';
-    const record = records.get(problem.key);
-    if (record === undefined || !(hasNews || isDue)) return problem;
-    const next = { ...problem, progressAtMs: null };
-    // Skip the notification if the kind renders no sentence for this state.
-    return reasonsOf([record], situation).length === 0 ? next : revise(next, 'progressed');
-  });
-}
-
 /** A problem gets a new key when its subject is renamed, which must not postpone the notification. */
 function keepingDelay(problem: TrackedProblem, superseded: readonly TrackedProblem[]): TrackedProblem {
   const old = superseded.find(
@@ -221,8 +205,8 @@ export function track(
   const { afterMs, nowMs } = moment;
   const { watchedSinceMs } = moment.situation.snapshot;
   const revisions = new Map(before.map(({ key, revision }) => [key, revision]));
-  const isChanged = ({ key, revision, follows, change }: TrackedProblem): boolean =>
-    revision > (revisions.get(key) ?? 0) && (follows === null || change === 'progressed');
+  const isChanged = ({ key, revision, follows }: TrackedProblem): boolean =>
+    revision > (revisions.get(key) ?? 0) && follows === null;
   const superseded = before.filter(
     (each) => isPending(each) && records.get(each.key)?.end?.outcome === 'superseded',
   );
@@ -242,12 +226,6 @@ export function track(
     ...problem,
     endedAtMs: Math.max(problem.startedAtMs, problem.clearSinceMs ?? nowMs),
   }));
-  const remaining = all.filter((problem) => !ending.has(problem));
-  const problems = withProgress(
-    remaining,
-    records,
-    ended.some(isEndNews) || remaining.some(isChanged),
-    moment,
-  );
+  const problems = all.filter((problem) => !ending.has(problem));
   return { problems, changed: problems.filter(isChanged), ended };
 }

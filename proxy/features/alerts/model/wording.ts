@@ -1,270 +1,163 @@
-/** Builds the texts of notifications and of an incident's history. */
-import { formatSpan } from '../../../domain/summary/incident-span.ts';
-import { shapeOf } from '../../../domain/members/member-status.ts';
-import { is } from '../../../domain/problems/kind.ts';
-import { reasonsOf } from '../../../domain/problems/reasons.ts';
-import { DATABASE_KEY } from '../../../domain/problems/record.ts';
-import { KINDS } from '../../../domain/problems/registry.ts';
+/** Renders the account of an incident as notifications and as the entries of its history. */
+import { type MessageContext, describeAccount, describeEnded } from '../../../domain/account/message.ts';
+import { MAX_TITLE_LENGTH, type Title, titleOf } from '../../../domain/account/title.ts';
+import { clauseOfAlike, groupAlike } from '../../../domain/account/topics.ts';
+import { predicateOf } from '../../../domain/problems/describe.ts';
+import { nameList } from '../../../domain/problems/phrases.ts';
 import type { Situation } from '../../../domain/problems/situation.ts';
-import { diagnoseUnreachable } from '../../../domain/members/unreachable.ts';
+import { formatSpan } from '../../../domain/summary/incident-span.ts';
+import { type Clause, leading, paragraph } from '../../../domain/text/clause.ts';
+import { formatMessageTime } from '../../../domain/text/local-time.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { Acknowledgment, Incident, Severity } from '../../../wire/incident.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import {
-  asEnded,
-  asTitle,
-  continued,
-  describeEnds,
-  describeState,
-  describeWithFigures,
-  inTense,
-  sentences,
-  spanOf,
-  titleOf,
-} from './clauses.ts';
-import { compareSeriousness, isMemberOutage, worstSeverity } from './seriousness.ts';
-import { hasKind } from './tracked-problem.ts';
-import { type Changes, type EndedProblem, isEndNews } from './tracking.ts';
+import type { Account } from '../../../wire/account.ts';
+import type { Acknowledgment, Incident } from '../../../wire/incident.ts';
+import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
+import type { EndedProblem } from './tracking.ts';
 
-export type Wording = { title: string; text: string };
+export type Wording = { title: string; text: string; account: Account };
 
 /** The incident after a change. `situation` is null if the change did not come from a snapshot. */
 export type Report = {
   name: string;
   incident: Incident;
   open: readonly TrackedProblem[];
+  /** All problems of the incident that have ended. */
+  ended: readonly EndedProblem[];
+  /** Limits the instances that are named. */
+  projects: readonly string[] | null;
   situation: Situation | null;
+  timeZone: string;
   nowMs: number;
 };
 
-const MAX_DETAILS = 3;
-const MAX_STEPS = 2;
+type News = ReadonlySet<string> | undefined;
 
-const STATES: Readonly<Record<Severity, string>> = {
-  degraded: ' is degraded',
-  critical: ' is critical',
-  unknown: ', status unknown',
-};
+/** A longer name would leave no room for what is down. */
+const MAX_NAME_LENGTH = 30;
+const MAX_CLAUSES = 4;
+const CLOSED = 'Closed because the cluster is no longer monitored. Its state is unknown.';
 
-const isPresent = ({ status }: TrackedProblem): boolean => status === 'present';
-const isHolding = ({ status }: TrackedProblem): boolean => status !== 'clear';
-/** Any other problem is over, and is reported once its end is confirmed. */
-const isUnsettled = (problem: TrackedProblem): boolean => isHolding(problem) || problem.isFlapping;
-const isConsequence = ({ follows }: TrackedProblem): boolean => follows !== null;
+const accountFor = ({ open, ended, situation, projects }: Report): Account =>
+  accountOfTracked([...ended, ...open.map(asObserved)], situation, projects);
 
-/** Returns the matching items, or all items if none match. */
-const preferring = <T>(items: readonly T[], test: (item: T) => boolean): readonly T[] =>
-  items.some(test) ? items.filter(test) : items;
+const contextOf = (
+  { situation, timeZone, nowMs }: Report,
+  title: Title | null = null,
+  news?: News,
+): MessageContext => ({
+  situation,
+  time: (atMs: number) => formatMessageTime(atMs, timeZone, nowMs),
+  title,
+  news,
+});
 
-/** Returns the sentences that the verdict has for the problems. They contain the current figures. */
-function figuresOf(problems: readonly TrackedProblem[], situation: Situation | null): string {
-  if (situation === null) return '';
-  const keys = new Set(problems.map(({ key }) => key));
-  const records = situation.snapshot.problems?.filter(
-    ({ key, end, awaitsEvidence }) => keys.has(key) && !end && !awaitsEvidence,
-  );
-  return sentences(
-    ...reasonsOf(records ?? [], situation)
-      .slice(0, MAX_DETAILS)
-      .map(({ text }) => text),
-  );
+const shortName = (name: string): string =>
+  name.length > MAX_NAME_LENGTH ? `${name.slice(0, MAX_NAME_LENGTH - 1).toWellFormed()}…` : name;
+
+function titleFor(
+  account: Account,
+  { name }: Report,
+  label: string | null,
+  news: News,
+): [string, Title | null] {
+  const prefix = `${shortName(name)}: ${label === null ? '' : `${label}, `}`;
+  const title = titleOf(account, { news, maxLength: MAX_TITLE_LENGTH - prefix.length });
+  return [
+    paragraph(title ? prefix + title.text : `${shortName(name)}: ${label ?? 'the incident is still open'}`),
+    title,
+  ];
 }
 
-function nextSteps(problems: readonly TrackedProblem[]): string {
-  const byKind = Map.groupBy(
-    problems.filter(isPresent).toSorted(compareSeriousness).filter(hasKind),
-    ({ code }) => code,
-  );
-  const steps = [...byKind].flatMap(([code, [first]]) => (first && KINDS[code].nextStep?.(first)) ?? []);
-  return sentences(...[...new Set(steps)].slice(0, MAX_STEPS));
+function word(report: Report, label: string | null, news: News, lead = ''): Wording {
+  const account = accountFor(report);
+  const [text, title] = titleFor(account, report, label, news);
+  const body = paragraph(lead, describeAccount(account, contextOf(report, title, news)));
+  return { title: text, text: body || describeSpan(report.incident), account };
 }
 
-function dampingNote(changed: readonly TrackedProblem[]): string {
-  if (changed.some(({ change }) => change === 'flapping'))
-    return 'Further changes are not reported until the state is stable.';
-  return changed.some(({ change }) => change === 'settled') ? 'The flapping has stopped.' : '';
+const describeSpan = (incident: Incident): string =>
+  incident.endedAtMs === null
+    ? 'The recovery is not confirmed yet.'
+    : `Resolved after ${formatSpan(incident)}.`;
+
+const isClosed = ({ situation, open, ended }: Report): boolean =>
+  situation === null && open.length === 0 && ended.at(-1)?.outcome === 'unmonitored';
+
+/** Describes the current state. `news` has the keys of the problems that the message is sent for. */
+export function wordState(report: Report, news: News): Wording {
+  if (isClosed(report))
+    return {
+      title: paragraph(`${shortName(report.name)}: no longer monitored`),
+      text: CLOSED,
+      account: accountFor(report),
+    };
+  return word(report, report.incident.endedAtMs === null ? null : 'resolved', news);
 }
 
-export const describeChanges = (
-  { changed, ended }: Changes,
-  situation: Situation | null,
-  nowMs: number,
-): string =>
-  sentences(
-    describeState(
-      changed.filter((each) => !isConsequence(each)),
-      nowMs,
-    ),
-    dampingNote(changed),
-    describeEnds(ended.filter(isEndNews)),
-    figuresOf(changed.filter(isConsequence), situation),
-  );
-
-/** Returns the member if its probe fails. The diagnosis is then more specific than the verdict. */
-function silentMember(problem: TrackedProblem, situation: Situation | null): Member[] {
-  const member = situation?.memberNamed(problem.subject.member);
-  const isSilent = member?.probe.state === 'silent' && shapeOf(member.status) !== 'evacuated';
-  return isSilent && isMemberOutage(problem) && isPresent(problem) ? [member] : [];
-}
-
-const describeStarts = (problems: readonly TrackedProblem[], { situation, nowMs }: Report): string =>
-  describeWithFigures(problems, nowMs, (group) =>
-    figuresOf(
-      group.filter((each) => silentMember(each, situation).length === 0),
-      situation,
-    ),
-  );
-
-/** Returns the consequences, diagnoses and next steps. */
-function describeDetails(problems: readonly TrackedProblem[], { situation, open, nowMs }: Report): string {
-  if (situation === null) return '';
-  const unreachable = (problem: TrackedProblem): Member[] => silentMember(problem, situation);
-  // Any member that is down can help to restore quorum.
-  const down = (problems.some(({ key }) => key === DATABASE_KEY) ? open : problems).flatMap(unreachable);
-  const diagnoses = diagnoseUnreachable(down, situation.snapshot, nowMs).slice(0, MAX_STEPS);
-  const others = problems.filter((problem) => unreachable(problem).length === 0);
-  return sentences(
-    figuresOf(open.filter(isConsequence), situation),
-    ...diagnoses.flatMap(({ finding, advice }) => [finding, advice]),
-    nextSteps(others.filter(({ key }) => key !== DATABASE_KEY || down.length === 0)),
-  );
-}
-
-/** Warns if voters are down and one more failure would lose quorum. */
-function quorumRisk({ situation }: Report): string {
-  if (situation === null) return '';
-  const { state, headroom, present, voters, sentence } = situation.quorum;
-  return state === 'holds' && headroom === 0 && present < voters ? sentence : '';
-}
-
-export const describeAlert = (problems: readonly TrackedProblem[], report: Report): string =>
-  sentences(describeStarts(problems, report), describeDetails(problems, report));
-
-/** Names a severity only for the problems that the cluster's status counts too. */
-function stillState(open: readonly TrackedProblem[]): string {
-  const faults = open.filter((each) => isHolding(each) && !each.isNotice);
-  if (faults.length === 0) return open.some(isHolding) ? 'Still open' : 'Confirming the recovery';
-  const severity = worstSeverity(faults);
-  return severity === 'unknown' ? 'Status still unknown' : `Still ${severity}`;
-}
-
-function currentState({ open, situation, nowMs }: Report): string {
-  if (!open.some(isUnsettled)) return 'Rollcall is confirming that the recovery lasts.';
-  const figures = figuresOf(open.filter(isConsequence), situation);
-  const own = open.filter((each) => !isConsequence(each));
-  const stated = figures === '' && !own.some(isHolding) ? open : own;
-  return sentences(figures, describeState(stated.filter(isUnsettled), nowMs, `${stillState(open)}:`));
-}
-
-const isClosed = (ended: readonly EndedProblem[], situation: Situation | null): boolean =>
-  situation === null && ended.every(({ outcome }) => outcome === 'unmonitored');
-
-/** Omits superseded problems, because their end is not a recovery. */
-const lastEnds = (ended: readonly EndedProblem[]): readonly EndedProblem[] =>
-  preferring(ended, isEndNews).filter(({ outcome }) => outcome !== 'superseded');
-
-export function describeResolution(
-  incident: Incident,
-  ended: readonly EndedProblem[],
-  situation: Situation | null,
-): string {
-  if (isClosed(ended, situation))
-    return 'Closed because the cluster is no longer monitored. Its state is unknown.';
-  const duration = formatSpan(incident);
-  return sentences(
-    describeEnds(lastEnds(ended), `Resolved after ${duration}:`, duration) || `Resolved after ${duration}.`,
-    incident.endedAfterMs === undefined ? '' : 'Rollcall did not observe when it ended.',
-    describeEarlier(incident, ended),
-  );
-}
-
-/** Names the most serious of the problems that ended before the last ones. */
-function describeEarlier({ problems }: Incident, ended: readonly EndedProblem[]): string {
-  const last = new Set(ended.map(({ key, startedAtMs }) => `${key} ${startedAtMs}`));
-  const [worst] = problems
-    .filter(
-      ({ key, startedAtMs, flaps, causedBy }) =>
-        !last.has(`${key} ${startedAtMs}`) && flaps === undefined && causedBy === undefined,
-    )
-    .toSorted(compareSeriousness);
-  if (worst?.pastText === undefined) return '';
-  return `${continued('During the incident,', worst.pastText, worst.subject)} for ${formatSpan(worst)}.`;
-}
-
-function wordStarts({ changed, ended }: Changes, report: Report): Wording {
-  const { name, open, nowMs } = report;
-  const keys = new Set(changed.map(({ key }) => key));
-  const others = open.filter((each) => !keys.has(each.key) && !isConsequence(each) && isUnsettled(each));
-  // A title about the whole cluster would otherwise omit the members that are down.
-  const isClusterWide = changed.toSorted(compareSeriousness)[0]?.subject.kind === 'cluster';
-  const down = open.filter((each) => isClusterWide && isMemberOutage(each) && isPresent(each));
-  const lead = `${name}${STATES[worstSeverity(open.filter(isHolding))]}:`;
+/** Says what has ended, and then what is still wrong. */
+export function wordEnd(report: Report, keys: ReadonlySet<string>): Wording {
+  const wording = wordState(report, keys);
+  if (report.incident.endedAtMs !== null) return wording;
+  const own = accountFor({ ...report, open: [], ended: report.ended.filter(({ key }) => keys.has(key)) });
+  const rest = accountFor({ ...report, ended: [] });
+  const context = contextOf(report);
   return {
-    title: titleOf(changed, asTitle, lead) + titleOf(down, () => is('down'), ','),
-    text: sentences(
-      describeStarts(changed, report),
-      dampingNote(changed),
-      describeEnds(ended.filter(isEndNews)),
-      describeState(others, nowMs, 'Also:'),
-      quorumRisk(report),
-      describeDetails(changed, report),
-    ),
+    ...wording,
+    text: paragraph(describeEnded(own, context), describeAccount(rest, context)) || wording.text,
   };
 }
 
-export function wordChanges({ changed, ended }: Changes, report: Report): Wording {
-  const { name, incident, open, situation } = report;
-  const started = changed.filter((each) => !isConsequence(each));
-  if (started.length > 0) return wordStarts({ changed: started, ended }, report);
-  const news = open.length === 0 ? lastEnds(ended) : ended.filter(isEndNews);
-  if (open.length === 0) {
-    const lead = `${name}: resolved after ${formatSpan(incident)}`;
-    const title = isClosed(ended, situation)
-      ? sentences(`${name}: no longer monitored`)
-      : titleOf(news, asEnded, `${lead},`) || sentences(lead);
-    return { title, text: describeResolution(incident, ended, situation) };
-  }
-  // The workload's sentence already states that the member is back.
-  const causes = new Set(
-    open.filter((each) => isPresent(each) && each.subject.member !== null).map(({ follows }) => follows),
-  );
-  const isBack = (each: EndedProblem): boolean =>
-    news.length === 1 &&
-    isMemberOutage(each) &&
-    each.outcome === null &&
-    !each.isFlapping &&
-    causes.has(each.key);
-  const back = news.find(isBack);
-  const still = stillState(open).toLowerCase() + titleOf(open.filter(isPresent), asTitle, ':');
-  return {
-    title:
-      news.length === 0
-        ? titleOf(changed, asTitle, `${name}:`) || sentences(`${name}:`, still)
-        : `${titleOf(news, asEnded, `${name}:`)}; ${still}`,
-    text: sentences(
-      back === undefined
-        ? describeEnds(news)
-        : `${titleOf(news, inTense('past'))} for ${formatSpan(spanOf(back, back.endedAtMs))}.`,
-      currentState(report),
-      quorumRisk(report),
-      nextSteps(open.filter((each) => each.causedBy !== undefined && !isConsequence(each))),
-    ),
-  };
+/** Unlike a message, an alert has no title. */
+export const describeAlert = (report: Report, news: News): string =>
+  describeAccount(accountFor(report), contextOf(report, null, news));
+
+/** An outage that is over when it is found is announced by what happened, and ended by the return. */
+export function wordPastOutages(
+  report: Report,
+  outages: readonly EndedProblem[],
+): [began: Wording, ended: Wording] {
+  const past = { ...report, open: [], ended: outages };
+  const account = accountFor(past);
+  const [worst] = groupAlike(account.ended, (each) => predicateOf(each, 'present'));
+  const happened = worst ? clauseOfAlike(worst, predicateOf(worst[0], 'present'), shortList).text : '';
+  const open = report.open.length === 0 ? null : titleOf(accountFor({ ...report, ended: [] }));
+  const text = paragraph(describeAlert(past, undefined), open === null ? '' : `Also, ${open.text}.`);
+  const title = paragraph(`${shortName(report.name)}: ${happened}`)
+    .slice(0, MAX_TITLE_LENGTH)
+    .toWellFormed();
+  const [endTitle] = titleFor(account, report, null, undefined);
+  return [
+    { title, text, account },
+    { title: endTitle, text: describeEnded(account, contextOf(report)), account },
+  ];
 }
+
+const shortList = (names: readonly string[]): string =>
+  names.length > 3 ? `${names.length} members` : nameList(names);
 
 export function describeAcknowledgment({ by, comment }: Acknowledgment): string {
   const stop = /[.!?]$/.test(comment) ? '' : '.';
-  return sentences(
+  return paragraph(
     `Acknowledged${by === null ? '' : ` by ${by}`}${comment === '' ? '' : `: ${comment}`}${stop}`,
   );
 }
 
-export const wordAcknowledgment = (acknowledgment: Acknowledgment, report: Report): Wording => ({
-  title: titleOf(preferring(report.open, isPresent), asTitle, `${report.name}: acknowledged,`),
-  text: sentences(describeAcknowledgment(acknowledgment), currentState(report)),
-});
+export const wordAcknowledgment = (acknowledgment: Acknowledgment, report: Report): Wording =>
+  word(report, 'acknowledged', undefined, describeAcknowledgment(acknowledgment));
 
-export const wordReminder = (report: Report): Wording => ({
-  title: titleOf(report.open.filter(isPresent), asTitle, `${report.name}: reminder,`),
-  text: sentences('The incident is not acknowledged.', currentState(report), quorumRisk(report)),
-});
+export const wordReminder = (report: Report): Wording =>
+  word(report, 'reminder', undefined, 'The incident is not acknowledged.');
+
+/** Returns a clause for each group of problems that are in the same state, or that ended alike. */
+export function clausesOf(problems: readonly (TrackedProblem | EndedProblem)[]): Clause[] {
+  const groups = groupAlike(problems.filter((each) => !isSideEffect(each)).flatMap(toAccountProblem));
+  return groups.slice(0, MAX_CLAUSES).map((group) => clauseOfAlike(group));
+}
+
+export const describeChanges = (problems: readonly (TrackedProblem | EndedProblem)[]): string =>
+  paragraph(...clausesOf(problems).map((clause) => `${leading(clause)}.`));
+
+export const describeResolution = (report: Report): string =>
+  isClosed(report)
+    ? CLOSED
+    : paragraph(describeSpan(report.incident), describeEnded(accountFor(report), contextOf(report)));

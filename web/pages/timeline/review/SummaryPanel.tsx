@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { parseQualifiedName } from '~domain/activity/problem-changes.ts';
+import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import { formatPeriod } from '~domain/summary/problem-lines.ts';
 import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';

@@ -6,6 +6,7 @@ import type { Note } from '~wire/history.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 import { reviewQuery } from '../../../api/review.ts';
 import type { Bounds } from '../../../lib/intervals.ts';
+import { useZone } from '../../../url/display.tsx';
 
 /** How often the proxy recounts a range that follows the current time. */
 const RECOUNT_MS = 5 * MINUTE_MS;
@@ -22,10 +23,11 @@ export function useSummary(
   nowMs: number,
 ): { lines: readonly SummaryEntry[]; completeFromMs: number } {
   const { fromMs, toMs } = range;
+  const zone = useZone();
   const isTruncated = history.completeFromMs > fromMs;
   const step = (ms: number): number => (toMs >= nowMs ? Math.floor(ms / RECOUNT_MS) : ms);
   const { data } = useQuery({
-    ...reviewQuery(cluster, range, [step(fromMs), step(toMs), notes.length]),
+    ...reviewQuery(cluster, range, zone, [step(fromMs), step(toMs), notes.length]),
     enabled: isTruncated,
   });
   const counted = isTruncated ? data?.summary : undefined;

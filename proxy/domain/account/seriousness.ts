@@ -1,6 +1,6 @@
 /** Ranks the problems of an incident. */
-import { DATABASE_KEY, LEVEL_RANK, UNREACHABLE_KEY, memberDownKey } from '../../../domain/problems/record.ts';
-import type { Problem, Severity } from '../../../wire/incident.ts';
+import { DATABASE_KEY, LEVEL_RANK, UNREACHABLE_KEY, memberDownKey } from '../problems/record.ts';
+import type { Problem, Severity } from '../../wire/incident.ts';
 
 type Ranked = Pick<Problem, 'key' | 'subject' | 'severity' | 'causedBy'>;
 

@@ -1,0 +1,101 @@
+/** Computes the account of an incident from its recorded problems, which hold the results of the transitions. */
+import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
+import type { AffectedInstance } from '../../wire/review.ts';
+import { diagnoseUnreachable } from '../members/unreachable.ts';
+import type { Situation } from '../problems/situation.ts';
+import { groupOfProblem, groupsOfHistory, groupsOfWorkload, isInstanceOutage } from './instance-groups.ts';
+import { stepsOf } from './next-step.ts';
+import { compareSeriousness, isMemberOutage } from './seriousness.ts';
+
+export type AccountSources = {
+  /** The current state of the cluster. Omit it for the past. */
+  situation?: Situation | null;
+  /** Limits the instances of a member's outage to these projects. */
+  projects?: readonly string[] | null;
+  affected?: readonly AffectedInstance[];
+};
+
+export const isOpenSpan = ({ endedAtMs }: Span): boolean => endedAtMs === null;
+
+/** Sorts what is still open first, and then by the time that is known to have passed. */
+export const longestFirst = (a: Span, b: Span): number => {
+  const lengthOf = (span: Span): number =>
+    (span.endedAfterMs ?? span.endedAtMs ?? Number.MAX_SAFE_INTEGER) - span.startedAtMs;
+  return lengthOf(b) - lengthOf(a);
+};
+
+/** Adds what the probe and the disruption of an unreachable member show. */
+function withHost(problem: AccountProblem, situation: Situation | null): AccountProblem {
+  if (situation === null || !isMemberOutage(problem) || problem.state !== 'present') return problem;
+  const { snapshot, nowMs } = situation;
+  const member = situation.memberNamed(problem.subject.member);
+  if (member?.probe.state !== 'silent' || !isOpenSpan(problem)) return problem;
+  const host = diagnoseUnreachable([member], snapshot, nowMs)[0]?.cause;
+  const lastSeenAtMs = member.disruption?.outage?.lastSeenAtMs ?? Infinity;
+  const wasUnmonitored =
+    lastSeenAtMs < snapshot.watchedSinceMs && snapshot.watchedSinceMs <= problem.startedAtMs;
+  return { ...problem, ...(host && { host }), ...(wasUnmonitored && { startedAfterMs: lastSeenAtMs }) };
+}
+
+/** A workload lists only the instances that must come back. The outage also affects the others that were running. */
+function withUnawaited(groups: readonly InstanceGroup[], situation: Situation | null): InstanceGroup[] {
+  return groups.map((group) => {
+    const isWhole = groups.length === 1 && (group.state === 'unknown' || group.state === 'probably-running');
+    const running = situation?.memberNamed(group.member)?.vitals.instances?.lastKnown?.running ?? 0;
+    return isWhole && isOpenSpan(group) ? { ...group, count: Math.max(group.count, running) } : group;
+  });
+}
+
+function spareVotersOf(situation: Situation | null): number | undefined {
+  if (situation === null) return undefined;
+  const { state, present, needed, voters } = situation.quorum;
+  if (state === 'lost') return Math.min(-1, present - needed);
+  return state === 'holds' && present < voters ? Math.max(0, present - needed) : undefined;
+}
+
+/** The outage that was seen stands for the reboot behind it. */
+const isSeenReboot = ({ code, causedBy }: AccountProblem, all: readonly AccountProblem[]): boolean =>
+  code === 'rebooted' && all.some((each) => each.key === causedBy && each.code !== 'cluster-down');
+
+const isDownFirst = (a: InstanceGroup, b: InstanceGroup): number =>
+  Number(b.state === 'down') - Number(a.state === 'down') || longestFirst(a, b);
+
+export function accountOf(
+  problems: readonly AccountProblem[],
+  { situation = null, projects = null, affected = [] }: AccountSources = {},
+): Account {
+  const all = problems.map((problem) => withHost(problem, situation));
+  const own = all.filter((each) => each.code !== 'workload-down' && !isSeenReboot(each, all));
+  const sorted = own.toSorted((a, b) => compareSeriousness(a, b) || longestFirst(a, b));
+  const open = sorted.filter(isOpenSpan);
+  const recorded = [
+    ...own.filter(isInstanceOutage).flatMap(groupOfProblem),
+    ...[
+      ...all.filter(({ code }) => code === 'workload-down'),
+      ...own.filter(({ code }) => code === 'rebooted'),
+    ].flatMap((workload) =>
+      withUnawaited(
+        groupsOfWorkload(workload, { open, projects, affected }),
+        projects === null ? situation : null,
+      ),
+    ),
+  ];
+  const rebooted = all.flatMap(
+    ({ params, subject }) => (params['hostRebooted'] === true && subject.member) || [],
+  );
+  const [trigger] = sorted.toSorted(
+    (a, b) =>
+      Number(a.causedBy !== undefined) - Number(b.causedBy !== undefined) || a.startedAtMs - b.startedAtMs,
+  );
+  const spareVoters = spareVotersOf(situation);
+  const facts: Account = {
+    open,
+    ended: sorted.filter((each) => !isOpenSpan(each)),
+    instances: [...recorded, ...groupsOfHistory(affected, all, recorded)].toSorted(isDownFirst),
+    rebooted: [...new Set(rebooted)],
+    trigger: trigger?.key ?? null,
+    ...(spareVoters !== undefined && { spareVoters }),
+    nextStep: null,
+  };
+  return { ...facts, nextStep: stepsOf(facts, situation).find(({ isDue }) => isDue)?.step ?? null };
+}

@@ -1,0 +1,151 @@
+/** Finds what happened to the instances of an incident. */
+import type { AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
+import type { AffectedInstance } from '../../wire/review.ts';
+import { instancesIn, countOf, namesIn } from '../instances/instance-lists.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
+import { isMemberOutage } from './seriousness.ts';
+
+type State = InstanceGroup['state'];
+
+const spanOf = ({ startedAtMs, witnessed, endedAtMs, endedAfterMs }: Span): Span => ({
+  startedAtMs,
+  witnessed,
+  endedAtMs,
+  ...(endedAfterMs !== undefined && { endedAfterMs }),
+});
+
+/** An instance that restarts in a loop or runs out of memory has a problem, but is not down. */
+export const isInstanceOutage = ({ code }: AccountProblem): boolean =>
+  code === 'instance-stopped' || code === 'instance-not-restarted' || code === 'instance-error';
+
+const STATE_BY_PROBLEM: Readonly<Record<AccountProblem['state'], State | null>> = {
+  present: 'down',
+  unobserved: 'unknown',
+  recovering: 'restarted',
+  recovered: 'restarted',
+  removed: 'removed',
+  maintenance: 'stopped',
+  unmonitored: 'stopped',
+  dismissed: 'stopped',
+  stopped: 'stopped',
+  superseded: null,
+};
+
+export function groupOfProblem(problem: AccountProblem): InstanceGroup[] {
+  const { name, project = 'default', member } = problem.subject;
+  const state = STATE_BY_PROBLEM[problem.state];
+  if (state === null || name === null) return [];
+  return [
+    { state, member, instances: [{ project, name }], count: 1, problem: problem.key, ...spanOf(problem) },
+  ];
+}
+
+/** What is known beside a workload's own record. `affected` is from the history, and empty for the present. */
+type WorkloadContext = {
+  open: readonly AccountProblem[];
+  projects: readonly string[] | null;
+  affected: readonly AffectedInstance[];
+};
+
+function pendingStateOf(workload: AccountProblem, { open, affected }: WorkloadContext): State {
+  if (workload.state === 'present' && countOf(workload, 'unknown') === 0) return 'down';
+  const own = open.filter(({ subject }) => subject.member === workload.subject.member);
+  const host = own.find(isMemberOutage)?.host;
+  const isDaemonOnly = affected.some(
+    ({ member, effect }) => member === workload.subject.member && effect === 'probably-running',
+  );
+  if (host === 'daemon-down' || isDaemonOnly) return 'probably-running';
+  // The cluster has given up a host that gives no sign of life, and has not restarted these instances.
+  const isLost = (host === 'no-response' || host === 'booting') && own.some(({ code }) => code === 'healed');
+  return isLost ? 'down' : 'unknown';
+}
+
+/** `workload` is a problem whose parameters list instances: that of a member's workload, or a reboot. */
+export function groupsOfWorkload(workload: AccountProblem, context: WorkloadContext): InstanceGroup[] {
+  const { subject, params, startedAtMs } = workload;
+  const groupOf = (list: string, state: State): InstanceGroup => {
+    const afterMs = params[`${list}AfterMs`];
+    const group = {
+      state,
+      member: subject.member,
+      ...instancesIn(workload, list, context.projects),
+      ...spanOf(workload),
+    };
+    if (typeof afterMs !== 'number') return group;
+    const { endedAfterMs = Infinity, ...rest } = group;
+    const endedAtMs = startedAtMs + afterMs;
+    return { ...rest, endedAtMs, ...(endedAfterMs < endedAtMs && { endedAfterMs }) };
+  };
+  const moved = groupOf('healed', 'moved');
+  const targets = namesIn(workload, 'healedOn');
+  const targetOf = new Map(namesIn(workload, 'healed').map((name, index) => [name, targets[index]]));
+  const byTarget = Map.groupBy(moved.instances, (each) => targetOf.get(qualifiedName(each)));
+  const groups: InstanceGroup[] = [
+    {
+      ...groupOf('pending', pendingStateOf(workload, context)),
+      ...(params['arePendingLocal'] === true && { local: true }),
+    },
+    groupOf('restarted', 'restarted'),
+    ...[...byTarget].map(([to, instances]) => ({
+      ...moved,
+      instances,
+      count: instances.length,
+      ...(to && { to }),
+    })),
+    { ...moved, instances: [], count: moved.count - moved.instances.length },
+    groupOf('keptRunning', 'kept-running'),
+    groupOf('removed', 'removed'),
+  ];
+  return groups.filter(({ count }) => count > 0);
+}
+
+const STATE_BY_RESULT: Readonly<Record<NonNullable<AffectedInstance['effect' | 'outcome']>, State | null>> = {
+  keptRunning: 'kept-running',
+  restarted: 'restarted',
+  healed: 'moved',
+  failed: 'stopped',
+  removed: 'removed',
+  stopped: 'stopped',
+  unknown: 'unknown',
+  'probably-running': 'probably-running',
+  dependent: 'dependent',
+  problem: null,
+  degraded: null,
+};
+
+/**
+ * Adds what only the history shows: the instances of an outage from before store format 5, the stopped ones that
+ * were removed with their member, and those that depend on a pool or network.
+ */
+export function groupsOfHistory(
+  affected: readonly AffectedInstance[],
+  problems: readonly AccountProblem[],
+  known: readonly InstanceGroup[],
+): InstanceGroup[] {
+  const recorded = new Set(
+    problems.flatMap(({ code, subject }) => (code === 'workload-down' ? subject.member : [])),
+  );
+  const listed = new Set(known.flatMap(({ instances }) => instances.map(qualifiedName)));
+  const stateOf = ({ effect, outcome }: AffectedInstance): State | null => STATE_BY_RESULT[outcome ?? effect];
+  const groups = Map.groupBy(
+    affected.filter((each) => each.effect === 'dependent' || !listed.has(qualifiedName(each))),
+    (each) => `${each.member} ${stateOf(each)}`,
+  );
+  return [...groups.values()].flatMap((group): InstanceGroup[] => {
+    const [first] = group;
+    const state = first ? stateOf(first) : null;
+    const cause = problems.find(({ subject }) => subject.member === first?.member);
+    if (state === null || cause === undefined) return [];
+    const { member } = cause.subject;
+    if (recorded.has(member) && state !== 'removed' && state !== 'dependent') return [];
+    const instances = group.map(({ project, name }) => ({ project, name }));
+    return [{ state, member, instances, count: instances.length, ...spanOf(cause) }];
+  });
+}
+
+/** Lists each instance once. `total` includes those whose names are not recorded. */
+export function tally(groups: readonly InstanceGroup[]): { names: string[]; total: number } {
+  const names = [...new Set(groups.flatMap(({ instances }) => instances.map(qualifiedName)))].toSorted();
+  const unlisted = groups.reduce((sum, { count, instances }) => sum + count - instances.length, 0);
+  return { names, total: names.length + unlisted };
+}

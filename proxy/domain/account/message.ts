@@ -1,0 +1,227 @@
+/** Renders an account as the text of a notification: the impact by name, the start and one next step. */
+import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
+import { predicateOf } from '../problems/describe.ts';
+import { type Predicate, has, is, textParam } from '../problems/kind.ts';
+import { nameList } from '../problems/phrases.ts';
+import { reasonsOf } from '../problems/reasons.ts';
+import type { FormatTime, Situation } from '../problems/situation.ts';
+import { type Clause, leading, paragraph, words } from '../text/clause.ts';
+import { isOpenSpan } from './account.ts';
+import { isInstanceOutage, tally } from './instance-groups.ts';
+import { stepsOf } from './next-step.ts';
+import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
+import { isMemberOutage } from './seriousness.ts';
+import type { Title } from './title.ts';
+import {
+  type Alike,
+  clauseOfAlike,
+  endsOf,
+  groupAlike,
+  inState,
+  instanceClause,
+  isNotResponding,
+  keyOfGroup,
+  longList,
+  membersOf,
+  topicsOf,
+} from './topics.ts';
+
+export type MessageContext = {
+  situation: Situation | null;
+  time: FormatTime;
+  /** The title above the text, which the text does not repeat. */
+  title?: Title | null;
+  news?: ReadonlySet<string> | undefined;
+};
+
+/** Channels limit the size of a message, so further groups of problems are counted. */
+const MAX_GROUPS = 4;
+
+const sentence = (clause: Clause, rest = ''): string => `${leading(clause)}${rest}.`;
+
+function since(spans: readonly Span[], time: FormatTime): string {
+  const [first] = spans.toSorted((a, b) => a.startedAtMs - b.startedAtMs);
+  return first === undefined ? '' : `${time(first.startedAtMs)}${first.witnessed ? '' : ' or earlier'}`;
+}
+
+/** Whether the title names these subjects and no others, so that a pronoun is clear. */
+const isTitled = (keys: readonly string[], { title }: MessageContext): boolean =>
+  title?.startsWithName === true &&
+  title.keys.size === new Set(keys).size &&
+  keys.every((key) => title.keys.has(key));
+
+function describeDown(groups: readonly InstanceGroup[], account: Account, context: MessageContext): string[] {
+  const byKey = new Map(account.open.map((each) => [each.key, each]));
+  const endingOf = (group: InstanceGroup): string => {
+    const problem = byKey.get(keyOfGroup(group));
+    const { params = {}, code } = problem ?? {};
+    if ('noAutostart' in params) return ', because boot.autostart is false';
+    if ('outOfMemory' in params) return ', and ran out of memory before that';
+    if (code !== 'instance-stopped' || 'cause' in params) return '';
+    return group.witnessed
+      ? ', without a request to stop'
+      : '. Rollcall cannot tell whether that was requested';
+  };
+  const predicate = (group: InstanceGroup): Predicate => {
+    const problem = byKey.get(keyOfGroup(group));
+    const isPlain = problem === undefined || ['outage', 'healing'].includes(textParam(problem, 'cause'));
+    const own = problem?.code === 'instance-error' || 'needs' in (problem?.params ?? {}) || !isPlain;
+    return (problem && own && predicateOf(problem, 'present')[2]) || has('been down');
+  };
+  const alike = [...Map.groupBy(groups, (each) => predicate(each)[0] + endingOf(each)).values()];
+  return alike.slice(0, MAX_GROUPS).flatMap((same) => {
+    const [first] = same;
+    if (first === undefined) return [];
+    const [one, many] = predicate(first);
+    const clause = isTitled(same.map(keyOfGroup), context)
+      ? words(tally(same).total === 1 ? `it ${one}` : `they ${many}`)
+      : instanceClause(same, predicate(first));
+    const isOwn = same.every(
+      (each) => each.problem !== undefined && !('cause' in (byKey.get(each.problem)?.params ?? {})),
+    );
+    const place = isOwn ? ` on ${nameList(membersOf(same))}` : '';
+    return sentence(clause, `${place} since ${since(same, context.time)}${endingOf(first)}`);
+  });
+}
+
+function describeHosts(problems: Alike, affected: readonly InstanceGroup[], context: MessageContext): string {
+  const [{ host, startedAfterMs, startedAtMs, flapping }] = problems;
+  const [names, start] = [longList(membersOf(problems)), since(problems, context.time)];
+  const isOne = problems.length === 1;
+  if (flapping) return sentence(clauseOfAlike(problems, predicateOf(problems[0], 'present')), ' now');
+  if (host === undefined) {
+    const present = predicateOf(problems[0], 'present');
+    return sentence(clauseOfAlike(problems, present[2] ?? present), ` since ${start}`);
+  }
+  const contact =
+    startedAfterMs === undefined
+      ? `No response from ${names} since ${start}.`
+      : `${names} stopped responding between ${context.time(startedAfterMs)} and ${context.time(startedAtMs)}, while Rollcall was not monitoring the cluster.`;
+  if (host === 'no-response' || host === 'undetermined') return contact;
+  const hosts = isOne ? 'The host is' : 'The hosts are';
+  if (host === 'booting') return `${contact} ${hosts} probably booting.`;
+  // The sentence about the instances says this if their names are known.
+  const outlook =
+    host === 'daemon-down' && affected.length === 0 ? ', so any instances are probably still running' : '';
+  return `${contact} ${hosts} up, but the daemon is not${outlook}.`;
+}
+
+function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alike[]): string[] {
+  const away = membersOf(hosts.flat());
+  return [...Map.groupBy(groups, ({ state }) => state)].map(([state, same]) => {
+    const { names, total } = tally(same);
+    const members = membersOf(same);
+    const subject =
+      members.join() === away.join() ? (members.length === 1 ? 'It' : 'They') : nameList(members);
+    const list = `${subject} ${members.length === 1 ? 'was' : 'were'} running ${longList(names, total)}`;
+    if (state === 'probably-running')
+      return `${list}, which ${total === 1 ? 'is' : 'are'} probably still running.`;
+    return `${list}.`;
+  });
+}
+
+/** The verdict's sentence has the current figures, such as the usage of a pool. */
+function describeProblems(problems: Alike, { situation, time }: MessageContext): string {
+  const [first] = problems;
+  const keys = new Set(problems.map(({ key }) => key));
+  const start = since(problems, time);
+  if (first.state !== 'present') return sentence(clauseOfAlike(problems));
+  if (first.code === 'quorum-lost' && !first.flapping)
+    return `No changes to the cluster are possible since ${start}.`;
+  if (first.code === 'healed')
+    return `${longList(membersOf(problems))} ${problems.length === 1 ? 'is' : 'are'} still evacuated.`;
+  const records = situation?.snapshot.problems?.filter(
+    ({ key, end, awaitsEvidence }) => keys.has(key) && !end && !awaitsEvidence,
+  );
+  const figures = situation && records ? reasonsOf(records, { ...situation, formatTime: time }) : [];
+  const hosts = first.subject.kind === 'instance' ? ` on ${nameList(membersOf(problems))}` : '';
+  return paragraph(
+    ...(figures.length > 0
+      ? figures.slice(0, MAX_GROUPS).map(({ text }) => text)
+      : [sentence(clauseOfAlike(problems, predicateOf(first, 'present')))]),
+    `This began${hosts} at ${start}.`,
+  );
+}
+
+/** Says what has recovered while the rest of the incident continues. */
+function describeProgress(account: Account, context: MessageContext): string[] {
+  const ends = endsOf(account).filter(({ state }) => state !== 'superseded');
+  const isInTitle = ({ key }: AccountProblem): boolean => context.title?.keys.has(key) === true;
+  const moved = movedClause(account);
+  const local = inState(account, 'down').filter(
+    (each) =>
+      each.local &&
+      account.open.some((other) => isMemberOutage(other) && other.subject.member === each.member),
+  );
+  const back = inState(account, 'restarted').filter(
+    (each) => !isOpenSpan(each) && each.problem === undefined,
+  );
+  const needs = `local storage and ${tally(local).total === 1 ? 'needs' : 'need'} ${nameList(membersOf(local))}`;
+  return [
+    ...(moved === null ? [] : [sentence(moved)]),
+    ...(local.length === 0 ? [] : [sentence(instanceClause(local, [`uses ${needs}`, `use ${needs}`]))]),
+    ...endClauses(ends.filter(isInTitle), account).map((each) => sentence(each)),
+    ...groupAlike(ends.filter((each) => !isInTitle(each)))
+      .slice(0, MAX_GROUPS)
+      .map((each) => sentence(clauseOfAlike(each))),
+    ...(back.length === 0 ? [] : [sentence(instanceClause(back, is('running again')))]),
+  ];
+}
+
+function describeOpen(account: Account, context: MessageContext): string[] {
+  const { cluster, hosts, down, affected, others } = topicsOf(account);
+  const isNews = (problems: Alike): number => Number(problems.some(({ key }) => context.news?.has(key)));
+  const shown = others.toSorted((a, b) => isNews(b) - isNews(a)).slice(0, MAX_GROUPS);
+  const omitted = others.flat().length - shown.flat().length;
+  const byCause = hosts.flatMap((group) =>
+    isNotResponding(group[0]) ? groupAlike(group, ({ host = '' }) => is(host)) : [group],
+  );
+  return [
+    ...describeDown(down, account, context),
+    ...cluster.map((each) => describeProblems(each, context)),
+    ...byCause.slice(0, MAX_GROUPS).map((each) => describeHosts(each, affected, context)),
+    ...describeAffected(affected, hosts),
+    ...describeProgress(account, context),
+    ...shown.map((each) => describeProblems(each, context)),
+    omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,
+    account.spareVoters === 0 ? 'The cluster database works, but no other voter may fail.' : '',
+    account.open.some(({ flapping }) => flapping)
+      ? 'Further changes are not reported until the state is stable.'
+      : '',
+  ];
+}
+
+/** Bounds the first reboot that Rollcall did not see. */
+function describeUnseenReboot({ ended }: Account, time: FormatTime): string {
+  const reboot = ended.find(({ code, witnessed }) => code === 'rebooted' && !witnessed);
+  const { lastSeenAtMs, bootAtMs } = reboot?.params ?? {};
+  return typeof lastSeenAtMs === 'number' && typeof bootAtMs === 'number'
+    ? `${reboot?.subject.member} was last seen at ${time(lastSeenAtMs)} and booted at ${time(bootAtMs)}.`
+    : '';
+}
+
+/** Says what was down, for how long, and who repaired it. */
+export function describeEnded(account: Account, { time }: MessageContext): string {
+  const ends = account.ended.filter((each) => !isInstanceOutage(each) && each.state !== 'superseded');
+  const isBound = ({ endedAfterMs, code }: AccountProblem): boolean =>
+    endedAfterMs !== undefined && code !== 'rebooted';
+  return paragraph(
+    ...[...instanceResults(account), ...endClauses(ends, account).slice(0, MAX_GROUPS)].map((each) =>
+      sentence(each),
+    ),
+    describeUnseenReboot(account, time),
+    ...actorClauses(account).map((each) => sentence(each)),
+    account.ended.some(isBound) ? 'Rollcall did not observe when it ended.' : '',
+  );
+}
+
+export function describeAccount(account: Account, context: MessageContext): string {
+  const { situation, news } = context;
+  const due = stepsOf(account, situation).filter(({ isDue }) => isDue);
+  const next = due.find(({ key }) => news?.has(key)) ?? due[0];
+  const isOver = account.open.length === 0 && !account.instances.some(isOpenSpan);
+  return paragraph(
+    ...(isOver ? [describeEnded(account, context)] : describeOpen(account, context)),
+    next?.step.text ?? '',
+  );
+}

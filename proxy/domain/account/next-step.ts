@@ -1,0 +1,132 @@
+/** Decides what the operator has to do about an incident. */
+import type { Account, AccountProblem, NextStep } from '../../wire/account.ts';
+import { isVoter } from '../database/roles.ts';
+import { adviceFor, isHostUp } from '../members/unreachable.ts';
+import { textParam } from '../problems/kind.ts';
+import { nameList } from '../problems/phrases.ts';
+import { KINDS } from '../problems/registry.ts';
+import type { Situation } from '../problems/situation.ts';
+import { tally } from './instance-groups.ts';
+import { isMemberOutage } from './seriousness.ts';
+
+/**
+ * `id` stays the same while the work does, although the advice can change. A step is not due while its problem
+ * recovers or cannot be observed.
+ */
+export type Step = { id: string; key: string; isDue: boolean; step: NextStep };
+
+const RESTORABLE: ReadonlySet<string> = new Set(['healed', 'evacuated-at-shutdown', 'evacuated-too-long']);
+
+export const needsRestore = ({ code }: AccountProblem): boolean => RESTORABLE.has(code);
+
+const membersOf = (problems: readonly AccountProblem[]): string[] =>
+  problems.flatMap(({ subject }) => subject.member ?? []);
+
+function outageStep(problem: AccountProblem, hosts: readonly AccountProblem[]): NextStep | null {
+  const { host, params, subject } = problem;
+  if ('isUnexplained' in params && subject.member !== null)
+    return {
+      text: `If this is planned work, dismiss the problem. Otherwise, check ${subject.member}.`,
+      action: { kind: 'dismiss', member: subject.member },
+    };
+  if (host === undefined) return null;
+  return { text: adviceFor(host, membersOf(hosts.filter((each) => each.host === host))), action: null };
+}
+
+function quorumStep(voters: readonly AccountProblem[], { spareVoters = -1 }: Account): NextStep | null {
+  const down = voters.filter(({ host }) => host !== undefined);
+  const names = membersOf(down);
+  if (names.length === 0) return null;
+  const which =
+    -spareVoters >= names.length
+      ? nameList(names, { max: 5 })
+      : names.length === 2
+        ? names.join(' or ')
+        : `${-spareVoters} of ${nameList(names, { max: 5 })}`;
+  const areUp = down.every(
+    ({ host }) => host !== undefined && host !== 'booting' && isHostUp({ cause: host }),
+  );
+  return { text: areUp ? `Start the daemon on ${which}.` : `Start ${which}.`, action: null };
+}
+
+function restoreStep(member: string, { instances }: Account): NextStep {
+  const { names, total } = tally(instances.filter((each) => each.state === 'down' && each.member === member));
+  const purpose =
+    total === 0 ? 'when it is ready to run instances' : `to start ${nameList(names, { total })}`;
+  return { text: `Restore ${member} ${purpose}.`, action: { kind: 'restore', member } };
+}
+
+/** Whether starting the instance is all that it needs. */
+const isStartable = ({ code, params }: AccountProblem): boolean =>
+  (code === 'instance-stopped' || code === 'instance-not-restarted') &&
+  !('needs' in params) &&
+  params['failed'] !== true;
+
+function startStep(problem: AccountProblem, startable: readonly AccountProblem[]): NextStep {
+  const instances = startable.map(({ subject: { project = 'default', name } }) => ({
+    project,
+    name: name ?? '',
+  }));
+  // The advice to restore the member no longer applies.
+  const { cause, ...params } = problem.params;
+  const text =
+    instances.length > 1
+      ? `Start the ${instances.length} instances, and check their logs to see why they were stopped.`
+      : (KINDS[problem.code].nextStep?.(cause === 'healing' ? { ...problem, params } : problem) ?? '');
+  return { text, action: { kind: 'start', instances } };
+}
+
+/** Returns a step for each problem that has one, most urgent first. */
+export function stepsOf(account: Account, situation: Situation | null): Step[] {
+  const { open, ended } = account;
+  const outages = open.filter(isMemberOutage);
+  const hosts = outages.filter(({ state }) => state === 'present');
+  const away = new Set(membersOf(outages));
+  const evacuated = new Set(membersOf(open.filter(needsRestore)));
+  /** Whether a restore will start the instance, or is about to. */
+  const awaitsMember = (problem: AccountProblem): boolean => {
+    const member = textParam(problem, 'causeMember');
+    const { cause, phase } = situation?.memberNamed(member)?.disruption ?? {};
+    const isRestoring = cause === 'restore' && (phase === 'working' || phase === 'starting');
+    return problem.params['cause'] === 'healing' && (evacuated.has(member) || isRestoring);
+  };
+  const startable = open.filter(
+    (each) => isStartable(each) && each.state === 'present' && !awaitsMember(each),
+  );
+  const voters = hosts.filter(({ subject }) => {
+    const member = situation?.memberNamed(subject.member);
+    return member !== undefined && isVoter(member.roles);
+  });
+  let start: NextStep | undefined;
+
+  const specificStepOf = (problem: AccountProblem): NextStep | null => {
+    const { code, subject } = problem;
+    if (isMemberOutage(problem)) return outageStep(problem, hosts);
+    if (code === 'quorum-lost') return quorumStep(voters, account);
+    if (needsRestore(problem)) return restoreStep(subject.member ?? '', account);
+    if (!isStartable(problem) || problem.state !== 'present') return null;
+    // The server starts no instance on an evacuated member.
+    if (situation?.memberNamed(subject.member)?.status === 'Evacuated')
+      return restoreStep(subject.member ?? '', account);
+    return (start ??= startStep(problem, startable));
+  };
+  // An outage that was over when it was found leaves only the search for its cause.
+  const past = ended.every(({ code }) => 'detectPast' in KINDS[code]) ? ended : [];
+  return (open.length > 0 ? open : past).flatMap((problem): Step[] => {
+    const { key, code, subject, state } = problem;
+    const member = subject.member ?? '';
+    if (awaitsMember(problem) || (needsRestore(problem) && away.has(member))) return [];
+    const text = KINDS[code].nextStep?.(problem);
+    if (text === undefined) return [];
+    const action = code === 'maintenance-failed' ? ({ kind: 'resume', member } as const) : null;
+    const id = needsRestore(problem) ? `restore/${member}` : key;
+    return [
+      {
+        id,
+        key,
+        isDue: state === 'present' || open.length === 0,
+        step: specificStepOf(problem) ?? { text, action },
+      },
+    ];
+  });
+}

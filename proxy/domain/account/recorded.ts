@@ -1,0 +1,61 @@
+/** Builds accounts from problem records: those of a snapshot, and those of an episode in the history. */
+import type { Account, AccountProblem } from '../../wire/account.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import type { AffectedInstance } from '../../wire/review.ts';
+import { endOf, isFault, overlaps } from '../problems/interval.ts';
+import { isOpenProblem, isWithdrawn } from '../problems/record.ts';
+import type { Situation } from '../problems/situation.ts';
+import type { Episode, EpisodeProblem } from '../summary/episodes.ts';
+import { accountOf } from './account.ts';
+
+function fromRecord(record: EpisodeProblem): AccountProblem {
+  const { key, code, subject, params, level, state, since, end, causedBy, isRepeated } = record;
+  return {
+    key,
+    code,
+    subject,
+    params,
+    severity: level === 'notice' ? 'degraded' : level,
+    state: end?.outcome ?? state,
+    startedAtMs: since.atMs,
+    witnessed: since.witnessed,
+    endedAtMs: end?.atMs ?? null,
+    ...(end?.afterMs !== undefined && { endedAfterMs: end.afterMs }),
+    ...(causedBy !== undefined && { causedBy }),
+    ...(isRepeated === true && { flapping: true }),
+  };
+}
+
+const listsInstances = ({ code }: ProblemRecord): boolean => code === 'workload-down' || code === 'rebooted';
+
+/** Covers the open faults, and what has ended since the first of them began. It needs no open incident. */
+export function currentAccount(situation: Situation): Account {
+  const records = (situation.snapshot.problems ?? []).filter(
+    (each) => (isFault(each) || (listsInstances(each) && !each.planned)) && !isWithdrawn(each),
+  );
+  const fromMs = Math.min(...records.filter(isOpenProblem).map(({ since }) => since.atMs));
+  const current = records.filter((each) => endOf(each) > fromMs);
+  return accountOf(current.map(fromRecord), { situation });
+}
+
+/** `records` are all that were recorded during the episode. */
+export function accountOfEpisode(
+  episode: Episode,
+  records: readonly ProblemRecord[],
+  affected: readonly AffectedInstance[],
+): Account {
+  const keys = new Set(episode.problems.map(({ key }) => key));
+  const members = new Set(episode.problems.map(({ subject }) => subject.member));
+  const lists = records.filter(
+    (each) =>
+      listsInstances(each) &&
+      (each.code === 'workload-down' || !keys.has(each.key)) &&
+      (keys.has(each.causedBy ?? '') ||
+        (each.code === 'workload-down' && members.has(each.subject.member))) &&
+      overlaps(each, episode.since.atMs, endOf(episode)),
+  );
+  // An incident can list a workload that the history no longer has.
+  const replaced = new Set(lists.map(({ key }) => key));
+  const problems = [...episode.problems.filter(({ key }) => !replaced.has(key)), ...lists];
+  return accountOf(problems.map(fromRecord), { affected });
+}

@@ -1,0 +1,214 @@
+/** Renders an account as a title: what is down, or what has recovered. */
+import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import { predicateOf } from '../problems/describe.ts';
+import { type Predicate, did, is, textParam, was } from '../problems/kind.ts';
+import { instanceCount, nameList } from '../problems/phrases.ts';
+import { type Clause, named, words } from '../text/clause.ts';
+import { isOpenSpan, longestFirst } from './account.ts';
+import { isInstanceOutage, tally } from './instance-groups.ts';
+import { needsRestore } from './next-step.ts';
+import { isClusterOutage, isMemberOutage } from './seriousness.ts';
+import {
+  type Alike,
+  clauseOfAlike,
+  currentPredicate,
+  endsOf,
+  formatDowntime,
+  formatLongest,
+  groupAlike,
+  inState,
+  instanceClause,
+  isNotResponding,
+  keyOfGroup,
+  membersOf,
+  pastPredicate,
+  topicsOf,
+} from './topics.ts';
+
+/** `keys` are the problems that the title states, so that the text below does not repeat it. */
+export type Title = Clause & { keys: ReadonlySet<string> };
+
+/** `news` has the keys of the problems that began or ended since the reader was last told. */
+export type TitleOptions = { news?: ReadonlySet<string> | undefined; maxLength?: number };
+
+/** `brief` counts the subjects that `full` names. */
+type Part = { keys: string[]; full: Clause; brief: Clause };
+
+/** This fits the lock screen of a phone. */
+export const MAX_TITLE_LENGTH = 80;
+const MAX_NAMES = 3;
+
+function problemPart(problems: Alike, predicate = currentPredicate(problems[0])): Part {
+  const { length } = problems;
+  const full = clauseOfAlike(problems, predicate, nameList);
+  const { kind } = problems[0].subject;
+  const brief = length === 1 ? full : words(`${length} ${kind}s ${predicate[1]}`);
+  return { keys: problems.map(({ key }) => key), full: length > MAX_NAMES ? brief : full, brief };
+}
+
+const instancePart = (groups: readonly InstanceGroup[], predicate: Predicate): Part => ({
+  keys: groups.map(keyOfGroup),
+  full: instanceClause(groups, predicate, MAX_NAMES),
+  brief: instanceClause(groups, predicate, 0),
+});
+
+function downPredicate(problem: AccountProblem | undefined, { rebooted }: Account): Predicate {
+  if (problem === undefined || problem.params['cause'] === 'healing') return is('down');
+  const { code, params, witnessed } = problem;
+  const host = textParam(problem, 'causeMember');
+  if (code === 'instance-not-restarted' && host !== '')
+    return did(`did not start after ${host} ${rebooted.includes(host) ? 'rebooted' : 'restarted'}`);
+  const isUnexpected = code === 'instance-stopped' && witnessed && !('cause' in params);
+  return isUnexpected ? did('stopped unexpectedly') : predicateOf(problem, 'present');
+}
+
+function downPart(groups: readonly InstanceGroup[], account: Account): Part {
+  const byKey = new Map(account.open.map((each) => [each.key, each]));
+  const [first = is('down'), ...others] = groups.map((each) =>
+    downPredicate(byKey.get(keyOfGroup(each)), account),
+  );
+  return instancePart(groups, others.every(([one]) => one === first[0]) ? first : is('down'));
+}
+
+function hostPart(problems: Alike, isOld: boolean): Part {
+  if (!isNotResponding(problems[0])) return problemPart(problems);
+  const state = problems.every(({ code }) => code === 'offline') ? 'offline' : 'unreachable';
+  return problemPart(problems, is(isOld ? `still ${state}` : state));
+}
+
+function openParts(account: Account, news: TitleOptions['news']): Part[] {
+  const { cluster, hosts, down, affected, others } = topicsOf(account);
+  const isOld = (problems: Alike): boolean =>
+    news !== undefined && problems.every(({ key }) => !news.has(key)) && down.length === 0;
+  const count = words(`${instanceCount(tally(affected).total)} affected`);
+  const areRunning = affected.every(({ state }) => state === 'probably-running');
+  const unknown =
+    hosts.length + cluster.length === 0
+      ? instancePart(affected, is('not yet seen running'))
+      : { keys: affected.map(keyOfGroup), full: count, brief: count };
+  const onlyDaemon = words(hosts.flat().length === 1 ? 'its host is up' : 'their hosts are up');
+  return [
+    ...cluster.map((each) => problemPart(each)),
+    ...(down.length > 0 ? [downPart(down, account)] : []),
+    ...hosts.map((each) => hostPart(each, isOld(each))),
+    ...(affected.length === 0
+      ? []
+      : [areRunning ? { ...unknown, full: onlyDaemon, brief: onlyDaemon } : unknown]),
+    ...others.map((each) =>
+      needsRestore(each[0]) && each[0].state === 'present'
+        ? problemPart(each, ['needs a restore', 'need a restore'])
+        : problemPart(each),
+    ),
+  ];
+}
+
+/** Returns a clause such as `h2, h3 and their 8 instances are back`. */
+function backPart(hosts: Alike, account: Account): Part {
+  const names = membersOf(hosts);
+  const groups = account.instances.filter(({ member }) => names.includes(member ?? ''));
+  const back = groups.filter(({ state }) => state === 'restarted');
+  const { total } = tally(back);
+  if (total === 0 || groups.some(isOpenSpan) || back.length < groups.length) return problemPart(hosts);
+  const instances = `${names.length === 1 ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`;
+  const brief = words(
+    `${names.length} ${names.length === 1 ? 'member' : 'members'} and ${instances} are back`,
+  );
+  return {
+    keys: hosts.map(({ key }) => key),
+    full: names.length > MAX_NAMES ? brief : named(`${names.join(', ')} and ${instances} are back`),
+    brief,
+  };
+}
+
+/** Returns the most important of the recoveries and other ends. */
+function endedPart(account: Account, news: TitleOptions['news']): Part | undefined {
+  const isNews = (key: string): boolean => news?.has(key) ?? true;
+  const all = endsOf(account).filter(({ key }) => isNews(key));
+  // A problem that another one has replaced has not recovered.
+  const ends = all.some(({ state }) => state !== 'superseded')
+    ? all.filter(({ state }) => state !== 'superseded')
+    : all;
+  const groups = groupAlike(ends);
+  const outage = groups.find(([first]) => isClusterOutage(first));
+  const hosts = groups.find(([first]) => isMemberOutage(first) || first.code === 'rebooted');
+  const started = inState(account, 'restarted').filter(
+    (each) => isNews(keyOfGroup(each)) && !isOpenSpan(each),
+  );
+  if (outage && (account.open.length > 0 || hosts === undefined)) return problemPart(outage);
+  if (hosts)
+    return hosts[0].state === 'recovered' && !hosts[0].flapping
+      ? backPart(hosts, account)
+      : problemPart(hosts);
+  // The instances with a problem of their own were the last ones down.
+  const last = started.filter(({ problem }) => problem !== undefined);
+  if (started.length > 0) return instancePart(last.length > 0 ? last : started, is('running again'));
+  return groups[0] && problemPart(groups[0]);
+}
+
+function join(parts: readonly Part[], form: 'full' | 'brief'): Title {
+  return {
+    text: parts.map((part) => part[form].text).join(', '),
+    startsWithName: parts[0]?.[form].startsWithName ?? false,
+    keys: new Set(parts.flatMap(({ keys }) => keys)),
+  };
+}
+
+/** Counts the subjects before it drops a part, and cuts the text only as a last resort. */
+function fit(parts: readonly Part[], main: Part, maxLength: number): Title {
+  const shortest = join([main], 'brief');
+  const titles = [join(parts, 'full'), join(parts, 'brief'), join([main], 'full'), shortest];
+  const cut = `${shortest.text.slice(0, maxLength - 1).toWellFormed()}…`;
+  return titles.find(({ text }) => text.length <= maxLength) ?? { ...shortest, text: cut, keys: new Set() };
+}
+
+/** States the worst that is down, and the news. Returns null if the account has nothing to state. */
+export function titleOf(
+  account: Account,
+  { news, maxLength = MAX_TITLE_LENGTH }: TitleOptions = {},
+): Title | null {
+  const open = openParts(account, news);
+  const [worst, next] = open;
+  if (worst === undefined) {
+    const ended = endedPart(account, news) ?? endedPart(account, undefined);
+    return ended ? fit([ended], ended, maxLength) : null;
+  }
+  const newest = open.find(({ keys }) => keys.some((key) => news?.has(key)));
+  const ended = news && newest === undefined ? endedPart(account, news) : undefined;
+  if (ended) return fit([ended, worst], ended, maxLength);
+  const second = newest === undefined || newest === worst ? next : newest;
+  return fit(second ? [worst, second] : [worst], newest ?? worst, maxLength);
+}
+
+/** The outage of the whole cluster that lasted longest names a power failure. */
+export const clusterOutageOf = (problems: readonly AccountProblem[]): AccountProblem | undefined =>
+  problems.filter((each) => isClusterOutage(each) || each.code === 'cluster-down').toSorted(longestFirst)[0];
+
+/** Names a resolved incident after the longest outage of an instance, or else after its worst problem. */
+export function pastTitleOf(account: Account): Clause | null {
+  const { ended } = account;
+  const lost = account.instances.filter(
+    ({ state, problem }) => state === 'restarted' || state === 'moved' || problem !== undefined,
+  );
+  const outage = clusterOutageOf(ended);
+  const [worst] = groupAlike(outage ? [outage] : ended, pastPredicate);
+  if (worst === undefined) return null;
+  if (lost.length === 0) {
+    const clause = problemPart(worst, pastPredicate(worst[0])).full;
+    return { ...clause, text: `${clause.text} for ${formatLongest(worst)}` };
+  }
+  const hosts = membersOf(ended.filter((each) => isMemberOutage(each) || each.code === 'rebooted'));
+  const isCaused =
+    lost.some(({ problem }) => problem === undefined) ||
+    ended.some((each) => isInstanceOutage(each) && hosts.includes(textParam(each, 'causeMember')));
+  const failed =
+    hosts.length === 0
+      ? 'the cluster'
+      : hosts.length > MAX_NAMES
+        ? `${hosts.length} members`
+        : nameList(hosts);
+  const clause = instanceClause(lost, was('down'), 2);
+  return {
+    ...clause,
+    text: `${clause.text} for ${formatDowntime(lost)}${isCaused ? ` after ${failed} failed` : ''}`,
+  };
+}

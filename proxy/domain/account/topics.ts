@@ -1,0 +1,151 @@
+/** Splits an account into the topics that titles and messages state, and words them as clauses. */
+import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
+import { innerClauseOf, predicateOf } from '../problems/describe.ts';
+import { type Predicate, is, was } from '../problems/kind.ts';
+import { workloadKey } from '../problems/kinds/workload.ts';
+import { OUTCOMES } from '../problems/outcomes.ts';
+import { instanceCount, nameList } from '../problems/phrases.ts';
+import { KINDS } from '../problems/registry.ts';
+import { formatSpan } from '../summary/incident-span.ts';
+import { type Clause, named, words } from '../text/clause.ts';
+import { isOpenSpan, longestFirst } from './account.ts';
+import { isInstanceOutage, tally } from './instance-groups.ts';
+import { needsRestore } from './next-step.ts';
+import { isClusterOutage, isMemberOutage } from './seriousness.ts';
+
+/** Problems that share a clause. */
+export type Alike = readonly [AccountProblem, ...AccountProblem[]];
+
+export type Topics = {
+  /** Outages of the whole cluster, and of members. */
+  cluster: Alike[];
+  hosts: Alike[];
+  /** The instances that are down, and those that an unreachable member was running. */
+  down: InstanceGroup[];
+  affected: InstanceGroup[];
+  others: Alike[];
+};
+
+const MAX_NAMES = 10;
+
+/** Names ten items, and counts the rest. */
+export const longList = (names: readonly string[], total = names.length): string =>
+  nameList(names.slice(0, MAX_NAMES), { max: Infinity, total });
+
+export const keyOfGroup = ({ problem, member }: InstanceGroup): string => problem ?? workloadKey(member);
+
+export const inState = ({ instances }: Account, ...states: InstanceGroup['state'][]): InstanceGroup[] =>
+  instances.filter(({ state }) => states.includes(state));
+
+export const membersOf = (items: readonly (AccountProblem | InstanceGroup)[]): string[] =>
+  [
+    ...new Set(items.flatMap((each) => ('subject' in each ? each.subject.member : each.member) ?? [])),
+  ].toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+
+/** What is true of the problem now, or how it ended. */
+export function currentPredicate(problem: AccountProblem): Predicate {
+  const { state, flapping, code, params } = problem;
+  if (state === 'recovered') return flapping ? is('stable again') : predicateOf(problem, 'resolved');
+  if (state !== 'present' && state !== 'recovering' && state !== 'unobserved') return OUTCOMES[state];
+  if (flapping) return is('flapping');
+  if (state === 'recovering') return KINDS[code].wording.recovering ?? is('recovering');
+  if (state === 'present')
+    return 'isUnexplained' in params
+      ? ['is evacuated and does not respond', 'are evacuated and do not respond']
+      : predicateOf(problem, 'present');
+  const [one, many] = predicateOf(problem, 'past');
+  return [`${one} when last observed`, `${many} when last observed`];
+}
+
+export const pastPredicate = (problem: AccountProblem): Predicate =>
+  problem.flapping ? was('flapping') : predicateOf(problem, 'past');
+
+export function groupAlike(
+  problems: readonly AccountProblem[],
+  predicate: (problem: AccountProblem) => Predicate = currentPredicate,
+): Alike[] {
+  const groups = Map.groupBy(problems, (problem) =>
+    problem.subject.kind === 'cluster' ? problem.key : `${problem.subject.kind} ${predicate(problem)[0]}`,
+  );
+  return [...groups.values()].flatMap(([first, ...others]): Alike[] => (first ? [[first, ...others]] : []));
+}
+
+/** The cluster lists members as Offline one after another, which is not worth two clauses. */
+export const isNotResponding = ({ code, params, flapping }: AccountProblem): boolean =>
+  (code === 'offline' || code === 'silent' || code === 'evacuated-silent') &&
+  !('isUnexplained' in params) &&
+  !flapping;
+
+export function topicsOf(account: Account): Topics {
+  const present = account.open.filter(({ state }) => state === 'present');
+  const cluster = present.filter(isClusterOutage);
+  const hosts = present.filter(isMemberOutage);
+  const away = new Set(membersOf(account.open.filter(isMemberOutage)));
+  const stated = new Set([
+    ...cluster,
+    ...hosts,
+    ...present.filter((each) => isInstanceOutage(each) && !each.flapping),
+  ]);
+  const others = account.open.filter(
+    (each) => !stated.has(each) && !(needsRestore(each) && away.has(each.subject.member ?? '')),
+  );
+  const flapping = new Set(others.map(({ key }) => key));
+  const isCurrent = (each: AccountProblem): number =>
+    Number(each.state === 'present' || each.flapping === true);
+  return {
+    cluster: groupAlike(cluster),
+    hosts: groupAlike(hosts, (each) => (isNotResponding(each) ? is('down') : currentPredicate(each))),
+    down: inState(account, 'down').filter((each) => !flapping.has(keyOfGroup(each))),
+    affected: inState(account, 'unknown', 'probably-running').filter(
+      (each) => each.problem === undefined && isOpenSpan(each),
+    ),
+    others: groupAlike(others.toSorted((a, b) => isCurrent(b) - isCurrent(a))),
+  };
+}
+
+export const clauseOfAlike = (
+  problems: Alike,
+  predicate: Predicate = currentPredicate(problems[0]),
+  list: (names: readonly string[]) => string = longList,
+): Clause =>
+  innerClauseOf(problems, predicate, (names) =>
+    list(names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))),
+  );
+
+/** Returns a clause such as `db and web are down`, or `5 instances are down` if there are more than `maxNames`. */
+export function instanceClause(
+  groups: readonly InstanceGroup[],
+  predicate: Predicate,
+  maxNames = Infinity,
+): Clause {
+  const { names, total } = tally(groups);
+  const verb = predicate[total === 1 ? 0 : 1];
+  return total > maxNames || names.length === 0
+    ? words(`${instanceCount(total)} ${verb}`)
+    : named(`${longList(names, total)} ${verb}`);
+}
+
+/** Formats the longest of the spans, such as `4 min 2 s` or `up to 1 min 40 s`. */
+export function formatLongest(spans: readonly Span[], isBound = false): string {
+  const [longest] = spans.toSorted(longestFirst);
+  if (longest === undefined || longest.endedAtMs === null) return 'an unknown time';
+  const text = formatSpan(longest);
+  const isExact = longest.witnessed && longest.endedAfterMs === undefined;
+  return isExact && (isBound || spans.some((each) => formatSpan(each) !== text)) ? `up to ${text}` : text;
+}
+
+/** The instances of a member's outage were lost at some time after its start, so their downtime is a bound. */
+export const formatDowntime = (groups: readonly InstanceGroup[]): string =>
+  formatLongest(
+    groups,
+    groups.some(({ problem }) => problem === undefined),
+  );
+
+/** Returns the latest end of each subject that has no open problem of the same kind. */
+export function endsOf({ open, ended }: Account): AccountProblem[] {
+  const latest = new Map(
+    ended.toSorted((a, b) => (a.endedAtMs ?? 0) - (b.endedAtMs ?? 0)).map((each) => [each.key, each]),
+  );
+  for (const { key } of open) latest.delete(key);
+  return ended.filter((each) => latest.get(each.key) === each);
+}

@@ -1,0 +1,98 @@
+/** What a channel knows and reads of an incident, and the form of a message to it. */
+import type { Told, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { Alert, AlertMessage } from '../../../wire/alerts.ts';
+import { summaryOf } from './record.ts';
+import { type Recipient, concerns } from './routing.ts';
+import type { Report, Wording } from './wording.ts';
+
+export type Addressed = { channel: string; message: AlertMessage };
+
+export type Dispatch = Report & {
+  channels: readonly Recipient[];
+  introducedTo: readonly string[];
+  told: readonly Told[];
+  afterMs: number;
+  /** Whether the incident was acknowledged before this change. */
+  wasAcknowledged: boolean;
+  publicUrl: string | null;
+};
+
+export const membersOf = (problems: readonly TrackedProblem[]): string[] => [
+  ...new Set(problems.flatMap(({ subject }) => subject.member ?? [])),
+];
+
+/** Keeps a payload small enough for its receiver and for the queue. */
+const MAX_ACCOUNT_ENTRIES = 100;
+
+export const isConcerned = (channel: Recipient, problem: TrackedProblem, dispatch: Dispatch): boolean =>
+  concerns(channel, problem, {
+    cluster: dispatch.incident.cluster,
+    problems: channel.projects === null ? [] : [...dispatch.open, ...dispatch.ended],
+    situation: dispatch.situation,
+  });
+
+/**
+ * A channel reads the whole incident as context, except for other projects and for silenced problems that it never
+ * knew of. A silenced member still explains a lost quorum.
+ */
+export function reportFor(channel: Recipient, dispatch: Dispatch): Report {
+  const { projects } = channel;
+  const team = { ...channel, levels: null, members: null };
+  const isMuted = (problem: TrackedProblem): boolean =>
+    problem.isSilenced && problem.subject.kind !== 'member' && notifiedRevision(problem, channel) === 0;
+  const isShown = (problem: TrackedProblem): boolean =>
+    !isMuted(problem) && (projects === null || isConcerned(team, problem, dispatch));
+  return {
+    ...dispatch,
+    projects,
+    open: dispatch.open.filter(isShown),
+    ended: dispatch.ended.filter(isShown),
+  };
+}
+
+export function createMessage(
+  channel: Recipient,
+  { id, kind, alert }: Pick<AlertMessage, 'id' | 'kind'> & { alert: Alert },
+  { title, text, account }: Wording,
+  { incident, publicUrl, nowMs }: Dispatch,
+): Addressed {
+  const link = publicUrl === null ? null : `${publicUrl}/incidents/${incident.id}`;
+  const message = {
+    id: `${id}-${kind}`,
+    kind,
+    atMs: nowMs,
+    title,
+    text,
+    link,
+    alert,
+    incident: summaryOf(incident),
+  };
+  if (channel.type !== 'webhook') return { channel: channel.name, message };
+  // For webhooks, `link` is documented as the dashboard at the time of the message.
+  const dashboard = `${publicUrl}/clusters/${encodeURIComponent(incident.cluster)}?at=${new Date(nowMs).toISOString()}`;
+  const limited = {
+    ...account,
+    open: account.open.slice(0, MAX_ACCOUNT_ENTRIES),
+    ended: account.ended.slice(0, MAX_ACCOUNT_ENTRIES),
+    instances: account.instances.slice(0, MAX_ACCOUNT_ENTRIES),
+  };
+  const links = link === null ? {} : { link: dashboard, incidentLink: link };
+  return { channel: channel.name, message: { ...message, ...links, account: limited } };
+}
+
+/** Without `incident`, PagerDuty and Alertmanager identify the message by its alert. */
+export function createAlertMessage(...parts: Parameters<typeof createMessage>): Addressed {
+  const { channel, message } = createMessage(...parts);
+  const { incident: _incident, ...withoutIncident } = message;
+  return { channel, message: parts[0].type === 'webhook' ? message : withoutIncident };
+}
+
+export const notifiedRevision = ({ notified }: TrackedProblem, { name }: Recipient): number =>
+  notified.find(({ channel }) => channel === name)?.revision ?? 0;
+
+export const knownTo = <T extends TrackedProblem>(channel: Recipient, problems: readonly T[]): T[] =>
+  problems.filter((problem) => notifiedRevision(problem, channel) > 0);
+
+/** A problem that is no longer observed when its silence ends is reported only if it reappears. */
+export const isReportable = ({ status, isSilenced }: TrackedProblem): boolean =>
+  status === 'present' && !isSilenced;

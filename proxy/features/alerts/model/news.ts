@@ -1,0 +1,72 @@
+/** Decides whether a channel gets a message, by comparing the account with what it was last told. */
+import { isInstanceOutage } from '../../../domain/account/instance-groups.ts';
+import { stepsOf } from '../../../domain/account/next-step.ts';
+import type { Situation } from '../../../domain/problems/situation.ts';
+import { MINUTE_MS } from '../../../domain/time.ts';
+import type { Told, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import { accountOfTracked, isSideEffect, toAccountProblem } from './tracked-account.ts';
+import type { EndedProblem } from './tracking.ts';
+
+/** What one channel knows of. `revised` has the problems that have escalated, or begun or ceased to flap. */
+export type ChannelView = {
+  channel: string;
+  open: readonly TrackedProblem[];
+  ended: readonly EndedProblem[];
+  revised: readonly TrackedProblem[];
+};
+
+type Moment = { situation: Situation | null; nowMs: number; afterMs: number };
+
+/** `news` has the keys of the problems that a message is due for, and is null if none is due. */
+export type NewsDecision = { told: Told; news: Set<string> | null };
+
+/** How long progress waits for a message that is sent anyway. It is a minute by default. */
+const progressDelayOf = (afterMs: number): number => Math.min(4 * afterMs, MINUTE_MS);
+
+/** The message about an outage has already named the instances that it leaves down. */
+const isLeftDown = (problem: TrackedProblem): boolean =>
+  problem.causedBy !== undefined && toAccountProblem(problem).some(isInstanceOutage);
+
+/** A recovery that is being confirmed will change the message, or resolve the incident. */
+const isSettling = (open: readonly TrackedProblem[]): boolean =>
+  open.some(({ status, isFlapping, follows }) => status === 'clear' && !isFlapping && follows === null) ||
+  open.every(({ status, isFlapping }) => (status === 'clear' || status === 'recovering') && !isFlapping);
+
+/** `before` is undefined for the first message. */
+export function decideNews(before: Told | undefined, view: ChannelView, moment: Moment): NewsDecision {
+  const { situation, nowMs, afterMs } = moment;
+  const open = view.open.filter((each) => !isSideEffect(each));
+  const steps = stepsOf(accountOfTracked(open, situation), situation);
+  const keys = open.map(({ key }) => key);
+  const current: Told = {
+    channel: view.channel,
+    keys,
+    steps: steps.map(({ id }) => id),
+    pendingSinceMs: null,
+  };
+  if (before === undefined) return { told: current, news: new Set(keys) };
+
+  const [toldKeys, toldSteps, openKeys] = [new Set(before.keys), new Set(before.steps), new Set(keys)];
+  const audible = new Set(open.flatMap(({ key, isSilenced }) => (isSilenced ? [] : key)));
+  const added = open.filter(({ key }) => !toldKeys.has(key) && audible.has(key));
+  const urgent = [
+    ...added.filter(({ causedBy, code }) => causedBy === undefined || code === 'workload-down'),
+    ...view.revised,
+    ...steps.filter(({ id, key, isDue }) => isDue && !toldSteps.has(id) && audible.has(key)),
+  ].map(({ key }) => key);
+  // An instance that takes over from its member's workload changes nothing for the reader.
+  const replaced = new Set(view.ended.flatMap(({ key, outcome }) => (outcome === 'superseded' ? key : [])));
+  const known = [
+    ...before.keys.filter((key) => !replaced.has(key)),
+    ...added.filter(isLeftDown).map(({ key }) => key),
+  ];
+  const progress = [
+    ...known.filter((key) => !openKeys.has(key)),
+    ...added.filter((each) => !isLeftDown(each)).map(({ key }) => key),
+  ];
+  const pendingSinceMs = progress.length === 0 ? null : Math.min(before.pendingSinceMs ?? nowMs, nowMs);
+  const isDue = nowMs - (pendingSinceMs ?? Infinity) >= progressDelayOf(afterMs) && !isSettling(open);
+  return urgent.length > 0 || isDue
+    ? { told: current, news: new Set([...urgent, ...progress]) }
+    : { told: { ...before, keys: known, pendingSinceMs }, news: null };
+}

@@ -1,0 +1,67 @@
+/** Builds the account of an open incident from its tracked problems. */
+import { accountOf } from '../../../domain/account/account.ts';
+import type { Situation } from '../../../domain/problems/situation.ts';
+import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { Account, AccountProblem } from '../../../wire/account.ts';
+import { hasKind } from './tracked-problem.ts';
+
+type Tracked = TrackedProblem & { endedAtMs?: number };
+
+/** An election or a missing vote after a failure is not news, but the instances of the failed member are. */
+export const isSideEffect = ({ follows, code }: TrackedProblem): boolean =>
+  follows !== null && code !== 'workload-down';
+
+export const spanOf = (
+  { startedAtMs, witnessed, clearAfterMs }: TrackedProblem,
+  endedAtMs: number | null,
+): Pick<AccountProblem, 'startedAtMs' | 'witnessed' | 'endedAtMs' | 'endedAfterMs'> => ({
+  startedAtMs,
+  witnessed,
+  endedAtMs,
+  ...(endedAtMs !== null && clearAfterMs !== null && { endedAfterMs: Math.min(clearAfterMs, endedAtMs) }),
+});
+
+/** Returns nothing for an alert of an older version that matches no kind. */
+export function toAccountProblem(problem: Tracked): AccountProblem[] {
+  if (!hasKind(problem)) return [];
+  const { key, code, subject, params, severity, causedBy, status, outcome, isFlapping } = problem;
+  const { endedAtMs = null, recurrences, presentSinceMs } = problem;
+  const openState = status === 'clear' ? 'recovering' : status;
+  return [
+    {
+      key,
+      code,
+      subject,
+      params,
+      severity,
+      state: endedAtMs === null ? openState : (outcome ?? 'recovered'),
+      ...spanOf(problem, endedAtMs),
+      // The subject has been healthy since the problem first began.
+      ...(endedAtMs === null && recurrences > 0 && !isFlapping && { startedAtMs: presentSinceMs }),
+      ...(causedBy !== undefined && { causedBy }),
+      ...(isFlapping && { flapping: true }),
+    },
+  ];
+}
+
+/** A text states a recovery as soon as it is observed. Only the decision to notify waits until it has lasted. */
+export const asObserved = (problem: Tracked): Tracked =>
+  problem.endedAtMs === undefined && problem.status === 'clear' && !problem.isFlapping
+    ? {
+        ...problem,
+        endedAtMs: Math.max(problem.startedAtMs, problem.clearSinceMs ?? problem.clearSeenMs ?? 0),
+      }
+    : problem;
+
+export const accountOfTracked = (
+  problems: readonly Tracked[],
+  situation: Situation | null,
+  projects: readonly string[] | null = null,
+): Account =>
+  accountOf(problems.filter((each) => !isSideEffect(each)).flatMap(toAccountProblem), {
+    situation,
+    projects,
+  });
+
+export const accountOfState = ({ problems, ended }: IncidentState, situation: Situation | null): Account =>
+  accountOfTracked([...ended, ...problems.filter(({ isOpen }) => isOpen).map(asObserved)], situation);
