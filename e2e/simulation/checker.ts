@@ -4,8 +4,11 @@ import type { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { MaintenancePlan } from '../../proxy/wire/maintenance-run.ts';
 import type { Scenario, Step } from './scenario.ts';
 import type { Truth } from './truth.ts';
+import type { Delivery } from '../../proxy/wire/incident.ts';
 
 export const CLUSTER = 'lab';
+/** The channel that receives what a person reads. */
+export const CHAT_CHANNEL = 'chat';
 
 /** Sends a request to Rollcall as an operator. */
 export type Api = (
@@ -33,6 +36,8 @@ export type InvariantResult = { invariant: string; applied: number; violations: 
 
 export type CheckResult = {
   invariants: InvariantResult[];
+  /** The chat messages of each incident, oldest first. */
+  messages: Delivery[][];
   /** The changes of the truth and of Rollcall's statements, oldest first. */
   timeline: { atMs: number; source: 'truth' | 'rollcall'; text: string }[];
 };

@@ -6,6 +6,7 @@ import { type SimulateOptions, USAGE, parseOptions } from './options.ts';
 import {
   failureLines,
   kindsOf,
+  messageLine,
   scenarioLines,
   summaryLines,
   timelineLines,
@@ -19,7 +20,7 @@ import type { Scenario } from './scenario.ts';
 import { shrink } from './shrink.ts';
 
 type Run = { scenario: Scenario; result: RunResult };
-type RunSummary = { invariants: InvariantResult[]; durationMs: number };
+type RunSummary = { invariants: InvariantResult[]; messageCounts: number[]; durationMs: number };
 
 const INTERRUPTED = 130;
 
@@ -50,7 +51,8 @@ async function report(run: Run, options: SimulateOptions, runner?: Runner): Prom
     print(brief ? violationLines(scenario.seed, result, kind) : failureLines(scenario, result, kind));
     if (save !== undefined) print([`Saved ${saveScenario(save, scenario, result, kind)}`]);
   }
-  return { invariants, durationMs: run.result.endedAtMs - run.result.startedAtMs };
+  const messageCounts = run.result.messages.map(({ length }) => length);
+  return { invariants, messageCounts, durationMs: run.result.endedAtMs - run.result.startedAtMs };
 }
 
 async function runAll(options: SimulateOptions): Promise<RunSummary[]> {
@@ -100,7 +102,12 @@ function summarize(runs: RunSummary[], { invariant }: SimulateOptions): number {
   const minutes = Math.round(runs.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000);
   const failed = runs.filter(({ invariants }) => kindsOf(invariants).length > 0).length;
   const totals = `Runs: ${runs.length}. Failed: ${failed}. Cluster time: ${minutes} min. Real time: ${Math.round(process.uptime())} s.`;
-  print([...summaryLines(results), '', totals]);
+  print([
+    ...summaryLines(results),
+    '',
+    messageLine(runs.flatMap(({ messageCounts }) => messageCounts)),
+    totals,
+  ]);
   if (results.some(({ violations }) => violations.length > 0)) return 1;
   if (invariant !== undefined && !results.some((each) => each.invariant === invariant))
     return usageError(`--invariant: "${invariant}" is unknown. Omit the option to list the names.`);

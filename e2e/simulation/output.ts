@@ -89,3 +89,18 @@ export function summaryLines(results: readonly InvariantResult[]): string[] {
 
 export const allViolations = (seed: number, result: RunResult): string[] =>
   result.invariants.flatMap(({ invariant }) => violationLines(seed, result, invariant));
+
+/** `counts` has the number of chat messages of each incident. */
+export function messageLine(counts: readonly number[]): string {
+  const groups = [
+    ...Map.groupBy(
+      counts.toSorted((a, b) => a - b),
+      (count) => count,
+    ),
+  ];
+  const shares = groups.map(([count, same]) => `${count} in ${same.length}`);
+  const mean = counts.reduce((sum, count) => sum + count, 0) / counts.length;
+  return counts.length === 0
+    ? 'Incidents: 0.'
+    : `Incidents: ${counts.length}. Chat messages per incident: ${mean.toFixed(1)} on average (${shares.join(', ')}).`;
+}

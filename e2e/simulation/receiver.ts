@@ -14,9 +14,10 @@ export async function startReceiver(messages: RunLog['messages'], accepts: () =>
     request.setEncoding('utf8');
     request.on('data', (chunk: string) => (body += chunk));
     request.on('end', () => {
-      if (accepts())
+      if (!accepts()) response.statusCode = 503;
+      // The checker reads the chat messages from their incidents.
+      else if (request.url === '/')
         messages.push({ receivedAtMs: trueNow(), message: AlertMessage.parse(JSON.parse(inTrueTime(body))) });
-      else response.statusCode = 503;
       response.end();
     });
   });

@@ -13,7 +13,7 @@ import { type Random, seededRandom } from '../../proxy/sim/random.ts';
 import type { PemPair } from '../../proxy/sim/sim.ts';
 import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
 import { VERSION } from '../../proxy/util/version.ts';
-import { type Api, CLUSTER } from './checker.ts';
+import { type Api, CHAT_CHANNEL, CLUSTER } from './checker.ts';
 import type { Scenario } from './scenario.ts';
 
 /** `actions` must differ from `client`. Null disables actions. */
@@ -119,8 +119,13 @@ function configure(cwd: string, connection: Connection, url: string, runsOn: str
     ...writePair('client', client),
     ...(actions !== null && { actions: { ...writePair('actions', actions), withoutLogIn: true } }),
   };
-  const alerts = { channels: [{ type: 'webhook', url, extraKinds: EXTRA_KINDS }] };
-  write(DEFAULT_FILE, JSON.stringify({ clusters: [cluster], alerts }));
+  const alerts = {
+    channels: [
+      { type: 'webhook', url, extraKinds: EXTRA_KINDS },
+      { type: 'slack', name: CHAT_CHANNEL, url: `${url}${CHAT_CHANNEL}` },
+    ],
+  };
+  write(DEFAULT_FILE, JSON.stringify({ clusters: [cluster], alerts, timeZone: 'UTC' }));
   const env = { ROLLCALL_LOG_LEVEL: process.env['ROLLCALL_LOG_LEVEL'] ?? 'silent' };
   const read = parseConfig({ env, flags: {}, cwd, files: systemFiles, nowMs: Date.now() });
   if (!read.ok) throw new Error(read.problems.map(formatProblem).join('\n'));

@@ -40,6 +40,7 @@ export class Runner {
             violations: [{ kind: RUN_COMPLETES, atMs: 0, message: inspect(error) }],
           },
         ],
+        messages: [],
         timeline: [],
         log: { steps: [], messages: [], plans: [], repairedAtMs: 0 },
         startedAtMs: 0,

@@ -11,6 +11,7 @@ import { everyNotificationArrives } from './invariants/every-notification-arrive
 import { everythingRecovers } from './invariants/everything-recovers.ts';
 import { instanceHistoryIsTrue } from './invariants/instance-history-is-true.ts';
 import { maintenanceSparesRollcall } from './invariants/maintenance-spares-rollcall.ts';
+import { chatMessagesOf, messagesAreNews } from './invariants/messages-are-news.ts';
 import { noFalseAlarm } from './invariants/no-false-alarm.ts';
 import { noFalseGreen } from './invariants/no-false-green.ts';
 import { oneOutageIsOneIncident } from './invariants/one-outage-one-incident.ts';
@@ -39,6 +40,7 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'resolved-means-recovered': resolvedMeansRecovered,
   'one-outage-one-incident': oneOutageIsOneIncident,
   'every-notification-arrives': everyNotificationArrives,
+  'messages-are-news': messagesAreNews,
   'views-agree': viewsAgree,
   'causes-are-true': causesAreTrue,
   'availability-is-true': availabilityIsTrue,
@@ -115,6 +117,7 @@ export const createChecker: CreateChecker = ({ setup }, readPage) => {
       const evidence: Evidence = { ...records, setup, log, frames, views, outages };
       return {
         invariants: Object.entries(INVARIANTS).map(([name, each]) => evaluate(name, each, evidence)),
+        messages: records.incidents.map(chatMessagesOf),
         timeline: timelineOf(evidence),
       };
     },

@@ -1,7 +1,7 @@
 /** Reads what Rollcall has recorded, after the run. */
 import type { ClusterResponse } from '../../../proxy/wire/api.ts';
 import type { ExportResponse } from '../../../proxy/wire/export.ts';
-import type { Incident, IncidentsResponse, Problem } from '../../../proxy/wire/incident.ts';
+import type { Incident, IncidentResponse, IncidentsResponse, Problem } from '../../../proxy/wire/incident.ts';
 import type { InstanceHistory } from '../../../proxy/wire/instance-history.ts';
 import type { ProblemRecord } from '../../../proxy/wire/problem.ts';
 import type { ReviewResponse } from '../../../proxy/wire/review.ts';
@@ -13,7 +13,7 @@ import type { Span } from './spans.ts';
 import { CLUSTER_PATH, type View, read } from './views.ts';
 
 export type Records = {
-  incidents: Incident[];
+  incidents: IncidentResponse[];
   /** The same incidents with the times of Rollcall's clock, from which users read durations. */
   statedIncidents: Incident[];
   report: ExportResponse;

@@ -3,6 +3,7 @@ import type { CheckResult } from '../checker.ts';
 import type { MemberTruth } from '../truth.ts';
 import type { Evidence } from './evidence.ts';
 import type { Frame } from './observability.ts';
+import { chatMessagesOf } from './invariants/messages-are-news.ts';
 
 type Entry = CheckResult['timeline'][number];
 
@@ -54,7 +55,7 @@ function changesOf<T extends { atMs: number }>(
   });
 }
 
-export function timelineOf({ frames, views, log }: Evidence): Entry[] {
+export function timelineOf({ frames, views, log, incidents }: Evidence): Entry[] {
   const statements = changesOf(
     views,
     'rollcall',
@@ -70,7 +71,10 @@ export function timelineOf({ frames, views, log }: Evidence): Entry[] {
     source: 'rollcall',
     text: `message (${message.kind}): ${message.title}`,
   }));
-  return [...changesOf(frames, 'truth', truthOf), ...statements, ...messages].toSorted(
+  const chat = incidents
+    .flatMap(chatMessagesOf)
+    .map(({ atMs, title, text }): Entry => ({ atMs, source: 'rollcall', text: `chat: ${title} | ${text}` }));
+  return [...changesOf(frames, 'truth', truthOf), ...statements, ...messages, ...chat].toSorted(
     (a, b) => a.atMs - b.atMs,
   );
 }
