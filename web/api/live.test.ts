@@ -380,3 +380,17 @@ describe.each([
     expect(opened.closed).toBe(false);
   });
 });
+
+describe('a navigation', () => {
+  it('closes the stream without reporting a lost connection, and reopens it if the page stays', () => {
+    const first = latest();
+    greet(first);
+    live.pause();
+    first.fail();
+    expect(first.closed).toBe(true);
+    expect(live.connection().state).toBe('live');
+    pass(BEAT_MS);
+    expect(latest()).not.toBe(first);
+    expect(latest().closed).toBe(false);
+  });
+});

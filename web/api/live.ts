@@ -42,6 +42,8 @@ export type Live = {
   setLoginRequired(isRequired: boolean): void;
   /** Reconnects immediately if the connection is lost. */
   retry(): void;
+  /** Closes the stream before a navigation. Reopens it if the page stays, as it does for a download. */
+  pause(): void;
   close(): void;
 };
 
@@ -273,6 +275,11 @@ export function createLive(deps: LiveDeps): Live {
     },
     retry() {
       if (connection.state === 'lost') retry();
+    },
+    pause() {
+      if (source === null) return;
+      stop();
+      retryTimer = setTimeout(() => start(), beatMs);
     },
     close: stop,
   };

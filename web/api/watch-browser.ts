@@ -14,6 +14,8 @@ export function watchBrowser(live: Live, clock: ProxyClock): void {
   document.addEventListener('visibilitychange', checkNow);
   window.addEventListener('pageshow', checkNow);
   window.addEventListener('focus', checkNow);
+  // Firefox reports a stream that a navigation interrupts as an error.
+  window.addEventListener('beforeunload', live.pause);
   window.addEventListener('online', () => {
     checkNow();
     live.retry();
