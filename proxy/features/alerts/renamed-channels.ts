@@ -35,7 +35,7 @@ export function renameInState(state: IncidentState, renames: ReadonlyMap<string,
   return {
     ...state,
     introducedTo: state.introducedTo.map(rename),
-    told: state.told.map((each) => ({ ...each, channel: rename(each.channel) })),
+    lastSent: state.lastSent.map((each) => ({ ...each, channel: rename(each.channel) })),
     alerts: state.alerts.map((alert) => ({ ...alert, channels: alert.channels?.map(rename) ?? null })),
     problems: state.problems.map((problem) => ({
       ...problem,

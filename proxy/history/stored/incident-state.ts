@@ -64,15 +64,15 @@ const OpenAlert = z.object({
 });
 export type OpenAlert = z.infer<typeof OpenAlert>;
 
-/** What a channel's last message said, by the keys of the problems and the IDs of the next steps. */
-const Told = z.object({
+/** The problem keys and next step IDs that a channel has been notified of. */
+const LastSent = z.object({
   channel: z.string(),
   keys: z.array(z.string()),
   steps: z.array(z.string()),
   /** Since when there has been progress that no message has reported. */
   pendingSinceMs: z.nullable(z.number()),
 });
-export type Told = z.infer<typeof Told>;
+export type LastSent = z.infer<typeof LastSent>;
 
 export const IncidentState = z.object({
   cluster: z.string(),
@@ -84,7 +84,7 @@ export const IncidentState = z.object({
   ended: z._default(z.array(z.extend(TrackedProblem, { endedAtMs: z.number() })), []),
   alerts: z.array(OpenAlert),
   /** Empty before store format 6. */
-  told: z._default(z.array(Told), []),
+  lastSent: z._default(z.array(LastSent), []),
   /** The channels that received a `began` message for the open incident. */
   introducedTo: z.array(z.string()),
   /** The number of ended problems that were dropped from the incident's list. */

@@ -155,7 +155,7 @@ function upgraded(): Scenario {
   const settings = { channels: [channel('webhook')] };
   const [older, cluster] = [new Scenario(settings), new Scenario(settings)];
   older.stop('node-4').run(30);
-  const added = /^(?:code|params|isNotice|isSilenced|follows|told|ended|clearAfterMs|pastText)$/;
+  const added = /^(?:code|params|isNotice|isSilenced|follows|lastSent|ended|clearAfterMs|pastText)$/;
   const stored = JSON.stringify(older.state, (key, value: unknown) => (added.test(key) ? undefined : value));
   cluster.state = IncidentState.parse(JSON.parse(stored));
   cluster.nowMs += DAY;

@@ -1,5 +1,5 @@
 /** What a channel knows and reads of an incident, and the form of a message to it. */
-import type { Told, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { LastSent, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Alert, AlertMessage } from '../../../wire/alerts.ts';
 import { summaryOf } from './record.ts';
 import { type Recipient, concerns } from './routing.ts';
@@ -10,7 +10,7 @@ export type Addressed = { channel: string; message: AlertMessage };
 export type Dispatch = Report & {
   channels: readonly Recipient[];
   introducedTo: readonly string[];
-  told: readonly Told[];
+  lastSent: readonly LastSent[];
   afterMs: number;
   /** Whether the incident was acknowledged before this change. */
   wasAcknowledged: boolean;

@@ -61,7 +61,7 @@ export const initialState = (cluster: string): IncidentState => ({
   problems: [],
   ended: [],
   alerts: [],
-  told: [],
+  lastSent: [],
   introducedTo: [],
   droppedProblems: 0,
   remindFromMs: 0,
@@ -95,7 +95,7 @@ function dispatchOf(
     nowMs,
     afterMs: settings.afterMs,
     introducedTo: state.introducedTo,
-    told: state.told,
+    lastSent: state.lastSent,
     wasAcknowledged: (state.incident?.acknowledgment ?? null) !== null,
     channels: settings.channels,
     publicUrl,
@@ -153,7 +153,7 @@ function apply(
       ? checkAcknowledgment(current)
       : withEntry(noted, { atMs: nowMs, kind: 'resolved', text: describeResolution(current) });
   const dispatch = { ...current, incident };
-  const { problems, told, openAlerts, changedAlerts, messages, hasNewAlert } = notifyChanges(
+  const { problems, lastSent, openAlerts, changedAlerts, messages, hasNewAlert } = notifyChanges(
     state.alerts,
     changes.ended,
     dispatch,
@@ -176,7 +176,7 @@ function apply(
     problems: [...problems, ...state.problems.filter((problem) => !problem.isOpen)],
     ended: isOpen ? record.ended : [],
     alerts: openAlerts,
-    told,
+    lastSent,
     introducedTo: isOpen ? [...new Set([...state.introducedTo, ...introduced])] : [],
     droppedProblems: isOpen ? record.droppedProblems : 0,
     remindFromMs,

@@ -1,9 +1,9 @@
-/** Decides whether a channel gets a message, by comparing the account with what it was last told. */
+/** Decides whether a channel gets a message, by comparing the account with its last message. */
 import { isInstanceOutage } from '../../../domain/account/instance-groups.ts';
 import { stepsOf } from '../../../domain/account/next-step.ts';
 import type { Situation } from '../../../domain/problems/situation.ts';
 import { MINUTE_MS } from '../../../domain/time.ts';
-import type { Told, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { LastSent, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import { accountOfTracked, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracking.ts';
 
@@ -18,7 +18,7 @@ export type ChannelView = {
 type Moment = { situation: Situation | null; nowMs: number; afterMs: number };
 
 /** `news` has the keys of the problems that a message is due for, and is null if none is due. */
-export type NewsDecision = { told: Told; news: Set<string> | null };
+export type NewsDecision = { lastSent: LastSent; news: Set<string> | null };
 
 /** How long progress waits for a message that is sent anyway. It is a minute by default. */
 const progressDelayOf = (afterMs: number): number => Math.min(4 * afterMs, MINUTE_MS);
@@ -33,26 +33,26 @@ const isSettling = (open: readonly TrackedProblem[]): boolean =>
   open.every(({ status, isFlapping }) => (status === 'clear' || status === 'recovering') && !isFlapping);
 
 /** `before` is undefined for the first message. */
-export function decideNews(before: Told | undefined, view: ChannelView, moment: Moment): NewsDecision {
+export function decideNews(before: LastSent | undefined, view: ChannelView, moment: Moment): NewsDecision {
   const { situation, nowMs, afterMs } = moment;
   const open = view.open.filter((each) => !isSideEffect(each));
   const steps = stepsOf(accountOfTracked(open, situation), situation);
   const keys = open.map(({ key }) => key);
-  const current: Told = {
+  const current: LastSent = {
     channel: view.channel,
     keys,
     steps: steps.map(({ id }) => id),
     pendingSinceMs: null,
   };
-  if (before === undefined) return { told: current, news: new Set(keys) };
+  if (before === undefined) return { lastSent: current, news: new Set(keys) };
 
-  const [toldKeys, toldSteps, openKeys] = [new Set(before.keys), new Set(before.steps), new Set(keys)];
+  const [sentKeys, sentSteps, openKeys] = [new Set(before.keys), new Set(before.steps), new Set(keys)];
   const audible = new Set(open.flatMap(({ key, isSilenced }) => (isSilenced ? [] : key)));
-  const added = open.filter(({ key }) => !toldKeys.has(key) && audible.has(key));
+  const added = open.filter(({ key }) => !sentKeys.has(key) && audible.has(key));
   const urgent = [
     ...added.filter(({ causedBy, code }) => causedBy === undefined || code === 'workload-down'),
     ...view.revised,
-    ...steps.filter(({ id, key, isDue }) => isDue && !toldSteps.has(id) && audible.has(key)),
+    ...steps.filter(({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key)),
   ].map(({ key }) => key);
   // An instance that takes over from its member's workload changes nothing for the reader.
   const replaced = new Set(view.ended.flatMap(({ key, outcome }) => (outcome === 'superseded' ? key : [])));
@@ -67,6 +67,6 @@ export function decideNews(before: Told | undefined, view: ChannelView, moment: 
   const pendingSinceMs = progress.length === 0 ? null : Math.min(before.pendingSinceMs ?? nowMs, nowMs);
   const isDue = nowMs - (pendingSinceMs ?? Infinity) >= progressDelayOf(afterMs) && !isSettling(open);
   return urgent.length > 0 || isDue
-    ? { told: current, news: new Set([...urgent, ...progress]) }
-    : { told: { ...before, keys: known, pendingSinceMs }, news: null };
+    ? { lastSent: current, news: new Set([...urgent, ...progress]) }
+    : { lastSent: { ...before, keys: known, pendingSinceMs }, news: null };
 }

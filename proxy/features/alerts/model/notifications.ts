@@ -1,7 +1,7 @@
 /** Turns the changes of an incident into messages for each channel. */
 import { worstSeverity } from '../../../domain/account/seriousness.ts';
 import { instancesIn } from '../../../domain/instances/instance-lists.ts';
-import type { OpenAlert, Told, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import type { OpenAlert, LastSent, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Alert } from '../../../wire/alerts.ts';
 import { latestEnd, updateAlerts } from './alerts.ts';
 import {
@@ -54,9 +54,9 @@ function scopeOf(channel: Recipient, dispatch: Dispatch): TrackedProblem[] {
 /** The channel's problems are over. If the incident is not, chat and email channels later get its resolution too. */
 function endFor(channel: Recipient, ended: readonly EndedProblem[], dispatch: Dispatch): Addressed[] {
   const { incident, introducedTo } = dispatch;
-  const told = dispatch.told.find((each) => each.channel === channel.name);
+  const lastSent = dispatch.lastSent.find((each) => each.channel === channel.name);
   // A team's part of an outage can be over before its problems are.
-  if (channel.projects !== null && told === undefined) return [];
+  if (channel.projects !== null && lastSent === undefined) return [];
   const known = knownTo(channel, channel.projects === null ? ended : [...ended, ...dispatch.open]);
   const awaitsResolution =
     incident.endedAtMs !== null &&
@@ -65,7 +65,7 @@ function endFor(channel: Recipient, ended: readonly EndedProblem[], dispatch: Di
     channel.type !== 'alertmanager';
   const last = known.length === 0 && awaitsResolution ? ended : known;
   if (last.length === 0) return [];
-  const keys = told?.keys ?? [];
+  const keys = lastSent?.keys ?? [];
   const wording = wordState(reportFor(channel, dispatch), new Set([...keys, ...last.map(({ key }) => key)]));
   const id = idOf(incident.id, [], revisionsOf(last));
   if (channel.type === 'webhook')
@@ -89,25 +89,25 @@ function updateFor(
   open: readonly TrackedProblem[],
   ended: readonly EndedProblem[],
   dispatch: Dispatch,
-): { told: Told; messages: Addressed[] } {
+): { lastSent: LastSent; messages: Addressed[] } {
   const { incident, introducedTo } = dispatch;
   const known = knownTo(channel, [...open, ...ended]);
   const revised = known.filter(
     (each) => each.revision > notifiedRevision(each, channel) && isReportable(each) && each.follows === null,
   );
   const view = { channel: channel.name, open, ended, revised };
-  // Before store format 6, a channel was told every problem that it knows of.
+  // Before store format 6, a channel was notified of every problem in its view.
   const before =
-    dispatch.told.find((each) => each.channel === channel.name) ??
+    dispatch.lastSent.find((each) => each.channel === channel.name) ??
     (known.length === 0
       ? undefined
       : decideNews(
           undefined,
           { ...view, open: open.filter((each) => known.includes(each) || each.follows !== null) },
           dispatch,
-        ).told);
-  const { told, news } = decideNews(before, view, dispatch);
-  if (news === null) return { told, messages: [] };
+        ).lastSent);
+  const { lastSent, news } = decideNews(before, view, dispatch);
+  if (news === null) return { lastSent, messages: [] };
   const wording = wordState(reportFor(channel, dispatch), news);
   const isFirst = before === undefined && channel.type !== 'webhook';
   const isFlapping = open.some(({ key, change }) => change === 'flapping' && news.has(key));
@@ -116,9 +116,9 @@ function updateFor(
   const id =
     isFirst && !introducedTo.includes(channel.name)
       ? incident.id
-      : idOf(incident.id, revisionsOf(open), before?.keys, told.steps, dispatch.ended.length);
+      : idOf(incident.id, revisionsOf(open), before?.keys, lastSent.steps, dispatch.ended.length);
   return {
-    told,
+    lastSent,
     messages: [
       createMessage(
         channel,
@@ -139,11 +139,11 @@ export function notifyChanges(
   const { open, changed: changedAlerts, messages, fresh } = updateAlerts(alerts, ended, dispatch);
   const alerted = new Set(messages.map(({ channel }) => channel));
   const knownBy = new Map<TrackedProblem, string[]>();
-  const told: Told[] = [];
+  const lastSent: LastSent[] = [];
   for (const channel of dispatch.channels) {
     const scope = scopeOf(channel, dispatch);
     const update = scope.length > 0 ? updateFor(channel, scope, ended, dispatch) : null;
-    if (update) told.push(update.told);
+    if (update) lastSent.push(update.lastSent);
     // A change during a silence is reported when the silence ends.
     for (const problem of scope.filter((each) => isReportable(each) || each.follows !== null))
       knownBy.set(problem, [...(knownBy.get(problem) ?? []), channel.name]);
@@ -163,7 +163,7 @@ export function notifyChanges(
       notified: [...revisions].map(([channel, known]) => ({ channel, revision: known })),
     };
   });
-  return { problems, told, openAlerts: open, changedAlerts, messages, hasNewAlert: fresh.size > 0 };
+  return { problems, lastSent, openAlerts: open, changedAlerts, messages, hasNewAlert: fresh.size > 0 };
 }
 
 /** Sends a message to the channels that know of an open problem. A silence suppresses only reminders. */
