@@ -55,9 +55,9 @@ export type AcknowledgmentDraft = z.infer<typeof AcknowledgmentDraft>;
 export const IncidentSummary = z.object({
   id: z.string(),
   cluster: z.string(),
-  /** Says what is down, without the cluster's name. Once the incident is resolved, it names the worst problem. */
+  /** The current outage, without the cluster's name. For a resolved incident, the worst problem. */
   title: z.string(),
-  /** Says what was down and for how long, once the incident is resolved. Incidents of older versions lack it. */
+  /** The outage and its duration, for a resolved incident. Absent if an older version stored the incident. */
   pastTitle: z.exactOptional(z.string()),
   /** The highest severity that the incident reached. */
   severity: Severity,

@@ -28,7 +28,7 @@ import {
 /** `keys` are the problems that the title states, so that the text below does not repeat it. */
 export type Title = Clause & { keys: ReadonlySet<string> };
 
-/** `news` has the keys of the problems that began or ended since the reader was last told. */
+/** `news` has the keys of the problems that began or ended since the last message. */
 export type TitleOptions = { news?: ReadonlySet<string> | undefined; maxLength?: number };
 
 /** `brief` counts the subjects that `full` names. */

@@ -1,4 +1,4 @@
-/** Collects what events, operations and readings say about the stop of an instance. It decides nothing. */
+/** Collects the events, operations and readings that are evidence of why an instance stopped. */
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';

@@ -26,7 +26,7 @@ const COLLECTIONS: Readonly<Record<ProblemSubject['kind'], string>> = {
 };
 /** These restart the daemon, or change how it is reached. */
 const DISRUPTIVE_CHANGES: readonly ChangeKind[] = ['version', 'url', 'certificate'];
-/** Starting or editing something, or acknowledging a warning, takes nothing down. */
+/** The actions that can cause an outage. Starts, edits and acknowledgments are excluded. */
 const DISRUPTIVE_VERBS: ReadonlySet<string> = new Set([
   'evacuate',
   'restore',

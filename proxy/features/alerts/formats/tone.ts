@@ -16,8 +16,8 @@ export function toneOf({ kind, alert, incident }: AlertMessage): MessageTone {
   if (incident !== undefined && incident.endedAtMs !== null) return 'resolved';
   // The problems of this channel have ended, but the incident has others.
   if (kind === 'ended') return 'neutral';
-  // The alert has the highest level that was reached, and the incident includes problems that the channel's
-  // filters exclude. Either alone would overstate what the message says.
+  // Use the lower severity: the alert keeps its peak level, and the incident includes problems that the
+  // channel's filters exclude.
   const current = incident?.currentSeverity ?? alert.level;
   return alert.level === 'critical' && current === 'critical' ? 'critical' : 'warning';
 }

@@ -94,7 +94,7 @@ export function wordState(report: Report, news: News): Wording {
   return word(report, report.incident.endedAtMs === null ? null : 'resolved', news);
 }
 
-/** Says what has ended, and then what is still wrong. */
+/** Describes the problems that have ended, followed by those that are still open. */
 export function wordEnd(report: Report, keys: ReadonlySet<string>): Wording {
   const wording = wordState(report, keys);
   if (report.incident.endedAtMs !== null) return wording;
