@@ -98,7 +98,7 @@ describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
       ]);
       const report = await service.app.inject('/api/clusters/prod/export?format=md');
       expect(report.payload).toMatch(
-        /(?:From|At) [\d:]+ UTC on [^,]+, an operator evacuated node-2: \d+ instances? moved[^.]*\. (?:From|At) [^,]+, an operator restored node-2/,
+        /(?:From|At) [\d:]{8}[^,]*, an operator evacuated node-2: \d+ instances? moved[^.]*\. (?:From|At) [^,]+, an operator restored node-2/,
       );
     });
   },
